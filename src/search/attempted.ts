@@ -1,9 +1,10 @@
-/** Runs functions of a spec on a state that need not be reachable, while a search goes on. */
-
 import { supposing } from "../engine/evaluation/evaluate-spec.ts";
 import { CapacityError } from "../engine/parts/part-store.ts";
 
-/** As `supposing`; but that there is no more room for values says nothing of the spec, and ends the search. */
+/**
+ * Evaluates a spec's function on a state that may be unreachable, like `supposing`. Rethrows a CapacityError, because a
+ * full table says nothing about the spec and must end the search.
+ */
 export function attempted<T>(evaluate: () => T): T | null {
   let full: CapacityError | null = null;
   const made = supposing(() => {

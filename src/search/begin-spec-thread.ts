@@ -1,4 +1,4 @@
-/** What holds in every thread that runs functions of a spec, whatever it runs them for. */
+/** Sets up a thread that evaluates a spec's functions. */
 import { type FunctionKind, watchCalls } from "../engine/evaluation/evaluate-spec.ts";
 import { evaluationBegins, evaluationEnds, watchOuterChanges } from "../guard/outer-changes.ts";
 import { specConsole } from "../guard/patches/spec-console.ts";
@@ -6,7 +6,7 @@ import { refuseMisuse } from "../spec/collections.ts";
 import { SpecError } from "../spec/errors.ts";
 import { callBegins, callEnds, publishCalls } from "./spec-calls.ts";
 
-/** Before the spec is loaded. `thread`: its slot in the memory where threads say which function they are in. */
+/** Call it before loading the spec. `thread`: this thread's slot in `calls`; see spec-calls.ts. */
 export function beginSpecThread(calls: SharedArrayBuffer, thread: number): void {
   publishCalls(calls, thread);
   watchCalls({
@@ -21,10 +21,10 @@ export function beginSpecThread(calls: SharedArrayBuffer, thread: number): void 
   });
   watchOuterChanges();
   refuseMisuse();
-  // What a spec prints must not get between the lines of a report.
+  // The spec's output must not appear between the lines of a report.
   globalThis.console = specConsole();
-  // It would end this thread alone, and others would wait for it. Node.js calls it too, once it has told of an exit:
-  // an error that nobody catches must end the thread.
+  // process.exit() would end only this thread, and the others would wait for it. The original is restored on "exit",
+  // because Node.js then calls it to end a thread after an uncaught error.
   const exit = process.exit;
   process.exit = () => {
     throw new SpecError("calls process.exit(), which would end the check without a verdict; remove it");
@@ -36,7 +36,7 @@ export function beginSpecThread(calls: SharedArrayBuffer, thread: number): void 
 
 const wordsByKind = new Map<FunctionKind, Map<string, string>>();
 
-/** Returns the same string each time, because a new one would be hashed anew for each call. */
+/** Caches `inWords`, because a new string would be hashed again on each call. */
 function knownWords(kind: FunctionKind, name: string): string {
   const known = wordsByKind.get(kind)?.get(name);
   if (known !== undefined) return known;

@@ -1,4 +1,4 @@
-/** From what was thrown while a model was searched to what is told of it. */
+/** Converts an error that was thrown during a search into the failure that is reported. */
 
 import { basename } from "node:path";
 import { IgnoreOffWanted } from "../engine/ignore/ignore-off.ts";
@@ -12,7 +12,7 @@ import { AddressSpaceError } from "./reserve.ts";
 import type { SearchFailure } from "./result.ts";
 import { withTlaAdvice } from "./tla-advice.ts";
 
-/** `model`: null before it is declared. */
+/** `model`: null if the error was thrown before the model was declared. */
 export function failureOf(error: unknown, model: Model | null): SearchFailure {
   const failure = asThrown(error, model);
   if (model?.frontEnd == null) return failure;
@@ -20,7 +20,7 @@ export function failureOf(error: unknown, model: Model | null): SearchFailure {
   return { ...failure, message: withTlaAdvice(failure.message), ...symmetryOff };
 }
 
-/** A warning names at most so many causes. */
+/** A warning names at most this many causes. */
 const SITES_MAX = 3;
 
 function symmetryRemark({ finding, sites }: AsymmetryError, { location }: SearchFailure): Remark {

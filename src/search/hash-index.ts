@@ -1,4 +1,4 @@
-/** Finds numbered things by content, for one thread. It keeps their hashes; the caller keeps the things and compares them. */
+/** A single-threaded hash index of numbered items. It stores only hashes; the caller stores and compares the items. */
 import { avalanche } from "../engine/parts/part-store.ts";
 
 export function hashOfIds(ids: Int32Array): number {
@@ -8,12 +8,12 @@ export function hashOfIds(ids: Int32Array): number {
 }
 
 export class HashIndex {
-  /** Pairs of a number plus 1, or 0 if the slot is free, and a hash. */
+  /** Two words a slot: the item's number plus 1 (0 if the slot is free), and its hash. */
   #slots = new Int32Array(1024);
   #count = 0;
   #last = 0;
 
-  /** Returns the number of an equal thing. If there is none, adds `number` and returns it. */
+  /** Returns the number of an equal item. If there is none, adds `number` and returns it. */
   add(hash: number, number: number, isEqual: (other: number) => boolean): number {
     if (3 * this.#count > this.#slots.length) this.#grow();
     const slots = this.#slots;
@@ -29,7 +29,7 @@ export class HashIndex {
     return slots[at] - 1;
   }
 
-  /** Puts a number in the place of the one that `add` returned last. */
+  /** Replaces the number that `add` returned last. */
   replace(number: number): void {
     this.#slots[this.#last] = number + 1;
   }

@@ -1,19 +1,18 @@
-/**
- * Reserves the regions of a search. They are as large as they may ever get, and only what is touched takes memory; where the
- * system limits addresses as well, as `ulimit -v` does, that can be too much.
- */
 import { type MemoryNeeds, reserveMemory, type SharedMemory } from "../engine/store/memory.ts";
 
 export class AddressSpaceError extends Error {
   override readonly name = "AddressSpaceError";
 }
 
-/** Throws an AddressSpaceError. */
+/**
+ * Reserves the shared memory of a search. Regions have their maximum size, and only touched pages use memory. Throws an
+ * AddressSpaceError if the system also limits the address space, as `ulimit -v` does, and they do not fit.
+ */
 export function reserve(bytesMax: number, workers: number, needs: MemoryNeeds): SharedMemory {
   try {
     return reserveMemory(bytesMax, workers, needs);
   } catch (error) {
-    // So Node.js says that a SharedArrayBuffer cannot be made.
+    // Node.js throws a RangeError if it cannot allocate a SharedArrayBuffer.
     if (!(error instanceof RangeError)) throw error;
     const limits = process.platform === "win32" ? "the page file" : "ulimit -v, vm.overcommit_memory";
     throw new AddressSpaceError(

@@ -1,4 +1,4 @@
-/** Makes the result of a search that is over from what its workers have counted and noted. Serial. */
+/** Builds the outcomes of a finished search from the workers' counters and findings. Runs in the serial section. */
 
 import type { Engine } from "../engine/engine.ts";
 import { type SpecWarning, specWarningsIn, VALUES_MAX } from "../engine/evaluation/spec-warnings.ts";
@@ -17,30 +17,28 @@ import { CONSTRAINT_BIT } from "./liveness/fair-steps.ts";
 import type { BoundResult, PropertyResult, SearchFailure, SearchOptions } from "./result.ts";
 import type { Undecided } from "./stopped.ts";
 
-/** A variable makes a search slow if it has at least so many values, and one for so many states. */
+/** A variable counts as slow if it has at least this many values, and at most STATES_PER_SLOW_VALUE states a value. */
 const SLOW_VALUES_MIN = 20_000;
 const STATES_PER_SLOW_VALUE = 10;
 
-/** The same for the runs of a function that go through all of a split collection, which cost more than a value. */
+/** The minimum for evaluations that read a whole split collection. It is lower, since each costs more than a value. */
 const SLOW_EVALUATIONS_MIN = 5000;
 
-/** The values of a split variable are collected from all states, which takes too long for more than these. */
+/** Collecting the values of a split variable reads all states, so it is skipped above this number of states. */
 const JOINED_STATES_MAX = 100_000;
 
-/** The data that the serial section sends to the thread that started the search. */
+/** The data that the serial section sends to the main thread. SearchResult describes most fields. */
 export interface Outcomes {
   readonly stop: number;
-  /** Names the variables that kept growing, if a limit ended the search; see unbounded.ts. */
+  /** Names the variables that kept growing, if a limit ended the search; see bfs/unbounded.ts. */
   readonly growing: string;
   readonly generated: number;
   readonly distinct: number;
   readonly queued: number;
   readonly boundTerminal: number;
-  /** Of these, the states that can be left only by another fault. */
+  /** The number of states that only another fault can leave. */
   readonly faultTerminal: number;
-  /**
-   * States that lead only to themselves, and are not declared final; 0 if no action returns the state that it is given.
-   */
+  /** The number of non-final states with only stuttering steps; 0 unless some action has returned its input state. */
   readonly idle: number;
   readonly depth: number;
   readonly levels: number[];
@@ -50,37 +48,32 @@ export interface Outcomes {
   readonly reached: { property: string; steps: number | null }[];
   readonly actions: Record<string, { enabled: number; generated: number }>;
   readonly storedBytes: number;
-  /** Whether these bytes are on disk. */
   readonly isOnDisk: boolean;
-  /** Null if nothing was audited. */
+  /** Null if the audit is off. */
   readonly audit: AuditedShare | null;
-  /** The number of states that the second opinion tested; null if there was none. */
+  /** The number of states that the cross-check tested; null if it did not run. */
   readonly crossChecked: number | null;
   readonly symmetry: string[];
   readonly specWarnings: SpecWarning[];
-  /** By action; see SearchResult. */
   readonly whyNever: Readonly<Record<string, string>>;
-  /** See SearchResult. */
   readonly slowVariables: readonly string[];
   readonly crowdedVariables: readonly string[];
   readonly wholeReaders: readonly WholeReader[];
   readonly splitVariables: readonly string[];
   readonly ties: { seen: number; tried: number };
-  /** Whether the search left out states. */
   readonly isSampled: boolean;
-  /** Networks whose ignored messages were not shown to be ignored, because the search had to end. */
+  /** The networks whose `m.ignore` the audit had not finished checking when the search had to stop. */
   readonly unshown: readonly string[];
   readonly walkCount?: number;
   readonly hasFindings: boolean;
-  /** See SearchResult. */
   readonly inOrder?: string;
   readonly failure?: SearchFailure;
 }
 
-/** The verdicts that a part of a formula passes on to the whole, the strongest first. */
+/** The verdicts that a formula inherits from its parts, the strongest first. */
 const PASSED_ON: readonly PropertyResult["verdict"][] = ["violated", "undecided", "vacuous"];
 
-/** Returns one result for the parts of a formula of TLA+, which have its name. It has the kind of the last part. */
+/** Merges the results of the parts of a TLA+ formula, which share its name. The last part gives the kind. */
 function joinedByName(results: readonly PropertyResult[]): PropertyResult[] {
   const joined = new Map<string, PropertyResult>();
   for (const result of results) {
@@ -91,7 +84,7 @@ function joinedByName(results: readonly PropertyResult[]): PropertyResult[] {
   return [...joined.values()];
 }
 
-/** The same for the parts of a constraint. */
+/** Merges the parts of a TLA+ constraint, which share its name. The constraint is hit if any part is. */
 function joinedBounds(bounds: readonly BoundResult[]): BoundResult[] {
   return [...new Map([...bounds, ...bounds.filter(({ hit }) => hit)].map((one) => [one.name, one])).values()];
 }
@@ -105,14 +98,13 @@ export class ResultData {
   readonly #options: SearchOptions;
   readonly #seesAllEvaluations: boolean;
 
-  /** `knowsRuns`: false if functions also ran in processes that share no memory with this one. */
+  /** `seesAllEvaluations`: false if the spec's functions were also evaluated outside this shared memory. */
   constructor(engine: Engine, options: SearchOptions, seesAllEvaluations = true) {
     this.#engine = engine;
     this.#options = options;
     this.#seesAllEvaluations = seesAllEvaluations;
   }
 
-  /** Returns what all workers together have counted. */
   total(at: number): number {
     return total(this.#engine.memory, at);
   }
@@ -133,7 +125,7 @@ export class ResultData {
       queued: distinct - this.total(STATS.expanded),
       boundTerminal: this.total(STATS.boundTerminal),
       faultTerminal: this.total(STATS.faultTerminal),
-      // In TLA+ a step that changes nothing is the usual way to say that an end is meant.
+      // In TLA+, a stuttering step is the usual way to mark an intended end.
       idle:
         memory.control[CONTROL.returnedSame] === 0 || model.frontEnd !== null ? 0 : this.total(STATS.idle),
       depth,
@@ -156,7 +148,7 @@ export class ResultData {
               (action) => transitions.refused.everMissedMessage(action),
             ),
       whyNever: model.frontEnd === null ? this.#whyNever() : {},
-      // A new value of a link costs an operation, and no run.
+      // Networks are left out: a new value of a link costs only an operation, not an evaluation.
       slowVariables: this.#withManyValues(({ rules }) => rules === null),
       crowdedVariables: this.#withManyValues(({ isBucket, owners }) => isBucket && owners.length === 0),
       wholeReaders: wholeReads.readers(Math.max(SLOW_EVALUATIONS_MIN, distinct / STATES_PER_SLOW_VALUE)),
@@ -171,7 +163,7 @@ export class ResultData {
     };
   }
 
-  /** Returns the values that a declared variable has had, or null if they are too many to look at. */
+  /** Returns the values that a declared variable has had, or null if there are too many to inspect. */
   #valuesOf(variable: StateVariable, isOnDisk: boolean): unknown[] | null {
     const { model, parts, values, space } = this.#engine;
     if (!values.isSplitAt(variable.firstSlot)) return parts.valuesOf(variable.ordinal, VALUES_MAX);
@@ -180,7 +172,7 @@ export class ResultData {
     return storedValuesOf({ table: space.table, values }, variable, own, VALUES_MAX);
   }
 
-  /** Returns the names of those variables that have so many values that they make the search slow. */
+  /** Returns the names of the selected variables that have enough values to make the search slow. */
   #withManyValues(isAsked: (variable: StateVariable) => boolean): string[] {
     const { model, parts } = this.#engine;
     if (model.frontEnd !== null) return [];
@@ -191,7 +183,7 @@ export class ResultData {
     return [...new Set(slow.map(({ name }) => name))];
   }
 
-  /** Returns why the search ended before it was complete; see STOP. An interrupt may also have ended a marking pass. */
+  /** Why the search ended early; see STOP. This includes an interrupt that came while traces were built. */
   get stop(): number {
     const { control } = this.#engine.memory;
     const stop = control[CONTROL.stoppedBy] || control[CONTROL.interrupt];
@@ -213,7 +205,7 @@ export class ResultData {
     });
   }
 
-  /** Whether the search left out states of a level that it expanded. */
+  /** Whether sampling has skipped states of an expanded level. */
   get isSampled(): boolean {
     const { control, levels } = this.#engine.memory;
     const width = this.#options.sample?.width ?? Number.POSITIVE_INFINITY;
@@ -227,12 +219,11 @@ export class ResultData {
     const violations = findings.violations();
     const violated = new Set(violations.map((finding) => finding.name));
     const { control, levels } = memory;
-    // Most violations of temporal properties are found after the last level, but some of TLA+ end the search early.
+    // Most temporal violations are found after the last level, but a TLA+ search may find one early and stop.
     const wasAllExpanded =
       violations.every(({ kind }) => kind === "temporal") &&
       levels[2 * control[CONTROL.levelCount] - 1] === 0;
-    // A reduction may rest on a property that fails. Then a property that holds in the states of the reduction may fail
-    // in those that it leaves out.
+    // If a reduction relies on a violated property, other properties may fail in the states that it leaves out.
     const isGrounded = !model.reductions.some(({ restsOn }) => restsOn.some((name) => violated.has(name)));
     const complete =
       isGrounded &&
@@ -269,7 +260,7 @@ export class ResultData {
       });
   }
 
-  /** Returns why a property could not be false, whatever its function says; null if it could. */
+  /** Returns why a property could not be false, whatever its function returns; null if it could be false. */
   #neverAsked(check: Check): string | null {
     if (check.kind === "temporal")
       return "no run that the search allows satisfies the fairness of the specification";

@@ -1,6 +1,4 @@
-/**
- * What a search is asked and what it answers, as plain data that crosses threads and can be printed.
- */
+/** The options and the result of a search, as plain data that can cross threads and be printed. */
 
 import type { Plans } from "../engine/split/plan.ts";
 import type { WholeReader } from "../engine/split/whole-reads.ts";
@@ -11,9 +9,9 @@ import type { IgnoreOff } from "../spec/state/ignoring.ts";
 import type { Place, Violation } from "../walk/trace.ts";
 
 export interface SearchOptions {
-  /** Worker threads, at most; at least 1. */
+  /** The maximum number of worker threads; at least 1. */
   readonly workers: number;
-  /** When the others come: with the first, as soon as they are ready, or (unless given) when there is much to do. */
+  /** When the other workers join: with the first, as soon as they are ready, or (default) when there is much to do. */
   readonly others?: "together" | "ready" | "needed";
   readonly symmetry: boolean;
   readonly deadlock: boolean;
@@ -24,63 +22,60 @@ export interface SearchOptions {
   /** Do not expand states at this depth. */
   readonly depthMax: number | null;
   readonly secondsMax: number | null;
-  /** Resident memory of the process. */
+  /** The limit on the resident memory of the process. */
   readonly memoryBytesMax: number;
-  /** Go on after a violation, until every property is decided. */
+  /** Continue after a violation, until every property is decided. */
   readonly keepGoing: boolean;
-  /** Whether the spec is shown to be pure and symmetric; "full": by every run that is remembered. */
+  /** Whether the audit checks that the spec is pure and symmetric; "full" audits every memoized evaluation. */
   readonly audit: boolean | "full" | "sample";
-  /** False keeps Sets and Maps whole. */
+  /** False disables the splitting of Sets and Maps. */
   readonly split?: false;
-  /** Whether the view of a spec in TLA+ applies even if it may hide a violation. */
+  /** Whether the VIEW of a TLA+ spec applies even if it may hide a violation. */
   readonly trustsView?: boolean;
   /** Whether the SYMMETRY of a spec in TLA+ applies without an audit. */
   readonly trustsSymmetry?: boolean;
-  /** False for tests that show what one of two ways finds alone. */
+  /** False disables the cross-check, so that tests can show what the search and the audit find without it. */
   readonly secondOpinion?: boolean;
-  /** Go on from some states of each level only, chosen at random; absent for all. */
+  /** Expand only a random sample of each level; absent to expand all states. */
   readonly sample?: Sample;
-  /** The networks on which ignored messages are kept; absent for none. */
+  /** The networks on which `m.ignore` is switched off; absent for none. */
   readonly ignoreOff?: readonly IgnoreOff[];
   /** The variables that are split; absent for none. */
   readonly plans?: Plans;
-  /** The search rejects with a SplitWanted if Sets and Maps have so many values in a level; absent for never. */
+  /** The search rejects with a SplitWanted if Sets and Maps have this many values in a level; absent for never. */
   readonly splitFrom?: number;
-  /** For a spec in TLA+. Either makes the search an ordered one. */
+  /** For TLA+ specs. Either option selects the ordered search (ordered/). */
   readonly walks?: Walks | undefined;
   readonly dump?: Dump | undefined;
-  /** Absent where none is written. */
+  /** Absent if no checkpoint is written. */
   readonly checkpoint?: CheckpointOptions;
 }
 
 export interface CheckpointOptions {
   readonly directory: string;
-  /** At most one in so many seconds. */
+  /** The minimum time between two checkpoints. */
   readonly everySeconds: number;
-  /** Whether the search goes on from the one that is there. */
+  /** Whether the search resumes the checkpoint in the directory. */
   readonly resume: boolean;
-  /**
-   * State files with numbers up to this one are those of another search. They stay until there is a checkpoint of this one. 0
-   * unless given.
-   */
+  /** State files up to this number (default 0) belong to another search, and stay until this one has a checkpoint. */
   readonly filesBefore?: number;
-  /** Set if split variables have failed. The checkpoints record it, so that a resumed search does not try them again. */
+  /** Set if splitting variables has failed. Checkpoints record it, so that a resumed search does not try again. */
   readonly staysWhole?: true;
   /** Why SYMMETRY is not applied. The checkpoints record it. */
   readonly symmetryOff?: Remark;
-  /** Set if the user has not asked for it, so that a search which cannot write one is not refused. */
+  /** Set if the user has not asked for checkpoints. The search then runs even if it cannot write them. */
   readonly isOptional?: true;
-  /** Whether states go there for which memory has no room. */
+  /** Whether states that do not fit in memory go to the directory. */
   readonly isDisk: boolean;
-  /** Then at most so many are in memory, if less than there is room for. */
+  /** With `isDisk`: the maximum number of states in memory, even if more would fit. */
   readonly statesInMemory?: number;
 }
 
-/** Which states of a level a search goes on from: about `width`, chosen by their content and the seed. */
+/** The search expands about `width` states of each level, chosen by their content and the seed. */
 export interface Sample {
   readonly width: number;
   readonly seed: number;
-  /** Set for random walks, which store no states: how many there were, and their most steps. */
+  /** Set for random walks, which store no states: their number, and their maximum length. */
   readonly walks?: { readonly count: number; readonly depth: number };
 }
 
@@ -99,7 +94,7 @@ export interface PropertyResult {
   readonly name: string;
   readonly kind: PropertyKind;
   readonly verdict: PropertyVerdict;
-  /** Why a property is vacuous, if that is not a premise that was never true: `its range q has no members`. */
+  /** Why a property is vacuous, e.g. `its range q has no members`; absent if its premise was never true. */
   readonly why?: string;
   /** Set for a state predicate under PROPERTY in TLA+: it is checked in the initial states only. */
   readonly isInitial?: true;
@@ -107,27 +102,30 @@ export interface PropertyResult {
   readonly role?: "postcondition" | "possible";
 }
 
-/** The name of the bound by which a spec in TLA+ has ended its own search. */
+/** The name of the bound that is reported when a TLA+ spec has ended its own search. */
 export const EXIT_BOUND = 'TLCSet("exit")';
 
 export interface BoundResult {
   readonly name: string;
   readonly kind: "bound" | "budget" | "fault" | "constraint";
   readonly limit: number | null;
-  /** Whether it cut something off. */
+  /** Whether the bound has blocked a step or excluded a state. */
   readonly hit: boolean;
 }
 
 export interface SearchFailure {
-  /** `action`, `property`: a spec function threw; `assertion`: an `assert` in it failed; `condition`: a POSTCONDITION, _POSSIBLE or _PERIODIC of TLA+ failed; `rule`: impure or asymmetric; `internal`: a bug of dscheck. */
+  /**
+   * `action`, `property`: a spec's function threw. `assertion`: an `assert` in it failed. `condition`: a POSTCONDITION,
+   * _POSSIBLE or _PERIODIC of TLA+ failed. `rule`: the spec is impure or asymmetric. `internal`: a bug in dscheck.
+   */
   readonly kind: "action" | "property" | "assertion" | "condition" | "rule" | "spec" | "system" | "internal";
   readonly message: string;
   readonly action: string | null;
-  /** What it is about, where that is known. */
+  /** The place in the spec, if it is known. */
   readonly location: Place | null;
-  /** Set if the checkpoint is damaged or does not fit, so that it is useless to resume it again. */
+  /** Set if the checkpoint is damaged or incompatible, so that another attempt to resume it would fail too. */
   readonly isCheckpointUnusable?: true;
-  /** Set if nothing is wrong with the spec, and the search must begin anew with these added to its options. */
+  /** Set if the spec is fine, but the search must restart with these networks added to its `ignoreOff`. */
   readonly ignoreOff?: readonly IgnoreOff[];
   /** Set if a spec in TLA+ is not symmetric: the warning for a search without symmetry reduction. */
   readonly symmetryOff?: Remark;
@@ -145,9 +143,9 @@ export interface SearchResult {
     readonly boundTerminal: number;
     readonly depth: number;
   };
-  /** States from which nothing but another fault leads on, and which the spec does not call final; left out if none. */
+  /** The number of non-final states that only another fault can leave; absent if 0. */
   readonly waitingForFaults?: number;
-  /** States in which something can happen and nothing changes by it, and which the spec does not call final; left out if none. */
+  /** The number of non-final states that have steps, but only stuttering steps; absent if 0. */
   readonly idle?: number;
   /** Distinct states of each depth. */
   readonly levels: readonly number[];
@@ -160,49 +158,48 @@ export interface SearchResult {
     readonly actions: Readonly<Record<string, { readonly enabled: number; readonly generated: number }>>;
   };
   /**
-   * For how many of the remembered runs of actions it was shown that they are pure and symmetric. Runs that are alike but for
-   * the names of interchangeable ids are one. Other functions are audited alike, and not counted. Left out where the search was
-   * not audited.
+   * `runs` counts the memoized evaluations of actions, up to symmetry, and `audited` those that were checked to be pure
+   * and symmetric. Other functions are audited too, but not counted. Absent if the audit is off.
    */
   readonly audit?: { readonly runs: number; readonly audited: number };
   /**
-   * For how many states the spec's functions said the same when they were asked without the search; null where they could not be,
-   * as not all states were in memory. Left out where the search did not come to its end.
+   * The number of states in which the cross-check evaluated the spec directly and agreed with the search. Null if it
+   * could not run, e.g. because states were on disk. Absent if the workers did not finish.
    */
   readonly secondOpinion?: { readonly states: number } | null;
-  /** Variables that have so many values that remembered runs are seldom found again. */
+  /** Variables that have so many values that memoized evaluations are seldom reused. */
   readonly slowVariables?: readonly string[];
-  /** Split variables with a bucket that has so many values, as their members do not name nodes. */
+  /** Split variables with a bucket that has very many values, because their elements mention no node. */
   readonly crowdedVariables?: readonly string[];
-  /** Functions that go through all of a split variable in many states; left out if none. */
+  /** Functions that read a whole split variable in many states; absent if none. */
   readonly wholeReaders?: readonly WholeReader[];
   /** The networks on which `m.ignore` was switched off; left out if none. */
   readonly ignoreOff?: readonly IgnoreOff[];
-  /** The construct of a spec in TLA+ for which the search had one worker, no cache and the order of TLC; left out if none. */
+  /** The TLA+ construct that required the ordered search (one worker, no cache, TLC's order); absent if none. */
   readonly inOrder?: string;
   /** Why the SYMMETRY of a spec in TLA+ was not applied; left out if it was. */
   readonly symmetryOff?: Remark;
   /** The variables that were split; left out if none. */
   readonly splitVariables?: readonly string[];
-  /** What ended a search with split variables, so that this one was made on whole values. */
+  /** The failure that ended a search with split variables, after which this search ran without splitting. */
   readonly whyWhole?: SearchFailure;
-  /** What may be misspelt or forgotten, by the values that were seen; see src/engine/evaluation/spec-warnings.ts. */
+  /** Likely typos and omissions, judged by the values that occurred; see src/engine/evaluation/spec-warnings.ts. */
   readonly specWarnings: readonly {
     readonly kind: "field" | "unreceived" | "unsent" | "outside" | "mailbox";
     readonly name: string;
     readonly message: string;
     readonly location: Place | null;
   }[];
-  /** Why each action that was enabled in no state was not, as the end of a sentence; left out where it is not known. */
+  /** For each action that was never enabled: the reason, as the end of a sentence. Absent if not known. */
   readonly whyNever?: Readonly<Record<string, string>>;
   readonly seconds: number;
-  /** `diskBytes`: what the states take on disk, if they are there; then `bytesPerState` is about that. */
+  /** `diskBytes`: the size of the states on disk, if they are there. `bytesPerState` then refers to the disk. */
   readonly memory: {
     readonly peakBytes: number;
     readonly bytesPerState: number;
     readonly diskBytes?: number;
   };
-  /** Why a search stopped without a verdict: `states`, `depth`, `seconds`, `memory`, `interrupt`. */
+  /** Why the search stopped without a verdict; null if it did not stop early. */
   readonly stopped: {
     readonly by:
       | "states"
@@ -215,17 +212,17 @@ export interface SearchResult {
       | "bounds"
       | "disk";
     readonly message: string;
-    /** Which variables kept growing up to the end, and what to do about it; empty when none did. */
+    /** Names the variables that kept growing, with advice; empty if none did. */
     readonly growing: string;
-    /** By `bounds`: temporal properties, each with the bounds, budgets and constraints without which it might be broken. */
+    /** For `bounds`: the temporal properties that might be violated without the listed bounds and constraints. */
     readonly undecided?: readonly { readonly property: string; readonly bounds: readonly string[] }[];
-    /** The function of the spec that did not return, so that its thread was ended: `action Timeout`, `model()`. */
+    /** The spec's function that did not return, so that its thread was terminated: `action Timeout`, `model()`. */
     readonly unended?: string;
-    /** Networks for which there was no time to show that the messages of `m.ignore` are ignored. */
+    /** The networks whose `m.ignore` the audit had no time to check. */
     readonly unshown?: readonly string[];
   } | null;
   readonly failure: SearchFailure | null;
-  /** How states were left out, if any were: a trace is then perhaps not a shortest one. */
+  /** Set if the search skipped states. A trace may then not be the shortest. */
   readonly sampled?: Sample;
 }
 
@@ -240,7 +237,7 @@ export interface Progress {
   readonly memoryBytes: number;
   /** All states are known, and temporal properties are being decided. */
   readonly isDeciding?: boolean;
-  /** Which variables have kept growing, where a long search was looked at for that; else empty. */
+  /** Names the variables that keep growing in a long search; empty if there are none or the search is short. */
   readonly growing: string;
 }
 
@@ -251,29 +248,29 @@ export interface LoadedSpec {
 }
 
 /**
- * A spec that the first worker has yet to load. The function `prepare` of a module does it, and is given what `ask`
- * resolves to; see worker-thread.ts. The thread starts meanwhile.
+ * A spec that the first worker has yet to load, so that its thread can start before the spec is ready. The worker calls
+ * the function `prepare` of a module with the value of `ask`; see worker-thread.ts.
  */
 export interface UnloadedSpec {
-  /** URL of the module. */
+  /** The URL of the module that exports `prepare`. */
   readonly preparedBy: string;
   readonly ask: Promise<unknown>;
 }
 
 export interface SearchHooks {
-  /** Called with what `prepare` tells, once the spec is loaded. */
+  /** Called once the spec is loaded, with the data that `prepare` returned for the caller. */
   readonly onLoaded?: (told: unknown) => void;
   readonly onProgress?: (progress: Progress) => void;
-  /** Aborting ends the search with what it has so far (`stopped` by `interrupt`). */
+  /** Aborting ends the search with its results so far (`stopped` by `interrupt`). */
   readonly signal?: AbortSignal;
-  /** When the time of this search began, by `performance.now()`, if that was before the call. */
+  /** The `performance.now()` from which the search is timed, if that is before the call. */
   readonly startedAt?: number;
-  /** Resident memory of other processes that counts as this one's. */
+  /** Returns the resident memory of other processes that counts towards the memory limit. */
   readonly bytesBeside?: () => number;
-  /** What is to be known, as JSON, of the search that a checkpoint belongs to. */
+  /** JSON data that identifies the search. It is stored in each checkpoint. */
   readonly aboutCheckpoint?: unknown;
-  /** Called when the search was to go on from a checkpoint and begins anew. `why`: a clause. */
+  /** Called when the search restarts instead of resuming its checkpoint. `why` continues "the checkpoint ...". */
   readonly onBegunAnew?: (why: string) => void;
-  /** Called when a checkpoint cannot be written; the search goes on, unless `isOver`: then it is lost. */
+  /** Called when a checkpoint cannot be written. With `isOver` the search has ended, and its progress is lost. */
   readonly onCheckpointFailed?: (why: string, isOver: boolean) => void;
 }

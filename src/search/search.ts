@@ -1,6 +1,6 @@
 /**
- * Starts a search in worker threads and makes its result. No function of the spec runs in this thread, not even to
- * load it, so that whatever a spec does the limits are kept and a signal is heard (see watch.ts).
+ * Starts a search in worker threads and builds its result. This main thread never loads or evaluates the spec, so it
+ * can enforce the limits and react to signals whatever the spec does (see watch.ts).
  */
 
 import { setTimeout as timeout } from "node:timers/promises";
@@ -29,17 +29,17 @@ import { resultOf, withCauses } from "./summary.ts";
 import { Watch } from "./watch.ts";
 import type { FirstLoaded, WorkerData, WorkerMessage } from "./worker-thread.ts";
 
-/** How long threads may take to end that were told to. */
+/** How long to wait for terminated threads to exit. */
 const END_MS = 1000;
 
-/** The option goes before what is asked for each thread (Node.js, worker_threads, `resourceLimits`). */
+/** --max-old-space-size overrides the `resourceLimits` of each thread (Node.js documentation, worker_threads). */
 const NO_HEAP =
   "the values of a worker thread need more memory than Node.js gives them; set NODE_OPTIONS=--max-old-space-size=8000 or more MiB, or lower the bounds";
 
-/** The exit code of a thread whose module awaits what does not happen. */
+/** The exit code of a thread whose top-level `await` never settles. */
 const NEVER_LOADED = 13;
 
-/** The first rule that one worker saw broken, with its place in the order of all. */
+/** The first spec error that one worker found. `place` orders the errors of all workers. */
 interface PlacedRefusal {
   readonly place: number;
   readonly failure: SearchFailure;
@@ -49,7 +49,7 @@ function byPlace(a: PlacedRefusal, b: PlacedRefusal): number {
   return a.place - b.place || (a.failure.message < b.failure.message ? -1 : 1);
 }
 
-/** The first worker could not load the spec; `why` is what its preparation said. */
+/** The first worker could not load the spec. `why` is the reason that `prepare` returned. */
 export class RefusedSpec extends Error {
   override readonly name = "RefusedSpec";
   readonly why: unknown;
@@ -59,14 +59,14 @@ export class RefusedSpec extends Error {
   }
 }
 
-/** The spec's module awaits something that does not happen. */
+/** The spec's module awaits a promise that never settles. */
 export class NeverLoaded extends Error {
   override readonly name = "NeverLoaded";
 }
 
 /**
- * Searches, and resolves to what was found. Rejects when there is nothing to say of the model: with a RefusedSpec or
- * NeverLoaded, with what the spec threw outside of the functions that are called here, or as `ask` does.
+ * Runs a search. Rejects if there is no result: with a RefusedSpec, a NeverLoaded, an error that the spec threw outside
+ * the functions that the search calls, or the error of `ask`.
  */
 export async function search(
   spec: LoadedSpec | UnloadedSpec,
@@ -86,17 +86,17 @@ class Search {
   readonly #workers: Worker[] = [];
   #started = 0;
   readonly #finished = new Set<Worker>();
-  /** Numbers of the workers that have told all but causes. */
+  /** The numbers of the workers that have reported everything except causes. */
   readonly #reported = new Set<number>();
   #loaded: (FirstLoaded & { readonly memory: SharedMemory }) | null = null;
   #outcomes: Outcomes | null = null;
-  /** From all workers, so a variable may be listed more than once. */
+  /** The module variables that the spec has changed. Each worker reports its own, so there may be duplicates. */
   readonly #changes: OuterChange[] = [];
   /** Ordered by length, kind and name. */
   readonly #violations: Violation[] = [];
   #failure: SearchFailure | null = null;
   readonly #refusals: PlacedRefusal[] = [];
-  /** Set when workers did not end by themselves: the function of the spec that did not return, if it was one. */
+  /** Set if the workers had to be terminated. `unended`: the spec's function that did not return, if any. */
   #givenUp: { readonly unended: string | null } | null = null;
   readonly #ended: Promise<void>;
   #isOver = false;
@@ -134,7 +134,7 @@ class Search {
   }
 
   async #searchedWith(checkpoint: CheckpointOptions): Promise<SearchResult> {
-    // These load much of the engine, which this thread does not need otherwise.
+    // These modules are imported lazily, because they load much of the engine.
     const { isResumable } = await import("./checkpoint/checkpoint.ts");
     const { readManifest } = await import("./checkpoint/checkpoint-file.ts");
     const { CheckpointWriter } = await import("./checkpoint/checkpoint-writer.ts");
@@ -149,7 +149,7 @@ class Search {
       result = await this.#searched();
       return result;
     } finally {
-      // All that was stored is still there, whatever became of the workers.
+      // The shared memory outlives the workers, so a last checkpoint can be written even if they were terminated.
       await this.#checkpoints.end(result !== null && isResumable(result, this.#options.keepGoing));
     }
   }
@@ -177,7 +177,7 @@ class Search {
       );
     } finally {
       this.#watch.end();
-      // A thread that waits for the system, as in execSync(), ends when that answers.
+      // A thread that is blocked in a system call, as in execSync(), exits only when the call returns.
       await Promise.race([
         Promise.all(this.#workers.map((worker) => worker.terminate())),
         timeout(this.#watch.isHurried ? END_MS / 10 : END_MS, null, { ref: false }),
@@ -185,11 +185,9 @@ class Search {
     }
   }
 
-  // --- threads ---------------------------------------------------------------------------------------------
-
   /**
-   * What the values of one worker may take. Node.js ends a thread that needs more, by default some 4 GiB, and the search with it; so
-   * it is never less than --max-memory, which ends a search with what it has.
+   * The heap limit of a worker. Node.js kills a thread that exceeds it (about 4 GiB by default), and the results are
+   * lost. So the limit is at least --max-memory, which stops the search with its results so far.
    */
   get #heapMiB(): number {
     return Math.ceil(Math.max(this.#options.memoryBytesMax, getHeapStatistics().heap_size_limit) / 2 ** 20);
@@ -219,7 +217,7 @@ class Search {
           else this.#end(thrown);
         });
         thread.on("exit", (code) => {
-          // A spec may end its thread: the others would wait for it for ever, whatever the code.
+          // A spec may end its thread, with any exit code. The other workers would then wait for it for ever.
           if (this.#finished.has(thread)) return;
           if (code === NEVER_LOADED && this.#loaded === null) this.#end(new NeverLoaded());
           else this.#fail(`a worker thread ended with code ${code}`);
@@ -228,7 +226,7 @@ class Search {
     );
   }
 
-  /** So that there are so many, or all. */
+  /** Starts workers until there are `count`, or as many as the options allow. */
   #startUntil(count: number): void {
     if (this.#isOver) return;
     while (this.#started < Math.min(count, this.#options.workers)) this.#start(this.#started);
@@ -271,7 +269,7 @@ class Search {
         return;
       case "reported":
         this.#changes.push(...message.changes);
-        // Until all have, one may still tell of a broken rule.
+        // Until all workers have reported, one of them may still report a spec error.
         if (this.#reported.add(message.worker).size >= this.#taking) this.#watch.explaining = this.#reported;
         return;
       case "violation":
@@ -296,15 +294,15 @@ class Search {
     }
   }
 
-  /** All is told, perhaps but for causes. `atLimit`: those that lack were not looked for any longer. */
+  /** Ends the search when everything except perhaps causes is reported. `atLimit`: a limit cut the causes short. */
   #conclude(atLimit = false): void {
     if (atLimit) this.#cutShort();
-    // All workers have seen the same levels, so the first of all is the same whoever saw it.
+    // All workers have seen the same levels, so the first error does not depend on which worker found it.
     this.#failure ??= this.#refusals.sort(byPlace)[0]?.failure ?? null;
     this.#end();
   }
 
-  /** Causes that are not known yet are not told. */
+  /** Marks the violations whose causes have not arrived. */
   #cutShort(): void {
     for (const [at, violation] of this.#violations.entries())
       if (violation !== undefined && mayHaveCauses(violation))
@@ -318,7 +316,6 @@ class Search {
   }
 }
 
-/** Whether causes are still to come. */
 function mayHaveCauses({ kind, causes, ending }: Violation): boolean {
   return causes === undefined && ending === undefined && kind !== "deadlock";
 }

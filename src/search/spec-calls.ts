@@ -1,8 +1,8 @@
 /**
- * Which function of the spec each thread is in: written to shared memory, because a thread whose function never
- * returns can tell nothing. Each thread writes its own slot, the one that watches reads them all.
+ * Publishes in shared memory which of the spec's functions each thread is evaluating, because a thread whose function
+ * never returns cannot send a message. Each thread writes its own slot, and the watching thread reads all slots.
  *
- * A slot holds a count of what has begun and ended, the length of the name (0: in none), and the name in UTF-8.
+ * A slot holds a count of call starts and ends, the length of the name (0 outside a call), and the name in UTF-8.
  */
 
 const SLOT_BYTES = 256;
@@ -11,12 +11,9 @@ const COUNT = 0;
 const LENGTH = 1;
 const NAME_BYTE = 8;
 
-/** The shared memory for a number of threads. */
 export function callMemory(threads: number): SharedArrayBuffer {
   return new SharedArrayBuffer(threads * SLOT_BYTES);
 }
-
-// --- the thread that runs the spec -----------------------------------------------------------------------
 
 class CallWriter {
   readonly #words: Int32Array;
@@ -36,7 +33,7 @@ class CallWriter {
     }
     this.#name.set(encoded);
     this.#words[LENGTH] = encoded.length;
-    // Pairs with the loads of `CallReader`, which takes a name only if the count is the same before and after.
+    // Pairs with the load in `CallReader.look`, which reads the name when the count has changed.
     Atomics.add(this.#words, COUNT, 1);
   }
 
@@ -48,7 +45,7 @@ class CallWriter {
 
 let writer: CallWriter | null = null;
 
-/** From now on this thread writes what it is in to a slot. */
+/** Makes this thread publish its calls in slot `thread` from now on. */
 export function publishCalls(memory: SharedArrayBuffer, thread: number): void {
   writer = new CallWriter(memory, thread);
 }
@@ -61,7 +58,7 @@ export function callEnds(): void {
   writer?.ends();
 }
 
-/** Runs something of the spec, perhaps a promise, which is told by its name meanwhile. */
+/** Calls `run` and publishes `name` until it returns or, if it returns a promise, until that settles. */
 export function whileTold<T>(name: string, run: () => T): T {
   callBegins(name);
   let made: T | undefined;
@@ -73,16 +70,14 @@ export function whileTold<T>(name: string, run: () => T): T {
   }
 }
 
-// --- the thread that watches -------------------------------------------------------------------------------
-
 interface Seen {
   count: number;
-  /** When the count was seen first. */
+  /** When this count was first seen. */
   since: number;
   name: string | null;
 }
 
-/** Looks at all slots from time to time, and so knows what has not returned for how long. */
+/** Polls all slots, to find the calls that have not returned for a long time. */
 export class CallReader {
   readonly #memory: SharedArrayBuffer;
   readonly #words: Int32Array;
@@ -108,7 +103,7 @@ export class CallReader {
     }
   }
 
-  /** The function that a thread has been in for longest, if that is `ms` or more; of all threads, or of some. */
+  /** Returns the name of the longest call in `threads` (default: all), if it has lasted at least `ms`; else null. */
   unended(now: number, ms: number, threads?: ReadonlySet<number>): string | null {
     let longest: Seen | null = null;
     for (const [thread, seen] of this.#seen.entries()) {
@@ -118,11 +113,11 @@ export class CallReader {
     return longest?.name ?? null;
   }
 
-  /** A name that is torn, because the thread goes on meanwhile, is replaced at the next look. */
+  /** The name may be torn if the thread starts another call meanwhile. The next `look` replaces it. */
   #nameOf(thread: number): string | null {
     const length = this.#words[thread * SLOT_WORDS + LENGTH];
     if (length === 0) return null;
-    // A decoder takes no shared memory.
+    // TextDecoder does not accept shared memory.
     const name = new Uint8Array(this.#memory, thread * SLOT_BYTES + NAME_BYTE, length).slice();
     return new TextDecoder().decode(name);
   }

@@ -1,33 +1,31 @@
-/** What is said of a search that ended before it had a verdict: at a limit that was asked for, or for want of room. */
+/** The message for a search that stopped before it had a verdict, at a limit or because a table was full. */
 
 import { type Full, STOP } from "../engine/stop.ts";
 import type { SearchOptions, SearchResult } from "./result.ts";
 
-/** With more memory the tables do not get larger. */
+/** Above this --max-memory, the tables get no larger. */
 const TABLES_MEMORY_BYTES_MAX = 16 * 2 ** 30;
 
 interface Stop {
   readonly stop: number;
-  /** What there was no more room for, if that was it. */
+  /** The table that was full, if that is the reason. */
   readonly full: Full;
   readonly growing: string;
   /** The function of the spec that did not return, or null. */
   readonly unended: string | null;
-  /** Temporal properties that hold only because of bounds. */
   readonly undecided: readonly Undecided[];
-  /** See Outcomes. */
   readonly unshown?: readonly string[];
-  /** Orders of names that were tried, for each state that was generated. */
+  /** The permutations of scalarset members that symmetry reduction tried, per generated state. */
   readonly ordersTried: number;
 }
 
-/** A temporal property, and the bounds, budgets and constraints without which it might be broken. */
+/** A temporal property, and the bounds, budgets and constraints without which it might be violated. */
 export interface Undecided {
   readonly property: string;
   readonly bounds: readonly string[];
 }
 
-/** With so many most of the time goes into them. */
+/** From this many permutations per state on, symmetry reduction takes most of the time. */
 const ORDERS_MAX = 10;
 
 export function stoppedAt(

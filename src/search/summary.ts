@@ -1,4 +1,4 @@
-/** The result of a search, from what its workers told or, where they could not, from what they had counted. */
+/** Builds the result of a search from the workers' outcomes or, if they did not finish, from their counters. */
 
 import { FULL, STOP } from "../engine/stop.ts";
 import { CONTROL, type SharedMemory, STATS, total } from "../engine/store/memory.ts";
@@ -12,12 +12,12 @@ export interface Ended {
   /** Null when the search ended before the model was known. */
   readonly memory: SharedMemory | null;
   readonly actions: readonly string[];
-  /** Null when the workers did not come to their end. */
+  /** Null if the workers did not finish. */
   readonly outcomes: Outcomes | null;
   /** Ordered by length, kind and name. */
   readonly violations: readonly Violation[];
   readonly failure: SearchFailure | null;
-  /** Set when workers were ended: the function of the spec that did not return, if it was one. */
+  /** Set if the workers had to be terminated. `unended`: the spec's function that did not return, if any. */
   readonly givenUp: { readonly unended: string | null } | null;
 }
 
@@ -29,7 +29,7 @@ export function resultOf(
   const { control, outcomes, violations, givenUp } = ended;
   const failure = ended.failure ?? outcomes?.failure ?? null;
   const counted = outcomes ?? countedSoFar(ended);
-  // Workers that were ended had not repeated all that they would have to be sure.
+  // Terminated workers have not finished the audit, so the search counts as stopped.
   const stop =
     outcomes === null || givenUp !== null
       ? control[CONTROL.stoppedBy] || control[CONTROL.interrupt]
@@ -91,7 +91,7 @@ export function resultOf(
   };
 }
 
-/** A violation with what it goes back to: marked are the steps that decided, and the faults on the way there. */
+/** Adds causes to a violation, and marks as relevant the steps that decided it and the faults among its causes. */
 export function withCauses(violation: Violation, causes: readonly Cause[]): Violation {
   const { trace } = violation;
   const decided = new Set(
@@ -119,7 +119,7 @@ function countedSoFar({ control, memory, actions, failure }: Ended): Counted {
     levels: [],
     actions: {},
   };
-  // Of a model that failed nothing else is of use.
+  // After a failure, the levels and the coverage are of no use.
   if (failure !== null) return counted;
   const levels = Array.from({ length: control[CONTROL.levelCount] }, (_, at) => memory.levels[2 * at + 1]);
   const coverage = actions.map((name, at) => [

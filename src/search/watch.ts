@@ -1,10 +1,9 @@
 /**
- * Watches over a search from the thread that started it: limits of time and memory, the caller's signal, progress, and
- * whether there is enough to do for more workers.
+ * Monitors a search from the main thread: the limits of time and memory, the caller's signal, progress, and whether
+ * there is enough work for more workers. The main thread never evaluates the spec, so the spec cannot block it.
  *
- * A limit or a signal asks the workers to end, which they do at their next barrier with all that they know. What
- * cannot end so is given up: at once where a function of the spec does not return, else when it takes long. No
- * function of the spec runs in this thread, so that nothing keeps it from looking.
+ * A limit or a signal asks the workers to stop, which they do at their next barrier, with all their results. If they do
+ * not, the watch gives up on them: soon if a spec's function does not return, otherwise after a grace period.
  */
 
 import { STOP } from "../engine/stop.ts";
@@ -14,45 +13,45 @@ import { PHASE } from "./phase.ts";
 import type { SearchHooks, SearchOptions } from "./result.ts";
 import { CallReader } from "./spec-calls.ts";
 
-/** How often time and memory are looked at, and how often progress is told. */
+/** The intervals at which the limits are checked and progress is reported. */
 const LOOK_MS = 50;
 const PROGRESS_MS = 250;
 
-/** Another worker is worth its start, and its cold code, for so much work that is left. */
+/** Each this many seconds of remaining work justify one more worker, with its start-up and JIT warm-up. */
 const WORKER_SECONDS = 4;
 
-/** A search spends about so long on warming up, which says nothing about the work that is left. */
+/** A search spends about this long on warming up, which says nothing about the remaining work. */
 const WARM_SECONDS = 3;
 
-/** Workers can share a level of so many states. */
+/** A level with this many states is wide enough for several workers. */
 const WIDE = 1000;
 
-/** What is done for temporal properties before they are decided. */
+/** The phases that decide temporal properties. */
 const DECIDING: ReadonlySet<number> = new Set([PHASE.count, PHASE.trim, PHASE.follow, PHASE.fairScc]);
 
-/** How long workers may take to end by themselves, and after how long a function of the spec is said not to return. */
+/** The time that workers get to stop by themselves, and the time after which a spec's function counts as stuck. */
 const END_MS = 500;
 const CALL_GRACE_MS = 1000;
 
-/** The same for the engine, as where a state has very many orders of its names. */
+/** The time after which the engine counts as stuck, e.g. on a state with very many permutations to try. */
 const ENGINE_GRACE_MS = 2000;
 
-/** The same after an interrupt, which must end the process within two seconds unless a checkpoint is written. */
+/** The grace period after an interrupt, which must end the process within 2 s unless a checkpoint is written. */
 const INTERRUPT_GRACE_MS = 1250;
 
-/** The same while all states are encoded or indexed anew: so long, or this share of the time until then. */
+/** The grace period while states are re-encoded or reindexed: the larger of this time and this share of the run. */
 const ROOM_GRACE_MS = 10_000;
 const ROOM_GRACE_SHARE = 0.25;
 
 export interface Watched {
   readonly control: Int32Array;
-  /** Where threads say which function of the spec they are in. */
+  /** The shared memory of spec-calls.ts. */
   readonly calls: SharedArrayBuffer;
-  /** `unended`: the function that does not return, or null. */
+  /** Terminates the workers. `unended`: the spec's function that does not return, or null. */
   readonly giveUp: (unended: string | null) => void;
-  /** All that must be told is, and what else there is takes too long. `atLimit`: a limit ended it. */
+  /** Ends a search that has its verdict, because finding causes takes too long. `atLimit`: a limit was reached. */
   readonly conclude: (atLimit: boolean) => void;
-  /** There is enough to do for so many. */
+  /** Asks for `count` workers in total. */
   readonly useWorkers: (count: number) => void;
 }
 
@@ -69,19 +68,18 @@ export class Watch {
   #peakBytes = 0;
   #reportedAt = 0;
   readonly #levels: number[] = [];
-  /** See Progress. */
   growing = "";
-  /** That the search took in other processes, before it went on in this one. */
+  /** The time that the search took in earlier processes, before it was resumed. */
   secondsBefore = 0;
-  /** The workers, once the verdict is known and only causes are looked for. Others may still be loading the spec. */
+  /** The participating workers, once they only look for causes; null before. Others may still be loading the spec. */
   explaining: ReadonlySet<number> | null = null;
-  /** When the audit at the end of the search was seen to have begun. */
+  /** When the watch first saw the audit phase. */
   #auditedAt: number | null = null;
-  /** Since when causes are looked for. */
+  /** When the watch first saw that the workers only look for causes. */
   #explainingSince: number | null = null;
-  /** When the search was asked to end. */
+  /** When the search was first asked to stop. */
   #askedAt: number | null = null;
-  /** The limit that was reached last. Workers that work out a trace are not told of it. */
+  /** The last limit that was reached. Workers that are building a trace are not stopped by it. */
   #limit: number = STOP.none;
 
   constructor(watched: Watched, options: SearchOptions, hooks: SearchHooks) {
@@ -103,7 +101,7 @@ export class Watch {
     return this.secondsBefore + (performance.now() - this.#started) / 1000;
   }
 
-  /** Whether the user has interrupted, and no checkpoint needs the workers to end in order. */
+  /** Whether the user has interrupted, and no checkpoint requires an orderly stop. */
   get isHurried(): boolean {
     return this.#hooks.signal?.aborted === true && this.#options.checkpoint === undefined;
   }
@@ -113,7 +111,7 @@ export class Watch {
     this.#hooks.signal?.removeEventListener("abort", this.#onAbort);
   }
 
-  /** From now on there is progress to tell. */
+  /** Starts the progress reports. */
   begin(memory: SharedMemory): void {
     this.#memory = memory;
     this.#usageBefore = process.cpuUsage();
@@ -131,7 +129,7 @@ export class Watch {
     if (this.explaining !== null && this.#calls.unended(now, CALL_GRACE_MS, this.explaining) !== null)
       return this.#watched.conclude(false);
     if (this.explaining !== null) this.#explainingSince ??= now;
-    // A trace with hundreds of steps may take minutes to explain. Its causes have a second after a limit.
+    // Finding the causes in a trace with hundreds of steps may take minutes. After a limit, they get one second.
     if (
       this.#askedAt !== null &&
       this.#explainingSince !== null &&
@@ -148,13 +146,13 @@ export class Watch {
   }
 
   /**
-   * Estimates the work of all workers together: for the states that are known and, while levels are wide and growing, as much
-   * again as was done. It counts processor time, so that a busy machine changes nothing.
+   * Estimates the remaining processor time: the cost of the queued states and, while levels are wide and growing, the
+   * time spent so far once more. Processor time makes the estimate independent of the load on the machine.
    */
   #secondsLeft(memory: SharedMemory): number {
     const expanded = total(memory, STATS.expanded);
     if (memory.control[CONTROL.explored] !== 0 || expanded === 0) return 0;
-    // Memory was full of states, and there is more to do with those on disk than to expand them.
+    // A search that has outgrown memory is large, and its files need work besides the expansion of states.
     if (memory.control[DISK.onDisk] !== 0) return Number.POSITIVE_INFINITY;
     const { user, system } = process.cpuUsage(this.#usageBefore);
     const seconds = (user + system) / 1e6;
@@ -168,7 +166,7 @@ export class Watch {
     return this.#watched.control[CONTROL.phase] === PHASE.audit;
   }
 
-  /** How long the audit at the end has gone on since the search was asked to end. */
+  /** Returns how long the audit phase has run since the search was asked to stop. */
   #auditedFor(now: number): number {
     if (!this.#isAuditing || this.#auditedAt === null || this.#askedAt === null) return 0;
     return now - Math.max(this.#auditedAt, this.#askedAt);
@@ -185,7 +183,7 @@ export class Watch {
     this.#askedAt ??= now;
     this.#limit = reason;
     if (control[CONTROL.interrupt] !== STOP.none) return;
-    // Once something is found, a limit leaves the time to work out its trace. The audit may find a little more before it ends.
+    // After the exploration, a limit does not stop the building of traces. It stops the audit after a grace period.
     if (control[CONTROL.explored] === 0 || this.#auditedFor(now) > CALL_GRACE_MS)
       control[CONTROL.interrupt] = reason;
   }
@@ -211,7 +209,7 @@ export class Watch {
     }
     if (control[CONTROL.explored] !== 0) {
       if (this.#hooks.signal?.aborted !== true) return;
-      // Whoever interrupts a run does not wait for a trace that takes long.
+      // A user who interrupts the run does not want to wait for a slow trace.
       if (now - askedAt > CALL_GRACE_MS) this.#onAbort();
     }
     const makesRoom = control[CONTROL.makingRoom] !== 0 || control[CONTROL.reindex] !== 0;
@@ -227,7 +225,7 @@ export class Watch {
     const { control } = memory;
     const distinct = total(memory, STATS.distinct);
     const depth = Math.max(0, control[CONTROL.depth]);
-    // A worker writes how wide a level is before it announces the level.
+    // A worker writes the width of a level before it publishes the new depth.
     for (let at = this.#levels.length; at <= depth && memory.levels[2 * at + 1] > 0; at++)
       this.#levels.push(memory.levels[2 * at + 1]);
     onProgress({

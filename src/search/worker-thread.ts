@@ -1,6 +1,6 @@
 /**
- * Entry of a worker thread: loads the spec, runs the worker's program, tells what came of it. The first worker also
- * reserves the memory that all share, because only who has loaded the spec knows what it needs.
+ * The entry point of a worker thread: loads the spec, runs the WorkerProgram and posts its results. The first worker
+ * also reserves the shared memory, because the sizes depend on the loaded model.
  */
 import { once } from "node:events";
 import { parentPort, workerData } from "node:worker_threads";
@@ -35,49 +35,49 @@ import { memoryNeeds, WorkerProgram } from "./worker.ts";
 export type WorkerMessage =
   | { readonly type: "loaded"; readonly loaded: FirstLoaded }
   | { readonly type: "refused"; readonly why: unknown }
-  /** For checkpoints; after "loaded". */
+  /** For the checkpoint writer; sent after "loaded". */
   | { readonly type: "schema"; readonly schema: CheckpointSchema }
-  /** The search was to go on from a checkpoint, and begins. */
+  /** The search restarts instead of resuming its checkpoint. */
   | { readonly type: "restart"; readonly why: string }
   | { readonly type: "growing"; readonly growing: string }
   | { readonly type: "outcomes"; readonly outcomes: Outcomes }
   | { readonly type: "violation"; readonly place: number; readonly violation: Violation }
-  /** This worker has told all that the verdict rests on; causes may follow. */
+  /** This worker has reported everything that the verdict depends on. Causes may follow. */
   | { readonly type: "reported"; readonly worker: number; readonly changes: readonly OuterChange[] }
   | { readonly type: "causes"; readonly place: number; readonly causes: readonly Cause[] }
-  /** The first rule that one worker saw broken; the first of all workers is told. */
+  /** The first spec error that this worker found. The main thread reports the first of all workers. */
   | { readonly type: "refusal"; readonly place: number; readonly failure: SearchFailure }
   | { readonly type: "split"; readonly plans: Plans }
   | { readonly type: "finished" }
   | { readonly type: "capacity"; readonly full: Full }
   | { readonly type: "failed"; readonly failure: SearchFailure };
 
-/** What the first worker found out, for the other workers and for whoever started the search. */
+/** The data that the first worker sends after loading, for the main thread and the other workers. */
 export interface FirstLoaded {
   readonly spec: LoadedSpec;
   readonly buffers: MemoryBuffers;
   /** Names of the actions, in the order in which workers count them. */
   readonly actions: readonly string[];
   readonly told: unknown;
-  /** Whether the spec allows one worker only. */
+  /** Whether the spec needs the ordered search, which has only one worker. */
   readonly isOrdered: boolean;
 }
 
-/** What the starting thread hands over. */
+/** The data that the main thread passes to a new worker. */
 export interface WorkerData {
-  /** The first worker alone may get one that is not loaded; what to ask `prepare` is its first message. */
+  /** Only the first worker may get an unloaded spec. Its first message is then the argument for `prepare`. */
   readonly spec: LoadedSpec | Pick<UnloadedSpec, "preparedBy">;
   readonly options: SearchOptions;
   readonly worker: number;
-  /** The region of control words, which is there before the others. */
+  /** The control region, which exists before the other regions. */
   readonly control: SharedArrayBuffer;
-  /** Where threads say which function of the spec they are in. */
+  /** The shared memory of spec-calls.ts. */
   readonly calls: SharedArrayBuffer;
   /** Null for the first worker. */
   readonly buffers: MemoryBuffers | null;
 }
 
-/** What `prepare` of an UnloadedSpec's module gives. */
+/** The result of the function `prepare` of an UnloadedSpec. */
 export type Prepared =
   | { readonly spec: LoadedSpec; readonly model: Model; readonly told: unknown }
   | { readonly refused: unknown };
@@ -87,7 +87,7 @@ const post = (message: WorkerMessage): void => parentPort!.postMessage(message);
 
 /** Null until the spec is loaded. */
 let model: Model | null = null;
-/** Of the first worker: the model once more, from a copy of the module. */
+/** A second instance of the model, from a copy of the module. Only the first worker has one. */
 let copy: Model | null = null;
 
 async function load(spec: LoadedSpec): Promise<Model> {
@@ -101,7 +101,7 @@ async function load(spec: LoadedSpec): Promise<Model> {
   );
 }
 
-/** Its functions are asked about states that others have been asked about before. */
+/** Loads the model for the cross-check, with module variables that the search's evaluations cannot have changed. */
 async function loadCopy(spec: LoadedSpec): Promise<Model> {
   mute(true);
   try {
@@ -123,7 +123,7 @@ async function prepare(spec: WorkerData["spec"]): Promise<Prepared> {
   return prepared;
 }
 
-/** Null when the spec is refused. */
+/** Loads the model and returns the shared memory; null if the spec is refused. */
 async function begin(): Promise<SharedMemory | null> {
   if (setup.buffers !== null) {
     model = splitModel(await load(setup.spec as LoadedSpec), setup.options.plans);
@@ -175,8 +175,8 @@ try {
     program.run();
     post({ type: "reported", worker, changes: outerChanges() });
     program.reportCauses();
-    // A promise that the spec left rejected, or a timer that is due, ends the thread now, so that this does not depend
-    // on who is first.
+    // Yield to the event loop, so that an unhandled rejection or a due timer of the spec always fails the thread before
+    // it reports "finished".
     await new Promise((resume) => setTimeout(resume));
     post({ type: "finished" });
   }

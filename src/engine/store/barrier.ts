@@ -1,9 +1,9 @@
 /**
- * The barrier at which all workers meet. The last to arrive runs the serial section, in which it alone touches shared
- * memory, and then lets the others go on.
+ * The barrier at which all workers meet. The last worker to arrive runs the serial section, in which no other worker
+ * touches shared memory, and then releases the others.
  *
- * Workers may join later. They wait until a serial section admits them, and go on with the others when it ends. The
- * number of workers that take part changes at no other time.
+ * A worker may join later. It waits until a serial section admits it, and continues with the others when that section
+ * ends. The number of participating workers changes at no other time.
  */
 import { CONTROL } from "./memory.ts";
 
@@ -14,7 +14,7 @@ export class Barrier {
   /** Whether the search begins without this worker, which must then call `join`. */
   readonly isLate: boolean;
 
-  /** `together`: the number of workers that begin; `worker`: the number of this one among them. */
+  /** `together`: the number of workers that start the search. `worker`: this worker's number. */
   constructor(control: Int32Array, together: number, worker: number) {
     this.#control = control;
     this.#together = together;
@@ -27,7 +27,7 @@ export class Barrier {
     return this.#together + this.#control[CONTROL.joined];
   }
 
-  /** This worker's number among them, from 0. */
+  /** This worker's number among the workers that take part, from 0. */
   get rank(): number {
     return this.#rank;
   }
@@ -51,7 +51,7 @@ export class Barrier {
     while (Atomics.load(control, CONTROL.round) === round) Atomics.wait(control, CONTROL.round, round);
   }
 
-  /** Admits all workers that have asked to join: they take part from the next round on. Serial. */
+  /** Admits all workers that have asked to join, from the next round on. Call it in the serial section. */
   admit(): void {
     const control = this.#control;
     control[CONTROL.joinedAt] = control[CONTROL.round] + 1;
@@ -59,10 +59,7 @@ export class Barrier {
     control[CONTROL.joined] = Atomics.load(control, CONTROL.joining);
   }
 
-  /**
-   * Called instead of the first `meet` by a worker that comes later. Asks the others to meet, waits until a serial
-   * section admits this worker, and goes on with them.
-   */
+  /** Replaces the first `meet` for a late worker: asks the others to pause, and waits until it is admitted. */
   join(): void {
     const control = this.#control;
     const before = Atomics.add(control, CONTROL.joining, 1);

@@ -1,15 +1,15 @@
 /**
- * A table from two words to a few words, shared by all workers: remembered results.
+ * A cache that maps two words to a few words, shared by all workers.
  *
- * Open addressing with linear probing in entries of `stride` words: the first key plus 1, the second key with its bits inverted,
- * the values. An entry is claimed by swapping its first word from 0 to BUSY, filled, and published by
- * storing the key; a reader that meets a busy entry treats it as absent and computes the result itself.
- * Everything here can be forgotten at a barrier: results are recomputed.
+ * Open addressing with linear probing. An entry has `stride` words: the first key plus 1, the second key with its bits
+ * inverted, and the values. A writer claims an entry by swapping its first word from 0 to BUSY, fills it, and publishes
+ * it by storing the key. A reader treats a busy entry as absent and computes the result itself. Any barrier may empty
+ * the cache.
  */
 
 const BUSY = -1;
 
-/** The header holds: slots in use, entries, whether there should be more room, and how often the table was emptied. */
+/** `version` counts how often the table was emptied. */
 const HEADER = { slots: 0, entries: 1, needsResizing: 2, version: 3 } as const;
 
 function hashKeys(first: number, second: number): number {
@@ -23,7 +23,7 @@ export class Memo {
   readonly words: Int32Array;
   readonly stride: number;
   readonly #header: Int32Array;
-  /** Slots, less one. */
+  /** The number of slots minus 1. */
   mask = 0;
 
   constructor(words: Int32Array, stride: number, header: Int32Array) {
@@ -32,7 +32,7 @@ export class Memo {
     this.#header = header;
   }
 
-  /** Serial. */
+  /** Empties the table. Runs in the serial section. */
   reset(slots: number): void {
     this.words.fill(0, 0, Math.max(slots, this.#header[HEADER.slots]) * this.stride);
     this.#header[HEADER.slots] = slots;
@@ -40,7 +40,7 @@ export class Memo {
     this.#header[HEADER.version]++;
   }
 
-  /** Changes when entries may have been forgotten. */
+  /** Changes whenever entries may have been evicted. */
   get version(): number {
     return this.#header[HEADER.version];
   }
@@ -54,7 +54,7 @@ export class Memo {
     return this.#header[HEADER.needsResizing] === 1;
   }
 
-  /** The position of the entry's first value, or -1. */
+  /** Returns the position of the entry's first value, or -1 if there is no entry. */
   find(first: number, second: number): number {
     const { words, stride } = this;
     const { mask } = this;
@@ -69,8 +69,8 @@ export class Memo {
   }
 
   /**
-   * Returns the first value of an entry, or 0; for tables in which no value is 0. It reads without `Atomics`. Each word of
-   * an entry is 0 until it has its content, so an entry that another worker is writing counts as absent.
+   * Returns the first value of an entry, or 0 if there is none; for tables in which no value is 0. It needs no
+   * `Atomics`: each word is 0 until it is written, so an entry that another worker is writing counts as absent.
    */
   peek(first: number, second: number): number {
     const { words, stride, mask } = this;
@@ -83,7 +83,7 @@ export class Memo {
     }
   }
 
-  /** Remembers values for the keys; does nothing when the table is too full (a pause then makes room). */
+  /** Caches values for the keys. Does nothing if the table is too full; the next barrier then makes room. */
   put(first: number, second: number, values: ArrayLike<number>): void {
     const { words, stride } = this;
     const header = this.#header;
@@ -110,7 +110,7 @@ export class Memo {
     }
   }
 
-  /** Serial: more slots, keeping the entries if the region allows, else forgetting them. */
+  /** Grows the table, or empties it if the region has no room for that. Runs in the serial section. */
   makeRoom(): void {
     const { words, stride } = this;
     const header = this.#header;

@@ -1,58 +1,51 @@
 /**
  * The memory that worker threads share, as typed arrays over SharedArrayBuffers.
  *
- * Every region is reserved once, at the largest size that it may ever need. The operating system commits its pages when
- * they are first touched. Structures grow inside their region and are never moved. Nothing here knows what is stored.
- * The thread that starts a search creates the regions and hands them to the workers.
+ * Every region is reserved once, at the largest size that it may need. The operating system commits its pages when they
+ * are first touched. Structures grow inside their region and never move. The first worker reserves the regions.
  */
 
-/** Words of the control region. Each is written with Atomics, or in a serial section of the barrier. */
+/** The control words of the engine and the worker loop. Each is written with Atomics or in the serial section. */
 export const CONTROL = {
-  /** Barrier: workers that have arrived, and the round that they wait to end. */
+  /** Barrier: the number of workers that have arrived, and the number of the current round. */
   arrived: 0,
   round: 1,
-  /** A worker asks all others to come to the barrier before the level ends. */
+  /** 1 if a thread asks all workers to come to the barrier before the level ends. */
   pause: 2,
   /** Why the search has to end early; see engine/stop.ts. Written by any thread. */
   interrupt: 3,
-  /** The current level is the range [levelStart, levelEnd) of root ids; levelNext is the next to expand. */
+  /** The workers expand the state ids in [levelStart, levelEnd); levelNext is the first id that is not claimed. */
   levelStart: 4,
   levelEnd: 5,
   levelNext: 6,
   depth: 7,
   phase: 8,
-  /** Counted up when the layout, or the groups of transitions, have changed. */
+  /** Incremented when the layout of states, or the grouping of transitions, changes. */
   layoutVersion: 24,
   groupVersion: 25,
   groupsGrew: 27,
   readsGrew: 28,
   layoutOverflow: 29,
   chunk: 34,
-  /** States put off until after the barrier, over all workers. */
+  /** The number of states that all workers together have deferred until after the barrier. */
   postponed: 41,
   levelCount: 43,
-  /** Number of reads of properties that were noted. */
+  /** The number of reads by properties that have been recorded. */
   readsNoted: 46,
-  /** The indexes that all workers rebuild, each its share, as bits: 1 for roots, 2 for inner pairs. */
+  /** The indexes that the workers must rebuild, as bits: 1 for roots, 2 for inner pairs. */
   reindex: 47,
-  /** The spec was seen to break a rule; see engine/evaluation/spec-errors.ts. */
+  /** Set when a worker has found a spec error; see engine/evaluation/spec-errors.ts. */
   refused: 66,
-  /** 1 if an action, and no delivery, was seen to return the state that it was given. */
+  /** 1 if an action other than a delivery has returned its input state. */
   returnedSame: 71,
-  /** Tells which table has no more room, if that ends the search; see FULL in engine/stop.ts. */
+  /** The table that is full, if that ends the search; see FULL in engine/stop.ts. */
   full: 59,
-  /**
-   * 1 when the exploration is over, and the reason if it ended early. From then on `interrupt` is about the marking
-   * passes.
-   */
+  /** 1 after the exploration. `stoppedBy` then says why it ended early, and `interrupt` applies to later phases. */
   explored: 60,
   stoppedBy: 61,
-  /** 1 while a serial section makes room, which may take long. */
+  /** 1 while tables grow or state files are in use. Both may take long, so the watch waits longer. */
   makingRoom: 62,
-  /**
-   * Barrier: the number of workers that have asked to join, the number of those that take part, and the round since
-   * which they do.
-   */
+  /** Barrier: how many late workers have asked to join, how many were admitted, and the round when they start. */
   joining: 63,
   joined: 64,
   joinedAt: 65,
@@ -75,13 +68,10 @@ export function controlRange<Words extends Record<string, number>>(
   return Object.fromEntries(words);
 }
 
-/**
- * Tables that keep words about themselves, each in a cache line of its own. Only the table knows what its words mean.
- */
+/** The tables that have a header. Each header fills one cache line, and only its table interprets it. */
 const TABLES = ["roots", "inner", "parts", "renames", "effects", "operations", "tree", "treeEdges"] as const;
 export const HEADER_WORDS = 16;
 
-/** Returns the words that a table keeps about itself. */
 export function headerOf(
   { headers }: Pick<SharedMemory, "headers">,
   table: (typeof TABLES)[number],
@@ -90,7 +80,7 @@ export function headerOf(
   return headers.subarray(at, at + HEADER_WORDS);
 }
 
-/** The numbers that each worker counts, in its own row of Float64 numbers. */
+/** The offsets in a worker's row of `stats`. From `first` on, each action has two counters: enabled and generated. */
 export const STATS = {
   generated: 0,
   distinct: 1,
@@ -105,7 +95,7 @@ export function statsOf({ stats, statsStride }: SharedMemory, worker: number): F
   return stats.subarray(worker * statsStride, (worker + 1) * statsStride);
 }
 
-/** Returns the sum of one counter over all workers. */
+/** Returns the sum of one counter of STATS over all workers. */
 export function total({ stats, statsStride }: SharedMemory, at: number): number {
   let sum = 0;
   for (let row = at; row < stats.length; row += statsStride) sum += stats[row];
@@ -114,7 +104,6 @@ export function total({ stats, statsStride }: SharedMemory, at: number): number 
 
 export interface SharedMemory {
   readonly control: Int32Array;
-  /** See headerOf. */
   readonly headers: Int32Array;
   /** One row of `statsStride` numbers for each worker. */
   readonly stats: Float64Array;
@@ -124,10 +113,10 @@ export interface SharedMemory {
   readonly rootIndex: Int32Array;
   readonly inner: Int32Array;
   readonly innerIndex: Int32Array;
-  /** Records of parts; the index points into it. */
+  /** The encoded parts; `partIndex` points into it. */
   readonly arena: Int32Array;
   readonly partIndex: Int32Array;
-  /** For each part kind: the count of parts, then chunks of the directory from id to record. */
+  /** For each state variable: the number of its parts, and the chunks that map a part id to its place in `arena`. */
   readonly partCounts: Int32Array;
   readonly partChunks: Int32Array;
   readonly effects: Int32Array;
@@ -136,13 +125,11 @@ export interface SharedMemory {
   readonly treeEdges: Int32Array;
   readonly operations: Int32Array;
   readonly renames: Int32Array;
-  /**
-   * For traces: a byte for each state, one more than the fewest faults on the way to the target; 0 if it is not marked.
-   */
+  /** A byte for each state: 1 + the fewest faults on a shortest path to the violation; 0 if it is on no such path. */
   readonly marks: Uint8Array;
-  /** The search for fair cycles keeps its notes on each state here; see search/temporal. Small if there is no such search. */
+  /** The liveness data of each state; see search/liveness/nodes.ts. Small if the model has no temporal property. */
   readonly nodes: Int32Array;
-  /** Small shared tables of the model: reads of instances and properties, bits of part kinds, flags. */
+  /** Small tables of the model: the slots that actions and properties read, the bit widths of variables, flags. */
   readonly tables: Int32Array;
   /** For each depth: the first state id of the level, and the number of its states. */
   readonly levels: Int32Array;
@@ -150,23 +137,22 @@ export interface SharedMemory {
   readonly saved: Int32Array;
   /** The list of state files, as doubles; see search/disk/state-files.ts. */
   readonly files: Int32Array;
-  /** For each worker: where each partition begins among the states that it has grouped. */
+  /** For each worker: the offset of each partition among the states that the worker has grouped for a state file. */
   readonly groupStarts: Int32Array;
-  /** Hashes of runs that were counted; see guard/audit/audit-plan.ts. */
+  /** Hashes of the evaluations that the audit has counted; see guard/audit/audit-plan.ts. */
   readonly audited: Int32Array;
-  /** For each worker: the number of states of the level that it has put off until after the barrier, and their ids. */
+  /** For each worker: the number of states that it has deferred until after the barrier, then their ids. */
   readonly deferred: Int32Array;
 }
 
 const GIB = 2 ** 30;
 const LEVELS_MAX = 2 ** 20;
-/** Words at the start of the effects region that each worker has for entries that are not remembered. */
+/** Each worker has this many words at the start of `effects`, for transitions that are not cached. */
 export const SCRATCH_WORDS = 2 ** 18;
-/** Slots for the hashes of counted runs. */
 export const AUDITED_SLOTS = 2 ** 20;
-/** Words for the states that one worker puts off: at most a batch and its share of the level. */
+/** Room for the states that one worker defers: at most a batch and the ids that the worker has claimed. */
 export const DEFERRED_WORDS = 2048;
-/** Words for the states that all workers put off together, if there are not very many workers. */
+/** Room in a savepoint for the deferred states of all workers. It suffices unless there are very many workers. */
 const DEFERRED_MAX = 2 ** 16;
 export const PART_CHUNK = 1024;
 export const PART_CHUNKS_MAX = 65_536;
@@ -190,25 +176,24 @@ function powerOfTwoBelow(bytes: number): number {
   return 2 ** Math.floor(Math.log2(bytes));
 }
 
-/** A model needs this much shared memory beyond what every search needs. */
+/** The model's needs for shared memory, beyond those of every search. */
 export interface MemoryNeeds {
-  /** Numbers that each worker counts. */
   readonly statsPerWorker: number;
   readonly stateVariables: number;
   readonly tableWords: number;
-  /** Words of the roots of the decision trees, which are never forgotten. */
+  /** Words for the roots of the decision trees, which are never evicted. */
   readonly rootWords: number;
   /** Words of `nodes` for each state. */
   readonly nodeWords: number;
-  /** Words about the files of a search on disk, and words where it groups states; 0 if all states stay in memory. */
+  /** Words for `files` and for `groupStarts`; 0 if all states stay in memory. */
   readonly fileWords: number;
   readonly groupWords: number;
 }
 
 /**
- * The largest share of the memory that each region may take. In memory the shares add up to more than the whole, so
- * that the region that fills first can use what others leave; the search ends when there is no more. A search on disk
- * goes on for as long as it likes, so there all full regions must fit together.
+ * The largest share of the memory that each region may take. For a search in memory the shares add up to more than 1,
+ * so that the region that fills first can use what the others leave; the search stops when memory runs out. A search on
+ * disk must not stop, so all its regions must fit in memory when they are full.
  */
 const SHARES = {
   inMemory: { states: 1, index: 0.5, parts: 0.5, effects: 0.25, others: 0.125, results: 0.25 },
@@ -260,10 +245,7 @@ export function reserveMemory(
   };
 }
 
-/**
- * The buffers that are sent to another thread. Typed arrays are not sent: a clone of one over more than 4 GiB loses its
- * length.
- */
+/** SharedMemory in the form that is sent to a thread. A cloned typed array over more than 4 GiB loses its length. */
 export type MemoryBuffers = {
   readonly [K in keyof SharedMemory]: SharedMemory[K] extends number ? number : SharedArrayBuffer;
 };

@@ -1,33 +1,33 @@
 /**
- * An insert-only table of pairs of words, shared by all workers: pair -> id, and id -> pair.
+ * An insert-only table of pairs of words, shared by all workers: pair -> id, and id -> pair. Ids are below 2^31.
  *
- * Pairs stand in an append-only array, two words each; an id is a position there. The index is derived
- * data: a slot holds id + 1 in its low bits and bits of the hash above them, is searched by linear probing,
- * and is rebuilt in place at a barrier to grow. After Laarman, van de Pol, Weber, "Boosting multi-core
- * reachability performance with shared hash tables", FMCAD 2010, and "Parallel recursive state
- * compression for free", SPIN 2011. No deletion. Ids below 2^31.
+ * The pairs are in an append-only array, and an id is a position in it. The index is derived data with linear probing:
+ * a slot holds id + 1 in its low bits and a tag from the hash above them. To grow, the index is rebuilt in place at a
+ * barrier. After Laarman, van de Pol, Weber, "Boosting multi-core reachability performance with shared hash tables",
+ * FMCAD 2010, and "Parallel recursive state compression for free", SPIN 2011.
  *
- * Threads: a worker writes a pair at an id that it alone holds, then publishes the id by swapping a slot
- * from 0; a worker that reads the id from the slot sees the pair, because the swap and the load are sequentially
- * consistent. A worker that loses a swap keeps its id for its next insertion. Before a batch of insertions a
- * worker reserves room for them, so that however large the batches of however many workers are, the index has
- * grown before it is full.
+ * A worker writes a pair at an id that it owns, then publishes the id by swapping a slot from 0. A worker that reads
+ * the id from the slot sees the pair, because the swap and the load are sequentially consistent. The loser of a swap
+ * keeps its id for its next insertion. Workers reserve room before each batch, so the index grows before it is full,
+ * whatever the number of workers and the size of their batches.
+ *
+ * `reset`, `restore`, `clear`, `truncate`, `wipe`, `grow`, `planGrowth` and `rebuild` need the serial section.
  */
 import { beginningOf } from "./savepoint.ts";
 
 /** At most this share of the slots is used before the index grows. */
 const LOAD_MAX = 0.75;
 
-/** An index of so many slots is cleared in no time. */
+/** `clear` does not shrink an index of up to this many slots, because zeroing it is cheap. */
 const SLOTS_SHRUNK = 2 ** 20;
 
-/** At most this share is promised to batches that are under way meanwhile. */
+/** Used and reserved slots together may take at most this share of the index. */
 const RESERVED_MAX = 0.9;
 
-/** A search on disk empties a table at this share of what it could hold. */
+/** A search on disk empties a table at this share of its capacity. */
 const ROOM = 0.9;
 
-/** Pairs whose slots are read together when an index is made anew. */
+/** A rebuild of the index prefetches the slots of this many pairs at once. */
 const INDEXED_TOGETHER = 256;
 
 export function hashPair(left: number, right: number): number {
@@ -39,7 +39,7 @@ export function hashPair(left: number, right: number): number {
   return hash ^ (hash >>> 16);
 }
 
-/** The header holds: ids handed out, slots in use, insertions that are promised room, and that were refused it. */
+/** `count`: ids handed out. `reserved`: insertions that have reserved room. `wanted`: insertions that were refused. */
 const HEADER = { count: 0, slots: 1, reserved: 2, wanted: 3 } as const;
 
 export class PairTable {
@@ -55,7 +55,7 @@ export class PairTable {
   chunk = 1;
   /** Set when the index should grow: the caller asks for a pause at the end of its batch. */
   wantsGrowth = false;
-  /** Whether the last insertion was of a new pair. */
+  /** Whether the last insertion added a new pair. */
   inserted = false;
   full = false;
 
@@ -65,7 +65,7 @@ export class PairTable {
     this.#header = header;
   }
 
-  /** Serial, before the search: an empty table with `slots` slots (a power of two). */
+  /** Starts an empty table. `slots` must be a power of two. */
   reset(slots: number): void {
     this.#header[HEADER.count] = 0;
     this.#header[HEADER.slots] = slots;
@@ -73,17 +73,17 @@ export class PairTable {
     this.#header[HEADER.wanted] = 0;
   }
 
-  /** Returns how many pairs a table had when this was its header. */
+  /** Returns the number of pairs according to a copy of a table's header. */
   static countIn(header: Int32Array): number {
     return header[HEADER.count];
   }
 
-  /** Its pairs: all of it but the index. */
+  /** Returns the pairs that a copy of a table's header covers. */
   static storedIn(pairs: Int32Array, header: Int32Array): Int32Array {
     return beginningOf(pairs, 2 * PairTable.countIn(header));
   }
 
-  /** Serial, instead of `reset`: so many pairs stand there already. False when the region has no room for their index. */
+  /** Replaces `reset` if `count` pairs are already in place. Returns false if their index does not fit. */
   restore(count: number, slots: number): boolean {
     this.reset(slots);
     this.#header[HEADER.count] = count;
@@ -93,7 +93,7 @@ export class PairTable {
     return true;
   }
 
-  /** Serial: forgets all pairs. The index keeps its size, or becomes smaller if most of it was not needed. */
+  /** Removes all pairs. Shrinks the index if most of it was unused. */
   clear(): void {
     const slots = this.slotCount;
     this.index.fill(0, 0, slots);
@@ -102,19 +102,19 @@ export class PairTable {
     this.#next = this.#end = 0;
   }
 
-  /** How many pairs there is room for, with the larger index that may have to be made. Batches go a little beyond it. */
+  /** The number of pairs that fit once the index is fully grown, less a margin for batches in progress. */
   get room(): number {
     return ROOM * Math.min(this.pairs.length / 2, this.index.length * LOAD_MAX);
   }
 
-  /** Serial: forgets all but the first pairs. */
+  /** Removes all pairs except the first `count`. */
   truncate(count: number): void {
     this.#header[HEADER.count] = count;
     this.#next = this.#end = 0;
     this.rebuild(this.slotCount);
   }
 
-  /** After a barrier: takes over what a serial section changed. */
+  /** Call it after each barrier, to see the changes of the serial section. */
   refresh(): void {
     this.mask = (this.slotCount - 1) | 0;
     this.wantsGrowth = false;
@@ -125,19 +125,18 @@ export class PairTable {
     return this.#header[HEADER.count];
   }
 
-  /** How many slots the index has. */
   get slotCount(): number {
-    // There may be 2^31.
+    // The count may be 2^31, which is negative as an Int32.
     return this.#header[HEADER.slots] >>> 0;
   }
 
-  /** Serial: makes the memory of a search that has ended fit for the next, which expects zeros. */
+  /** Zeroes the index and the header, so that another search can use the memory. */
   wipe(): void {
     this.index.fill(0, 0, this.slotCount);
     this.#header.fill(0);
   }
 
-  /** Before a barrier: gives back ids that were taken and not used, as holes (-1, -1). */
+  /** Turns the ids that this worker has claimed but not used into holes (-1, -1). Call it before each barrier. */
   release(): void {
     for (let id = this.#next; id < this.#end; id++) {
       this.pairs[2 * id] = -1;
@@ -147,14 +146,14 @@ export class PairTable {
   }
 
   /**
-   * Promises room for `more` insertions, until `settle`. False when the index must grow first, at a barrier; a
-   * region that has no room for a larger index refuses nothing, and is full when it is.
+   * Reserves room for `more` insertions, until `settle`. Returns false if the index must first grow, at a barrier. If
+   * the index cannot grow, always returns true, and an insertion may then find the table full.
    */
   reserve(more: number): boolean {
     const header = this.#header;
-    // Ids are taken by the chunk, of which the last may be used in part.
+    // A worker claims ids in chunks, and may use only part of its last chunk.
     const taken = more + this.chunk;
-    // Pairs with the same addition of other workers: of two that together ask for too much, one sees both.
+    // Pairs with the same addition in other workers: if two together ask for too much, one of them sees both requests.
     const held = Atomics.add(header, HEADER.reserved, taken) + taken;
     const fits = Atomics.load(header, HEADER.count) + held < this.mask * RESERVED_MAX;
     if (fits || !this.#canGrow()) return true;
@@ -163,7 +162,7 @@ export class PairTable {
     return false;
   }
 
-  /** After the insertions that room was reserved for. */
+  /** Ends a reservation, after the insertions. */
   settle(more: number): void {
     Atomics.sub(this.#header, HEADER.reserved, more + this.chunk);
   }
@@ -173,19 +172,19 @@ export class PairTable {
     return slots < this.index.length && slots * LOAD_MAX < this.pairs.length / 2;
   }
 
-  /** The id of a pair, inserting it if it is new (then `inserted` is true); -1 when the table is full. */
+  /** Returns the id of a pair, or -1 if the table is full. Inserts a new pair and sets `inserted`. */
   insert(left: number, right: number, hash: number): number {
     return this.insertAt(hash & this.mask, left, right, hash);
   }
 
-  /** The same for a caller that has seen other tags in all slots from the hash's own up to `first`. */
+  /** As `insert`, but probes from slot `first`. The caller has seen that the slots before it have other tags. */
   insertAt(first: number, left: number, right: number, hash: number): number {
     const { index, pairs, mask } = this;
     const tag = hash & ~mask;
     let at = first;
     let ours = -1;
     for (;;) {
-      // A slot is written once, so a plain load gives its word or 0. The swap below tells whether it is still 0.
+      // A slot is written once, so a plain load gives its final value or 0. The swap below checks that it is still 0.
       let slot = index[at];
       if (slot === 0) {
         if (ours < 0) {
@@ -216,7 +215,7 @@ export class PairTable {
     }
   }
 
-  /** The id of a pair, or -1 if it is not stored. */
+  /** Returns the id of a pair, or -1 if it is not stored. */
   find(left: number, right: number, hash: number): number {
     const { index, pairs, mask } = this;
     const tag = hash & ~mask;
@@ -236,7 +235,7 @@ export class PairTable {
       this.#next = Atomics.add(this.#header, HEADER.count, this.chunk);
       this.#end = this.#next + this.chunk;
       if (this.#end * 2 > this.pairs.length || this.#end >= this.mask) {
-        // The search has to stop: the caller says so. The ids just taken become holes.
+        // The caller must stop the search. The ids just claimed become holes.
         this.full = true;
         this.#end = Math.min(this.#end, this.pairs.length / 2);
         this.release();
@@ -247,7 +246,7 @@ export class PairTable {
     return this.#next;
   }
 
-  /** Serial: makes room for `more` further ids, and for those that were refused it. False when the region has no room for a larger index. */
+  /** Makes room for `more` ids and for the refused reservations. Returns false if the index cannot grow enough. */
   grow(more: number): boolean {
     const slots = this.#slotsFor(more);
     if (slots > this.slotCount) this.rebuild(slots);
@@ -255,8 +254,8 @@ export class PairTable {
   }
 
   /**
-   * Serial: as `grow(0)`, but leaves the larger index to the workers: until each of them has cleared its share of
-   * it, and after a barrier indexed its share of the pairs, and met again, nothing can be looked up.
+   * As `grow(0)`, but the workers build the larger index: each calls `clearShare` and, after a barrier, `indexShare`.
+   * No pair can be looked up before the barrier after that.
    */
   planGrowth(): { readonly fits: boolean; readonly mustReindex: boolean } {
     const slots = this.#slotsFor(0);
@@ -274,7 +273,7 @@ export class PairTable {
     return slots;
   }
 
-  /** Serial: indexes all pairs anew with this many slots. */
+  /** Rebuilds the index with the given number of slots. */
   rebuild(slots: number): void {
     this.index.fill(0, 0, Math.max(slots, this.slotCount));
     this.#header[HEADER.slots] = slots;
@@ -287,7 +286,7 @@ export class PairTable {
     this.index.fill(0, Math.floor((slots * share) / shares), Math.floor((slots * (share + 1)) / shares));
   }
 
-  /** Indexes one of `shares` equal parts of the pairs; the workers may do theirs at the same time. */
+  /** Indexes one of `shares` equal parts of the pairs. Workers may index their shares in parallel. */
   indexShare(share: number, shares: number): void {
     const count = this.idCount;
     const end = Math.floor((count * (share + 1)) / shares);
@@ -300,7 +299,7 @@ export class PairTable {
     const hashes = this.#hashes;
     const mask = (this.slotCount - 1) | 0;
     for (let n = 0; n < count; n++) hashes[n] = hashPair(pairs[2 * (first + n)], pairs[2 * (first + n) + 1]);
-    // Reading all slots first lets their cache misses overlap. The result is kept, or V8 would leave out the reading.
+    // Reading all slots first lets their cache misses overlap. Storing the result keeps V8 from dropping the reads.
     let ahead = 0;
     for (let n = 0; n < count; n++) ahead ^= index[hashes[n] & mask];
     hashes[INDEXED_TOGETHER] = ahead;
@@ -308,7 +307,7 @@ export class PairTable {
       if (pairs[2 * (first + n)] === -1) continue;
       const slot = (hashes[n] & ~mask) | (first + n + 1);
       let at = hashes[n] & mask;
-      // Pairs with the same swap of other workers: a slot is taken once. Pairs are all different, so no comparison.
+      // Pairs with the same swap in other workers, so each slot is taken once. All pairs differ, so none are compared.
       while (index[at] !== 0 || (!isAlone && Atomics.compareExchange(index, at, 0, slot) !== 0))
         at = (at + 1) & mask;
       if (isAlone) index[at] = slot;

@@ -1,31 +1,29 @@
 /**
- * A copy of the search as it was at a barrier. Another thread writes it to disk while the workers go on.
+ * A snapshot of the search at a barrier. The main thread writes it to disk while the workers continue.
  *
- * States, values and levels are only ever added to. So their beginnings, together with a copy of the few words that
- * change in place, are the search as it was then, at any later moment and whatever became of the workers. A worker
- * makes the copy in a serial section: whenever a level begins, and within a level when a checkpoint is asked for. The
- * exceptions are another layout, for which all states are encoded anew, and the move of all states to disk: what the other
- * thread has read until then is of no use.
+ * States, parts and levels are append-only. A snapshot therefore needs only their lengths and a copy of the few words
+ * that change in place, and it stays valid whatever happens to the workers. A worker takes it in the serial section: at
+ * the start of each level, and within a level on request. Two events invalidate a snapshot and any data read for it:
+ * re-encoding all states for a new layout, and moving all states to disk.
  *
- * A savepoint has no indexes and nothing else that is derived, and nothing that a worker knows by itself.
+ * A savepoint holds no indexes, no other derived data, and no data that is local to a worker.
  */
 import { CONTROL_WORDS, copiedWords, DEFERRED_WORDS, HEADER_WORDS, type SharedMemory } from "./memory.ts";
 
 /**
- * The words before the copies. `taken` and `rewritten`: counted up before and after the copies are made, and before and
- * after all states are encoded anew, so that an odd number means that it is going on. `isAtStart`: whether the level
- * had only begun. `deferred`: the number of its states that were put off; their ids follow the copies. `isDropped`: see `drop`.
+ * `taken` is incremented before and after the copies are made, and `rewritten` before and after all states are
+ * re-encoded, so an odd value means "in progress". For `isAtStart` and `deferred` see Saved; for `isDropped`, `drop`.
  */
 const HEADER = { taken: 0, rewritten: 1, isAtStart: 2, deferred: 3, isDropped: 4 } as const;
 
-/** Some words of the shared tables that a process needs to resume the search, with a name that says what they mean. */
+/** A range of `memory.tables` that is persisted in checkpoints under `name`. */
 export interface NamedWords {
   readonly name: string;
   readonly at: number;
   readonly length: number;
 }
 
-/** Copies of what changes in place. */
+/** The copies of the words that change in place. */
 export interface Saved {
   readonly control: Int32Array;
   readonly headers: Int32Array;
@@ -58,9 +56,9 @@ export class Savepoint {
     return Atomics.load(this.#words, HEADER.taken);
   }
 
-  // --- for the workers -------------------------------------------------------------------------------
+  // The workers call the following methods; all except `noteDeferred` only in the serial section.
 
-  /** Notes the states that a worker has put off. Called before a barrier. */
+  /** Records the states that a worker has deferred. Call it before each barrier. */
   noteDeferred(worker: number, states: readonly number[]): void {
     const at = worker * DEFERRED_WORDS;
     const fits = states.length < DEFERRED_WORDS;
@@ -68,15 +66,12 @@ export class Savepoint {
     if (fits) this.#memory.deferred.set(states, at + 1);
   }
 
-  /** Takes a savepoint when a level has begun. Serial. */
+  /** Takes a savepoint at the start of a level. */
   takeAtStart(): void {
     this.#take([]);
   }
 
-  /**
-   * Takes a savepoint within a level. If there is no room for all states that were put off, the previous savepoint
-   * stays. Serial.
-   */
+  /** Takes a savepoint within a level. If the deferred states do not fit, the previous savepoint stays. */
   takeWithin(): void {
     const { deferred } = this.#memory;
     const lists: Int32Array[] = [];
@@ -113,9 +108,8 @@ export class Savepoint {
   }
 
   /**
-   * Calls `rewrite`, which encodes all states anew. `changed`: the words of `headers` and `tables` that are needed to
-   * read them; the savepoint then has their new content. If `rewrite` throws, no savepoint can be read any more.
-   * Serial.
+   * Calls `rewrite`, which re-encodes all states, and then updates the savepoint's copy of `changed`: the words of
+   * `headers` and `tables` that describe the encoding. If `rewrite` throws, no savepoint can be read any more.
    */
   rewriting(changed: readonly Int32Array[], rewrite: () => void): void {
     Atomics.add(this.#words, HEADER.rewritten, 1);
@@ -130,11 +124,11 @@ export class Savepoint {
           to.set(words, (words.byteOffset - from.byteOffset) / words.BYTES_PER_ELEMENT);
         }
       });
-    // Pairs with the loads in `isValid`: what was read before is of no use any more.
+    // Pairs with the load in `isValid`: states that were read before this point are invalid.
     Atomics.add(this.#words, HEADER.rewritten, 1);
   }
 
-  /** Gives up the savepoint before its states are overwritten. None can be read until the next is taken. Serial. */
+  /** Invalidates the savepoint before its states are overwritten. `read` returns null until the next one is taken. */
   drop(): void {
     this.#write(() => {
       this.#words[HEADER.isDropped] = 1;
@@ -143,14 +137,14 @@ export class Savepoint {
     });
   }
 
-  /** Changes the savepoint. Pairs with the loads in `read`: a copy that was made meanwhile is not used. */
+  /** Changes the savepoint. Pairs with the loads in `read`, which discards a copy made during the change. */
   #write(fill: () => void): void {
     Atomics.add(this.#words, HEADER.taken, 1);
     fill();
     Atomics.add(this.#words, HEADER.taken, 1);
   }
 
-  // --- for the thread that writes files ----------------------------------------------------------------
+  // The thread that writes checkpoints calls the following methods.
 
   /** Returns a copy of the savepoint that no worker changes; null if there is none, or if it is being changed. */
   read(): Int32Array | null {
@@ -171,7 +165,7 @@ export class Savepoint {
     return Atomics.load(this.#words, HEADER.rewritten) === words[HEADER.rewritten];
   }
 
-  /** Returns the parts of a savepoint that `read` returned. */
+  /** Splits the words of a savepoint into its regions. */
   of(words: Int32Array): Saved {
     const { statsStride, headers, partCounts, tables, files } = this.#memory;
     let at = HEADER_WORDS + 2 * statsStride;
@@ -192,9 +186,7 @@ export class Savepoint {
   }
 }
 
-/**
- * Returns the first `count` words of a region, or those from `from` on. Throws a RangeError if the region is shorter.
- */
+/** Returns `count` words of a region, starting at `from`. Throws a RangeError if the region is too short. */
 export function beginningOf(region: Int32Array, count: number, from = 0): Int32Array {
   if (count < 0 || from + count > region.length) throw new RangeError("a region of memory is too small");
   return region.subarray(from, from + count);

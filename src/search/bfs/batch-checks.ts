@@ -1,6 +1,6 @@
 /**
- * Evaluates the properties on a batch of breadth-first search: on states that are new or outside the constraints, and on all
- * steps. It asks only those that read something which the step has changed (the skip rule of engine/properties/checks.ts). One for each worker.
+ * Evaluates the properties on one worker's batch: on states that are new or outside the constraints, and on all steps.
+ * It skips a property unless the step changed a slot that the property reads (see engine/properties/checks.ts).
  */
 import { type CheckGroup, CheckGroups } from "../../engine/properties/check-groups.ts";
 import type { Check, Checks } from "../../engine/properties/checks.ts";
@@ -10,10 +10,10 @@ import { isTemporal, TEMPORAL_KINDS } from "../../spec/model/definitions.ts";
 import { KnownAnswers } from "./known-answers.ts";
 import { RecentAnswers } from "./recent-answers.ts";
 
-/** In place of an action: the question is about the state that a step leads to. */
+/** Passed instead of an action when the check is about the successor state, not the step. */
 const OF_STATE = -1;
 
-/** BatchChecks makes the queued look-ups when there are so many, and at the end of a batch. */
+/** The queued look-ups are made when there are this many, and at the end of a batch. */
 const WAITING_MAX = 32;
 
 export class BatchChecks {
@@ -23,21 +23,21 @@ export class BatchChecks {
   readonly #stateGroups: CheckGroups;
   readonly #stepGroups: CheckGroups;
   readonly #recent: RecentAnswers;
-  /** As bits: checks of single states, those of them that are in no group, and step properties. */
+  /** Sets of checks, as bits: the checks on states, those of them that are in no group, and the step properties. */
   #stateBits = 0;
   #otherBits = 0;
   #stepBits = 0;
-  /** By word and bit of a state: the location that the bit belongs to. */
+  /** For each bit of a packed state: the slot that the bit belongs to. */
   #slotAt = new Int32Array(0);
   /** The successors whose states are checked. */
   #listed = new Int32Array(0);
-  /** The look-ups that wait, with their groups and successors. */
+  /** The queued look-ups, with their groups and successors. */
   readonly #waiting: KnownAnswers;
   readonly #waitingGroups: CheckGroup[] = [];
   readonly #waitingSuccessors = new Int32Array(WAITING_MAX);
-  /** The look-ups of the checks in one group. */
+  /** The look-ups for the single checks of one group. */
   readonly #ofMembers: KnownAnswers;
-  /** Counts the successors, so that each asks a group once. */
+  /** Counts the successors, so that a group is looked up only once for each. */
   #round = 0;
   /** The successor whose step is loaded, or -1. */
   #loaded = -1;
@@ -85,7 +85,7 @@ export class BatchChecks {
     if (this.#listed.length < count) this.#listed = new Int32Array(2 * count);
     const listed = this.#listed;
     let end = 0;
-    // Without a branch, which the processor could not predict.
+    // This loop avoids a branch, because the processor could not predict it.
     for (let k = 0; k < count; k++) {
       listed[end] = k;
       end += (isNew[k] | outside[k]) & Number((concerned[k] & bits) !== 0);
@@ -128,7 +128,7 @@ export class BatchChecks {
     return this.#space;
   }
 
-  /** Queues a look-up for each group that sees a difference in some part which step `k` has changed. */
+  /** Queues a look-up for each group whose projection of some part is changed by step `k`. */
   #askGroups(k: number, groups: CheckGroups, concerned: number, action: number): void {
     const { parentValues, parentOf, words, table } = this.#space;
     const { wordCount, valueCount, shiftOf, maskOf } = table;
@@ -186,7 +186,7 @@ export class BatchChecks {
     waiting.count = 0;
   }
 
-  /** Evaluates the checks of a group that the step concerns; the others answer as before it. Returns whether all hold. */
+  /** Evaluates the checks of a group that step `k` may affect, and returns whether they all hold. */
   #askMembers({ checks }: CheckGroup, groups: CheckGroups, k: number): boolean {
     const concerned = this.#space.concerned[k];
     const isOfStep = groups === this.#stepGroups;

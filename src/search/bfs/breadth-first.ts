@@ -1,8 +1,6 @@
 /**
- * Breadth-first search: the pass that stores successors, checks what is new, and notes what is found.
- *
- * Per worker; what it finds is kept in shared memory by the depth of the level alone (findings.ts), so that it does not
- * matter who finds it.
+ * The pass of the breadth-first search: stores successors, checks the new ones, and records findings. Each worker has
+ * one. A finding records only the depth of its level (findings.ts), so it does not matter which worker makes it.
  */
 
 import type { Engine } from "../../engine/engine.ts";
@@ -18,10 +16,10 @@ import type { Sample } from "../result.ts";
 import { BatchChecks } from "./batch-checks.ts";
 import { BFS } from "./control.ts";
 
-/** One more than a random number can be. */
+/** The random numbers of `#drawn` are below this. */
 const DRAW_END = 2 ** 32;
 
-/** Below which of the random numbers the states of a level are kept. */
+/** Returns the limit below which a state's random number must be for the state to be in the sample of its level. */
 function drawLimitOf({ width }: Sample, levelWidth: number): number {
   return levelWidth <= width ? DRAW_END : Math.floor((width / levelWidth) * DRAW_END);
 }
@@ -41,13 +39,13 @@ export class BreadthFirst implements Pass {
   readonly #onSteps: (() => void) | null;
   readonly #stats: Float64Array;
 
-  // Of the batch: what happens when it counts.
+  // The counts and findings of the current batch. They take effect in `#commit`.
   #boundTerminal = 0;
   #faultTerminal = 0;
   #stuttering = 0;
   readonly #staged: (() => void)[] = [];
 
-  // Which states a search that leaves some out goes on from: those whose hash is below this.
+  // A sampling search expands only the states whose random number is below `#drawLimit`.
   readonly #sample: Sample | null;
   #drawLimit = DRAW_END;
   readonly #ids: Int32Array;
@@ -58,9 +56,9 @@ export class BreadthFirst implements Pass {
       readonly deadlock: boolean;
       readonly worker: number;
       readonly sample: Sample | null;
-      /** Whether states are to be written to disk before more are found. */
+      /** Returns whether the states in memory must go to disk before more are stored. */
       readonly isFull: () => boolean;
-      /** Called when the steps of a batch count. */
+      /** Called for each batch that is committed. */
       readonly onSteps?: () => void;
     },
   ) {
@@ -80,7 +78,7 @@ export class BreadthFirst implements Pass {
     this.#ids = new Int32Array(checks.slotCount);
   }
 
-  /** After a barrier. */
+  /** Called after a barrier. */
   refresh(): void {
     this.#batchChecks.refresh();
     this.#drawLimit = this.#sample === null ? DRAW_END : drawLimitOf(this.#sample, this.#levelWidth());
@@ -95,7 +93,7 @@ export class BreadthFirst implements Pass {
     return this.#drawLimit === DRAW_END || this.#drawn(state) < this.#drawLimit;
   }
 
-  /** A random number for a state, from 0 to ALL_KEPT: by content, so that it is the same for any number of workers. */
+  /** Returns a random number for a state. It hashes the content, so it is the same for any number of workers. */
   #drawn(state: number): number {
     const ids = this.#ids;
     this.#space.table.load(state, ids);
@@ -114,7 +112,7 @@ export class BreadthFirst implements Pass {
     if (this.#deadlock && !this.#checks.isFinal(ids)) this.#staged.push(() => this.#findings.noteDeadlock());
   }
 
-  /** Faults need not come: without them the state would be a deadlock, unless a bound or a budget ends it. */
+  /** Faults need not happen. Without them the state would be a deadlock, unless a bound or a budget blocks a step. */
   onFaultsAlone(ids: Int32Array, boundsHit: number): void {
     if (!this.#deadlock || this.#checks.isFinal(ids)) return;
     if (boundsHit === 0 || this.#transitions.cutBy(ids, boundsHit) !== "bounds") this.#faultTerminal++;
@@ -151,7 +149,7 @@ export class BreadthFirst implements Pass {
   work(): void {
     const space = this.#space;
     const stored = space.store();
-    // The files on disk may have some of them.
+    // On disk, a state that is new in memory may already be in a file, so the merge counts it.
     if (this.#memory.control[DISK.onDisk] === 0) this.#stats[STATS.distinct] += stored;
     const { roots, inner } = space.table;
     if (roots.full || inner.full) {

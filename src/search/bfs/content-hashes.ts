@@ -1,8 +1,7 @@
 /**
- * Hashes of stored states by content, the same whichever worker stored them, for choosing states.
- *
- * The hash is a sum over all locations, so it does not depend on the layout. Most states share their words and inner pairs with
- * states near them, so the sums of these are cached.
+ * Hashes stored states by content, to choose states independently of which worker stored them. The hash is a sum over
+ * all slots, so it does not depend on the layout. Nearby states share most words and inner pairs, whose sums are
+ * cached.
  */
 import type { Engine } from "../../engine/engine.ts";
 import { avalanche } from "../../engine/parts/part-store.ts";
@@ -11,7 +10,7 @@ import { PartHashes } from "./part-hashes.ts";
 
 const SLOT_BITS = 16;
 
-/** Words of a slot of the cache: the position among a state's values plus 1, the value there, and its sum. */
+/** A cache entry holds a position in the state's tree plus 1, the value at that position, and its sum. */
 const SLOT_WORDS = 3;
 
 export class ContentHashes {
@@ -24,7 +23,7 @@ export class ContentHashes {
     this.#parts = new PartHashes(engine.parts, engine.model.slotCount);
   }
 
-  /** Returns a number from 0 to 2^32. */
+  /** Returns the hash of a stored state, as an unsigned 32-bit number. */
   of(state: number): number {
     return this.#of(state) >>> 0;
   }
@@ -43,7 +42,7 @@ export class ContentHashes {
     return avalanche((left + this.#sumOf(rootRight, roots.pairs[2 * state + 1])) | 0);
   }
 
-  /** Returns the sum of a word, or of the pair that joins two values. */
+  /** Returns the sum over the slots under a position of the state's tree, which is a word or an inner pair. */
   #sumOf(position: number, value: number): number {
     const cache = this.#cache;
     const slot =
@@ -70,7 +69,7 @@ export class ContentHashes {
     for (let n = wordStart[word]; n < wordStart[word + 1]; n++) {
       const at = byWord[n];
       const hash = this.#parts.of(at, (value >> shiftOf[at]) & maskOf[at]);
-      // The location counts too: two parts may have changed places.
+      // The slot is hashed too, or swapping two parts would not change the sum.
       sum = (sum + avalanche(hash ^ Math.imul(at + 1, 0x85ebca6b))) | 0;
     }
     return sum;

@@ -1,5 +1,3 @@
-/** Where every search begins: the initial states of a model, by the ids of their parts. */
-
 import type { Engine } from "../../engine/engine.ts";
 import {
   initialPart,
@@ -14,13 +12,13 @@ import type { StateVariable } from "../../spec/state/state-variable.ts";
 import { type Parts, type PropertyInstance, Stepper } from "../../walk/stepper.ts";
 
 /**
- * All initial states by the ids of their parts, in the order in which the spec gives them. `reversed`: made from values
- * that were built in another order, for the audit.
+ * Returns the initial states as part ids, in the spec's order. With `reversed`, for the audit, the initializers get
+ * collections that were built in reverse order.
  */
 export function initialStates(engine: Engine, reversed = false): Int32Array[] {
   const { model, parts, ignored } = engine;
   const { variables, initializers, slotCount, givenSteps } = model;
-  // A search on whole values has audited the initial states before any variable is split.
+  // The audit needs no `reversed` for split variables: the unsplit search has already audited the initial states.
   if (givenSteps.length > 0 || engine.values.isSplit)
     return givenStates(engine).map((values) => {
       const ids = new Int32Array(slotCount);
@@ -44,8 +42,8 @@ export function initialStates(engine: Engine, reversed = false): Int32Array[] {
 }
 
 /**
- * The states after the steps of m.startAfter. Refuses steps on which a property fails that is checked: the search begins behind them
- * and would say that it holds.
+ * Returns the states after the steps of m.startAfter. Throws if a checked property fails during those steps, because
+ * the search starts after them and would report that the property holds.
  */
 function givenStates({ values, checks }: Engine): Parts[] {
   const isChecked = ({ property }: PropertyInstance): boolean =>
@@ -101,9 +99,9 @@ function initialized(
   });
 }
 
-/** Throws if constraints exclude each state that a search could begin with: it would explore nothing, and all would hold. */
+/** Throws if the constraints exclude every initial state: the search would explore nothing, and all would hold. */
 export function refuseAllOutside({ model, checks, findings }: Engine, insideCount: number): void {
-  // An initial state is checked before it is left out.
+  // An excluded initial state is still checked, and a violation in it is a valid result.
   if (insideCount > 0 || findings.violations().length > 0) return;
   const names = checks.all
     .filter((check) => check.kind === "constraint" && findings.excluded(check))

@@ -1,4 +1,4 @@
-/** Look-ups of whether checks are known to hold for successors of a batch. They are made together, so that cache misses overlap. */
+/** Looks up whether checks are known to hold for successors. Look-ups are batched, so that cache misses overlap. */
 
 import type { KeySet } from "../../engine/key-set.ts";
 import type { Memoized } from "../../engine/properties/check-groups.ts";
@@ -8,7 +8,7 @@ export class KnownAnswers {
   /** The number of look-ups that were added. BatchChecks resets it to 0 before it adds the next ones. */
   count = 0;
   readonly #space: StateSpace;
-  /** By look-up: the set, the key, and its hash. */
+  /** For each look-up: the set to search, the key, and the hash of the key. */
   readonly #sets: KeySet[] = [];
   readonly #keys: Int32Array;
   readonly #hashes: Int32Array;
@@ -49,7 +49,7 @@ export class KnownAnswers {
     const hashes = this.#hashes;
     let ahead = 0;
     for (let n = 0; n < this.count; n++) ahead ^= sets[n].firstWordAt(hashes[n]);
-    // V8 would leave out the reading if nothing kept the result.
+    // Storing the result keeps V8 from dropping the reads.
     hashes[this.count] = ahead;
   }
 
@@ -57,7 +57,7 @@ export class KnownAnswers {
     return this.#sets[n].has(this.#keys, n * this.#stride, this.#hashes[n]);
   }
 
-  /** Remembers that the checks of look-up `n` hold. */
+  /** Caches that the checks of look-up `n` hold. */
   confirm(n: number): void {
     this.#sets[n].add(this.#keys, n * this.#stride, this.#hashes[n]);
   }

@@ -1,9 +1,9 @@
-/** Hashes of parts by content, each computed once. They are the same in every process, whatever ids the parts have there. */
+/** Caches hashes of parts by content. They are the same in every process, whatever ids the parts have there. */
 import type { PartStore } from "../../engine/parts/part-store.ts";
 
 export class PartHashes {
   readonly #parts: PartStore;
-  /** By location and part; 0 where it was not asked for yet. */
+  /** By slot and part id; 0 if the hash is not computed yet. */
   readonly #known: Int32Array[];
 
   constructor(parts: PartStore, slotCount: number) {

@@ -1,5 +1,5 @@
 /**
- * The phases of the breadth-first search: `explore` expands a level, and `view` applies a VIEW of TLA+ to the new level.
+ * The phases of the breadth-first search: `explore` expands a level, and `view` applies a TLA+ VIEW to the new level.
  * All functions except the `work` of a phase run in the serial section.
  */
 import { SplitWanted } from "../../engine/split/split-wanted.ts";

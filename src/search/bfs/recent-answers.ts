@@ -1,30 +1,30 @@
 /**
- * A worker's cache in front of the groups of properties: the bits of a state, or of a step, that a group reads, where all
- * its members were found to hold a short while ago. A look-up here needs no ids of parts and no views of them.
+ * A worker's first-level cache for groups of checks. The key is the bits of a packed state or step that a group reads,
+ * and a hit means that all its checks held for those bits. A look-up needs no part ids and no projections.
  */
 import type { CheckGroup } from "../../engine/properties/check-groups.ts";
 import type { StateSpace } from "../../engine/state-space.ts";
 
 const SLOT_BITS = 12;
 
-/** A slot holds the tag of a group, and the bits that it reads of so many words. */
+/** An entry holds the tag of a group, and the bits that the group reads in up to this many words. */
 const WORDS = 3;
 const SLOT_WORDS = 1 + WORDS;
 
-/** A group that reads fields of more parts than this sees the same whole parts too seldom. */
+/** A group that reads projections and more parts than this is not cached: the same whole parts recur too seldom. */
 const VIEWED_MAX = 3;
 
 export class RecentAnswers {
   readonly #space: StateSpace;
   readonly #slots = new Int32Array(SLOT_WORDS << SLOT_BITS);
-  /** The last tag that was given. A group gets a new one when the layout may have changed, and finds no older entry. */
+  /** The last tag handed out. Groups get new tags when the layout may have changed, so old entries never match. */
   #tag = 0;
 
   constructor(space: StateSpace) {
     this.#space = space;
   }
 
-  /** Tells each group which bits it reads. Called after a barrier. */
+  /** Computes the bits that each group reads. Called after a barrier. */
   refresh(ofStates: readonly CheckGroup[], ofSteps: readonly CheckGroup[]): void {
     if (this.#tag > 2 ** 30) {
       this.#slots.fill(0);
@@ -34,7 +34,7 @@ export class RecentAnswers {
     for (const group of ofSteps) group.packed = this.#packed(group, true);
   }
 
-  /** Returns the tag, and three pairs of a word and a mask; the first word of a step is of the state before it. */
+  /** Returns a new tag and three (word, mask) pairs, or null for no caching. A step's first pair is of its source. */
   #packed({ slots, views }: CheckGroup, isOfSteps: boolean): Int32Array | null {
     const { wordOf, shiftOf, maskOf } = this.#space.table;
     if (slots.length > VIEWED_MAX && views.some(({ positions }) => positions !== null)) return null;

@@ -1,6 +1,6 @@
 /**
- * Notices, early in a search, that variables which hold Sets and Maps have a new value in most states. The spec then runs
- * again for each state, and the search is faster if it begins anew with these variables split (engine/split).
+ * Detects, early in a search, that variables with Sets and Maps have a new value in most states. The spec is then
+ * evaluated again for each state, and it is faster to restart with these variables split (engine/split).
  */
 import type { Engine } from "../../engine/engine.ts";
 import { avalanche } from "../../engine/parts/part-store.ts";
@@ -8,34 +8,34 @@ import { finenessOf, type Plan, type Plans, planFor, UNSPLIT } from "../../engin
 import { RuleError } from "../../spec/errors.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 
-/** A search that has stored more states does not begin anew. */
+/** A search that has stored more states than this does not restart. */
 export const STORED_MAX = 100_000;
 
-/** Variables are slow if together they have a value of their own for so many states of a level, or for fewer. */
+/** Variables are slow if a level has at most this many states for each combination of their values. */
 const STATES_PER_VALUE = 8;
 
-/** Under symmetry a value costs up to so many times as much: it is signed, renamed, and audited under other names. */
+/** Symmetry makes a value up to this many times as costly: it needs a signature, renamings and more audits. */
 const SYMMETRY_COST_MAX = 4;
 
-/** A plan is made from so many values of a variable at most. */
+/** A plan is based on at most this many values of a variable. */
 const SAMPLES_MAX = 2000;
 
 export interface Level {
   readonly width: number;
-  /** The array is the same each time. */
+  /** The array is reused for each state. */
   readonly states: () => Iterable<Int32Array>;
 }
 
-/** Returns plans that split more than the engine's do, if the variables have at least `valuesMin` values in a level; or null. */
+/** Returns finer plans for splitting, if the variables have at least `valuesMin` values in a level; else null. */
 export function finerPlans(engine: Engine, level: Level, valuesMin: number): Plans | null {
   const { model, parts, values } = engine;
   const least = Math.max(
     valuesMin / Math.min(parts.names.order, SYMMETRY_COST_MAX),
     level.width / STATES_PER_VALUE,
   );
-  // The trials of ignored messages put values of their own choice into a state, part by part.
+  // A model with `m.ignore` is never split, because its audit substitutes single parts of a state.
   if (level.width < least || model.ignores.length > 0) return null;
-  /** Returns the variable, and those of its parts that belong to no id. */
+  /** Returns the variable itself, or the pieces of a split variable that belong to no id. */
   const globalParts = (cell: StateVariable): StateVariable[] =>
     model.variables.filter(
       (variable) => (variable.partOf ?? variable) === cell && variable.owners.length === 0,
@@ -61,10 +61,10 @@ export function finerPlans(engine: Engine, level: Level, valuesMin: number): Pla
   return { ...values.plans, ...Object.fromEntries([...finer].map(([{ ordinal }, plan]) => [ordinal, plan])) };
 }
 
-/** Throws a RuleError if a search with split variables may have found something else than one on whole values. Serial. */
+/** Throws a RuleError if splitting variables may have changed the findings. Runs in the serial section. */
 export function expectSameAsWhole({ values, findings, checks, model }: Engine, keepGoing: boolean): void {
   values.expectDistinctKeys();
-  // On whole values an action that throws for one member has no successors for the others.
+  // Without splitting, an action that throws for one element of a collection has no successors for the others.
   const violations = findings.violations();
   const thrown = violations.find(
     ({ kind, action }) => kind === "action-error" && model.actions[action].members !== undefined,
@@ -82,7 +82,7 @@ export function expectSameAsWhole({ values, findings, checks, model }: Engine, k
     );
 }
 
-/** Returns states of a level that differ in the parts of these kinds, until there are `enough`. */
+/** Returns up to `enough` states of a level that differ in the given variables. */
 function differingIn({ states }: Level, variables: readonly StateVariable[], enough: number): Int32Array[] {
   const found = new Map<number, Int32Array>();
   for (const ids of states()) {

@@ -1,21 +1,20 @@
 /**
- * A hash of all steps of a search: of the states before and after each by content, and of its action. Two searches of models
- * with the same variables and actions that give one hash have made the same steps, up to names of interchangeable ids. Then no
- * property can tell the models apart.
+ * A hash of all steps of a search: the action, and the content of the states before and after. If two models with the
+ * same variables and actions have the same hash, they have the same steps up to symmetry, and no property can
+ * distinguish them.
  *
- * It depends neither on the order in which states are found nor on ids of parts. States before a step are representatives;
- * which state represents others follows from their content. 64 bits: for comparing hundreds of searches, never for a verdict.
+ * The hash depends neither on the order of the search nor on part ids: a step starts in a representative, which is
+ * chosen by content. Its 64 bits are enough to compare hundreds of searches, but never decide a verdict.
  */
 import { avalanche, type PartStore } from "../../engine/parts/part-store.ts";
 import type { StateSpace } from "../../engine/state-space.ts";
 
 export class StepsHash {
-  /** Of parts by kind and id, each with two words. */
+  /** The hashes of parts, by state variable and part id; two words each. */
   readonly #parts: number[][] = [];
   #low = 0;
   #high = 0;
 
-  /** Adds the steps of a batch. */
   add(space: StateSpace, parts: PartStore): void {
     let parent = -1;
     let [fromLow, fromHigh] = [0, 0];
@@ -27,7 +26,7 @@ export class StepsHash {
       }
       const [low, high] = this.#ofState(space.to, parts);
       const action = avalanche(space.actionOf(k) + 1);
-      // Sums, so that the order does not matter; each term depends on all three.
+      // Sums do not depend on the order of steps. Each term mixes the source, the action and the successor.
       this.#low = (this.#low + avalanche(avalanche(fromLow ^ action) + low)) | 0;
       this.#high = (this.#high + avalanche(avalanche(fromHigh + action) ^ high)) | 0;
     }

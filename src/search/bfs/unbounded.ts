@@ -1,47 +1,35 @@
 /**
- * Finds variables that keep growing. If a search ends at a limit, the first question is whether it would ever have
- * ended.
+ * Finds variables that keep growing, to say whether a search that hit a limit would ever have ended.
  *
- * The greatest numbers and the greatest sizes of collections are taken from the states of a few depths. A quantity is
- * reported if it is greater each time, and its growth does not slow down. The report claims no more than that, because
- * something may bound it further on. Only stored states are read, after the search, so the search itself costs no more.
- * Single-threaded.
+ * It measures the greatest numbers and collection sizes in the stored states of a few depths. A quantity is reported if
+ * it is greater at each depth and its growth does not slow down much. The message claims no more, because a bound may
+ * still apply later. It runs in one thread and only reads stored states, so the search loop pays nothing for it.
  */
 import { isCollection, isList, isRecord } from "immutable";
 import type { Channel, Mailbox, StateVariable } from "../../spec/state/state-variable.ts";
 import { isValueObject } from "../../spec/values/value.ts";
 
-/** The states of a search, as they are needed here. */
 export interface StoredStates {
   readonly variables: readonly StateVariable[];
   /** The depth of the last complete level. */
   readonly depth: number;
-  /** Returns the number of states of a depth. */
+  /** Returns the number of states in a level. */
   readonly width: (depth: number) => number;
-  /**
-   * Yields states of a depth, as the parts at each location: all states, or about `count` of them. The next state may
-   * be in the same array.
-   */
+  /** Yields all states of a depth, or about `count` of them, as part ids. The array may be reused. */
   readonly statesAt: (depth: number, count: number) => Iterable<ArrayLike<number>>;
   readonly value: (kind: number, part: number) => unknown;
 }
 
-/** With fewer steps than this, every model still grows. */
+/** Below this depth, the variables of almost any model are still growing. */
 const STEPS_MIN = 8;
 
-/**
- * The depths that are compared, as shares of the last one. A bounded model goes on growing for a while, too, but not as
- * steadily.
- */
+/** The depths that are compared, as shares of the last one. A bounded model grows too, but less steadily. */
 const LOOKS = [0.5, 0.625, 0.75, 0.875, 1];
 
 /** The number of values that the message lists. */
 const LISTED = 3;
 
-/**
- * Largest number of states of one depth that are read if every run must give the same message; otherwise a sample of
- * this size is read.
- */
+/** An exact message reads whole levels of up to STATES_MAX states. Otherwise SAMPLE states of a level are read. */
 const STATES_MAX = 2 ** 20;
 const SAMPLE = 2 ** 12;
 
@@ -49,8 +37,8 @@ const SAMPLE = 2 ** 12;
 const NAMED_MAX = 3;
 
 /**
- * Returns a sentence that names the variables that keep growing, or "". `isExact`: the message must be the same in
- * every run, because the states are. `tla`: set for a spec in TLA+, whose parts are named for their variables.
+ * Returns a sentence that names the variables that keep growing, or "". `isExact`: the stored states are the same in
+ * every run, so the message must be too. `tla`: set for a TLA+ spec, for which only variable names are listed.
  */
 export function growing(
   states: StoredStates,
@@ -86,7 +74,7 @@ function keepsGrowing(values: readonly number[]): boolean {
   return rises.every((rise) => rise > 0) && rises.at(-1)! >= rises[0] / 2;
 }
 
-/** Returns by part kind the greatest value of each quantity in the states of a depth. */
+/** Returns, for each state variable, the greatest value of each quantity in the states of a depth. */
 function greatestAt(states: StoredStates, depth: number, isExact: boolean): Map<string, number>[] {
   const variables = states.variables.map(
     (variable) => new Variable(variable, (part) => states.value(variable.ordinal, part)),
@@ -100,17 +88,14 @@ function countedIn({ name, isBucket }: StateVariable): string {
   return `${isBucket ? "members of" : "messages in"} ${name}`;
 }
 
-/** The greatest values of the quantities in a variable. */
+/** Tracks the greatest value of each number and size in a variable. */
 class Variable {
   readonly greatest = new Map<string, number>();
   readonly #kind: StateVariable;
   readonly #decode: (part: number) => unknown;
-  /** By part: the number of messages in it. */
+  /** The number of messages in each part that has been measured. */
   readonly #seen = new Map<number, number>();
-  /**
-   * By path: the objects that were measured there. Parts have most of their values in common, so many are measured only
-   * once.
-   */
+  /** By path: the objects already measured. Parts share most of their values, so this saves much work. */
   readonly #measured = new Map<string, Set<unknown>>();
 
   constructor(variable: StateVariable, decode: (part: number) => unknown) {

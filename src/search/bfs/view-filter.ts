@@ -1,8 +1,7 @@
 /**
- * Applies the VIEW of a spec in TLA+. When a level is complete, one worker removes each new state whose view another state
- * has. Within a level the state stays that is least by content, so the result is the same for any number of workers.
- *
- * A removed state has been checked. It becomes a hole of the table, as an id that was never used is, so no pass sees it.
+ * Applies the VIEW of a TLA+ spec. When a level is complete, one worker removes each new state that has the same view
+ * as another state. Within a level, the least state by content stays, so the result is the same for any number of
+ * workers. A removed state has already been checked. It becomes a hole in the table, like an unused id.
  */
 import type { Engine } from "../../engine/engine.ts";
 import { look } from "../../engine/evaluation/evaluate-spec.ts";
@@ -11,7 +10,7 @@ import type { View } from "../../spec/model/front-end.ts";
 import { HashIndex, hashOfIds } from "../hash-index.ts";
 import { compareByContent } from "../trace/counterexample.ts";
 
-/** Returns a text that is equal for states with equal views. */
+/** Returns a key that is equal for states with equal views. */
 export function viewKey({ parts }: Pick<Engine, "parts">, view: View, ids: Int32Array): string {
   const { hidden } = view;
   if (hidden !== null) return ids.filter((_, slot) => !hidden.includes(slot)).join();
@@ -26,9 +25,9 @@ export class ViewFilter {
   readonly #engine: Engine;
   readonly #view: View;
   readonly #index = new HashIndex();
-  /** The states before this one are in the index. */
+  /** The states with lower ids are in the index. */
   #next = 0;
-  /** For each hidden location, a part without names. */
+  /** For each hidden slot: a constant part that contains no scalarset member. */
   #blanks: readonly number[] | null = null;
 
   constructor(engine: Engine, view: View) {
@@ -36,7 +35,7 @@ export class ViewFilter {
     this.#view = view;
   }
 
-  /** Removes states of the last level, which begins at `first`. Returns how many. No other worker may run meanwhile. */
+  /** Removes duplicates from the level that starts at `first`, and returns their number. Other workers must wait. */
   thin(first: number): number {
     const { table } = this.#engine.space;
     const count = table.roots.idCount;
@@ -75,7 +74,7 @@ export class ViewFilter {
     this.#blanks ??= hidden.map((slot) => parts.intern(parts.kindAt[slot], 0));
     for (let at = 0; at < hidden.length; at++) ids[hidden[at]] = this.#blanks[at];
     if (space.canonicalizer.nameCount === 0) return ids;
-    // Hidden parts had a say in the names under which the state is stored.
+    // The hidden parts influenced the choice of the stored representative, so choose again without them.
     parts.resizeIfNeeded();
     return space.canonicalizer.representative(ids, memory.arena).slice();
   }

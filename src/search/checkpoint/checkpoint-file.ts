@@ -1,9 +1,9 @@
 /**
- * The files of a checkpoint: `checkpoint.json`, and one of words that it names. With states on disk also files of those.
+ * The files of a checkpoint: the manifest `checkpoint.json`, a binary file of words, and with --disk the state files.
  *
- * The writer (checkpoint-writer.ts) puts `checkpoint.json` in place last, when all else is on disk. So whatever ends the
- * process, the directory holds the new checkpoint, the one before it, or none. Every file has a checksum, `checkpoint.json` too,
- * and nothing is used before all of them were found right.
+ * The writer (checkpoint-writer.ts) puts the manifest in place last, when all other files are on disk. So after a crash
+ * the directory holds the new checkpoint, the previous one, or none. Every file has a checksum, including the manifest,
+ * and all are verified before any data is used.
  */
 
 import { createHash, randomUUID } from "node:crypto";
@@ -28,10 +28,10 @@ import { type Checkpoint, CheckpointError, type StoredSearch } from "./checkpoin
 
 export const MANIFEST = "checkpoint.json";
 const WORDS = /^states-[\w-]+\.bin$/;
-/** What a process leaves that is killed while it puts the manifest, or its lock, in place. */
+/** The temporary files that remain if a process is killed while it puts the manifest or its lock in place. */
 const PARTIAL = /^checkpoint\.(json|lock)\./;
 
-/** Bytes that are copied at once, in some milliseconds. */
+/** The bytes that are copied at once. A piece takes a few milliseconds. */
 export const PIECE_BYTES = 2 ** 22;
 
 export interface StoredFile {
@@ -40,32 +40,32 @@ export interface StoredFile {
   readonly crc32: number;
 }
 
-/** What `checkpoint.json` says, in all formats. */
+/** The content of `checkpoint.json`. Older formats are converted to it. */
 export interface Manifest {
   readonly format: number;
-  /** Of state files. */
+  /** The format of the state files. */
   readonly diskFormat: number;
   /** See src/formats.ts. */
   readonly engine: number;
-  /** Of the words. */
+  /** The byte order of the file of words. */
   readonly endianness: string;
   readonly words: StoredFile;
   readonly stateFiles: readonly StoredFile[];
-  /** Distinct states that are stored. */
+  /** The number of distinct states. */
   readonly states: number;
-  /** That the search has taken, in all its processes. */
+  /** The time that the search has taken, over all its processes. */
   readonly seconds: number;
   /** See SearchHooks.aboutCheckpoint. */
   readonly about: unknown;
-  /** Set if the search has tried split variables, and must use whole values. */
+  /** Set if splitting variables has failed, so that a resumed search must not try again. */
   readonly staysWhole?: true;
   /** Set if the spec is not symmetric, so that the states are stored without symmetry reduction. */
   readonly symmetryOff?: Remark;
-  /** Null in format 1: no search goes on from it. */
+  /** Null in format 1, which cannot be resumed. */
   readonly search: StoredSearch | null;
 }
 
-/** As a text in which each field has a line, with a hash of them. */
+/** Returns the manifest as JSON, with one line for each field and a hash of these lines. */
 export function manifestText(manifest: Manifest): string {
   const lines = linesOf(manifest);
   return `{\n${[...lines, `"sha256": ${JSON.stringify(hashOf(lines))}`].join(",\n")}\n}\n`;
@@ -79,7 +79,7 @@ function hashOf(lines: readonly string[]): string {
   return createHash("sha256").update(lines.join("\n")).digest("hex");
 }
 
-/** What stands in a directory; null if there is no checkpoint. Throws a CheckpointError if it cannot be read here. */
+/** Returns the manifest in a directory, or null if there is none. Throws a CheckpointError if it is unreadable. */
 export function readManifest(directory: string): Manifest | null {
   let text: string;
   try {
@@ -121,14 +121,13 @@ function damaged(directory: string, file: string): CheckpointError {
   );
 }
 
-/** What is read of the format of releases 990d50c and 1ed564e: which search it is, and which files belong to it. */
+/** The fields of format 1 that identify the search and its files. */
 interface Format1 {
   readonly format: 1;
   readonly endianness: string;
   readonly file: string;
   readonly bytes: number;
   readonly crc32: number;
-  /** Numbers. */
   readonly stateFiles: readonly number[];
   readonly states: number;
   readonly seconds: number;
@@ -154,15 +153,12 @@ function manifestOfFormat1(directory: string, fields: Format1): Manifest {
   };
 }
 
-/** The greatest number of a state file in a directory, of any search; 0 if there is none. */
+/** Returns the greatest number of any state file in a directory; 0 if there is none. */
 export function lastStateFile(directory: string): number {
   return Math.max(0, ...readdirSync(directory).map((name) => numberInName(name) ?? 0));
 }
 
-/**
- * Opens what a search goes on from. Throws a CheckpointError if any of it is not as it was written, or if the words are those of
- * a machine with another byte order.
- */
+/** Opens a checkpoint to resume. Throws a CheckpointError if it is damaged or has another byte order. */
 export function openCheckpoint(directory: string): Checkpoint {
   const manifest = readManifest(directory);
   if (manifest === null) throw new CheckpointError(`there is no checkpoint in ${directory}`);
@@ -179,14 +175,14 @@ export function openCheckpoint(directory: string): Checkpoint {
   return { search, fill: (into) => file.fill(into) };
 }
 
-/** Reads all files of a checkpoint. Returns the error that names one which is not as it was written, or null. */
+/** Verifies the checksums of all files. Returns an error that names a damaged file, or null. */
 export function damageIn(directory: string, { format, words, stateFiles }: Manifest): CheckpointError | null {
   // Format 1 has no checksums of state files.
   const changed = [words, ...(format === 1 ? [] : stateFiles)].find((file) => !isAsWritten(directory, file));
   return changed === undefined ? null : damaged(directory, changed.name);
 }
 
-/** Whether all files of a checkpoint are there with their sizes. It reads none of them. */
+/** Returns whether all files of a checkpoint exist with the right sizes, without reading them. */
 export function hasAllFiles(directory: string, { words, stateFiles }: Manifest): boolean {
   return [words, ...stateFiles].every(
     ({ name, bytes }) => statSync(join(directory, name), { throwIfNoEntry: false })?.size === bytes,
@@ -213,11 +209,11 @@ function isAsWritten(directory: string, { name, bytes, crc32: written }: StoredF
   }
 }
 
-/** Reads the words of a file one after the other, a piece at a time. */
+/** Reads the words of a file in sequence, a piece at a time. */
 class WordFile {
   readonly #path: string;
   readonly #words = new Int32Array(PIECE_BYTES / 4);
-  /** Bytes of the file that were read. */
+  /** The number of bytes read so far. */
   #position = 0;
   #at = 0;
   #end = 0;
@@ -254,10 +250,10 @@ class WordFile {
   }
 }
 
-/** So few words are copied faster one by one. */
+/** Fewer words than this are copied faster in a loop than with `set`. */
 const SMALL = 32;
 
-/** Makes the directory. Throws a CheckpointError if it cannot be used. */
+/** Creates the directory. Throws a CheckpointError if it is not writable. */
 export function prepareDirectory(directory: string): void {
   try {
     mkdirSync(directory, { recursive: true });
@@ -269,20 +265,20 @@ export function prepareDirectory(directory: string): void {
   }
 }
 
-/** Removes what a search has left in a directory, and the directory if it holds nothing else. */
+/** Removes the files of a checkpoint, and the directory if it holds nothing else. */
 export function removeCheckpoint(directory: string): void {
-  // First what says that there is one.
+  // The manifest goes first, so that it never names missing files.
   rmSync(join(directory, MANIFEST), { force: true });
   try {
     for (const name of readdirSync(directory))
       if (isOurs(name)) rmSync(join(directory, name), { force: true });
     rmdirSync(directory);
   } catch {
-    // It holds other files, or is gone.
+    // The directory holds other files, or is already gone.
   }
 }
 
-/** Whether a file belongs to checkpoints. */
+/** Returns whether a file name is that of a checkpoint's data or temporary files. */
 export function isOurs(name: string): boolean {
   return WORDS.test(name) || PARTIAL.test(name) || numberInName(name) !== null;
 }

@@ -1,4 +1,4 @@
-/** Writes the checkpoints of one search, one at a time, from the thread that started it and while the workers go on. */
+/** Writes the checkpoints of one search, one at a time, from the main thread while the workers continue. */
 import { randomUUID } from "node:crypto";
 import { type FileHandle, open, readdir, rm, rmdir } from "node:fs/promises";
 import { endianness } from "node:os";
@@ -22,21 +22,21 @@ import {
 import { CHECKPOINT } from "./control.ts";
 import { replaceFile } from "./replace-file.ts";
 
-/** How long workers may take to meet; until then a savepoint from before will not do. */
+/** How long the writer waits for a new savepoint before it uses an older one. */
 const MEETING_MS = 5000;
 
-/** How often it is looked whether a checkpoint is due. */
+/** The interval at which the writer checks whether a checkpoint is due. */
 const LOOK_MS = 50;
 
-/** After a failure, where checkpoints are written all the time. */
+/** The minimum wait after a failed write. */
 const RETRY_MS = 10_000;
 
-/** Some bytes of a region. All of them at once may be more than a Uint8Array can have, which is 4 GiB in Node.js 20. */
+/** Returns a slice of a region. A whole region may exceed the 4 GiB that a Uint8Array can have in Node.js 20. */
 function bytesOf({ buffer, byteOffset }: Int32Array, at: number, length: number): Uint8Array {
   return new Uint8Array(buffer, byteOffset + at, length);
 }
 
-/** All words in pieces: each is the same memory, and as full as it can be. */
+/** Yields the bytes of all regions in pieces of `pieceBytes`, except the last. The buffer is reused. */
 export function* piecesOf(regions: Iterable<Int32Array>, pieceBytes = PIECE_BYTES): Generator<Uint8Array> {
   const piece = new Uint8Array(pieceBytes);
   let filled = 0;
@@ -56,7 +56,7 @@ export function* piecesOf(regions: Iterable<Int32Array>, pieceBytes = PIECE_BYTE
 export interface WriterHooks {
   readonly about: unknown;
   readonly onFailed: (why: string, isOver: boolean) => void;
-  /** That the search has taken so far. */
+  /** Returns the time that the search has taken so far. */
   readonly seconds: () => number;
 }
 
@@ -67,12 +67,12 @@ export class CheckpointWriter {
   readonly #hooks: WriterHooks;
   #memory: SharedMemory | null = null;
   #savepoint: Savepoint | null = null;
-  /** Null until the first worker has told it. */
+  /** Null until the first worker has sent it. */
   schema: CheckpointSchema | null = null;
   #directoryWatch: DirectoryWatch | null = null;
   #timer: NodeJS.Timeout | null = null;
   #dueAt: number;
-  /** When the workers were asked for a savepoint, and which was the last then. */
+  /** When the writer asked for a savepoint, and the savepoint's version at that time. */
   #asked: { readonly at: number; readonly version: number } | null = null;
   /** The savepoint that was written last. */
   #written: Int32Array | null = null;
@@ -80,15 +80,15 @@ export class CheckpointWriter {
   #isOver = false;
   #hasEnded = false;
   #failed = "";
-  /** Numbers of the state files that the last checkpoint names. */
+  /** The numbers of the state files in the last checkpoint. */
   #named: ReadonlySet<number> = new Set();
-  /** State files that are on disk, by name: nothing is added to them any more. */
+  /** The state files that are already synced to disk, by name. They no longer change. */
   readonly #synced = new Map<string, StoredFile>();
 
   constructor({ directory, everySeconds, staysWhole, symmetryOff }: CheckpointOptions, hooks: WriterHooks) {
     this.#directory = directory;
     this.#marks = { ...(staysWhole && { staysWhole }), ...(symmetryOff && { symmetryOff }) };
-    // Whether this search goes on from it or begins anew, the checkpoint that is there stays until there is another.
+    // Whether the search resumes or restarts, the existing checkpoint stays until a new one is written.
     const before = readManifest(directory)?.stateFiles ?? [];
     this.#named = new Set(before.map(({ name }) => numberInName(name)!));
     for (const file of before) this.#synced.set(file.name, file);
@@ -104,7 +104,7 @@ export class CheckpointWriter {
     this.#timer = setInterval(() => this.#look(), LOOK_MS);
   }
 
-  /** When the workers have ended. `isResumable`: what they have done is to be kept. */
+  /** Call it when the workers have ended. With `isResumable`, writes a last checkpoint. */
   async end(isResumable: boolean): Promise<void> {
     if (this.#timer !== null) clearInterval(this.#timer);
     this.#isOver = !isResumable;
@@ -115,11 +115,11 @@ export class CheckpointWriter {
       await this.#write();
       await this.#directoryWatch?.end(this.#named);
     }
-    // Nothing was written: then nothing is left.
+    // Removes the directory only if it is empty.
     await rmdir(this.#directory).catch(() => {});
   }
 
-  /** Whether there is a savepoint that was not written. */
+  /** Whether the last savepoint has not been written yet. */
   get #isNew(): boolean {
     const savepoint = this.#savepoint;
     if (savepoint === null || this.schema === null || savepoint.version === 0) return false;
@@ -134,7 +134,7 @@ export class CheckpointWriter {
     const { control } = this.#memory!;
     const { version } = this.#savepoint!;
     if (this.#asked === null) {
-      // The workers meet, and one makes a savepoint. Where they do not explore any more, the last one is as good.
+      // One worker takes a savepoint at the next barrier. After the exploration none does, and the last one is used.
       this.#asked = { at: now, version };
       control[CHECKPOINT.savepointWanted] = 1;
       Atomics.store(control, CONTROL.pause, 1);
@@ -150,7 +150,7 @@ export class CheckpointWriter {
 
   async #write(): Promise<void> {
     const saved = this.#savepoint!.read();
-    // The workers are changing it: at the next look.
+    // The workers are changing the savepoint; the next `#look` tries again.
     if (saved === null) return;
     const file = `states-${randomUUID()}.bin`;
     try {
@@ -174,7 +174,7 @@ export class CheckpointWriter {
     await rm(join(this.#directory, name), { force: true }).catch(() => {});
   }
 
-  /** False when the states were encoded anew meanwhile, or nobody wants it any more. */
+  /** Returns false if the states were re-encoded meanwhile, or if the checkpoint is no longer wanted. */
   async #writeFiles(file: string, words: Int32Array): Promise<boolean> {
     const memory = this.#memory!;
     const savepoint = this.#savepoint!;
@@ -214,7 +214,7 @@ export class CheckpointWriter {
     return true;
   }
 
-  /** Has all state files on disk that a checkpoint is to name, and returns them. */
+  /** Syncs the state files that a checkpoint will name, and returns their sizes and checksums. */
   async #syncStateFiles(files: Int32Array): Promise<StoredFile[]> {
     const { numbers } = StateFiles.namedIn(files);
     if (numbers.size === 0) return [];
@@ -245,7 +245,7 @@ export class CheckpointWriter {
     }
   }
 
-  /** Writes a file, and has it on disk when it resolves. */
+  /** Writes a new file and syncs it to disk. */
   async #filed<Done>(name: string, write: (handle: FileHandle) => Promise<Done>): Promise<Done> {
     const handle = await open(join(this.#directory, name), "wx");
     try {
@@ -257,7 +257,7 @@ export class CheckpointWriter {
     }
   }
 
-  /** So that the new name outlasts a loss of power; there are systems that cannot do it. */
+  /** Makes the rename survive a power loss. Some systems cannot sync a directory, so errors are ignored. */
   async #syncDirectory(): Promise<void> {
     try {
       const handle = await open(this.#directory, "r");

@@ -1,13 +1,12 @@
 /**
- * What a checkpoint consists of, so that a later build can go on with it: names and numbers as JSON, and words for what there
- * is much of. Parts stand there by content, states as ids of parts, with the layout by which they are read.
+ * The content of a checkpoint, in a form that a later build can resume: names and counts as JSON, bulk data as words.
+ * Parts are stored by content, and states as packed part ids together with their layout.
  *
- * The thread that started the search writes it, from a savepoint (src/engine/store/savepoint.ts), and has no model. So the first
- * worker tells it an outline of the engine: where things stand in memory, and what they are called. The process that
- * goes on compares the outline with its own, and fills an engine that may keep everything elsewhere.
+ * The main thread writes it from a savepoint (src/engine/store/savepoint.ts). That thread has no model, so the first
+ * worker sends it a schema: the names and places of the data in memory. A resuming process compares the stored schema
+ * with its own, and may keep the data in other places.
  *
- * Not in it, as all of it is found out again: indexes, hashes and signatures, remembered transitions and answers, the runs that
- * the audit keeps.
+ * Derived data is not stored: indexes, hashes, signatures, cached transitions and answers, and the audit's samples.
  */
 
 import type { Engine } from "../../engine/engine.ts";
@@ -23,7 +22,7 @@ import { DISK } from "../disk/control.ts";
 import { type CheckpointFiles, StateFiles } from "../disk/state-files.ts";
 import type { SearchResult } from "../result.ts";
 
-/** Control words without which a search cannot go on, by the names that they have in a checkpoint. */
+/** The persisted control words, by their names in a checkpoint. */
 const PERSISTED = {
   levelStart: CONTROL.levelStart,
   levelEnd: CONTROL.levelEnd,
@@ -37,10 +36,10 @@ const PERSISTED = {
 
 const COUNTED = ["generated", "distinct", "boundTerminal", "expanded", "faultTerminal", "idle"] as const;
 
-/** What the numbers in a checkpoint speak of: two searches with the same outline understand each other's. */
+/** Gives meaning to the numbers in a checkpoint. A search can resume any checkpoint with an equal schema. */
 interface ModelSchema {
   readonly sets: readonly (readonly [name: string, size: number, isRenamed: boolean])[];
-  /** With their first locations, and how many they have. */
+  /** Each variable has `count` slots, starting at slot `first`. */
   readonly variables: readonly (readonly [name: string, role: string, first: number, count: number])[];
   readonly actions: readonly string[];
   readonly instances: number;
@@ -48,13 +47,13 @@ interface ModelSchema {
   /** Bounds and budgets, in the order of their bits. */
   readonly limits: readonly string[];
   readonly kinds: readonly Pick<PersistedKind, "kind" | "form" | "members">[];
-  /** Left out where no variable is split. */
+  /** Absent if no variable is split. */
   readonly plans?: Plans;
-  /** Left out where `m.ignore` is switched off on no network. */
+  /** Absent unless `m.ignore` is switched off on some network. */
   readonly ignoreOff?: readonly IgnoreOff[];
 }
 
-/** What a thread without the model must know to write a checkpoint. */
+/** The data that a thread without the model needs to write a checkpoint. */
 export interface CheckpointSchema {
   readonly model: ModelSchema;
   readonly tables: readonly NamedWords[];
@@ -84,11 +83,11 @@ export function schemaOf(engine: Engine): CheckpointSchema {
   };
 }
 
-/** The part of a checkpoint that is JSON. The words are those of parts, levels, inner pairs and root pairs. */
+/** The JSON part of a checkpoint. The binary file holds the parts, the levels, the inner pairs and the root pairs. */
 export interface StoredSearch {
   readonly model: ModelSchema;
   readonly control: Readonly<Record<string, number>>;
-  /** Whether no state of the last level had been expanded; and if some had, those that were passed over. */
+  /** Whether no state of the last level had been expanded. If some had, `putOff` lists the deferred states. */
   readonly isAtStart: boolean;
   readonly putOff: readonly number[];
   readonly counted: Readonly<Record<string, number>>;
@@ -98,7 +97,7 @@ export interface StoredSearch {
   readonly parts: CheckpointParts;
   readonly innerPairs: number;
   readonly rootPairs: number;
-  /** Null where all states are in memory. */
+  /** Null if all states are in memory. */
   readonly files: CheckpointFiles | null;
 }
 
@@ -125,7 +124,7 @@ export function storedSearch(schema: CheckpointSchema, saved: Saved): StoredSear
   };
 }
 
-/** The words of a checkpoint, in order; an array may have other words when the next is asked for. */
+/** Yields the words of a checkpoint, in order. An array may be overwritten when the next one is requested. */
 export function* storedWords(
   schema: CheckpointSchema,
   memory: SharedMemory,
@@ -137,14 +136,14 @@ export function* storedWords(
   yield PairTable.storedIn(memory.roots, headerOf(saved, "roots"));
 }
 
-/** What a search goes on from. */
+/** An open checkpoint. */
 export interface Checkpoint {
   readonly search: StoredSearch;
   /** Fills an array with the next words. */
   readonly fill: (into: Int32Array) => void;
 }
 
-/** Whether the numbers of a checkpoint mean the same here. */
+/** Returns whether the checkpoint has the schema of this search. */
 export function isUnderstood({ search }: Checkpoint, { model, tables }: CheckpointSchema): boolean {
   return (
     JSON.stringify(search.model) === JSON.stringify(model) &&
@@ -152,12 +151,12 @@ export function isUnderstood({ search }: Checkpoint, { model, tables }: Checkpoi
   );
 }
 
-/** Whether a table came after the engine of a checkpoint, and may begin empty. These are the flags of warnings about TLA+. */
+/** Returns whether older checkpoints may lack a table. Only "slips", the flags for TLA+ warnings, may start empty. */
 function isAdded({ tables }: StoredSearch, name: string): boolean {
   return name === "slips" && tables[name] === undefined;
 }
 
-/** Serial, before the search: puts what another process had in its place, but for the states. */
+/** Loads everything except the states. Runs in the serial section, before the search. */
 export function restore(engine: Engine, { tables }: CheckpointSchema, { search, fill }: Checkpoint): void {
   const { memory, parts, checks } = engine;
   const { control, levels, stats } = memory;
@@ -171,7 +170,7 @@ export function restore(engine: Engine, { tables }: CheckpointSchema, { search, 
   fill(beginningOf(levels, 2 * search.control.levelCount));
 }
 
-/** Small numbers of words, each until the next are asked for. */
+/** Returns a function that reads the next `count` words. Its result is valid until its next call. */
 function wordsFrom(fill: Checkpoint["fill"]): (count: number) => Int32Array {
   let words = new Int32Array(1024);
   return (count) => {
@@ -182,7 +181,7 @@ function wordsFrom(fill: Checkpoint["fill"]): (count: number) => Int32Array {
   };
 }
 
-/** Serial, after `restore` and when the engine has a layout: its states. False if there is no room for them. */
+/** Loads the states, after `restore` and once the engine has a layout. Returns false if they do not fit. */
 export function restoreStates({ space, memory }: Engine, checkpoint: Checkpoint, slots: number): boolean {
   const { innerPairs, rootPairs, tables } = checkpoint.search;
   if (memory.inner.length < 2 * innerPairs || memory.roots.length < 2 * rootPairs) return false;
@@ -191,7 +190,7 @@ export function restoreStates({ space, memory }: Engine, checkpoint: Checkpoint,
   return space.table.restore(layoutIn(tables["layout of states"]), { innerPairs, rootPairs, slots });
 }
 
-/** A checkpoint that is there but of no use; the message says why. */
+/** A checkpoint exists but cannot be used. */
 export class CheckpointError extends Error {
   override readonly name = "CheckpointError";
   /** Whether another `resume` on this machine can succeed, with other limits. */
@@ -205,7 +204,7 @@ export class CheckpointError extends Error {
 
 const RESUMABLE: readonly string[] = ["states", "seconds", "memory", "interrupt", "capacity", "disk"];
 
-/** Whether a search that ended so has more to find out than its result says. `keepGoing`: also after a violation. */
+/** Returns whether resuming a search with this result could find more. `keepGoing`: see SearchOptions. */
 export function isResumable({ failure, stopped, verdict }: SearchResult, keepGoing: boolean): boolean {
   if (failure !== null) return failure.kind === "system" || failure.kind === "internal";
   return (verdict === "stopped" || keepGoing) && stopped !== null && RESUMABLE.includes(stopped.by);

@@ -1,12 +1,11 @@
-/** Puts a complete file in the place of another. */
 import { renameSync } from "node:fs";
 
-/** Windows refuses with these while another program, such as a virus scanner, has one of the two files open. */
+/** Windows fails with these codes while another program, such as a virus scanner, has either file open. */
 const BUSY: ReadonlySet<unknown> = new Set(["EPERM", "EACCES", "EBUSY"]);
 const TRIES_MAX = 20;
 const PAUSE_MS = 50;
 
-/** Renames a file. On Windows it may block for a second. The last two parameters are for tests. */
+/** Renames a file over another. On Windows it may block for a second. The last two parameters are for tests. */
 export function replaceFile(
   from: string,
   to: string,

@@ -1,17 +1,17 @@
-/** Strings of bytes, none of which begins another, and their order. They are added, sorted, read and forgotten, again and again. */
+/** A reusable buffer that collects and sorts byte strings. No string may be a prefix of another. */
 
-/** Groups up to this size are sorted by comparing strings. */
+/** Groups up to this size use insertion sort. */
 const SMALL = 24;
 
-/** Bits of a number that is exact. */
+/** The bits of an integer that a double holds exactly. */
 const NUMBER_BITS = 53;
 
 export class ByteStrings {
   bytes: Uint8Array = new Uint8Array(2 ** 20);
-  /** Where each string begins, and behind the last where it ends. */
+  /** The offset of each string, followed by the end of the last one. */
   starts: Int32Array = new Int32Array(2 ** 14);
   count = 0;
-  /** The strings in order, once they are sorted. */
+  /** The indexes of the strings in sorted order, after `sort`. */
   order: Int32Array = new Int32Array(0);
   #keys = new Float64Array(0);
 
@@ -19,7 +19,7 @@ export class ByteStrings {
     this.count = 0;
   }
 
-  /** Makes room for another string of at most so many bytes; where it begins. */
+  /** Makes room for another string of at most `bytes` bytes, and returns its offset. */
   room(bytes: number): number {
     const start = this.starts[this.count];
     if (start + bytes > this.bytes.length) {
@@ -30,7 +30,7 @@ export class ByteStrings {
     return start;
   }
 
-  /** Adds the string that was written from `room` on. */
+  /** Adds the string that the caller has written between the offset from `room` and `end`. */
   add(end: number): void {
     if (this.count + 2 > this.starts.length) {
       const grown = new Int32Array(this.starts.length * 2);
@@ -49,12 +49,12 @@ export class ByteStrings {
     this.#sort(0, this.count, 0);
   }
 
-  /** Sorts strings that are alike in their first `skip` bytes: by as many of the next as fit a number beside a place. */
+  /** Radix-sorts strings that share `skip` bytes. A key is a double that holds the next bytes and a position. */
   #sort(from: number, to: number, skip: number): void {
     if (to - from <= SMALL) return this.#sortFew(from, to, skip);
     const { bytes, starts, order } = this;
     const alike = this.#alike(from, to, skip);
-    // The same string again and again.
+    // All strings of the group are equal.
     if (alike === starts[order[from] + 1] - starts[order[from]]) return;
     const places = 2 ** Math.ceil(Math.log2(to - from));
     const width = Math.floor((NUMBER_BITS - Math.log2(places)) / 8);
@@ -76,7 +76,7 @@ export class ByteStrings {
     order.set(sorted, from);
     let first = 0;
     let key = Math.floor(keys[0] / places);
-    // Groups are found first: sorting one writes over its keys alone.
+    // The recursion overwrites only the keys of its own group, which this loop has already passed.
     for (let n = 1; n <= keys.length; n++) {
       const next = n < keys.length ? Math.floor(keys[n] / places) : -1;
       if (next === key) continue;
@@ -86,7 +86,7 @@ export class ByteStrings {
     }
   }
 
-  /** How many bytes strings have in common that are alike in the first `skip`. */
+  /** Returns the length of the common prefix of strings that are known to share `skip` bytes. */
   #alike(from: number, to: number, skip: number): number {
     const { bytes, starts, order } = this;
     const first = starts[order[from]];

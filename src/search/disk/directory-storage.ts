@@ -1,11 +1,11 @@
-/** State files in a directory. Each worker has its own, and closes its files when it has read or written them. */
+/** Keeps state files in a directory. Each worker has its own instance, and closes its files after use. */
 import { closeSync, openSync, readSync, rmSync, statfsSync, writeSync } from "node:fs";
 import { join } from "node:path";
 import { type Storage, StorageError } from "./storage.ts";
 
 export class DirectoryStorage implements Storage {
   readonly #directory: string;
-  /** Files that this worker has begun. What was there under such a name is from a process that was ended. */
+  /** The files that this worker has created. An earlier file with such a name is a leftover of a killed process. */
   readonly #begun = new Set<string>();
   readonly #reading = new Map<string, number>();
 

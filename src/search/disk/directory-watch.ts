@@ -1,6 +1,6 @@
 /**
- * Watches over the directory of a search on disk, from the thread that started it: removes files that nobody needs any
- * more, and ends the search while there is still room to keep what memory has.
+ * Monitors the directory of a search on disk, from the main thread. Removes unused state files, and stops the search
+ * while the disk still has room for the states in memory.
  */
 import { readdir, rm, statfs } from "node:fs/promises";
 import { join } from "node:path";
@@ -19,7 +19,7 @@ export class DirectoryWatch {
   readonly #memory: SharedMemory;
   readonly #savepoint: Savepoint;
   #lookedAt = 0;
-  /** The savepoint whose files were looked through last. */
+  /** The version of the last savepoint for which unused files were removed. */
   #tidied = 0;
   #looking: Promise<void> | null = null;
 
@@ -29,20 +29,20 @@ export class DirectoryWatch {
     this.#savepoint = savepoint;
   }
 
-  /** `kept`: numbers of the files that the last checkpoint names. */
+  /** `checkpointed`: the numbers of the files in the last checkpoint. */
   look(now: number, checkpointed: ReadonlySet<number>): void {
     if (this.#memory.control[DISK.onDisk] === 0 || this.#looking !== null) return;
     if (now < this.#lookedAt + LOOK_MS) return;
     this.#lookedAt = now;
     this.#looking = this.#look(checkpointed)
-      // What cannot be asked of this system, or removed from it, is told when something cannot be written.
+      // Errors are ignored here. If they matter, a later write fails and is reported.
       .catch(() => {})
       .finally(() => {
         this.#looking = null;
       });
   }
 
-  /** When the workers have ended: what no checkpoint names, and the last savepoint does not either, is in the way. */
+  /** Removes the files that neither the checkpoint nor the last savepoint names. Call it after the workers end. */
   async end(checkpointed: ReadonlySet<number>): Promise<void> {
     await this.#looking;
     const saved = this.#savepoint.read();
@@ -71,7 +71,7 @@ export class DirectoryWatch {
       control[CONTROL.interrupt] = STOP.disk;
   }
 
-  /** What it takes to keep the search as it is now. */
+  /** Estimates the disk space that saving the search would need now. */
   #bytesNeeded(): number {
     const files = new StateFiles(this.#memory).all(HOLDS.states);
     const [count, bytes] = files.reduce(

@@ -1,8 +1,10 @@
 /**
- * Marks of states on disk: all shortest ways to a finding, as in marking.ts, where there may be more of them than memory holds.
+ * Marks all shortest paths to a finding, like trace/marking.ts, when the states do not fit in memory.
  *
- * A level is taken into memory a part at a time, behind marked states of the next level, as many as have room: the base. Each
- * part is expanded with each base. What becomes marked is written with its marks, and is the base for the level before.
+ * Memory holds a base, which is as many marked states of the next level as fit, followed by a portion of the current
+ * level. Each portion is expanded against each base. The newly marked states are written with their marks, and form the
+ * bases for the level before. The methods that return the next phase run in the serial section; they return null when
+ * all levels are marked.
  */
 import type { StateSpace } from "../../engine/state-space.ts";
 import { CONTROL, type SharedMemory } from "../../engine/store/memory.ts";
@@ -14,10 +16,10 @@ import { HOLDS, type StateFile } from "./state-files.ts";
 
 const BASE_SHARE = SOURCE_SHARE / 2;
 
-/** So many files of marks are made into one. */
+/** This many files of marks are joined into one. */
 const FILES_JOINED = 16;
 
-/** A label has a mark, and the depth in its lower bits. */
+/** A state's label is mark * MARK + depth. */
 const MARK = 2 ** 24;
 
 export class DiskMarks {
@@ -31,7 +33,7 @@ export class DiskMarks {
     this.#memory = disk.memory;
   }
 
-  /** The marked states of a level that is done, or the parts of one that is not. */
+  /** Returns the files with the marked states of a level: one if the level is done, else one for each portion. */
   #markedAt(depth: number): StateFile[] {
     return this.#disk.files
       .all(HOLDS.marks)
@@ -42,9 +44,7 @@ export class DiskMarks {
     return this.#memory.control[CONTROL.depth];
   }
 
-  // --- serial: each gives the phase that follows -------------------------------------------------------
-
-  /** Begins with the level that shows the finding, and with no marks. */
+  /** Drops all marks and starts at the level where the finding occurs. */
   begin(depth: number): PhaseId {
     const { files } = this.#disk;
     for (const file of files.all(HOLDS.marks)) files.forget(file);
@@ -63,7 +63,7 @@ export class DiskMarks {
     return PHASE.take;
   }
 
-  /** Memory has the base: the first states of the level come behind it. */
+  /** Starts to load the first portion of the level, after the base that is now in memory. */
   #firstPart(): PhaseId {
     const { files } = this.#disk;
     const depth = this.#depth;
@@ -117,7 +117,7 @@ export class DiskMarks {
     return this.#nextBase();
   }
 
-  /** The parts of a level, or those of all before it. */
+  /** Returns the files to join: the portions of this level or, if there are many, the files of the finished levels. */
   filesToJoin(): StateFile[] {
     const parts = this.#markedAt(this.#depth);
     if (parts.length > 1) return parts;
@@ -125,15 +125,13 @@ export class DiskMarks {
     return others.length >= FILES_JOINED ? others : [];
   }
 
-  // --- for the workers ---------------------------------------------------------------------------------
-
   take(): void {
     const depth = this.#depth;
     if (this.#takesBase) this.#disk.take(BASE_SHARE, (_, label) => Math.floor(label / MARK));
     else this.#disk.take(SOURCE_SHARE, (file, label) => (file.depthFirst + label === depth ? 0 : NOT_WANTED));
   }
 
-  /** Writes what became marked. */
+  /** Writes the newly marked states. */
   write(): void {
     const { control, marks } = this.#memory;
     const { files } = this.#disk;
@@ -148,9 +146,7 @@ export class DiskMarks {
     );
   }
 
-  // --- when all levels are marked ------------------------------------------------------------------------
-
-  /** The mark of a state that is so deep, or 0. Serial. */
+  /** Returns the mark of a state at `depth`, or 0 if it has none. Call it after all levels are marked. */
   markOf(ids: Int32Array, depth: number): number {
     const { canonicalizer } = this.#space;
     const { ids: representative } = canonicalizer.represented(ids, this.#memory.arena);

@@ -1,12 +1,12 @@
 /**
- * The same breadth-first search with its states on disk: memory has a part of the level that is expanded, and successors.
+ * Breadth-first search with the states on disk. Memory holds a portion of the current level, and its successors.
  *
- * When the tables are full, or that part is used up, all successors are written to disk, sorted, and the tables are emptied.
- * When nothing is left of the level, they are merged with all states that are known (delayed duplicate detection): what is
- * in none of the files is the next level. Every file is read in sequence alone. States are sorted in partitions by a hash of
- * their parts, which workers take one after the other.
+ * When the tables are full or the portion is expanded, the successors are sorted and written, and the tables are
+ * emptied. At the end of the level they are merged with all known states (delayed duplicate detection), and the new
+ * ones form the next level. Files are read only sequentially. States are partitioned by a hash, and workers claim one
+ * partition at a time. Parts and cached transitions stay in memory, since there are far fewer of them than states.
  *
- * Values of variables, and what is remembered of transitions, stay in memory: there are far fewer of them.
+ * All workers call `write`, `merge` and `take` together. The other methods run in the serial section.
  */
 import type { StateSpace } from "../../engine/state-space.ts";
 import { CONTROL, type SharedMemory, STATS } from "../../engine/store/memory.ts";
@@ -18,13 +18,13 @@ import { DISK } from "./control.ts";
 import { type DiskStates, NOT_WANTED } from "./disk-states.ts";
 import { HOLDS, type StateFile } from "./state-files.ts";
 
-/** At most so much of the tables is filled with states that are to be expanded; the rest is for their successors. */
+/** The states to expand fill at most this share of the tables. The rest is for their successors. */
 export const SOURCE_SHARE = 0.35;
 
-/** So many files of successors, or of known states, are made into one: each costs time with every state that is looked for. */
+/** This many files of successors, or of known states, are joined into one, because each file slows down the merge. */
 const FILES_JOINED = 16;
 
-/** Marks states of the level that were put off. */
+/** The mark of a deferred state of the level. */
 const DEFERRED = 1;
 
 export class DiskSearch {
@@ -38,7 +38,7 @@ export class DiskSearch {
     this.#memory = disk.memory;
   }
 
-  /** Serial: whether what is in memory must be written before the search goes on. */
+  /** Returns whether the states in memory must be written before the search continues. */
   mustWrite(isLevelDone: boolean): boolean {
     const { control } = this.#memory;
     if (!this.#disk.isOn) return this.#disk.isFull();
@@ -53,7 +53,7 @@ export class DiskSearch {
     return PHASE.take;
   }
 
-  /** Writes all that files do not have yet: known states the first time, states that were not expanded, successors. */
+  /** Writes the states that no file has yet: successors, unexpanded states and, the first time, all known states. */
   write(): void {
     const { control, levels, marks } = this.#memory;
     const { postponed, table } = this.#space;
@@ -97,14 +97,14 @@ export class DiskSearch {
     }
   }
 
-  /** Serial, when all is written: the tables are emptied. */
+  /** Empties the tables. */
   afterWrite(): void {
     const { control, stats, statsStride } = this.#memory;
     const { files } = this.#disk;
     if (!this.#disk.isOn) {
       control[DISK.onDisk] = 1;
       control[BFS.statesMax] = 0;
-      // From now on a state is counted when it is known to be new.
+      // From now on a state is counted only when the merge finds that it is new.
       for (let row = STATS.distinct; row < stats.length; row += statsStride) stats[row] = 0;
       stats[STATS.distinct] = control[BFS.storedBefore];
     }
@@ -113,9 +113,7 @@ export class DiskSearch {
     this.#disk.empty();
   }
 
-  // --- merging ---------------------------------------------------------------------------------------
-
-  /** Makes the next level of what is in no file. */
+  /** Writes the next level: the successors that are not among the known states. */
   merge(): void {
     const { files } = this.#disk;
     const depth = this.#memory.control[CONTROL.depth] + 1;
@@ -125,7 +123,7 @@ export class DiskSearch {
     this.#disk.merge(files.all(HOLDS.candidates), known, level);
   }
 
-  /** Serial: the next level is known. */
+  /** Counts the new level and makes it the source of the states to expand. */
   afterMerge(): void {
     const { files } = this.#disk;
     for (const file of files.all(HOLDS.candidates)) files.forget(file);
@@ -135,13 +133,12 @@ export class DiskSearch {
     level.startAsSource();
   }
 
-  /** Files that should be one. */
   filesToJoin(): StateFile[] {
     const candidates = this.#disk.files.all(HOLDS.candidates);
     if (candidates.length >= FILES_JOINED) return candidates;
     const known = this.#disk.files.all(HOLDS.states).filter(({ isSource }) => !isSource);
     if (known.length < FILES_JOINED) return [];
-    // The small ones, so that a state is not written again too often.
+    // Join only the small files, so that no state is rewritten too often.
     const files = known.sort((a, b) => a.count - b.count);
     let sum = 0;
     let end = 0;
@@ -158,16 +155,14 @@ export class DiskSearch {
     );
   }
 
-  /** Serial: whether more is to be taken. If not, what was taken is the range to be expanded. */
+  /** Returns whether `take` must continue. If not, makes the loaded states the range to expand. */
   mustTakeMore(): boolean {
     if (this.#disk.mustTakeMore(SOURCE_SHARE)) return true;
     takeRange(this.#memory, 0, this.#space.table.roots.idCount);
     return false;
   }
 
-  // --- what is known ---------------------------------------------------------------------------------
-
-  /** States of a level: all, or the first so many, which a hash has chosen. */
+  /** Yields up to `count` states of a level. They come from the first partitions, so a hash chooses them. */
   *statesAt(depth: number, count: number): Iterable<Int32Array> {
     const files = this.#disk.files.ofLevel(depth);
     let left = count;
@@ -177,7 +172,7 @@ export class DiskSearch {
     }
   }
 
-  /** Bytes of the states that are known. */
+  /** The size of the files of known states. */
   get byteCount(): number {
     return this.#disk.files.all(HOLDS.states).reduce((sum, { byteCount }) => sum + byteCount, 0);
   }

@@ -1,7 +1,6 @@
 /**
- * States on their way between memory and disk, and back. All workers do the same at the same time, each with other partitions.
- *
- * With the states of some files a label is written, behind each: how deep it is, or what marks it.
+ * Moves states between memory and disk. All workers call `write`, `merge`, `join` and `take` together, and each handles
+ * different partitions. In some files each state is followed by a label: its depth, or its mark.
  */
 import type { StateSpace } from "../../engine/state-space.ts";
 import type { Barrier } from "../../engine/store/barrier.ts";
@@ -16,22 +15,22 @@ import { StateReader } from "./state-reader.ts";
 import { StateWriter } from "./state-writer.ts";
 import type { Storage } from "./storage.ts";
 
-/** A worker looks whether it must pause after so many states that it takes into memory. */
+/** While it loads states, a worker checks at this interval whether it must pause. */
 const LOOK_EVERY = 16;
 
-/** Room for the rest: values of variables, what is read of them, and other programs. */
+/** Disk space to leave free for the rest of a checkpoint and for other programs. */
 export const SPARE_BYTES = 2 ** 26;
 
-/** What a state takes on disk, where there are many of them. */
+/** The estimated size of a state in a large file. */
 const STATE_BYTES = 24;
 
-/** In place of the partition of a state that is not written. */
+/** The partition number of a state that is not written. */
 const NOT_WRITTEN = 255;
 
-/** To see how different the parts are at each location. */
+/** The size of the sample from which `partsInOrder` counts the distinct parts in each slot. */
 const STATES_LOOKED_AT = 2 ** 14;
 
-/** In place of a mark: a state is not wanted in memory. */
+/** Returned instead of a mark for a state that must not be loaded. */
 export const NOT_WANTED = -1;
 
 export class DiskStates {
@@ -44,11 +43,11 @@ export class DiskStates {
   readonly #strings = new ByteStrings();
   readonly #ids: Int32Array;
   readonly #bytesMax: number;
-  /** States in memory, at most, if less than there is room for. */
+  /** The maximum number of states in memory, even if more would fit. */
   readonly #statesMax: number;
-  /** In which files have the parts of a state; see partsInOrder. */
+  /** The order in which files store the slots of a state; see partsInOrder. */
   #order: Int32Array = new Int32Array(0);
-  /** States that this worker has taken into memory. */
+  /** The number of states that this worker has loaded. */
   #takenCount = 0;
 
   constructor(
@@ -69,12 +68,12 @@ export class DiskStates {
     this.#bytesMax = stateBytesMax(this.#ids.length) + LABEL_BYTES_MAX;
   }
 
-  /** Whether states are on disk. */
+  /** Whether the search has moved its states to disk. */
   get isOn(): boolean {
     return this.memory.control[DISK.onDisk] === 1;
   }
 
-  /** Whether the tables hold as much as they should, or a share of it. */
+  /** Returns whether the tables have reached `share` of their limit. */
   isFull(share = 1): boolean {
     const { roots, inner } = this.space.table;
     return (
@@ -82,22 +81,22 @@ export class DiskStates {
     );
   }
 
-  /** Whether there is room on disk for all states in memory. Of how many bytes one takes only the most is known. */
+  /** Whether the disk has room for all states in memory. Their exact size is not known, so this uses STATE_BYTES. */
   get hasRoom(): boolean {
     return this.#storage.free() > SPARE_BYTES + STATE_BYTES * this.space.table.roots.idCount;
   }
 
-  /** Before files are read or written. */
+  /** Call it before reading or writing files. */
   refresh(): void {
     this.#order = this.files.order.subarray(0, this.#ids.length);
   }
 
-  /** A file that was removed takes room for as long as it is open. */
+  /** Closes the open files, because a removed file uses disk space while it is open. */
   close(): void {
     this.#storage.close();
   }
 
-  /** Serial: memory has no states any more. */
+  /** Removes all states from memory. Runs in the serial section. */
   empty(): void {
     const { roots, inner } = this.space.table;
     roots.clear();
@@ -105,12 +104,7 @@ export class DiskStates {
     takeRange(this.memory, 0, 0);
   }
 
-  // --- writing ---------------------------------------------------------------------------------------
-
-  /**
-   * Which part of a state comes first: where there are few, so that states that follow each other have much in common, and
-   * take less room.
-   */
+  /** Returns the slots, those with the fewest distinct parts first, so that sorted states share long prefixes. */
   partsInOrder(): Int32Array {
     const { table } = this.space;
     const ids = this.#ids;
@@ -125,8 +119,8 @@ export class DiskStates {
   }
 
   /**
-   * Writes stored states of a range, sorted. They are grouped by partition first, each worker a share of them: the index of
-   * the states, which is made anew afterwards, has room for the groups.
+   * Sorts and writes the wanted states of a range. Each worker first groups a share of them by partition. The groups
+   * overwrite the index of the states, which is rebuilt afterwards.
    */
   write(
     file: StateFile,
@@ -191,7 +185,7 @@ export class DiskStates {
     }
   }
 
-  /** Has each partition of a file written by one of the workers, which all do this together. */
+  /** Writes a file with all workers together. Each worker calls `write` for the partitions that it claims. */
   #byPartition(write: (partition: number, writer: StateWriter) => void, file: StateFile): void {
     const { control } = this.memory;
     this.barrier.meet(() => {
@@ -210,9 +204,7 @@ export class DiskStates {
     this.barrier.meet(() => {});
   }
 
-  // --- merging ---------------------------------------------------------------------------------------
-
-  /** Writes the states of some files that are in none of others. */
+  /** Writes the states of `candidates` that are not in `known`. */
   merge(candidates: readonly StateFile[], known: readonly StateFile[], into: StateFile): void {
     this.#byPartition((partition, writer) => {
       const merged = new MergedStates(this.#readers(candidates, partition), this.#bytesMax);
@@ -220,14 +212,14 @@ export class DiskStates {
       while (merged.next()) {
         const { bytes, length, shared } = merged;
         let isKnown = false;
-        // All are asked, as each finds its way from what it was asked before.
+        // Ask every reader, even after a hit: each search continues from the reader's previous one.
         for (const reader of readers) if (reader.has(bytes, length, shared)) isKnown = true;
         if (!isKnown) writer.add(bytes, 0, length);
       }
     }, into);
   }
 
-  /** Makes one file of several. Of a state that has several labels the least is kept. */
+  /** Joins the chosen files into one. A state with several labels keeps the least. */
   join(choose: () => readonly StateFile[]): void {
     this.barrier.meet(() => this.files.beginJoin(choose()));
     const files = this.files.joined;
@@ -259,14 +251,12 @@ export class DiskStates {
     return new StateReader(this.#storage, file.segment(partition), this.#bytesMax);
   }
 
-  // --- taking states into memory -----------------------------------------------------------------------
-
-  /** Whether there are states to take into memory. */
+  /** Whether any source file has states left to load. */
   get hasSource(): boolean {
     return this.files.sources.some(({ left }) => left > 0);
   }
 
-  /** Serial: what is taken comes behind what memory has. */
+  /** Prepares `take` to add states after those in memory. Runs in the serial section. */
   beginTaking(): void {
     const { control } = this.memory;
     control[DISK.partition] = 0;
@@ -274,8 +264,8 @@ export class DiskStates {
   }
 
   /**
-   * Takes states into memory until there are no more, or a share of the tables is full, or all must meet. `markOf`: what a state
-   * is marked with, by its label, or NOT_WANTED.
+   * Loads states until the sources are empty, `share` of the tables is full, or the workers must pause. `markOf`
+   * returns the mark for a state with a given label, or NOT_WANTED.
    */
   take(share: number, markOf: (file: StateFile, label: number) => number): void {
     const { control, marks } = this.memory;
@@ -315,15 +305,13 @@ export class DiskStates {
     return Atomics.load(control, CONTROL.pause) !== 0;
   }
 
-  /** Serial: whether `take` is to go on. */
+  /** Returns whether `take` must continue. Runs in the serial section. */
   mustTakeMore(share: number): boolean {
     this.memory.control[DISK.partition] = 0;
     return this.hasSource && !this.isFull(share);
   }
 
-  // --- looking into files ------------------------------------------------------------------------------
-
-  /** The label of a state in one of the files, or -1. Serial. */
+  /** Returns the label of a state, or -1 if none of the files has the state. Runs in the serial section. */
   find(ids: Int32Array, files: readonly StateFile[]): number {
     this.refresh();
     const bytes = new Uint8Array(this.#bytesMax);
@@ -337,7 +325,7 @@ export class DiskStates {
     return -1;
   }
 
-  /** The states in some files whose label is wanted, by their parts. Serial. */
+  /** Yields the part ids of the states whose label is wanted. Runs in the serial section. */
   *statesIn(
     files: readonly StateFile[],
     isWanted: (file: StateFile, label: number) => boolean,
@@ -362,7 +350,7 @@ function putLabel(bytes: Uint8Array, at: number, label: number, byteCount: numbe
   return at + byteCount;
 }
 
-/** The label behind the state that was read last; 0 without one. */
+/** Returns the label of the state that was read last; 0 if the file has no labels. */
 function labelOf({ bytes, length }: StateReader, byteCount: number): number {
   let label = 0;
   for (let at = length - byteCount; at < length; at++) label = label * 256 + bytes[at];

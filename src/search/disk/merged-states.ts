@@ -1,15 +1,15 @@
-/** The states of several segments as one: in order, and each once. */
+/** Merges the states of several sorted segments, and drops duplicates. */
 import type { StateReader } from "./state-reader.ts";
 
 export class MergedStates {
-  /** Sorted by the strings that they have read. */
+  /** Sorted by their current strings. */
   readonly #readers: StateReader[] = [];
-  /** The string that was read last. */
+  /** The current string. */
   readonly bytes: Uint8Array;
   length = 0;
-  /** How many bytes it shares with the one before. */
+  /** The length of the prefix that the current string shares with the previous one. */
   shared = 0;
-  /** Where the string is from. */
+  /** The reader that supplied the current string. */
   from: StateReader | null = null;
 
   constructor(readers: readonly StateReader[], bytesMax: number) {
@@ -17,7 +17,7 @@ export class MergedStates {
     for (const reader of readers) if (reader.next()) this.#insert(reader);
   }
 
-  /** The next string; false if there is none. */
+  /** Advances to the next string. Returns false if there is none. */
   next(): boolean {
     const readers = this.#readers;
     if (this.from !== null) this.#advance();
@@ -42,7 +42,7 @@ export class MergedStates {
     }
   }
 
-  /** The first reader goes on, and to its new place. */
+  /** Advances the first reader and moves it to its sorted position. */
   #advance(): void {
     const readers = this.#readers;
     const reader = readers[0];

@@ -1,8 +1,8 @@
 /**
- * A state as a string of bytes, for files: the ids of its parts, one after the other, the smaller the shorter.
+ * Encodes a state for files, as a sequence of part ids of variable length. Smaller ids take fewer bytes.
  *
- * The order of such strings is that of the ids, whatever the layout of states in memory is. None begins another, so a
- * string may be followed by something else and is still found by comparing as far as it goes.
+ * The strings sort like the ids, whatever the layout in memory. No string is a prefix of another, so a prefix
+ * comparison finds a state even if a label follows it.
  */
 
 /** Ids below these take one, two, three and four bytes; all others take five. */
@@ -13,15 +13,14 @@ const FOUR = THREE + 2 ** 28;
 
 const ID_BYTES_MAX = 5;
 
-/** Parts of the states on disk that are sorted, and later merged, by themselves. */
+/** The states on disk are split into this many partitions, which are sorted and merged independently. */
 export const PARTITIONS = 128;
 
-/** Bytes that a state with so many parts takes at most. */
 export function stateBytesMax(slotCount: number): number {
   return slotCount * ID_BYTES_MAX;
 }
 
-/** Writes a state from `at` on, its parts in a given order; where it ends. */
+/** Writes a state at offset `at`, with its slots in the given order. Returns the end offset. */
 export function encodeState(ids: Int32Array, order: Int32Array, bytes: Uint8Array, at: number): number {
   let end = at;
   for (let n = 0; n < order.length; n++) {
@@ -49,7 +48,7 @@ export function encodeState(ids: Int32Array, order: Int32Array, bytes: Uint8Arra
   return end;
 }
 
-/** Reads the state that begins at `at`; where it ends. */
+/** Reads the state at offset `at` into `ids`. Returns the end offset. */
 export function decodeState(bytes: Uint8Array, order: Int32Array, at: number, ids: Int32Array): number {
   let end = at;
   for (let n = 0; n < order.length; n++) {
@@ -67,7 +66,6 @@ export function decodeState(bytes: Uint8Array, order: Int32Array, at: number, id
   return end;
 }
 
-/** The partition of a state. */
 export function partitionOf(ids: Int32Array): number {
   let hash = 0;
   for (let n = 0; n < ids.length; n++) {

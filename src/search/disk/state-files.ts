@@ -1,20 +1,20 @@
 /**
- * Which state files there are, what they hold, and where each partition of them stands: known to all workers.
+ * The list of state files, with their contents and the position of each partition. It is stored as numbers in shared
+ * memory, so that all workers see it and a savepoint can copy it.
  *
- * A file is written by all workers at the same time, each into one of its own, and is sorted partition by partition. What
- * changes here is changed in serial sections, but for what concerns one partition, which one worker has at a time. All of it
- * is numbers in shared memory, so that a savepoint can copy it (src/engine/store/savepoint.ts).
+ * A state file is sorted within each partition. All workers write it in parallel, each to its own physical file. The
+ * list changes only in the serial section, except for the fields of a partition, which one worker owns at a time.
  */
 import type { SharedMemory } from "../../engine/store/memory.ts";
 import { PARTITIONS } from "./state-bytes.ts";
 import type { Segment } from "./state-reader.ts";
 
 export const HOLDS = {
-  /** States that are known, of one level or of several. */
+  /** Known states, of one level or of several. */
   states: 1,
-  /** Successors of the level that is expanded; some may be known. */
+  /** Successors of the current level; some may be known states. */
   candidates: 2,
-  /** States of the level that were taken into memory, and not expanded. */
+  /** States of the current level that were loaded but not expanded. */
   rest: 3,
   /** Marked states; see disk-marks.ts. */
   marks: 4,
@@ -22,7 +22,7 @@ export const HOLDS = {
 type Holds = (typeof HOLDS)[keyof typeof HOLDS];
 const HOLD_NAMES = Object.keys(HOLDS) as readonly (keyof typeof HOLDS)[];
 
-/** A state file as a checkpoint describes it. `partitions`: of each the numbers in SEGMENT. */
+/** A state file as a checkpoint describes it. Each element of `partitions` has the fields of SEGMENT. */
 export interface CheckpointStateFile {
   readonly number: number;
   readonly holds: keyof typeof HOLDS;
@@ -33,20 +33,20 @@ export interface CheckpointStateFile {
   readonly partitions: readonly (readonly number[])[];
 }
 
-/** `last`: the greatest number that a file has had. `order`: see DiskStates.partsInOrder. */
+/** `last`: the greatest file number used so far. `order`: see DiskStates.partsInOrder. */
 export interface CheckpointFiles {
   readonly last: number;
   readonly order: readonly number[];
   readonly files: readonly CheckpointStateFile[];
 }
 
-/** Before the files: the number of the next, and how much the tables have of the base; see disk-marks.ts. */
+/** `next`: the last file number used. `rootCount`, `innerCount`: the size of the base in the tables (disk-marks.ts). */
 const HEADER = { next: 0, rootCount: 1, innerCount: 2, end: 8 } as const;
 
 const MARK_BYTES = 4;
 export const LABEL_BYTES_MAX = 4;
 
-/** `number`: 0 where there is none. `isSource`: states are taken from it into memory. `isJoined`: into another file. */
+/** `number`: 0 for a free row. `isSource`: states are loaded from the file. `isJoined`: it is the input of a join. */
 const FILE = {
   number: 0,
   holds: 1,
@@ -57,17 +57,17 @@ const FILE = {
   segments: 8,
 } as const;
 
-/** `taken`: states that were taken into memory. */
+/** `taken`: the number of states that have been loaded from the segment. */
 const SEGMENT = { writer: 0, position: 1, byteCount: 2, count: 3, taken: 4, end: 5 } as const;
 
 const FILE_NUMBERS = FILE.segments + PARTITIONS * SEGMENT.end;
 
-/** Files at a time. */
+/** The maximum number of files at one time. */
 const FILES_MAX = 64;
 
 const NAME = /^sorted-(\d+)-\d+\.bin$/;
 
-/** The number of the state file that something is a part of, by its name; null for other names. */
+/** Returns the number of the state file that a physical file belongs to; null for other names. */
 export function numberInName(name: string): number | null {
   const found = NAME.exec(name);
   return found === null ? null : Number(found[1]);
@@ -117,7 +117,7 @@ export class StateFile {
     return this.holds === HOLDS.marks;
   }
 
-  /** Bytes behind each state: its mark, or how much deeper it is than the first. */
+  /** The size of the label after each state. The label is a mark, or the state's depth minus `depthFirst`. */
   get labelBytes(): number {
     if (this.isMarked) return MARK_BYTES;
     const span = this.depthLast - this.depthFirst;
@@ -132,7 +132,7 @@ export class StateFile {
     this.#numbers[FILE.isSource] = 1;
   }
 
-  /** From the beginning of each partition. */
+  /** Makes the file a source, to be read from the beginning of each partition. */
   startAsSource(): void {
     this.resumeAsSource();
     for (let partition = 0; partition < PARTITIONS; partition++) this.setTaken(partition, 0);
@@ -150,7 +150,7 @@ export class StateFile {
     this.#numbers[FILE.isJoined] = 1;
   }
 
-  /** The name of what a worker writes of it. */
+  /** Returns the name of the physical file that a worker writes. */
   nameOf(writer: number): string {
     return `sorted-${this.number}-${writer}.bin`;
   }
@@ -200,7 +200,7 @@ export class StateFile {
     return this.#sum(SEGMENT.byteCount);
   }
 
-  /** States that were not taken into memory yet. */
+  /** The number of states that have not been loaded yet. */
   get left(): number {
     return this.count - this.#sum(SEGMENT.taken);
   }
@@ -213,12 +213,12 @@ export class StateFiles {
     this.#numbers = new Float64Array(files.buffer, files.byteOffset, Math.floor(files.length / 2));
   }
 
-  /** The words that they take, for states of so many parts. */
+  /** Returns the size of the `files` region. */
   static words(slotCount: number): number {
     return 2 * (HEADER.end + FILES_MAX * FILE_NUMBERS + slotCount);
   }
 
-  /** The order in which all files have the parts of a state. */
+  /** The order in which all files store the slots of a state. */
   get order(): Int32Array {
     return Int32Array.from(this.#order);
   }
@@ -231,7 +231,7 @@ export class StateFiles {
     return this.#numbers.subarray(HEADER.end + FILES_MAX * FILE_NUMBERS);
   }
 
-  /** Files have numbers below this one. */
+  /** The last file number that was used. */
   get next(): number {
     return this.#numbers[HEADER.next];
   }
@@ -241,7 +241,7 @@ export class StateFiles {
     return this.#numbers.subarray(start, start + FILE_NUMBERS);
   }
 
-  /** All files, or those that hold something, the oldest first. */
+  /** Returns all files, or those with the given contents, the oldest first. */
   all(holds?: Holds): StateFile[] {
     const found: StateFile[] = [];
     for (let at = 0; at < FILES_MAX; at++) {
@@ -255,14 +255,14 @@ export class StateFiles {
     return this.all(HOLDS.states).filter((file) => file.depthFirst <= depth && depth <= file.depthLast);
   }
 
-  /** Those from which states are taken into memory, what was there before first. */
+  /** The files from which states are loaded. Files of HOLDS.rest come before those of HOLDS.states. */
   get sources(): StateFile[] {
     return this.all()
       .filter(({ isSource }) => isSource)
       .sort((a, b) => b.holds - a.holds);
   }
 
-  /** Serial: a file with nothing in it. */
+  /** Adds an empty file. */
   add(holds: Holds, depthFirst: number, depthLast: number): StateFile {
     for (let at = 0; at < FILES_MAX; at++) {
       const place = this.#place(at);
@@ -274,7 +274,7 @@ export class StateFiles {
     throw new Error("there are too many state files");
   }
 
-  /** Serial: nothing is read from a file any more. It is there until no checkpoint names it. */
+  /** Removes a file from the list. It stays on disk until no checkpoint names it. */
   forget(file: StateFile): void {
     for (let at = 0; at < FILES_MAX; at++)
       if (this.#place(at)[FILE.number] === file.number) return void this.#place(at).fill(0);
@@ -289,7 +289,7 @@ export class StateFiles {
     this.#numbers[HEADER.innerCount] = innerCount;
   }
 
-  /** Serial: some files are to be made into a new one, which is the last of all. */
+  /** Marks the files as the input of a join, and adds the output file as the newest. */
   beginJoin(files: readonly StateFile[]): void {
     for (const file of files) file.markJoined();
     this.add(
@@ -303,20 +303,16 @@ export class StateFiles {
     return this.all().filter(({ isJoined }) => isJoined);
   }
 
-  /** Serial. */
   endJoin(): void {
     for (const file of this.joined) this.forget(file);
   }
 
-  /** Serial, before the search: numbers up to this one belong to files of another. */
+  /** Skips the numbers up to `number`, which belong to the files of another search. */
   beginAfter(number: number): void {
     this.#numbers[HEADER.next] = number;
   }
 
-  /**
-   * What another process needs to know of the files in a copy that a savepoint has made. `slotCount`: of how many parts a
-   * state consists.
-   */
+  /** Describes for a checkpoint the files in a savepoint's copy of the list. */
   static storedIn(files: Int32Array, slotCount: number): CheckpointFiles {
     const copy = new StateFiles({ files: files.slice() });
     return {
@@ -326,14 +322,14 @@ export class StateFiles {
     };
   }
 
-  /** Serial, before the search: the files of another process are there. */
+  /** Loads the list from a checkpoint. */
   restore({ last, order, files }: CheckpointFiles): void {
     this.beginAfter(last);
     this.#order.set(order);
     for (const [at, file] of files.entries()) new StateFile(this.#place(at)).restore(file);
   }
 
-  /** Numbers of the files in a copy that a savepoint has made, and of the next. */
+  /** Returns the numbers of the files in a savepoint's copy of the list, and the next free number. */
   static namedIn(files: Int32Array): { readonly numbers: ReadonlySet<number>; readonly next: number } {
     const copy = new StateFiles({ files: files.slice() });
     return { numbers: new Set(copy.all().map(({ number }) => number)), next: copy.next + 1 };

@@ -1,14 +1,12 @@
 /**
- * Reads the states of a segment in order, and finds those that are asked for in order.
- *
- * Of two strings that follow each other the file says how far they are alike. So most of those that are passed on the way to
- * another are never compared.
+ * Reads the sorted states of a segment, or searches it for states in ascending order. The file records the prefix
+ * length that each string shares with the previous one, so a search skips most strings without comparing them.
  */
 import type { Storage } from "./storage.ts";
 
 const BUFFER_BYTES = 2 ** 18;
 
-/** Where the sorted states of a partition stand. */
+/** The place of one partition in a physical file. */
 export interface Segment {
   readonly file: string;
   readonly position: number;
@@ -16,10 +14,10 @@ export interface Segment {
 }
 
 export class StateReader {
-  /** The string that was read last. */
+  /** The current string. */
   readonly bytes: Uint8Array;
   length = 0;
-  /** How many bytes it shares with the one before. */
+  /** The length of the prefix that the current string shares with the previous one. */
   shared = 0;
   isOver = false;
   readonly #storage: Storage;
@@ -27,14 +25,14 @@ export class StateReader {
   readonly #buffer: Uint8Array;
   #at = 0;
   #filled = 0;
-  /** From here on a string may go beyond what was read. */
+  /** A string that starts at or after this offset may extend beyond the buffered bytes. */
   #safeEnd = 0;
   #read = 0;
   readonly #entryBytesMax: number;
-  /** How many bytes it shares with the string that was asked for last, which is not greater; -1 before the first. */
+  /** The prefix length that the current string shares with the last wanted one (never greater); -1 before `has`. */
   #common = -1;
 
-  /** `bytesMax`: of one string. */
+  /** `bytesMax`: the maximum length of a string. */
   constructor(storage: Storage, segment: Segment, bytesMax: number) {
     this.#storage = storage;
     this.#segment = segment;
@@ -45,7 +43,7 @@ export class StateReader {
     );
   }
 
-  /** The next string; false if there is none. */
+  /** Advances to the next string. Returns false if there is none. */
   next(): boolean {
     if (this.#at >= this.#safeEnd && !this.#refill()) {
       this.isOver = true;
@@ -80,7 +78,7 @@ export class StateReader {
     return true;
   }
 
-  /** False when there is nothing left. */
+  /** Returns false at the end of the segment. */
   #refill(): boolean {
     const { byteCount, position, file } = this.#segment;
     const left = this.#filled - this.#at;
@@ -103,15 +101,15 @@ export class StateReader {
   }
 
   /**
-   * Whether a string is here, perhaps with something behind it. It must be greater than the one that was asked for before,
-   * with which it shares so many bytes.
+   * Returns whether some string in the segment starts with `wanted`. `wanted` must be greater than in the previous
+   * call; `sharedBefore` is the length of the prefix that it shares with that call's `wanted`.
    */
   has(wanted: Uint8Array, length: number, sharedBefore: number): boolean {
     if (this.isOver) return false;
     if (this.#common >= 0 && sharedBefore > this.#common) return false;
     let common = this.#common < 0 ? 0 : sharedBefore;
-    // The string that was read last is not smaller than the one asked for before. It is, than this one, if it shares more
-    // with that one than this one does.
+    // The current string is not less than the previous `wanted`. It is less than the new `wanted` if it shares a longer
+    // prefix with the previous one than the new one does. If the prefixes are equally long, compare the bytes.
     if (sharedBefore === this.#common) {
       common = this.#alike(wanted, length, common);
       if (!this.#isLess(wanted, length, common)) {
@@ -132,8 +130,8 @@ export class StateReader {
   }
 
   /**
-   * The next string that shares at most so many bytes with the one before it. What is passed on the way has the same byte
-   * behind them as the last one, so it is as small; and the string has all others from the file.
+   * Advances to the next string that shares at most `common` bytes with its predecessor. A skipped string has the same
+   * byte at `common` as the current one, so it is also too small, and the next string needs none of its bytes.
    */
   #nextAlike(common: number): boolean {
     const buffer = this.#buffer;
@@ -157,7 +155,7 @@ export class StateReader {
     return at;
   }
 
-  /** Whether the last string is smaller than another that is alike up to a byte. */
+  /** Returns whether the current string is less than `wanted`, given that they share exactly `common` bytes. */
   #isLess(wanted: Uint8Array, length: number, common: number): boolean {
     return common < length && common < this.length && this.bytes[common] < wanted[common];
   }

@@ -1,14 +1,13 @@
 /**
- * Writes sorted states to a file, segment by segment: of each state what is not as in the one before.
- *
- * A state is written as how many bytes it shares with the one before, how many others follow, and these. Where a file
- * holds states of several depths, the last of them say which; see StateFile.
+ * Writes sorted states to a file, segment by segment, with prefix compression. Each state is written as the number of
+ * bytes that it shares with the previous one, the number of remaining bytes, and those bytes. A label, if the file has
+ * any, counts as part of the state; see StateFile.labelBytes.
  */
 import type { Storage } from "./storage.ts";
 
 const BUFFER_BYTES = 2 ** 20;
 
-/** What a number of bytes takes at most, twice. */
+/** The maximum size of the two counts before a string. */
 const COUNTS_BYTES_MAX = 10;
 
 export class StateWriter {
@@ -16,14 +15,14 @@ export class StateWriter {
   readonly #file: string;
   #buffer = new Uint8Array(BUFFER_BYTES);
   #used = 0;
-  /** Bytes of the file that were written. */
+  /** The number of bytes that have been flushed. */
   #written = 0;
   readonly #last: Uint8Array;
   #lastLength = 0;
-  /** Of the segment. */
+  /** The number of strings in the current segment. */
   count = 0;
 
-  /** `bytesMax`: of one string. */
+  /** `bytesMax`: the maximum length of a string. */
   constructor(storage: Storage, file: string, bytesMax: number) {
     this.#storage = storage;
     this.#file = file;
@@ -31,7 +30,6 @@ export class StateWriter {
     if (bytesMax + COUNTS_BYTES_MAX > BUFFER_BYTES) this.#buffer = new Uint8Array(4 * bytesMax);
   }
 
-  /** Bytes up to here. */
   get position(): number {
     return this.#written + this.#used;
   }
@@ -41,7 +39,7 @@ export class StateWriter {
     this.count = 0;
   }
 
-  /** Adds a string that is greater than the last one of the segment. */
+  /** Adds a string, which must be greater than the previous one in the segment. */
   add(bytes: Uint8Array, start: number, end: number): void {
     const last = this.#last;
     const length = end - start;

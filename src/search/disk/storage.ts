@@ -1,16 +1,16 @@
-/** Where state files are kept: what a worker may do with a directory. */
+/** The operations that a worker needs on state files. */
 export interface Storage {
-  /** Adds to the end of a file, which is made if it is not there. Throws a StorageError. */
+  /** Appends to a file, and creates it if needed. Throws a StorageError on failure. */
   readonly append: (file: string, bytes: Uint8Array) => void;
-  /** Fills `into` from a position on; how many bytes there were. Throws a StorageError. */
+  /** Reads into `into` and returns the number of bytes read. Throws a StorageError on failure. */
   readonly read: (file: string, position: number, into: Uint8Array) => number;
-  /** How many bytes can be added. */
+  /** Returns the free space in bytes. */
   readonly free: () => number;
-  /** No file is read any more that was until now. */
+  /** Closes the files that `read` has opened. */
   readonly close: () => void;
 }
 
-/** The directory cannot be used any more: perhaps it is full. */
+/** A file operation has failed, for example because the disk is full. */
 export class StorageError extends Error {
   override readonly name = "StorageError";
 }

@@ -1,24 +1,23 @@
 /**
- * For a property that is broken: how far each node is from an end that breaks it, in steps on which what was promised does not
- * happen, and of these ways with the fewest faults. Levels are gone through backwards, again and again until nothing gets
- * nearer; mostly that is twice.
+ * Computes, for a violated property, each node's distance to a node where the violation can last for ever. Only paths
+ * on which the obligation stays pending count; fewer faults break ties. The pass sweeps over the levels backwards until
+ * no distance shrinks, which usually takes two sweeps.
  */
 import { LIVENESS } from "./control.ts";
 import type { TemporalProperty } from "./nodes.ts";
 import { TemporalPass } from "./temporal-pass.ts";
 
-/** A distance is one number: a step costs as much as all faults that are told apart. */
+/** A distance is steps * STEP_COST + faults, so one step outweighs up to 255 faults. */
 export const STEP_COST = 256;
 export const FAULT_COST = 1;
 
-/** What a distance of 0 is noted as. */
+/** The stored value for distance 0. A stored 0 means that no distance is known. */
 export const AT_END = 1;
 
 export class Distances extends TemporalPass {
-  /** Which property it is about. */
   property: TemporalProperty | null = null;
   readonly #ids = new Int32Array(this.space.from.length);
-  /** By slot and value: whether what was promised is still open. */
+  /** By parent in the batch and instance of the property: whether the obligation is still pending. */
   #open = new Uint8Array(0);
 
   wants(state: number): boolean {
@@ -32,7 +31,7 @@ export class Distances extends TemporalPass {
       this.#open = larger;
     }
     this.#open.fill(0, at, at + instances.length);
-    // Which of the nodes that are one under other names has the promise depends on the way: if one has, all are looked at.
+    // Which of several symmetric nodes has the obligation depends on the path. So if one has it, consider them all.
     if (!instances.some(({ ordinal }) => nodes.isPending(property, state, ordinal))) return false;
     space.table.load(state, this.#ids);
     let isOpen = false;

@@ -1,50 +1,49 @@
 /**
- * Finds the parts of a graph in which a run can stay for ever and be fair.
+ * Finds the components of a graph in which a fair behaviour can stay for ever.
  *
- * States are stored under one of their names each, so who is who changes along a step: by the renaming that gives the
- * representative. A process is followed through these renamings. In a strongly connected component the processes of its
- * states fall into threads: whoever one can become by going round is the same thread. A fair run is in a component if each
- * thread that is weakly fair is somewhere not possible or is taken, and each that is strongly fair is taken, or nowhere
- * possible. Where a strong one is possible and never taken, a fair run cannot return; what is left without these states is
- * looked at again.
+ * The graph holds only representatives, so each step renames the processes by a permutation. Within a strongly
+ * connected component, the processes that cycles rename into each other form a thread. The component is fair if each
+ * weakly fair thread is taken or is somewhere disabled, and each strongly fair thread is taken or is nowhere enabled.
+ * If a strongly fair thread is enabled but never taken, the states that enable it are removed, and the rest is searched
+ * again.
  *
- * Nothing but numbers: the graph, and how renamings act on it. Source: threaded graphs, Emerson, Sistla, "Utilizing symmetry
- * when model checking under fairness assumptions", TOPLAS 19, 1997, here without copies of states; Tarjan, "Depth-first
- * search and linear graph algorithms", SIAM Journal on Computing 1, 1972.
+ * The file works only on numbers. Sources: the threaded graphs of Emerson, Sistla, "Utilizing symmetry when model
+ * checking under fairness assumptions", TOPLAS 19, 1997, here without copies of states; Tarjan, "Depth-first search and
+ * linear graph algorithms", SIAM Journal on Computing 1, 1972.
  */
 
-/** States by number, with their steps and the fair processes that are possible. Those of state x are from first[x] on. */
+/** State x has the steps from firstStep[x] on, and the enabled or blocked fair processes from firstProcess[x] on. */
 export interface FairGraph {
   readonly size: number;
   readonly firstStep: Int32Array;
   readonly to: Int32Array;
-  /** Rank of the renaming that gives the representative of the successor. */
+  /** The rank of the permutation that maps the successor to its representative. */
   readonly rank: Int32Array;
-  /** The process that takes the step; below 0 for nobody fair. */
+  /** The process that takes the step; negative if the step is not fair. */
   readonly by: Int32Array;
   readonly firstProcess: Int32Array;
   readonly process: Int32Array;
-  /** Whether it is possible but for a bound. */
+  /** 1 if the process is blocked only by a bound. */
   readonly isRefused: Uint8Array;
 }
 
-/** How renamings act, by rank. */
+/** The operations on permutations, which are identified by rank. */
 export interface Renamings {
   readonly composed: (first: number, second: number) => number;
   readonly inverse: (rank: number) => number;
   readonly process: (process: number, rank: number) => number;
-  /** By value of the property's parameters. */
+  /** Returns how a permutation maps the instances of the property, by ordinal. */
   readonly values: (rank: number) => Int32Array;
 }
 
 export interface Sought {
-  /** How many values the parameters of the property have; a node is state * valueCount + value. */
+  /** The number of instances of the property. A node is state * valueCount + instance. */
   readonly valueCount: number;
-  /** The nodes in which a run may stay: 1 for each. */
+  /** 1 for each node in which the behaviour may stay. */
   readonly region: Uint8Array;
-  /** Nodes of which the run must come to one again and again; null for any. */
+  /** The behaviour must visit one of these nodes infinitely often; null for no such condition. */
   readonly recurring: Uint8Array | null;
-  /** Whether who is refused by a bound counts as possible. */
+  /** Whether a process that only a bound blocks counts as enabled. */
   readonly refusedCounts: boolean;
 }
 
@@ -53,11 +52,11 @@ export class FairComponents {
   readonly #renamings: Renamings;
   readonly #isStrong: (process: number) => boolean;
   #valueCount = 1;
-  /** By node: the set that it belongs to, or 0. */
+  /** By node: the number of the set that it belongs to, or 0. */
   #part = new Int32Array(0);
   #index = new Int32Array(0);
   #low = new Int32Array(0);
-  /** By node: rank of the renaming from the names of its component's first node. */
+  /** By node: the rank of the permutation along a path from the first node of its component. */
   #tau = new Int32Array(0);
 
   constructor(graph: FairGraph, renamings: Renamings, isStrong: (process: number) => boolean) {
@@ -66,7 +65,7 @@ export class FairComponents {
     this.#isStrong = isStrong;
   }
 
-  /** All components in which a run can stay for ever and be fair, each as its nodes. */
+  /** Returns the nodes of each component in which a fair behaviour can stay for ever. */
   find({ valueCount, region, recurring, refusedCounts }: Sought): number[][] {
     const count = this.#graph.size * valueCount;
     this.#valueCount = valueCount;
@@ -97,7 +96,6 @@ export class FairComponents {
     return found;
   }
 
-  /** The node that a step leads to from a node. */
   #target(node: number, step: number): number {
     const { to, rank } = this.#graph;
     const value = node % this.#valueCount;
@@ -105,7 +103,7 @@ export class FairComponents {
     return to[step] * this.#valueCount + moved;
   }
 
-  /** The strongly connected components of a set of nodes that have a step within; Tarjan's, with a stack of its own. */
+  /** Returns the strongly connected components that contain a cycle. Tarjan's algorithm, without recursion. */
   #split(nodes: readonly number[], own: number): number[][] {
     const { firstStep } = this.#graph;
     const part = this.#part;
@@ -142,7 +140,7 @@ export class FairComponents {
         if (path.length > 0) low[path.at(-1)!] = Math.min(low[path.at(-1)!], low[node]);
         if (low[node] !== index[node]) continue;
         const component = open.splice(open.lastIndexOf(node));
-        // Nodes that are done belong to no set, so that no step into them counts.
+        // Finished nodes leave the set, so that steps into them are ignored.
         for (const member of component) part[member] = 0;
         if (component.length > 1 || this.#hasLoop(node)) components.push(component);
       }
@@ -158,7 +156,7 @@ export class FairComponents {
     return false;
   }
 
-  /** The nodes of a component in which a fair run may stay: all, if one can go through all of them; none, if none can. */
+  /** Returns all nodes if the component is fair, none if no part of it can be fair, else the nodes to search again. */
   #fairPart(
     component: readonly number[],
     recurring: Uint8Array | null,
@@ -186,7 +184,7 @@ export class FairComponents {
     for (const [key, count] of possible) {
       if (taken.has(key)) continue;
       if (this.#isStrong(key)) starved.add(key);
-      // It is never not possible if it is possible under each of its names in each node.
+      // A weakly fair thread is always enabled if all its processes are enabled in every node.
       else if (count === component.length * threadOf(key, component[0]).size) return [];
     }
     if (starved.size === 0) return component;
@@ -199,7 +197,10 @@ export class FairComponents {
     });
   }
 
-  /** Says of a process of a node which thread it belongs to, by its least process in the first node, and how many these are. */
+  /**
+   * Returns a function that finds the thread of a process in a node. `key` is the least process of the thread, as the
+   * first node names it, and `size` is the number of its processes.
+   */
   #threadsOf(
     component: readonly number[],
   ): (process: number, node: number) => { readonly key: number; readonly size: number } {
@@ -210,7 +211,7 @@ export class FairComponents {
     for (const node of component) tau[node] = -1;
     tau[component[0]] = 0;
     const todo = [component[0]];
-    /** What going round does to the names of the first node. */
+    /** The permutations that the cycles through the first node apply. */
     const rounds = new Set<number>();
     for (let node = todo.pop(); node !== undefined; node = todo.pop()) {
       const x = Math.floor(node / this.#valueCount);

@@ -1,9 +1,10 @@
 /**
- * Decides temporal properties, from what the passes have left: the states in which a run may end, and those on cycles.
+ * Decides temporal properties from the results of the passes: the states where a behaviour may end, and those on
+ * cycles.
  *
- * A run breaks a property if it stays where what was promised does not happen, and is fair. It may stay in a state in which
- * nobody fair can go on, or in a component of the graph. Who is refused by a bound counts as possible, so that a bound never
- * breaks a property: the real system would go on. If a property holds only so, it is not decided.
+ * A fair behaviour violates a property if an obligation stays pending for ever. It may end in a state where no fair
+ * process is enabled, or stay in a component of the graph. A process that only a bound blocks counts as enabled,
+ * because the real system would continue. If a property holds only for that reason, it is undecided.
  */
 
 import type { Engine } from "../../engine/engine.ts";
@@ -17,20 +18,20 @@ import { KnownRenamings } from "./renamings.ts";
 
 export interface Decision {
   readonly verdict: TemporalDecision;
-  /** What alone keeps the property from being broken, as bits; of one that is not decided. */
+  /** For an undecided property: the bounds that keep it from being violated, as bits. */
   readonly refusedBy: number;
-  /** In which nodes a run that breaks it can end; and in which it can stay, by their component. Nodes as in `nodeOf`. */
+  /** The nodes (see `nodeOf`) where a violating behaviour can end, and the component of each node where it can loop. */
   readonly ends: ReadonlySet<number>;
   readonly componentOf: ReadonlyMap<number, number>;
 }
 
-/** The graph that is left after trimming, with the ids of its states and what refuses each process, as bits. */
+/** The graph that is left after trimming, with the ids of its states and, as bits, the bounds that block processes. */
 interface CycleGraph extends FairGraph {
   readonly states: Int32Array;
   readonly refusedBy: Int32Array;
 }
 
-/** A state that was stored, with values of a property's parameters, as one number. */
+/** Combines a stored state and an instance of a property into one number. */
 export function nodeOf({ check }: TemporalProperty, state: number, value: number): number {
   return state * check.instances.length + value;
 }
@@ -43,7 +44,7 @@ export class FairSccCheck {
   readonly #renamings: KnownRenamings;
   readonly #ids: Int32Array;
   #graph: CycleGraph | null = null;
-  /** States in which nobody fair can go on, with what refuses somebody, as bits. */
+  /** The states where no fair process is enabled, each with the bounds that block fair processes there, as bits. */
   #stops: ReadonlyMap<number, number> | null = null;
 
   constructor({ space, memory, parts }: Engine, nodes: Nodes, steps: FairSteps) {
@@ -83,7 +84,7 @@ export class FairSccCheck {
     return false;
   }
 
-  /** The nodes in which a run may end that breaks a property. */
+  /** Returns the nodes where a violating behaviour may end. */
   #endsOf(property: TemporalProperty, refusedCounts: boolean): Set<number> {
     const ends = new Set<number>();
     for (const [state, refusedBy] of this.#allStops()) {
@@ -97,8 +98,8 @@ export class FairSccCheck {
   }
 
   /**
-   * A state that some renaming leaves as it is has one node under several names, and which of them a way comes to depends on
-   * the names at which it begins. So a run can be told from any of them, all count: of ends, whatever is open there.
+   * Adds every instance of the property that is false in the state of an end. In a state with an automorphism, several
+   * nodes are equivalent, and the path decides which one is reached. The trace must be able to end in any of them.
    */
   #underAllNames(property: TemporalProperty, ends: ReadonlySet<number>): Set<number> {
     const { instances } = property.check;
@@ -112,7 +113,7 @@ export class FairSccCheck {
     return all;
   }
 
-  /** The same for nodes of components, by the number of their component; those that share a node so are one. */
+  /** Maps the nodes of components, and all equivalent nodes, to a component. Merges components that then overlap. */
   #componentsUnderAllNames(
     property: TemporalProperty,
     components: readonly (readonly number[])[],
@@ -148,7 +149,7 @@ export class FairSccCheck {
     return [...values].map((value) => nodeOf(property, state, value));
   }
 
-  /** Whether what was promised in a node has not happened there. */
+  /** Returns whether a node has an obligation that its own state does not fulfil. */
   #isOpen(property: TemporalProperty, state: number, value: number, ids: Int32Array): boolean {
     return (
       this.#nodes.isPending(property, state, value) &&
@@ -173,7 +174,7 @@ export class FairSccCheck {
     return stops;
   }
 
-  /** Whether any property is open in a state; its parts are loaded then. */
+  /** Returns whether a state has any unfulfilled obligation. Also loads the state into `#ids`. */
   #isOpenAnywhere(state: number): boolean {
     this.#space.table.load(state, this.#ids);
     return this.#nodes.properties.some((property) =>
@@ -207,14 +208,14 @@ export class FairSccCheck {
     );
   }
 
-  /** The states on cycles, and what lies between them, with their steps. */
+  /** Returns the graph of the states that trimming has left. */
   #cycles(): CycleGraph {
     if (this.#graph !== null) return this.#graph;
     const { table } = this.#space;
     const { words } = this.#nodes;
     const states: number[] = [];
     const count = table.roots.idCount;
-    // The steps into a state are counted no more: in their place stands its number, from 1.
+    // The in-degree is no longer needed, so its word now holds the state's number in the graph, from 1.
     for (let state = 0; state < count; state++)
       if (words[this.#nodes.countAt(state)] > 0 && table.has(state))
         words[this.#nodes.countAt(state)] = states.push(state);
@@ -254,7 +255,7 @@ export class FairSccCheck {
     return this.#graph;
   }
 
-  /** The bounds that refuse whoever would go on where a run could stay. */
+  /** Returns the bounds, as bits, that block fair processes in the nodes where a behaviour could end or stay. */
   #refusing({ check }: TemporalProperty, ends: ReadonlySet<number>, staying: readonly number[]): number {
     const valueCount = check.instances.length;
     let bits = 0;

@@ -1,10 +1,10 @@
 /**
- * Who can go on in a state, and where that leads: the steps of a state with the fair processes that take them.
+ * Lists the steps of a state, with the fair processes that take them.
  *
- * A process is what `m.fair` makes fair by itself: an action with its arguments (of a delivery, the message), an action, or
- * several together. Each has a number; under other names it is perhaps another one. A process is possible where one of
- * its steps changes the state. Where only a bound, a budget or a constraint keeps it from that, it is refused: the real
- * system would go on, and how is not known.
+ * A process is a unit of fairness of `m.fair`: an action with its arguments (for a delivery, the message), a whole
+ * action, or a group of actions. Each has a number, and a permutation may map it to another process. A process is
+ * possible (enabled) if one of its steps changes the state. It is refused if only a bound, a budget or a constraint
+ * blocks it: the real system would continue, but the search does not know how.
  */
 
 import { boundValue, type Instance } from "../../engine/evaluation/instances.ts";
@@ -20,7 +20,7 @@ import type { Model } from "../../spec/model/model.ts";
 /** Stands for a constraint among the bits of bounds and budgets. */
 export const CONSTRAINT_BIT = 1 << 31;
 
-/** In place of a process: nobody fair. */
+/** The process number of a step that is not fair. */
 const NOT_FAIR = -1;
 
 export interface Change {
@@ -33,17 +33,17 @@ export interface Change {
 export interface StateSteps {
   /** All steps that change the state and stay within the constraints. */
   readonly changes: readonly Change[];
-  /** Processes that are possible. */
+  /** The enabled processes. */
   readonly possible: ReadonlySet<number>;
-  /** Processes that are refused, and by which bounds, as bits. */
+  /** The processes that only bounds block, each with those bounds as bits. */
   readonly refused: ReadonlyMap<number, number>;
 }
 
 interface Process {
   readonly isStrong: boolean;
-  /** Null for what is fair whatever the arguments. */
+  /** Null if the process covers all arguments of its actions. */
   readonly instance: Instance | null;
-  /** Values of computed parameters, or the message. */
+  /** The values of the action's computed parameters, or the message of a delivery. */
   readonly given: unknown;
 }
 
@@ -124,7 +124,7 @@ export class FairSteps {
     return this.#processes[process].isStrong;
   }
 
-  /** Which process one is under other names. */
+  /** Returns the process that a permutation maps `process` to. */
   renamed(process: number, permutation: Permutation): number {
     const { instance, given, isStrong } = this.#processes[process];
     if (instance === null || permutation.rank === 0) return process;
@@ -145,7 +145,7 @@ export class FairSteps {
     const isStrong = fairness.strength === "strong";
     if (fairness.per !== "instance") {
       const { per, actions } = fairness;
-      // Actions may have any name, also that of a group.
+      // The prefix keeps the keys apart, since an action may have any name.
       const key = per === "action" ? `action ${action.ordinal}` : `group ${JSON.stringify(actions)}`;
       return this.#numberOf(key, () => ({ isStrong, instance: null, given: null }));
     }

@@ -1,9 +1,9 @@
 /**
- * Takes the place of TemporalSearch for a spec in TLA+. When all states are stored, one worker builds their graph and has
- * each formula decide itself on it (src/tla/temporal). A counterexample comes with the decision.
+ * Replaces TemporalSearch for a TLA+ spec. When all states are stored, one worker builds their graph and decides each
+ * formula on it (src/tla/temporal). The decision includes the counterexample.
  *
- * A search may never end, so the worker also looks for a counterexample in the first levels: now and then in a large search, and at
- * --max-depth. The counts alone decide when, so every run of a model has the same result.
+ * A search may never end, so the worker also looks for a counterexample in the first levels: occasionally in a large
+ * search, and at --max-depth. Only the counts decide when, so every run of a model has the same result.
  */
 
 import type { Engine } from "../../engine/engine.ts";
@@ -20,16 +20,16 @@ import type { SearchOptions } from "../result.ts";
 import { type TraceContext, traceOf } from "../trace/counterexample.ts";
 import { Ended, type FirstLevels, WholeGraph } from "./whole-graph.ts";
 
-/** The first levels are judged after the search has stored this many states, and after each fourfold increase. */
+/** The first levels are checked when the search has stored this many states, and after each fourfold increase. */
 const EARLY_FROM = 1_000_000;
-/** The stored states for each one that is judged early. It keeps all early work below a sixth of the final decision. */
+/** An early check covers one in this many stored states. All early checks then cost under a sixth of the final one. */
 const STORED_PER_CHECKED = 8;
 
 export class FormulaSearch {
   readonly #engine: Engine;
   readonly #view: View | null;
   readonly #checks: readonly Check[];
-  /** By the name of the property; only in the worker that has decided. */
+  /** The counterexamples, by property name. Filled only in the worker that decides. */
   readonly #found = new Map<string, { readonly path: GraphLasso } & ReturnType<WholeGraph["follow"]>>();
 
   constructor(engine: Engine, view: View | null) {
@@ -42,7 +42,7 @@ export class FormulaSearch {
     return this.#checks.length > 0;
   }
 
-  /** Whether the last level has states, which are not expanded yet. */
+  /** Whether the search is incomplete: its last level has states, which are not expanded yet. */
   get isEarly(): boolean {
     return this.#lastWidth > 0;
   }
@@ -91,7 +91,7 @@ export class FormulaSearch {
 
   #decide(): void {
     const { findings } = this.#engine;
-    // With --continue the search goes on after an action has failed, and the steps of that action are missing.
+    // With --continue the search continues after an action has thrown, so the graph lacks steps of that action.
     if (findings.violations().some(({ kind }) => kind === "action-error")) return;
     const { isEarly } = this;
     const whole = new WholeGraph(this.#engine, this.#view, isEarly ? this.#firstLevels : null);

@@ -1,6 +1,6 @@
 /**
- * Counts for each state the steps that lead into it, and marks the states in which no fair action can go on: a run may end
- * there. Steps that change nothing are left out; those that only rename are not, as they can go round.
+ * Counts the steps into each state, and marks the states without a fair step, where a behaviour may end. Stuttering
+ * steps are left out. Steps that only permute scalarset members count, because they can form cycles.
  */
 
 import type { StateSpace } from "../../engine/state-space.ts";
@@ -10,9 +10,9 @@ import type { Nodes } from "./nodes.ts";
 import { TemporalPass } from "./temporal-pass.ts";
 
 export class InDegrees extends TemporalPass {
-  /** By ordinal: whether an action is fair. */
+  /** By the ordinal of an action. */
   readonly #isFair: Uint8Array;
-  /** By slot: whether a fair action leads on. */
+  /** By parent in the batch. */
   #hasFairStep = new Uint8Array(0);
 
   constructor(space: StateSpace, memory: SharedMemory, nodes: Nodes, { actions, fairness }: Model) {

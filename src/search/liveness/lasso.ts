@@ -1,10 +1,10 @@
 /**
- * The run that breaks a temporal property, in real names: first the shortest way to where what was promised stays open for
- * ever, then a loop that is fair, or nothing more if nobody has to go on.
+ * Builds the counterexample of a temporal property, with the real scalarset members: a shortest path to a node where
+ * the obligation can stay pending for ever, then a fair loop. There is no loop if no fair process must take a step.
  *
- * Steps are chosen by content alone, so that the run is the same however the search went. The loop is the shortest one
- * through the state at which it begins, as long as few ways have to be looked at; else it goes to the nearest state at which
- * somebody has had his turn, again and again, and then home.
+ * Steps are chosen only by content, so the lasso does not depend on the order of the search. The loop is the shortest
+ * one through its first state, if that is cheap to find. Otherwise the loop repeatedly goes to the nearest step or
+ * state that satisfies one more fair process, and then returns.
  */
 import type { CheckInstance } from "../../engine/properties/checks.ts";
 import { compareSteps, type Step, type TraceContext, TracePrefix } from "../trace/counterexample.ts";
@@ -13,28 +13,28 @@ import { type Decision, nodeOf } from "./fair-scc-check.ts";
 import type { Change, FairSteps, StateSteps } from "./fair-steps.ts";
 import type { Nodes, TemporalProperty } from "./nodes.ts";
 
-/** Places that are looked at for the shortest loop. */
+/** The search for the shortest loop gives up after this many places. */
 const PLACES_MAX = 20_000;
 
 export interface Lasso {
   readonly start: Int32Array;
   readonly steps: readonly Step[];
-  /** How many steps come before the loop; all of them, where the run ends. */
+  /** The number of steps before the loop; all steps if the behaviour ends. */
   readonly loopTo: number;
-  /** The values of the property's parameters for which it is broken. */
+  /** The instance of the property that is violated. */
   readonly instance: CheckInstance;
 }
 
-/** Where a loop has come to, and whose turn it must still be before it may close. */
+/** The last state of a partial loop, with the fairness conditions that the loop must still satisfy. */
 interface Place {
   readonly ids: Int32Array;
   readonly outgoing: StateSteps;
-  /** Weakly fair, and possible ever since the loop began. */
+  /** The weakly fair processes that have been enabled throughout the loop and have not taken a step. */
   readonly waiting: readonly number[];
-  /** Strongly fair, and possible somewhere in the loop; and those of them that have had their turn. */
+  /** The strongly fair processes that are enabled somewhere in the loop; `served`: those that have taken a step. */
   readonly owed: readonly number[];
   readonly served: readonly number[];
-  /** Whether the loop has come to a state that the property is broken by. */
+  /** For `eventuallyAlways`: whether the loop has passed a state where the predicate is false. Otherwise true. */
   readonly hasRecurred: boolean;
   readonly before: Place | null;
   readonly change: Change | null;
@@ -67,7 +67,7 @@ export class LassoSearch {
     this.#decision = decision;
   }
 
-  /** `path`: to where the property begins to be broken. */
+  /** Extends the path to the state where the violation begins into a lasso. */
   find({ start, steps }: { readonly start: Int32Array; readonly steps: readonly Step[] }): Lasso {
     const instance = this.#brokenIn(steps.at(-1)?.to ?? start);
     const prefix = new TracePrefix(this.#context);
@@ -85,7 +85,7 @@ export class LassoSearch {
     return { start, steps: prefix.steps.concat(loop), loopTo, instance };
   }
 
-  /** The node of a state under its real names. */
+  /** Returns the node for a state that need not be a representative, or -1 if the state is not stored. */
   #nodeAt(ids: Int32Array, { ordinal }: CheckInstance): number {
     const { state, rank } = this.#context.space.locate(ids);
     if (state < 0) return -1;
@@ -100,7 +100,7 @@ export class LassoSearch {
       : this.#nodes.words[this.#nodes.distanceAt(Math.floor(node / valueCount), node % valueCount)];
   }
 
-  /** The first values for which a state is as near to the end as it was chosen for. */
+  /** Returns the first of the triggered instances with the least distance in a state. */
   #brokenIn(ids: Int32Array): CheckInstance {
     const { check, trigger } = this.#property;
     let best: CheckInstance | null = null;
@@ -131,8 +131,6 @@ export class LassoSearch {
     return best;
   }
 
-  // --- the loop --------------------------------------------------------------------------------------
-
   #loop(ids: Int32Array, instance: CheckInstance, node: number): Step[] {
     const component = this.#decision.componentOf.get(node)!;
     const scope: Scope = {
@@ -151,7 +149,7 @@ export class LassoSearch {
     do {
       while (!isDone(here)) here = this.#nearest(here, scope, (later) => isNearerToFair(here, later));
       here = this.#nearest(here, scope, isHome);
-      // On the way home others may have become possible to whom a turn is owed.
+      // The path back may have enabled more strongly fair processes.
     } while (!isDone(here));
     return stepsTo(here);
   }
@@ -162,7 +160,10 @@ export class LassoSearch {
     throw new Error(`the loop that breaks ${this.#property.check.name} does not close`);
   }
 
-  /** Breadth-first to the nearest place that will do; null if there are too many. `isExact`: also by whose turn it was. */
+  /**
+   * Searches breadth-first for the nearest goal; null if none is found. With `isExact`, places that differ only in
+   * their fairness conditions are distinct, and the search gives up after PLACES_MAX places.
+   */
   #search(from: Place, scope: Scope, isGoal: (place: Place) => boolean, isExact = true): Place | null {
     const seen = new Set([keyOf(from, isExact)]);
     let level = [from];
@@ -222,7 +223,7 @@ function inOrder(a: number, b: number): number {
   return a - b;
 }
 
-/** Whether somebody has had his turn since, or need not have it. */
+/** Returns whether `later` satisfies a condition that the first place still has to satisfy. */
 function isNearerToFair({ waiting, owed, served, hasRecurred }: Place, later: Place): boolean {
   return (
     later.waiting.length < waiting.length ||

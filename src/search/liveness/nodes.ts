@@ -1,10 +1,9 @@
 /**
- * What is noted of each state to decide temporal properties: in shared memory, beside the states.
+ * The data that deciding temporal properties needs for each state, in shared memory.
  *
- * A node is a state with values for the parameters of a property, both in the names of the stored representative; without
- * parameters it is the state. Of each state there are the steps that lead into it, as a number; a bit for each node that
- * something was promised in and has not happened yet; and, for the trace of one property, how far each node is from the
- * end that breaks it.
+ * A node is a stored state together with an instance (`value`) of a property, both as the representative names them.
+ * Each state has its in-degree, one bit for each node with a pending obligation, and, while the trace of a property is
+ * built, the distance of each node (distances.ts).
  */
 
 import { productOf } from "../../engine/evaluation/instances.ts";
@@ -17,33 +16,32 @@ import type { Model } from "../../spec/model/model.ts";
 
 export interface TemporalProperty {
   readonly kind: TemporalKind;
-  /** What is to happen. */
+  /** The predicate that must become true. */
   readonly check: Check;
-  /** After what; null where that is not said. */
+  /** The premise that creates an obligation; null if the property has none. */
   readonly trigger: Check | null;
-  /** Its first bit of what was promised; -1 where every state promises it. */
+  /** The first of the property's obligation bits; -1 if every state has the obligation. */
   readonly firstBit: number;
 }
 
-/** Whether what is to happen is promised by some states only. */
+/** Returns whether only some states have an obligation of this kind, so that it needs bits. */
 function isPending(kind: string): boolean {
   return kind === "eventually" || kind === "leadsTo";
 }
 
-/** Renamings of instances that are kept. */
+/** The cache of `moved` is emptied above this many permutations. */
 const MOVED_MAX = 2 ** 16;
 
 export class Nodes {
   readonly properties: readonly TemporalProperty[];
   readonly words: Int32Array;
-  /** Words of a state. */
+  /** The number of words for each state. */
   readonly stride: number;
   readonly bitWords: number;
   readonly #checks: Checks;
   readonly #names: ScalarsetMembers;
   readonly #moved = new Map<number, Int32Array[]>();
 
-  /** Words that a model needs for each state. */
   static words({ properties }: Model): number {
     const temporal = properties.filter(({ kind }) => isTemporal(kind) && kind !== "temporal");
     if (temporal.length === 0) return 0;
@@ -69,43 +67,41 @@ export class Nodes {
     this.bitWords = Math.ceil(bits / 32);
   }
 
-  /** Where the steps into a state are counted. */
+  /** Returns the index of a state's in-degree in `words`. */
   countAt(state: number): number {
     return state * this.stride;
   }
 
-  /** Where the bits of a state begin. */
+  /** Returns the index of a state's first word of obligation bits. */
   bitsAt(state: number): number {
     return state * this.stride + 1;
   }
 
-  /** Where the distance of a node stands: one more than it is, or 0 if none is known. */
+  /** Returns the index of a node's distance. The word holds the distance plus 1, or 0 if none is known. */
   distanceAt(state: number, value: number): number {
     return state * this.stride + 1 + this.bitWords + value;
   }
 
-  /** Whether something was promised in a node, whether or not it has happened there. */
+  /** Returns whether an obligation reaches a node, whether or not the node's own state fulfils it. */
   isPending({ firstBit }: TemporalProperty, state: number, value: number): boolean {
     if (firstBit < 0) return true;
     const bit = firstBit + value;
     return (this.words[this.bitsAt(state) + (bit >>> 5)] & (1 << (bit & 31))) !== 0;
   }
 
-  /** Notes that something was promised in a node. */
   setPending({ firstBit }: TemporalProperty, state: number, value: number): void {
     const bit = firstBit + value;
     Atomics.or(this.words, this.bitsAt(state) + (bit >>> 5), 1 << (bit & 31));
   }
 
-  /** Whether a check is true in a state for one of its instances. */
   isTrue(check: Check, instance: CheckInstance, ids: Int32Array): boolean {
     const found = this.#checks.evaluateInstance(check, instance, ids, ids);
-    // It was asked of every state before, and what threw has ended the search.
+    // The search has already evaluated the check in every state, and an error there would have ended it.
     if (found > 1) throw new EvaluationError("property", `${check.name} threw`);
     return found === 0;
   }
 
-  /** By ordinal: which instance of a property each of its instances is under a renaming. */
+  /** Returns how a permutation maps the instances of a property, by ordinal. */
   moved(property: TemporalProperty, rank: number): Int32Array {
     if (this.#moved.size > MOVED_MAX) this.#moved.clear();
     let moved = this.#moved.get(rank);

@@ -1,15 +1,15 @@
 /**
- * Follows what was promised: from where `eventually` begins and where `leadsTo` is triggered, along all steps, until it has
- * happened. All properties at once, a bit for each node.
+ * Propagates obligations along all steps until they are fulfilled. An `eventually` starts one in the initial states,
+ * and a `leadsTo` wherever its premise holds. One pass handles all properties, with one bit for each node.
  */
 import { TemporalPass } from "./temporal-pass.ts";
 
 export class Obligations extends TemporalPass {
   readonly #pending = this.nodes.properties.filter(({ firstBit }) => firstBit >= 0);
   readonly #ids = new Int32Array(this.space.from.length);
-  /** By slot: bits of what has been promised and has not happened. */
+  /** By parent in the batch: the bits of the obligations that the parent does not fulfil. */
   #open = new Int32Array(0);
-  /** States that something new was promised in when their turn was over. */
+  /** States that got a new obligation after the pass had reached them. They are expanded again. */
   readonly #late: number[] = [];
 
   wants(state: number): boolean {
@@ -35,7 +35,7 @@ export class Obligations extends TemporalPass {
           (trigger !== null && nodes.isTrue(trigger, trigger.instances[value], ids));
         if (!isPending) continue;
         const bit = firstBit + value;
-        // For whoever looks at the state later: it may end here.
+        // The fair-SCC check needs the bit, because a behaviour may end in this state.
         nodes.setPending(property, state, value);
         if (nodes.isTrue(check, instance, ids)) continue;
         open[at + (bit >>> 5)] |= 1 << (bit & 31);
@@ -69,7 +69,7 @@ export class Obligations extends TemporalPass {
     }
   }
 
-  /** A word of what is open in a state, under the names of a successor's representative. */
+  /** Returns one word of a parent's unfulfilled obligations, permuted to match the successor's representative. */
   #moved(from: number, word: number, rank: number): number {
     let bits = 0;
     for (const property of this.#pending) {

@@ -1,4 +1,4 @@
-/** How renamings act on each other, on processes and on the values of a property's parameters; remembered. */
+/** Memoizes how permutations compose, and how they map processes and the instances of a property. */
 import type { Permutation, ScalarsetMembers } from "../../engine/symmetry/permutation.ts";
 import type { Renamings } from "./fair-components.ts";
 import type { FairSteps } from "./fair-steps.ts";

@@ -1,4 +1,4 @@
-/** What all passes over stored states have in common that decide temporal properties: they find successors, and store none. */
+/** The base of the passes that decide temporal properties. They look up successors and store no states. */
 import type { Check } from "../../engine/properties/checks.ts";
 import type { Pass, StateSpace } from "../../engine/state-space.ts";
 import { STOP } from "../../engine/stop.ts";
@@ -38,9 +38,9 @@ export abstract class TemporalPass implements Pass {
 
   clear(): void {}
 
-  /** Whether a state is one that the range has handed out already. */
+  /** Returns whether a worker has already claimed a state of the range. */
   protected hasPassed(state: number): boolean {
-    // Pairs with the addition by which a worker takes states of the range: what was written before this is read after it.
+    // Pairs with the addition that claims states: a worker that claims the state later sees this worker's writes.
     return state < Atomics.load(this.memory.control, CONTROL.levelNext);
   }
 }

@@ -1,4 +1,4 @@
-/** Decides the temporal properties of a TypeScript spec and builds their lassos. phases.ts gives the order of the steps. */
+/** Decides the temporal properties of a TypeScript spec and builds their lassos. phases.ts orders the work. */
 
 import type { Engine } from "../../engine/engine.ts";
 import type { Finding, Findings } from "../../engine/properties/findings.ts";
@@ -101,7 +101,7 @@ export class TemporalSearch {
     }
   }
 
-  /** Notes where a broken property stays broken. */
+  /** Clears all distances, and sets distance 0 on the nodes where the target's violation can last for ever. */
   resetDistances(target: Finding): void {
     const property = this.propertyOf(target);
     const { ends, componentOf } = this.#decisions.get(property)!;
@@ -118,8 +118,8 @@ export class TemporalSearch {
   }
 
   /**
-   * Marks the states in which the shortest run that breaks a property begins to: the first of those from which it is not far.
-   * Gives their depth.
+   * Marks the states where the shortest violation begins: those with the least sum of depth and distance and, among
+   * them, the least depth. Stores that depth in TRACE.targetDepth.
    */
   markBeginnings(target: Finding): void {
     const property = this.propertyOf(target);
@@ -148,7 +148,7 @@ export class TemporalSearch {
     control[TRACE.targetDepth] = chosenDepth;
   }
 
-  /** How far a state is from where the property stays broken, if it can begin to be broken there. */
+  /** Returns the least distance of a state's nodes in which a violation can begin; Infinity if there are none. */
   #distanceFrom(property: TemporalProperty, state: number, depth: number, ids: Int32Array): number {
     const { kind, check, trigger } = property;
     let least = Number.POSITIVE_INFINITY;
@@ -165,7 +165,6 @@ export class TemporalSearch {
     return least;
   }
 
-  /** The run that breaks a property, as it is told; null in the other workers. */
   violationOf(target: Finding, context: TraceContext): Violation {
     const property = this.propertyOf(target);
     const length = this.#memory.control[TRACE.targetDepth];

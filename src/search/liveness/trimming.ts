@@ -1,17 +1,17 @@
 /**
- * Takes away, again and again, every state that no other leads into. What is left holds all cycles; of protocols in which each
- * step uses something up it is nothing. What is left does not depend on the order, nor on who does it.
+ * Repeatedly removes every state without a predecessor. The remaining states include all cycles; none remain if each
+ * step of the protocol uses something up. The result depends neither on the order nor on the workers.
  *
  * Source: the trimming of Hong, Rodia, Olukotun, "On fast parallel detection of strongly connected components (SCC) in
  * small-world graphs", SC 2013; forwards only, as predecessors are not stored.
  */
 import { TemporalPass } from "./temporal-pass.ts";
 
-/** In place of the count of a state that was taken away. */
+/** Replaces the in-degree of a removed state. */
 const TRIMMED = -1;
 
 export class Trimming extends TemporalPass {
-  /** Claimed states whose turn in the range was over. */
+  /** States that this worker claimed after the pass had reached them. They are expanded next. */
   readonly #late: number[] = [];
 
   wants(state: number, isKnown: boolean): boolean {
@@ -29,12 +29,12 @@ export class Trimming extends TemporalPass {
       const target = space.targets[k];
       if (target < 0 || !space.isChange(k)) continue;
       if (Atomics.sub(nodes.words, nodes.countAt(target), 1) !== 1) continue;
-      // Nobody else will ask about a state that the range has passed; one that it has yet to come to is left to it.
+      // If the pass has not reached the target yet, `wants` will claim it. Otherwise this worker must do so.
       if (this.hasPassed(target) && this.#claims(target)) this.#late.push(target);
     }
   }
 
-  /** Whether nothing leads into a state, and this worker is the first to see it. */
+  /** Claims a state whose in-degree is 0. Returns false if it has predecessors or is already claimed. */
   #claims(state: number): boolean {
     const { words } = this.nodes;
     return Atomics.compareExchange(words, this.nodes.countAt(state), 0, TRIMMED) === 0;

@@ -1,6 +1,6 @@
 /**
- * Builds the graph on which temporal formulas of TLA+ are decided, from the remembered runs of actions. One worker does,
- * while the others wait. The graph has no symmetry: a formula may speak of one member of a symmetry set.
+ * Builds the graph on which the temporal formulas of TLA+ are decided, from memoized evaluations of actions. One worker
+ * builds it while the others wait. It uses no symmetry, because a formula may refer to one member of a symmetry set.
  */
 import type { Engine } from "../../engine/engine.ts";
 import { ask } from "../../engine/evaluation/evaluate-spec.ts";
@@ -16,10 +16,10 @@ import { viewKey } from "../bfs/view-filter.ts";
 import { HashIndex, hashOfIds } from "../hash-index.ts";
 import { isInside, type Step } from "../trace/counterexample.ts";
 
-/** A limit or an interrupt has ended the search. */
+/** Thrown when a limit or an interrupt stops the search. */
 export class Ended extends Error {}
 
-/** The first levels of a graph: as many as have `statesMax` states together, and at most `levelsMax`. */
+/** Selects the first levels of a graph: at most `levelsMax`, with at most `statesMax` states in total. */
 export interface FirstLevels {
   readonly levelsMax: number;
   readonly statesMax: number;
@@ -29,7 +29,7 @@ export class WholeGraph {
   readonly #engine: Engine;
   readonly #view: View | null;
   readonly #width: number;
-  /** The parts of all states, one state after the other. */
+  /** The part ids of all states, `#width` for each. */
   readonly #ids = new IntList();
   readonly #index = new HashIndex();
   readonly #views = new Map<string, number>();
@@ -39,7 +39,7 @@ export class WholeGraph {
   readonly #by = new IntList();
   readonly #initial: readonly number[];
 
-  /** With `only`, later states count as outside the constraints: steps to them are enabled, and no run takes them. */
+  /** With `only`, later states count as outside the constraints: steps to them are enabled, but never taken. */
   constructor(engine: Engine, view: View | null, only: FirstLevels | null) {
     this.#engine = engine;
     this.#view = view;
@@ -65,7 +65,7 @@ export class WholeGraph {
     for (let state = first; state < length; state++) if (items[state] >= first) items[state] = -1;
   }
 
-  /** Returns the graph for a property. Errors of tests are reported under its name. */
+  /** Returns the graph for a property. Errors in its predicates are reported under the property's name. */
   graphFor(property: PropertyDefinition): StateGraph {
     const { parts, transitions } = this.#engine;
     const partAt = (state: number, slot: number): number => this.#ids.items[state * this.#width + slot];
@@ -93,7 +93,7 @@ export class WholeGraph {
     };
   }
 
-  /** Returns a path as steps of the spec. Under a view its states are not always those of the graph. */
+  /** Converts a lasso of the graph into steps of the spec. With a VIEW, the states may differ from the graph's. */
   follow(path: GraphLasso): { readonly states: readonly Int32Array[]; readonly steps: readonly Step[] } {
     const view = this.#view;
     const keyOf = (ids: Int32Array): string =>
@@ -143,7 +143,7 @@ export class WholeGraph {
     tree.refresh();
   }
 
-  /** Under a view the graph may have states that the search has not expanded. */
+  /** Throws the error of an action. With a VIEW, the graph may reach states that the search has not expanded. */
   #throwFor(instance: Instance, ids: Int32Array): never {
     const { error } = this.#engine.transitions.observe(instance, -1, ids);
     throw new EvaluationError("action", `action ${instance.action.name} threw: ${messageOf(error)}`, error);

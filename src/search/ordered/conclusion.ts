@@ -1,4 +1,4 @@
-/** What follows either search of a spec in TLA+: the output of Print, POSTCONDITION and _POSSIBLE. */
+/** The last step of any search of a TLA+ spec: the output of Print, POSTCONDITION and _POSSIBLE. */
 import type { Engine } from "../../engine/engine.ts";
 import { STOP } from "../../engine/stop.ts";
 import { CONTROL } from "../../engine/store/memory.ts";
@@ -6,7 +6,7 @@ import type { SearchOptions } from "../result.ts";
 import type { Outcomes } from "../result-data.ts";
 import { orderedOptions } from "./ordered-program.ts";
 
-/** A search of up to so many states is repeated in order, for its output alone. */
+/** A search with up to this many states is repeated as an ordered search, only to print its output. */
 const PRINTED_STATES_MAX = 100_000;
 
 export function concluded(engine: Engine, options: SearchOptions, searched: Outcomes): Outcomes {
@@ -39,7 +39,7 @@ export function concluded(engine: Engine, options: SearchOptions, searched: Outc
   return outcomes;
 }
 
-/** The engine evaluates a formula far less often than TLC, so its search prints nothing and notes only that it would have. */
+/** Prints the output of Print. The engine evaluates formulas less often than TLC, so its own search prints nothing. */
 function printed({ model, memory }: Engine, options: SearchOptions, outcomes: Outcomes): Outcomes {
   const { stop, distinct, symmetry, specWarnings } = outcomes;
   const others = specWarnings.filter(({ name }) => name !== "Print");

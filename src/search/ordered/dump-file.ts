@@ -1,11 +1,10 @@
-/** The file to which the ordered search writes its states. */
 import { writeFileSync } from "node:fs";
 import type { Write } from "../../spec/model/ordered.ts";
 import { StorageError } from "../disk/storage.ts";
 
 const PENDING_LENGTH_MAX = 2 ** 16;
 
-/** Empties the file. The function writes what is pending when it is called without a text. */
+/** Returns a buffered writer that replaces the file of -dump. Calling it without text flushes the buffer. */
 export function dumpFile(file: string): Write {
   let [pending, flag] = ["", "w"];
   return (text) => {

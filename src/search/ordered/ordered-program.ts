@@ -1,4 +1,4 @@
-/** Runs the ordered search of a spec in TLA+ (src/tla/run) within the limits of a check, and reports it as the engine's search does. */
+/** Runs the ordered search of a TLA+ spec (src/tla/run) within the limits, and converts its result to Outcomes. */
 import type { Engine } from "../../engine/engine.ts";
 import { STOP } from "../../engine/stop.ts";
 import { CONTROL, STATS } from "../../engine/store/memory.ts";
@@ -13,10 +13,10 @@ import { constraintBound, type Outcomes, ResultData } from "../result-data.ts";
 import { dumpFile } from "./dump-file.ts";
 import { violationOf } from "./ordered-trace.ts";
 
-/** A Map holds 2 ** 24 entries, and one state may have many successors. */
+/** A Map holds at most 2 ** 24 entries. The margin is for the successors of the last state. */
 const STATES_MAX = 15_000_000;
 
-/** Returns what needs the ordered search, or null. */
+/** Returns the option or construct that requires the ordered search, or null. */
 export function orderOf(
   { frontEnd }: Model,
   { walks, dump }: SearchOptions,
@@ -71,7 +71,7 @@ export function searchInOrder(
   const limit = walks && asked === STOP.seconds ? STOP.none : asked;
   const stop =
     (walks || isSampled) && isOpen && (limit === STOP.none || limit === STOP.depth) ? STOP.sample : limit;
-  // From here on a limit leaves the time for traces.
+  // From here on, a limit does not stop the building of traces.
   control[CONTROL.explored] = 1;
   control[CONTROL.interrupt] = STOP.none;
   const base = new ResultData(engine, options, false).outcomes({

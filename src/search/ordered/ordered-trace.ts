@@ -1,4 +1,4 @@
-/** Makes a violation of what the ordered search has found. */
+/** Converts a finding of the ordered search into a Violation. */
 import { supposing } from "../../engine/evaluation/evaluate-spec.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { OrderedFinding } from "../../spec/model/ordered.ts";
@@ -26,7 +26,7 @@ export function violationOf(model: Model, { steps, ...finding }: OrderedFinding)
   };
 }
 
-/** Takes the steps again without effects, to learn what a scenario needs and what the property read. Throws if they depend on the run. */
+/** Replays a trace without effects, to add scenario data and the property's reads. Throws if a step is not found. */
 function retraced(
   stepper: Stepper,
   steps: readonly TraceStep[],

@@ -1,12 +1,11 @@
 /**
- * From a finding to the trace that is printed.
+ * Builds the trace of a finding.
  *
- * A marking pass has given every state that lies on a shortest path its cost: the fewest faults on the way
- * from there to the violation. The trace starts at a real initial state and takes at each step, among the
- * successors whose representative has the right cost, the one that follows most easily from the step before, and of
- * equal ones the first in an order that depends on content alone.
- * It is therefore a run of the spec as written, with one name per node throughout, and the same in every
- * run. Each step is found again through the spec's functions before it is printed.
+ * The marking pass has given a cost to every state on a shortest path: the fewest faults from there to the violation.
+ * The trace starts in a real initial state and always takes a successor with the least cost. Ties go to the step that
+ * is easiest to follow after the previous one, then to an order that depends only on content. So the trace is a
+ * behaviour of the spec as written, no node changes its name, and every run prints the same trace. Each step is
+ * replayed through the spec's functions before it is printed.
  */
 
 import type { Engine } from "../../engine/engine.ts";
@@ -30,15 +29,14 @@ import type { TraceStep, Violation } from "../../walk/trace.ts";
 import { traceStep, withRelevance } from "../../walk/trace-step.ts";
 import { shortened } from "./shorten.ts";
 
-/** Where a trace's states come from and who judges them. */
 export interface TraceContext
   extends Pick<Engine, "model" | "memory" | "parts" | "transitions" | "checks" | "findings" | "space"> {
   readonly initialStates: readonly Int32Array[];
-  /** The mark of a state so many steps from the start: its cost + 1, or 0 when no shortest path leads through it. */
+  /** Returns the mark of a state at `depth`: its cost + 1, or 0 if no shortest path leads through it. */
   readonly markOf: (ids: Int32Array, depth: number) => number;
-  /** Whether the search left states out, so that there may be shorter ways. */
+  /** Whether the search skipped states, so that shorter paths may exist. */
   readonly isSampled: boolean;
-  /** Null where nothing is audited. */
+  /** Null if the audit is off. */
   readonly audit: Pick<Audit, "expectStep" | "expectAnswer"> | null;
 }
 
@@ -48,13 +46,13 @@ export interface Step {
   readonly to: Int32Array;
 }
 
-/** A violation, and the path that it ends, for whoever looks for causes; null for a deadlock, which read nothing. */
+/** `path` is the input for finding causes. It is null for a deadlock, which has no reads to explain. */
 export interface Explained {
   readonly violation: Violation;
   readonly path: FailedPath | null;
 }
 
-/** The violation of a finding, with its shortest trace. Serial; after the marking pass. */
+/** Returns the violation of a finding, with a shortest trace. Runs in the serial section, after the marking pass. */
 export function explained(finding: Finding, context: TraceContext): Explained {
   const path = markedPath(finding, context);
   const { start } = path;
@@ -63,7 +61,7 @@ export function explained(finding: Finding, context: TraceContext): Explained {
   return describe(finding, context, start, steps);
 }
 
-/** The first of the shortest ways that were marked. */
+/** Returns the preferred one of the marked shortest paths. */
 export function markedPath(
   finding: Finding,
   context: TraceContext,
@@ -97,8 +95,8 @@ function firstState(finding: Finding, context: TraceContext): Int32Array {
 }
 
 /**
- * A trace that cannot be followed. Under symmetry that is what a spec does which is not symmetric, before the audit
- * has met it; otherwise it is a bug of the engine.
+ * Returns the error for a trace that cannot be followed. With symmetry, the spec is asymmetric in a way that the audit
+ * has not found. Without symmetry, it is a bug in the engine.
  */
 function lost({ parts }: TraceContext, what: string): Error {
   const { sets } = parts.names;
@@ -140,7 +138,7 @@ function nextStep(finding: Finding, context: TraceContext, ids: Int32Array, befo
   return best;
 }
 
-/** The steps of a trace up to now, and the nodes that took them. */
+/** The steps of a trace so far, and the nodes that took them. */
 export class TracePrefix {
   readonly steps: Step[] = [];
   readonly #context: TraceContext;
@@ -156,8 +154,8 @@ export class TracePrefix {
   }
 
   /**
-   * How far a reader's eye must go from these steps to another: to where a message arrives that was sent just now (0), back to
-   * the same node (1), to one that has done something before (2), or elsewhere (3).
+   * Returns a function that rates how hard a next step is to follow for a reader: 0 if it delivers a message that was
+   * just sent, 1 if the same node takes it, 2 if its node has taken an earlier step, and 3 otherwise.
    */
   leap(): (step: Step) => number {
     const last = this.steps.at(-1);
@@ -177,7 +175,7 @@ export class TracePrefix {
   }
 }
 
-/** Who takes a step: the receiver of a message, or the first id that an action is given; null for nobody. */
+/** Returns the node that takes a step: the receiver of a message, or the first id among the arguments; else null. */
 function nodeOf({ instance, outcome }: Step): Id | null {
   const argument = outcome.argument as Record<string, unknown>;
   const ids = (instance.action.receive === null ? Object.values(argument) : [argument.to]).filter(isId);
@@ -196,14 +194,14 @@ export function compareSteps(context: TraceContext, a: Step, b: Step): number {
   return given !== 0 ? given : compareByContent(context, a.to, b.to);
 }
 
-/** The message of a delivery; else the values of computed parameters. */
+/** Encodes the message of a delivery, or the values of an action's computed parameters. */
 function argumentBytes(
   { codec }: Pick<Stepper, "codec">,
   instance: Instance,
   { argument }: Pick<CompiledOutcome, "argument">,
 ): Uint8Array {
   if (instance.action.receive !== null) return codec.encode(argument);
-  // The other parameters are those of the instance.
+  // The instance fixes the other parameters.
   const bound = argument as Record<string, unknown>;
   const values = instance.action.computed.map(({ name }) => boundValue(bound[name]));
   return Uint8Array.from(values.flatMap((value) => [...codec.encode(value)]));
@@ -223,9 +221,7 @@ export function compareByContent(
   return 0;
 }
 
-// --- leaving steps out -------------------------------------------------------------------------------
-
-/** Takes the same steps from a state, up to the first that shows what was found; null if that does not happen. */
+/** Replays `steps` from `start`, and returns them up to the first that shows the finding; null if none does. */
 function followed(
   finding: Finding,
   context: TraceContext,
@@ -253,7 +249,7 @@ export function isInside(checks: Checks, ids: Int32Array): boolean {
   );
 }
 
-/** The step of the same action with the same arguments, from another state; null if it is not possible there. */
+/** Returns the step with the same action and arguments from another state; null if it is not enabled there. */
 function sameStep(context: TraceContext, ids: Int32Array, step: Step): Step | null {
   const { parts, transitions } = context;
   const argument = argumentBytes(parts, step.instance, step.outcome);
@@ -267,7 +263,7 @@ function sameStep(context: TraceContext, ids: Int32Array, step: Step): Step | nu
   return to === null ? null : { instance: step.instance, outcome: outcome, to };
 }
 
-/** Whether a state is the deadlock that was found, or the action throws there. */
+/** Returns whether a state shows the finding: it is a deadlock, or the finding's action throws in it. */
 function endsSo({ kind, action }: Finding, { transitions, checks }: TraceContext, ids: Int32Array): boolean {
   if (kind === "deadlock")
     return (
@@ -279,8 +275,6 @@ function endsSo({ kind, action }: Finding, { transitions, checks }: TraceContext
       transitions.runsOf(instance, ids).some(({ error }) => error !== null),
   );
 }
-
-// --- telling it ------------------------------------------------------------------------------------
 
 function describe(
   finding: Finding,
@@ -314,7 +308,7 @@ function describe(
   return { violation, path: failure === null ? null : { states: values, steps: taken, failure } };
 }
 
-/** The steps as the Stepper tells them, and the states as values. Each step is made again first. */
+/** Replays each step, and returns the printable trace and the states as values. */
 export function traceOf(
   context: TraceContext,
   stepper: Stepper,
@@ -335,7 +329,7 @@ export function traceOf(
   return { trace, values };
 }
 
-/** Has the audit make a step once more, whatever it looked at while the search went on. */
+/** Audits a step of the trace, whether or not the audit sampled it during the search. */
 function expectRepeatable(
   { audit, parts, transitions }: TraceContext,
   ids: Int32Array,
@@ -351,7 +345,7 @@ function expectRepeatable(
     audit.expectStep(instance, message, ids, transitions.observe(instance, message, ids));
 }
 
-/** The same step by the spec's own functions. Throws a RuleError if they do not lead to the same state. */
+/** Replays a step with the spec's own functions. Throws a RuleError if they do not lead to the same state. */
 function madeAgain(stepper: Stepper, from: Parts, { instance, outcome }: Step, to: Parts): Successor {
   const { name, receive } = instance.action;
   const argument = argumentBytes(stepper, instance, outcome);
@@ -367,7 +361,7 @@ function madeAgain(stepper: Stepper, from: Parts, { instance, outcome }: Step, t
   return made;
 }
 
-/** What a step sent, and on which links. */
+/** Returns the messages that a step sent, with the slots of their links. */
 function sentBy({ parts }: TraceContext, { outcome }: Step): FailedPath["steps"][number]["sent"] {
   const sent: { slot: number; message: unknown }[] = [];
   for (let n = 0; n < outcome.steps.length; n += 2) {
@@ -382,7 +376,6 @@ interface Why {
   readonly read: readonly Read[];
   readonly by: ReadBy;
   readonly instance: string;
-  /** What was thrown, or null. */
   readonly error: Error | null;
   readonly failure: Failure | null;
 }
@@ -435,7 +428,7 @@ function why(
   throw lost(context, `${finding.name} holds in the last state of its trace`);
 }
 
-/** Runs an action on whole values: a trace names variables, not the parts into which a search has split them. */
+/** Evaluates an action on unsplit values, because a trace names the declared variables and not their pieces. */
 function wholeEvaluations(instance: Instance, partAt: PartAt): Pick<Run, "error" | "argument" | "reads">[] {
   return messagesFor(instance, partAt).map((message) => {
     const recorder = new Recorder();
@@ -443,7 +436,7 @@ function wholeEvaluations(instance: Instance, partAt: PartAt): Pick<Run, "error"
   });
 }
 
-/** Returns what a check that has failed reads of whole values. */
+/** Returns the reads of a failed check, evaluated on unsplit values. */
 function wholeReads(
   { question, name }: Check,
   bound: Record<string, unknown>,

@@ -1,7 +1,7 @@
 /**
- * Marking: the pass that finds all shortest ways to a finding. Levels are expanded again, backwards; a state is marked that
- * shows the finding, or that has a marked successor in the next level. A mark is one more than the fewest faults on the
- * way; 0 is "unmarked". See counterexample.ts.
+ * The pass that marks all shortest paths to a finding. It expands the levels again, from the last to the first, and
+ * marks each state that shows the finding or has a marked successor in the next level. A mark is 1 + the fewest faults
+ * from the state to the finding; 0 means unmarked. counterexample.ts follows the marks.
  */
 
 import type { Engine } from "../../engine/engine.ts";
@@ -13,11 +13,10 @@ import type { Transitions } from "../../engine/transitions/transitions.ts";
 import { DISK } from "../disk/control.ts";
 import { TRACE } from "./control.ts";
 
-/** Largest cost that a mark can hold: one less than a byte, as 0 is "unmarked". */
+/** The largest cost that a mark can hold, since a mark is one byte and 0 means unmarked. */
 const COST_MAX = 254;
 
 export class Marking implements Pass {
-  /** What is looked for. */
   target: Finding | null = null;
   readonly #memory: SharedMemory;
   readonly #space: StateSpace;
@@ -87,7 +86,7 @@ export class Marking implements Pass {
     space.lookUp();
     for (let k = 0; k < space.count; k++) {
       const found = space.targets[k];
-      // Of the next level are those behind this one; from disk levels come backwards.
+      // Only successors in the next level count. They lie after this level in the table, or before it with --disk.
       if (found < 0 || (isOnDisk ? found >= first : found < end) || marks[found] === 0) continue;
       this.#mark(space.parentOf[k], marks[found] - 1 + (space.isFault(k) ? 1 : 0));
     }
