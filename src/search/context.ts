@@ -94,8 +94,7 @@ export class WorkerContext {
     this.barrier = new Barrier(memory.control, options.others === "together" ? options.workers : 1, worker);
     // Temporal properties need all states in memory at once.
     if (storage !== null && !this.temporal.isNeeded) {
-      const statesMax = options.checkpoint?.statesInMemory ?? Number.POSITIVE_INFINITY;
-      const states = new DiskStates(engine.space, memory, this.barrier, storage, { worker, statesMax });
+      const states = new DiskStates(engine, this.barrier, storage, setup);
       this.disk = { states, search: new DiskSearch(states), marks: new DiskMarks(states) };
     }
     this.specErrors = new SpecErrors(memory.control);

@@ -11,7 +11,6 @@ interface Stop {
   /** The table that was full, if that is the reason. */
   readonly full: Full;
   readonly growing: string;
-  /** The function of the spec that did not return, or null. */
   readonly unended: string | null;
   readonly undecided: readonly Undecided[];
   readonly unshown?: readonly string[];

@@ -63,7 +63,6 @@ export interface FirstLoaded {
   readonly isOrdered: boolean;
 }
 
-/** The data that the main thread passes to a new worker. */
 export interface WorkerData {
   /** Only the first worker may get an unloaded spec. Its first message is then the argument for `prepare`. */
   readonly spec: LoadedSpec | Pick<UnloadedSpec, "preparedBy">;

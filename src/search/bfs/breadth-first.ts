@@ -4,13 +4,11 @@
  */
 
 import type { Engine } from "../../engine/engine.ts";
-import { avalanche, type PartStore } from "../../engine/parts/part-store.ts";
+import { avalanche } from "../../engine/parts/part-store.ts";
 import type { Check, Checks } from "../../engine/properties/checks.ts";
-import type { Findings } from "../../engine/properties/findings.ts";
 import type { Pass, StateSpace } from "../../engine/state-space.ts";
 import { STOP } from "../../engine/stop.ts";
 import { CONTROL, type SharedMemory, STATS, statsOf } from "../../engine/store/memory.ts";
-import type { Transitions } from "../../engine/transitions/transitions.ts";
 import { DISK } from "../disk/control.ts";
 import type { Sample } from "../result.ts";
 import { BatchChecks } from "./batch-checks.ts";
@@ -24,15 +22,23 @@ function drawLimitOf({ width }: Sample, levelWidth: number): number {
   return levelWidth <= width ? DRAW_END : Math.floor((width / levelWidth) * DRAW_END);
 }
 
+interface BreadthFirstOptions {
+  readonly deadlock: boolean;
+  readonly worker: number;
+  readonly sample: Sample | null;
+  /** Returns whether the states in memory must go to disk before more are stored. */
+  readonly isFull: () => boolean;
+  /** Called for each batch that is committed. */
+  readonly onSteps?: () => void;
+}
+
 export class BreadthFirst implements Pass {
   readonly skipsKnown = true;
   readonly skipsStuttering: boolean;
+  readonly #engine: Engine;
   readonly #memory: SharedMemory;
   readonly #space: StateSpace;
-  readonly #parts: PartStore;
-  readonly #transitions: Transitions;
   readonly #checks: Checks;
-  readonly #findings: Findings;
   readonly #batchChecks: BatchChecks;
   readonly #deadlock: boolean;
   readonly #isFull: () => boolean;
@@ -50,27 +56,15 @@ export class BreadthFirst implements Pass {
   #drawLimit = DRAW_END;
   readonly #ids: Int32Array;
 
-  constructor(
-    { space, memory, parts, transitions, checks, findings }: Engine,
-    options: {
-      readonly deadlock: boolean;
-      readonly worker: number;
-      readonly sample: Sample | null;
-      /** Returns whether the states in memory must go to disk before more are stored. */
-      readonly isFull: () => boolean;
-      /** Called for each batch that is committed. */
-      readonly onSteps?: () => void;
-    },
-  ) {
+  constructor(engine: Engine, options: BreadthFirstOptions) {
+    const { space, memory, checks, findings } = engine;
+    this.#engine = engine;
     this.#isFull = options.isFull;
     this.#onSteps = options.onSteps ?? null;
     this.skipsStuttering = this.#onSteps === null;
     this.#space = space;
     this.#memory = memory;
-    this.#parts = parts;
-    this.#transitions = transitions;
     this.#checks = checks;
-    this.#findings = findings;
     this.#deadlock = options.deadlock;
     this.#sample = options.sample;
     this.#stats = statsOf(memory, options.worker);
@@ -98,24 +92,26 @@ export class BreadthFirst implements Pass {
     const ids = this.#ids;
     this.#space.table.load(state, ids);
     let hash = this.#sample!.seed;
-    for (let at = 0; at < ids.length; at++) hash = avalanche(hash ^ this.#parts.hashOfPart(at, ids[at]));
+    const { parts } = this.#engine;
+    for (let at = 0; at < ids.length; at++) hash = avalanche(hash ^ parts.hashOfPart(at, ids[at]));
     return hash >>> 0;
   }
 
   onEnd(_: number, ids: Int32Array, boundsHit: number): void {
-    const by = boundsHit === 0 ? "nothing" : this.#transitions.cutBy(ids, boundsHit);
+    const by = boundsHit === 0 ? "nothing" : this.#engine.transitions.cutBy(ids, boundsHit);
     if (by !== "nothing") {
       this.#boundTerminal++;
       if (by === "faults" && this.#deadlock && !this.#checks.isFinal(ids)) this.#faultTerminal++;
       return;
     }
-    if (this.#deadlock && !this.#checks.isFinal(ids)) this.#staged.push(() => this.#findings.noteDeadlock());
+    if (this.#deadlock && !this.#checks.isFinal(ids))
+      this.#staged.push(() => this.#engine.findings.noteDeadlock());
   }
 
   /** Faults need not happen. Without them the state would be a deadlock, unless a bound or a budget blocks a step. */
   onFaultsAlone(ids: Int32Array, boundsHit: number): void {
     if (!this.#deadlock || this.#checks.isFinal(ids)) return;
-    if (boundsHit === 0 || this.#transitions.cutBy(ids, boundsHit) !== "bounds") this.#faultTerminal++;
+    if (boundsHit === 0 || this.#engine.transitions.cutBy(ids, boundsHit) !== "bounds") this.#faultTerminal++;
   }
 
   onStuttering(ids: Int32Array): void {
@@ -123,11 +119,11 @@ export class BreadthFirst implements Pass {
   }
 
   onError(_: number, action: number): void {
-    this.#staged.push(() => this.#findings.noteActionError(action));
+    this.#staged.push(() => this.#engine.findings.noteActionError(action));
   }
 
   onExcluded(check: Check, found: number): void {
-    this.#findings.noteConstraint(check, found);
+    this.#engine.findings.noteConstraint(check, found);
   }
 
   mustPause(): boolean {
@@ -154,7 +150,7 @@ export class BreadthFirst implements Pass {
     const { roots, inner } = space.table;
     if (roots.full || inner.full) {
       this.#memory.control[BFS.isTorn] = 1;
-      this.#findings.noteCapacity("states");
+      this.#engine.findings.noteCapacity("states");
     }
     this.#batchChecks.run();
     this.#onSteps?.();

@@ -54,12 +54,8 @@ function givenStates({ values, checks }: Engine): Parts[] {
     const failed = before ?? stepper.violatedSteps(step.from, step).find(isChecked);
     if (failed === undefined) return;
     const { name } = failed.property;
-    const where =
-      before === undefined
-        ? `in step ${at + 1}, ${step.text}`
-        : at === 0
-          ? "before them"
-          : `after step ${at}`;
+    const earlier = at === 0 ? "before them" : `after step ${at}`;
+    const where = before === undefined ? `in step ${at + 1}, ${step.text}` : earlier;
     throw new SpecError(
       `m.startAfter(): ${name} fails ${where}, and the search would not see it; give fewer steps to have it shown, or choose other properties with --property`,
     );

@@ -13,7 +13,6 @@ export interface StoredStates {
   readonly variables: readonly StateVariable[];
   /** The depth of the last complete level. */
   readonly depth: number;
-  /** Returns the number of states in a level. */
   readonly width: (depth: number) => number;
   /** Yields all states of a depth, or about `count` of them, as part ids. The array may be reused. */
   readonly statesAt: (depth: number, count: number) => Iterable<ArrayLike<number>>;

@@ -122,16 +122,11 @@ function damaged(directory: string, file: string): CheckpointError {
 }
 
 /** The fields of format 1 that identify the search and its files. */
-interface Format1 {
-  readonly format: 1;
-  readonly endianness: string;
+interface Format1 extends Pick<Manifest, "format" | "endianness" | "states" | "seconds" | "about"> {
   readonly file: string;
   readonly bytes: number;
   readonly crc32: number;
   readonly stateFiles: readonly number[];
-  readonly states: number;
-  readonly seconds: number;
-  readonly about: unknown;
 }
 
 function manifestOfFormat1(directory: string, fields: Format1): Manifest {

@@ -136,7 +136,6 @@ export function* storedWords(
   yield PairTable.storedIn(memory.roots, headerOf(saved, "roots"));
 }
 
-/** An open checkpoint. */
 export interface Checkpoint {
   readonly search: StoredSearch;
   /** Fills an array with the next words. */

@@ -74,10 +74,8 @@ export class DirectoryWatch {
   /** Estimates the disk space that saving the search would need now. */
   #bytesNeeded(): number {
     const files = new StateFiles(this.#memory).all(HOLDS.states);
-    const [count, bytes] = files.reduce(
-      ([count, bytes], file) => [count + file.count, bytes + file.byteCount],
-      [1, 0],
-    );
+    const count = files.reduce((sum, file) => sum + file.count, 1);
+    const bytes = files.reduce((sum, file) => sum + file.byteCount, 0);
     const inMemory = PairTable.countIn(headerOf(this.#memory, "roots"));
     return SPARE_BYTES + (1.5 * inMemory * bytes) / count;
   }

@@ -6,8 +6,7 @@
  * bases for the level before. The methods that return the next phase run in the serial section; they return null when
  * all levels are marked.
  */
-import type { StateSpace } from "../../engine/state-space.ts";
-import { CONTROL, type SharedMemory } from "../../engine/store/memory.ts";
+import { CONTROL } from "../../engine/store/memory.ts";
 import { takeRange } from "../bfs/levels.ts";
 import { PHASE, type PhaseId } from "../phase.ts";
 import { SOURCE_SHARE } from "./disk-search.ts";
@@ -24,13 +23,9 @@ const MARK = 2 ** 24;
 
 export class DiskMarks {
   readonly #disk: DiskStates;
-  readonly #memory: SharedMemory;
-  readonly #space: StateSpace;
 
   constructor(disk: DiskStates) {
     this.#disk = disk;
-    this.#space = disk.space;
-    this.#memory = disk.memory;
   }
 
   /** Returns the files with the marked states of a level: one if the level is done, else one for each portion. */
@@ -41,14 +36,14 @@ export class DiskMarks {
   }
 
   get #depth(): number {
-    return this.#memory.control[CONTROL.depth];
+    return this.#disk.memory.control[CONTROL.depth];
   }
 
   /** Drops all marks and starts at the level where the finding occurs. */
   begin(depth: number): PhaseId {
     const { files } = this.#disk;
     for (const file of files.all(HOLDS.marks)) files.forget(file);
-    this.#memory.control[CONTROL.depth] = depth;
+    this.#disk.memory.control[CONTROL.depth] = depth;
     return this.#nextBase();
   }
 
@@ -67,7 +62,7 @@ export class DiskMarks {
   #firstPart(): PhaseId {
     const { files } = this.#disk;
     const depth = this.#depth;
-    const { roots, inner } = this.#space.table;
+    const { roots, inner } = this.#disk.space.table;
     files.base = [roots.idCount, inner.idCount];
     for (const file of files.sources) file.stopAsSource();
     for (const file of files.ofLevel(depth)) file.startAsSource();
@@ -88,7 +83,11 @@ export class DiskMarks {
     const isBase = this.#takesBase;
     if (this.#disk.mustTakeMore(isBase ? BASE_SHARE : SOURCE_SHARE)) return PHASE.take;
     if (isBase) return this.#firstPart();
-    takeRange(this.#memory, this.#memory.control[CONTROL.levelStart], this.#space.table.roots.idCount);
+    takeRange(
+      this.#disk.memory,
+      this.#disk.memory.control[CONTROL.levelStart],
+      this.#disk.space.table.roots.idCount,
+    );
     return PHASE.mark;
   }
 
@@ -97,7 +96,7 @@ export class DiskMarks {
   }
 
   #continue(): PhaseId | null {
-    const { roots, inner } = this.#space.table;
+    const { roots, inner } = this.#disk.space.table;
     const [rootCount, innerCount] = this.#disk.files.base;
     if (this.#disk.hasSource) {
       roots.truncate(rootCount);
@@ -113,7 +112,7 @@ export class DiskMarks {
     if (this.filesToJoin().length > 0) return PHASE.join;
     const depth = this.#depth;
     if (depth === 0) return null;
-    this.#memory.control[CONTROL.depth] = depth - 1;
+    this.#disk.memory.control[CONTROL.depth] = depth - 1;
     return this.#nextBase();
   }
 
@@ -133,7 +132,7 @@ export class DiskMarks {
 
   /** Writes the newly marked states. */
   write(): void {
-    const { control, marks } = this.#memory;
+    const { control, marks } = this.#disk.memory;
     const { files } = this.#disk;
     const depth = this.#depth;
     this.#disk.barrier.meet(() => void files.add(HOLDS.marks, depth, depth));
@@ -148,8 +147,8 @@ export class DiskMarks {
 
   /** Returns the mark of a state at `depth`, or 0 if it has none. Call it after all levels are marked. */
   markOf(ids: Int32Array, depth: number): number {
-    const { canonicalizer } = this.#space;
-    const { ids: representative } = canonicalizer.represented(ids, this.#memory.arena);
+    const { canonicalizer } = this.#disk.space;
+    const { ids: representative } = canonicalizer.represented(ids, this.#disk.memory.arena);
     const label = this.#disk.find(representative, this.#disk.files.all(HOLDS.marks));
     return label >= 0 && label % MARK === depth ? Math.floor(label / MARK) : 0;
   }

@@ -8,8 +8,7 @@
  *
  * All workers call `write`, `merge` and `take` together. The other methods run in the serial section.
  */
-import type { StateSpace } from "../../engine/state-space.ts";
-import { CONTROL, type SharedMemory, STATS } from "../../engine/store/memory.ts";
+import { CONTROL, STATS } from "../../engine/store/memory.ts";
 import { BFS } from "../bfs/control.ts";
 import { takeRange } from "../bfs/levels.ts";
 import { CHECKPOINT } from "../checkpoint/control.ts";
@@ -29,18 +28,14 @@ const DEFERRED = 1;
 
 export class DiskSearch {
   readonly #disk: DiskStates;
-  readonly #memory: SharedMemory;
-  readonly #space: StateSpace;
 
   constructor(disk: DiskStates) {
     this.#disk = disk;
-    this.#space = disk.space;
-    this.#memory = disk.memory;
   }
 
   /** Returns whether the states in memory must be written before the search continues. */
   mustWrite(isLevelDone: boolean): boolean {
-    const { control } = this.#memory;
+    const { control } = this.#disk.memory;
     if (!this.#disk.isOn) return this.#disk.isFull();
     return isLevelDone || this.#disk.isFull() || control[CHECKPOINT.savepointWanted] !== 0;
   }
@@ -55,8 +50,8 @@ export class DiskSearch {
 
   /** Writes the states that no file has yet: successors, unexpanded states and, the first time, all known states. */
   write(): void {
-    const { control, levels, marks } = this.#memory;
-    const { postponed, table } = this.#space;
+    const { control, levels, marks } = this.#disk.memory;
+    const { postponed, table } = this.#disk.space;
     const disk = this.#disk;
     const { files } = disk;
     const start = control[CONTROL.levelStart];
@@ -99,7 +94,7 @@ export class DiskSearch {
 
   /** Empties the tables. */
   afterWrite(): void {
-    const { control, stats, statsStride } = this.#memory;
+    const { control, stats, statsStride } = this.#disk.memory;
     const { files } = this.#disk;
     if (!this.#disk.isOn) {
       control[DISK.onDisk] = 1;
@@ -116,7 +111,7 @@ export class DiskSearch {
   /** Writes the next level: the successors that are not among the known states. */
   merge(): void {
     const { files } = this.#disk;
-    const depth = this.#memory.control[CONTROL.depth] + 1;
+    const depth = this.#disk.memory.control[CONTROL.depth] + 1;
     this.#disk.barrier.meet(() => void files.add(HOLDS.states, depth, depth));
     const known = files.all(HOLDS.states);
     const level = known.pop()!;
@@ -129,7 +124,7 @@ export class DiskSearch {
     for (const file of files.all(HOLDS.candidates)) files.forget(file);
     for (const file of files.sources) file.stopAsSource();
     const level = files.all(HOLDS.states).at(-1)!;
-    this.#memory.stats[STATS.distinct] += level.count;
+    this.#disk.memory.stats[STATS.distinct] += level.count;
     level.startAsSource();
   }
 
@@ -149,7 +144,7 @@ export class DiskSearch {
 
   /** Loads states of the current level into memory. */
   take(): void {
-    const { control } = this.#memory;
+    const { control } = this.#disk.memory;
     this.#disk.take(SOURCE_SHARE, (file, label) =>
       file.depthFirst + label === control[CONTROL.depth] ? 0 : NOT_WANTED,
     );
@@ -158,7 +153,7 @@ export class DiskSearch {
   /** Returns whether `take` must continue. If not, makes the loaded states the range to expand. */
   mustTakeMore(): boolean {
     if (this.#disk.mustTakeMore(SOURCE_SHARE)) return true;
-    takeRange(this.#memory, 0, this.#space.table.roots.idCount);
+    takeRange(this.#disk.memory, 0, this.#disk.space.table.roots.idCount);
     return false;
   }
 

@@ -2,10 +2,13 @@
  * Moves states between memory and disk. All workers call `write`, `merge`, `join` and `take` together, and each handles
  * different partitions. In some files each state is followed by a label: its depth, or its mark.
  */
+
+import type { Engine } from "../../engine/engine.ts";
 import type { StateSpace } from "../../engine/state-space.ts";
 import type { Barrier } from "../../engine/store/barrier.ts";
 import { CONTROL, type SharedMemory } from "../../engine/store/memory.ts";
 import { takeRange } from "../bfs/levels.ts";
+import type { SearchOptions } from "../result.ts";
 import { ByteStrings } from "./byte-strings.ts";
 import { DISK } from "./control.ts";
 import { MergedStates } from "./merged-states.ts";
@@ -33,6 +36,8 @@ const STATES_LOOKED_AT = 2 ** 14;
 /** Returned instead of a mark for a state that must not be loaded. */
 export const NOT_WANTED = -1;
 
+type Setup = { readonly worker: number; readonly options: SearchOptions };
+
 export class DiskStates {
   readonly files: StateFiles;
   readonly memory: SharedMemory;
@@ -50,19 +55,13 @@ export class DiskStates {
   /** The number of states that this worker has loaded. */
   #takenCount = 0;
 
-  constructor(
-    space: StateSpace,
-    memory: SharedMemory,
-    barrier: Barrier,
-    storage: Storage,
-    options: { readonly worker: number; readonly statesMax: number },
-  ) {
+  constructor({ space, memory }: Engine, barrier: Barrier, storage: Storage, { worker, options }: Setup) {
     this.space = space;
     this.memory = memory;
     this.barrier = barrier;
     this.#storage = storage;
-    this.#worker = options.worker;
-    this.#statesMax = options.statesMax;
+    this.#worker = worker;
+    this.#statesMax = options.checkpoint?.statesInMemory ?? Number.POSITIVE_INFINITY;
     this.files = new StateFiles(memory);
     this.#ids = new Int32Array(space.from.length);
     this.#bytesMax = stateBytesMax(this.#ids.length) + LABEL_BYTES_MAX;
@@ -152,7 +151,6 @@ export class DiskStates {
     }, file);
   }
 
-  /** Groups a worker's share of a range by partition. */
   #group(from: number, to: number, isWanted: (state: number) => boolean): void {
     const { rootIndex: groups, groupStarts } = this.memory;
     const { table } = this.space;

@@ -66,7 +66,8 @@ export class FairComponents {
   }
 
   /** Returns the nodes of each component in which a fair behaviour can stay for ever. */
-  find({ valueCount, region, recurring, refusedCounts }: Sought): number[][] {
+  find(sought: Sought): number[][] {
+    const { valueCount, region } = sought;
     const count = this.#graph.size * valueCount;
     this.#valueCount = valueCount;
     this.#part = new Int32Array(count);
@@ -84,7 +85,7 @@ export class FairComponents {
       for (const component of this.#split(set, own)) {
         const number = ++last;
         for (const node of component) this.#part[node] = number;
-        const left = this.#fairPart(component, recurring, refusedCounts);
+        const left = this.#fairPart(component, sought);
         if (left.length === component.length) {
           found.push(component);
           continue;
@@ -157,11 +158,7 @@ export class FairComponents {
   }
 
   /** Returns all nodes if the component is fair, none if no part of it can be fair, else the nodes to search again. */
-  #fairPart(
-    component: readonly number[],
-    recurring: Uint8Array | null,
-    refusedCounts: boolean,
-  ): readonly number[] {
+  #fairPart(component: readonly number[], { recurring, refusedCounts }: Sought): readonly number[] {
     if (recurring !== null && !component.some((node) => recurring[node] === 1)) return [];
     const { firstStep, by, firstProcess, process, isRefused } = this.#graph;
     const inside = this.#part[component[0]];

@@ -114,10 +114,7 @@ export class FairSccCheck {
   }
 
   /** Maps the nodes of components, and all equivalent nodes, to a component. Merges components that then overlap. */
-  #componentsUnderAllNames(
-    property: TemporalProperty,
-    components: readonly (readonly number[])[],
-  ): Map<number, number> {
+  #componentsUnderAllNames(property: TemporalProperty, components: readonly number[][]): Map<number, number> {
     const valueCount = property.check.instances.length;
     const componentOf = new Map<number, number>();
     const joined = components.map((_, at) => at);

@@ -7,15 +7,15 @@
  * blocks it: the real system would continue, but the search does not know how.
  */
 
+import type { Engine } from "../../engine/engine.ts";
 import { boundValue, type Instance } from "../../engine/evaluation/instances.ts";
-import { EMPTY_LINK, type PartStore } from "../../engine/parts/part-store.ts";
-import { type Check, type Checks, FOUND } from "../../engine/properties/checks.ts";
+import { EMPTY_LINK } from "../../engine/parts/part-store.ts";
+import { type Check, FOUND } from "../../engine/properties/checks.ts";
 import type { Permutation } from "../../engine/symmetry/permutation.ts";
 import { RenamedInstances } from "../../engine/symmetry/renamings.ts";
-import type { CompiledOutcome, Transitions } from "../../engine/transitions/transitions.ts";
+import type { CompiledOutcome } from "../../engine/transitions/transitions.ts";
 import { RuleError, rangesNotClosed } from "../../spec/errors.ts";
 import type { FairnessDefinition } from "../../spec/model/definitions.ts";
-import type { Model } from "../../spec/model/model.ts";
 
 /** Stands for a constraint among the bits of bounds and budgets. */
 export const CONSTRAINT_BIT = 1 << 31;
@@ -48,9 +48,7 @@ interface Process {
 }
 
 export class FairSteps {
-  readonly #parts: PartStore;
-  readonly #transitions: Transitions;
-  readonly #checks: Checks;
+  readonly #engine: Engine;
   readonly #constraints: readonly Check[];
   /** By ordinal of the action. */
   readonly #fairness: readonly (FairnessDefinition | null)[];
@@ -58,22 +56,17 @@ export class FairSteps {
   readonly #processes: Process[] = [];
   readonly #numbers = new Map<string, number>();
 
-  constructor(model: Model, parts: PartStore, transitions: Transitions, checks: Checks) {
-    this.#parts = parts;
-    this.#transitions = transitions;
-    this.#checks = checks;
+  constructor(engine: Engine) {
+    const { model, parts, transitions, checks } = engine;
+    this.#engine = engine;
     this.#constraints = checks.all.filter(({ kind }) => kind === "constraint");
     this.#fairness = model.actions.map(
       ({ name }) => model.fairness.find(({ actions }) => actions.includes(name)) ?? null,
     );
-    this.#renamed = model.actions.map(
-      (action) =>
-        new RenamedInstances(
-          `action ${action.name}`,
-          transitions.instances.filter((instance) => instance.action === action),
-          parts,
-        ),
-    );
+    this.#renamed = model.actions.map((action) => {
+      const instances = transitions.instances.filter((instance) => instance.action === action);
+      return new RenamedInstances(`action ${action.name}`, instances, parts);
+    });
   }
 
   of(ids: Int32Array): StateSteps {
@@ -83,10 +76,10 @@ export class FairSteps {
     const refuse = (process: number, by: number): void => {
       if (process !== NOT_FAIR) refused.set(process, (refused.get(process) ?? 0) | by);
     };
-    for (const instance of this.#transitions.instances) {
+    for (const instance of this.#engine.transitions.instances) {
       if (instance.slot >= 0 && ids[instance.slot] === EMPTY_LINK) continue;
       const { name, ordinal } = instance.action;
-      for (const evaluation of this.#transitions.knownRunsOf(instance, ids)) {
+      for (const evaluation of this.#engine.transitions.knownRunsOf(instance, ids)) {
         if (evaluation.isRangeBounded && this.#fairness[ordinal] !== null)
           throw new RuleError(
             `action ${name}: a range of it asks for a bound, so that it is not known who is refused; ask in the action, which is fair`,
@@ -94,9 +87,9 @@ export class FairSteps {
           );
         for (const outcome of evaluation.outcomes) {
           const process = outcome.fault === null ? this.#processOf(instance, outcome.argument) : NOT_FAIR;
-          const to = this.#transitions.applyTo(outcome.steps, ids);
+          const to = this.#engine.transitions.applyTo(outcome.steps, ids);
           if (to === null) {
-            const by = process === NOT_FAIR ? 0 : this.#transitions.refusalOf(outcome.steps, ids);
+            const by = process === NOT_FAIR ? 0 : this.#engine.transitions.refusalOf(outcome.steps, ids);
             if (by !== 0) refuse(process, by);
           } else if (to.some((part, at) => part !== ids[at])) {
             if (this.#isInside(to)) {
@@ -116,7 +109,7 @@ export class FairSteps {
 
   #isInside(ids: Int32Array): boolean {
     return this.#constraints.every(
-      (check) => (this.#checks.evaluate(check, ids, ids, null) & FOUND.false) === 0,
+      (check) => (this.#engine.checks.evaluate(check, ids, ids, null) & FOUND.false) === 0,
     );
   }
 
@@ -130,11 +123,11 @@ export class FairSteps {
     if (instance === null || permutation.rank === 0) return process;
     const renamed = this.#renamed[instance.action.ordinal].of(instance, permutation);
     if (renamed === null) throw rangesNotClosed(`action ${instance.action.name}`, instance.action.name);
-    const bytes = this.#parts.encodeRenamed(given, permutation);
+    const bytes = this.#engine.parts.encodeRenamed(given, permutation);
     return this.#numberOf(`instance ${renamed.ordinal} ${bytes.join()}`, () => ({
       isStrong,
       instance: renamed,
-      given: this.#parts.codec.decode(bytes),
+      given: this.#engine.parts.codec.decode(bytes),
     }));
   }
 
@@ -153,12 +146,9 @@ export class FairSteps {
       action.receive !== null
         ? argument
         : boundValue(action.computed.map(({ name }) => (argument as Record<string, unknown>)[name]));
-    const bytes = this.#parts.codec.encode(given);
-    return this.#numberOf(`instance ${instance.ordinal} ${bytes.join()}`, () => ({
-      isStrong,
-      instance,
-      given,
-    }));
+    const bytes = this.#engine.parts.codec.encode(given);
+    const key = `instance ${instance.ordinal} ${bytes.join()}`;
+    return this.#numberOf(key, () => ({ isStrong, instance, given }));
   }
 
   #numberOf(key: string, make: () => Process): number {

@@ -7,7 +7,13 @@
  * state that satisfies one more fair process, and then returns.
  */
 import type { CheckInstance } from "../../engine/properties/checks.ts";
-import { compareSteps, type Step, type TraceContext, TracePrefix } from "../trace/counterexample.ts";
+import {
+  compareSteps,
+  type Path,
+  type Step,
+  type TraceContext,
+  TracePrefix,
+} from "../trace/counterexample.ts";
 import { AT_END, FAULT_COST, STEP_COST } from "./distances.ts";
 import { type Decision, nodeOf } from "./fair-scc-check.ts";
 import type { Change, FairSteps, StateSteps } from "./fair-steps.ts";
@@ -16,9 +22,7 @@ import type { Nodes, TemporalProperty } from "./nodes.ts";
 /** The search for the shortest loop gives up after this many places. */
 const PLACES_MAX = 20_000;
 
-export interface Lasso {
-  readonly start: Int32Array;
-  readonly steps: readonly Step[];
+export interface Lasso extends Path {
   /** The number of steps before the loop; all steps if the behaviour ends. */
   readonly loopTo: number;
   /** The instance of the property that is violated. */
@@ -68,7 +72,7 @@ export class LassoSearch {
   }
 
   /** Extends the path to the state where the violation begins into a lasso. */
-  find({ start, steps }: { readonly start: Int32Array; readonly steps: readonly Step[] }): Lasso {
+  find({ start, steps }: Path): Lasso {
     const instance = this.#brokenIn(steps.at(-1)?.to ?? start);
     const prefix = new TracePrefix(this.#context);
     for (const step of steps) prefix.push(step);

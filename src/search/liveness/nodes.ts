@@ -35,7 +35,6 @@ const MOVED_MAX = 2 ** 16;
 export class Nodes {
   readonly properties: readonly TemporalProperty[];
   readonly words: Int32Array;
-  /** The number of words for each state. */
   readonly stride: number;
   readonly bitWords: number;
   readonly #checks: Checks;

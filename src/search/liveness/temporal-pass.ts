@@ -1,5 +1,4 @@
 /** The base of the passes that decide temporal properties. They look up successors and store no states. */
-import type { Check } from "../../engine/properties/checks.ts";
 import type { Pass, StateSpace } from "../../engine/state-space.ts";
 import { STOP } from "../../engine/stop.ts";
 import { CONTROL, type SharedMemory } from "../../engine/store/memory.ts";
@@ -18,11 +17,11 @@ export abstract class TemporalPass implements Pass {
 
   abstract work(): void;
 
-  onEnd(_: number, __: Int32Array, ___: number): void {}
+  onEnd(): void {}
 
-  onError(_: number, __: number): void {}
+  onError(): void {}
 
-  onExcluded(_: Check, __: number): void {}
+  onExcluded(): void {}
 
   mustPause(): boolean {
     return this.isOver();

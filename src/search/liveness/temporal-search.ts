@@ -1,9 +1,8 @@
 /** Decides the temporal properties of a TypeScript spec and builds their lassos. phases.ts orders the work. */
 
 import type { Engine } from "../../engine/engine.ts";
-import type { Finding, Findings } from "../../engine/properties/findings.ts";
-import type { StateSpace } from "../../engine/state-space.ts";
-import { CONTROL, type SharedMemory } from "../../engine/store/memory.ts";
+import type { Finding } from "../../engine/properties/findings.ts";
+import { CONTROL } from "../../engine/store/memory.ts";
 import { endingOf, type LassoTrace } from "../../walk/fair-run.ts";
 import { boundText } from "../../walk/step-text.ts";
 import { Stepper } from "../../walk/stepper.ts";
@@ -26,9 +25,7 @@ export class TemporalSearch {
   readonly trimming: Trimming;
   readonly obligations: Obligations;
   readonly #distances: Distances;
-  readonly #memory: SharedMemory;
-  readonly #space: StateSpace;
-  readonly #findings: Findings;
+  readonly #engine: Engine;
   readonly #nodes: Nodes;
   readonly #steps: FairSteps;
   readonly #fairScc: FairSccCheck;
@@ -36,12 +33,10 @@ export class TemporalSearch {
   readonly #decisions = new Map<TemporalProperty, Decision>();
 
   constructor(engine: Engine) {
-    const { model, memory, space, parts, transitions, checks, findings } = engine;
-    this.#memory = memory;
-    this.#space = space;
-    this.#findings = findings;
+    const { model, memory, space, parts, checks } = engine;
+    this.#engine = engine;
     this.#nodes = new Nodes(model, checks, parts.names, memory);
-    this.#steps = new FairSteps(model, parts, transitions, checks);
+    this.#steps = new FairSteps(engine);
     this.#fairScc = new FairSccCheck(engine, this.#nodes, this.#steps);
     this.#distances = new Distances(space, memory, this.#nodes);
     this.inDegrees = new InDegrees(space, memory, this.#nodes, model);
@@ -70,21 +65,21 @@ export class TemporalSearch {
   /** Prepares the first pass and returns its phase. Runs in the serial section, after all states are stored. */
   start(): PhaseId {
     const { words, stride } = this.#nodes;
-    const count = this.#space.table.roots.idCount;
+    const count = this.#engine.space.table.roots.idCount;
     if (count * stride > words.length) {
       // The explore phase sees this stop at the next barrier, and ends the exploration.
-      this.#findings.noteCapacity("states");
+      this.#engine.findings.noteCapacity("states");
       return PHASE.explore;
     }
-    this.#memory.marks.fill(0, 0, count);
+    this.#engine.memory.marks.fill(0, 0, count);
     words.fill(0, 0, count * stride);
-    const [first, end] = rangeOf(this.#memory, 0, count);
+    const [first, end] = rangeOf(this.#engine.memory, 0, count);
     for (const property of this.#nodes.properties)
       if (property.kind === "eventually")
         for (let state = first; state < end; state++)
           for (const { ordinal } of property.check.instances)
             this.#nodes.setPending(property, state, ordinal);
-    takeRange(this.#memory, 0, count);
+    takeRange(this.#engine.memory, 0, count);
     return PHASE.count;
   }
 
@@ -97,7 +92,7 @@ export class TemporalSearch {
     for (const property of this.#nodes.properties) {
       const decision = this.#fairScc.decide(property);
       this.#decisions.set(property, decision);
-      this.#findings.noteDecision(property.check, decision.verdict, decision.refusedBy);
+      this.#engine.findings.noteDecision(property.check, decision.verdict, decision.refusedBy);
     }
   }
 
@@ -107,7 +102,7 @@ export class TemporalSearch {
     const { ends, componentOf } = this.#decisions.get(property)!;
     const valueCount = property.check.instances.length;
     const { words } = this.#nodes;
-    const count = this.#space.table.roots.idCount;
+    const count = this.#engine.space.table.roots.idCount;
     for (let state = 0; state < count; state++) {
       const at = this.#nodes.distanceAt(state, 0);
       words.fill(0, at, at + valueCount);
@@ -123,15 +118,15 @@ export class TemporalSearch {
    */
   markBeginnings(target: Finding): void {
     const property = this.propertyOf(target);
-    const { marks, control } = this.#memory;
-    const count = this.#space.table.roots.idCount;
+    const { marks, control } = this.#engine.memory;
+    const count = this.#engine.space.table.roots.idCount;
     marks.fill(0, 0, count);
-    const ids = new Int32Array(this.#space.from.length);
+    const ids = new Int32Array(this.#engine.space.from.length);
     let least = Number.POSITIVE_INFINITY;
     let chosen: number[] = [];
     let chosenDepth = 0;
     for (let depth = 0; depth < control[CONTROL.levelCount] && depth * STEP_COST <= least; depth++) {
-      const [first, end] = rangeOf(this.#memory, depth, count);
+      const [first, end] = rangeOf(this.#engine.memory, depth, count);
       for (let state = first; state < end; state++) {
         const distance = this.#distanceFrom(property, state, depth, ids);
         const length = distance + depth * STEP_COST;
@@ -152,12 +147,12 @@ export class TemporalSearch {
   #distanceFrom(property: TemporalProperty, state: number, depth: number, ids: Int32Array): number {
     const { kind, check, trigger } = property;
     let least = Number.POSITIVE_INFINITY;
-    if (!this.#space.table.has(state) || (kind === "eventually" && depth > 0)) return least;
+    if (!this.#engine.space.table.has(state) || (kind === "eventually" && depth > 0)) return least;
     for (const { ordinal } of check.instances) {
       const distance = this.#nodes.words[this.#nodes.distanceAt(state, ordinal)];
       if (distance === 0 || distance >= least) continue;
       if (trigger !== null) {
-        this.#space.table.load(state, ids);
+        this.#engine.space.table.load(state, ids);
         if (!this.#nodes.isTrue(trigger, trigger.instances[ordinal], ids)) continue;
       }
       least = distance;
@@ -167,7 +162,7 @@ export class TemporalSearch {
 
   violationOf(target: Finding, context: TraceContext): Violation {
     const property = this.propertyOf(target);
-    const length = this.#memory.control[TRACE.targetDepth];
+    const length = this.#engine.memory.control[TRACE.targetDepth];
     const path = markedPath({ ...target, levelDepth: length, length }, context);
     const decision = this.#decisions.get(property)!;
     const search = new LassoSearch(context, this.#nodes, this.#steps, property, decision);

@@ -46,6 +46,11 @@ export interface Step {
   readonly to: Int32Array;
 }
 
+export interface Path {
+  readonly start: Int32Array;
+  readonly steps: readonly Step[];
+}
+
 /** `path` is the input for finding causes. It is null for a deadlock, which has no reads to explain. */
 export interface Explained {
   readonly violation: Violation;
@@ -55,17 +60,13 @@ export interface Explained {
 /** Returns the violation of a finding, with a shortest trace. Runs in the serial section, after the marking pass. */
 export function explained(finding: Finding, context: TraceContext): Explained {
   const path = markedPath(finding, context);
-  const { start } = path;
-  let { steps } = path;
-  if (context.isSampled) steps = [...shortened(steps, (fewer) => followed(finding, context, start, fewer))];
-  return describe(finding, context, start, steps);
+  if (!context.isSampled) return describe(finding, context, path);
+  const steps = shortened(path.steps, (fewer) => followed(finding, context, { ...path, steps: fewer }));
+  return describe(finding, context, { ...path, steps });
 }
 
 /** Returns the preferred one of the marked shortest paths. */
-export function markedPath(
-  finding: Finding,
-  context: TraceContext,
-): { readonly start: Int32Array; readonly steps: readonly Step[] } {
+export function markedPath(finding: Finding, context: TraceContext): Path {
   const start = firstState(finding, context);
   const prefix = new TracePrefix(context);
   let ids = start;
@@ -84,7 +85,7 @@ function firstState(finding: Finding, context: TraceContext): Int32Array {
   else {
     const costs = candidates.map((ids) => context.markOf(ids, 0));
     const least = costs.reduce(
-      (least, cost) => (cost > 0 && cost < least ? cost : least),
+      (min, cost) => (cost > 0 && cost < min ? cost : min),
       Number.POSITIVE_INFINITY,
     );
     candidates = candidates.filter((_, n) => costs[n] === least);
@@ -222,12 +223,7 @@ export function compareByContent(
 }
 
 /** Replays `steps` from `start`, and returns them up to the first that shows the finding; null if none does. */
-function followed(
-  finding: Finding,
-  context: TraceContext,
-  start: Int32Array,
-  steps: readonly Step[],
-): Step[] | null {
+function followed(finding: Finding, context: TraceContext, { start, steps }: Path): Step[] | null {
   const made: Step[] = [];
   let ids = start;
   for (const step of steps) {
@@ -276,16 +272,11 @@ function endsSo({ kind, action }: Finding, { transitions, checks }: TraceContext
   );
 }
 
-function describe(
-  finding: Finding,
-  context: TraceContext,
-  start: Int32Array,
-  steps: readonly Step[],
-): Explained {
+function describe(finding: Finding, context: TraceContext, { start, steps }: Path): Explained {
   const states = [start, ...steps.map((step) => step.to)];
   const stepper = new Stepper(context.transitions.values.declared);
   const { trace, values } = traceOf(context, stepper, states, steps);
-  const { read, by, instance, error, failure } = why(finding, context, stepper, states, steps);
+  const { read, by, instance, error, failure } = why(finding, context, stepper, { start, steps });
   const reads = readValues(stepper, values, read, by);
   const declared = finding.check?.question.of ?? context.model.actions[finding.action];
   const asked = finding.check?.kind;
@@ -380,13 +371,8 @@ interface Why {
   readonly failure: Failure | null;
 }
 
-function why(
-  finding: Finding,
-  context: TraceContext,
-  stepper: Stepper,
-  states: readonly Int32Array[],
-  steps: readonly Step[],
-): Why {
+function why(finding: Finding, context: TraceContext, stepper: Stepper, { start, steps }: Path): Why {
+  const states = [start, ...steps.map((step) => step.to)];
   const lastStep = states.length - 1;
   const after = states[lastStep];
   const { values } = context.transitions;

@@ -5,11 +5,9 @@
  */
 
 import type { Engine } from "../../engine/engine.ts";
-import type { Check, Checks } from "../../engine/properties/checks.ts";
-import type { Finding, Findings } from "../../engine/properties/findings.ts";
-import type { Pass, StateSpace } from "../../engine/state-space.ts";
-import { CONTROL, type SharedMemory } from "../../engine/store/memory.ts";
-import type { Transitions } from "../../engine/transitions/transitions.ts";
+import type { Finding } from "../../engine/properties/findings.ts";
+import type { Pass } from "../../engine/state-space.ts";
+import { CONTROL } from "../../engine/store/memory.ts";
 import { DISK } from "../disk/control.ts";
 import { TRACE } from "./control.ts";
 
@@ -18,34 +16,26 @@ const COST_MAX = 254;
 
 export class Marking implements Pass {
   target: Finding | null = null;
-  readonly #memory: SharedMemory;
-  readonly #space: StateSpace;
-  readonly #transitions: Transitions;
-  readonly #checks: Checks;
-  readonly #findings: Findings;
+  readonly #engine: Engine;
 
-  constructor({ space, memory, transitions, checks, findings }: Engine) {
-    this.#space = space;
-    this.#memory = memory;
-    this.#transitions = transitions;
-    this.#checks = checks;
-    this.#findings = findings;
+  constructor(engine: Engine) {
+    this.#engine = engine;
   }
 
   onEnd(slot: number, ids: Int32Array, boundsHit: number): void {
     if (this.target!.kind !== "deadlock" || !this.#isLast()) return;
-    if (boundsHit !== 0 && this.#transitions.cutBy(ids, boundsHit) !== "nothing") return;
-    if (!this.#checks.isFinal(ids)) this.#mark(slot, 0);
+    if (boundsHit !== 0 && this.#engine.transitions.cutBy(ids, boundsHit) !== "nothing") return;
+    if (!this.#engine.checks.isFinal(ids)) this.#mark(slot, 0);
   }
 
   onError(slot: number, action: number): void {
     if (this.target!.action === action && this.#isLast()) this.#mark(slot, 0);
   }
 
-  onExcluded(_: Check, __: number): void {}
+  onExcluded(): void {}
 
   mustPause(): boolean {
-    return this.#memory.control[CONTROL.interrupt] !== 0;
+    return this.#engine.memory.control[CONTROL.interrupt] !== 0;
   }
 
   isOver(): boolean {
@@ -64,22 +54,22 @@ export class Marking implements Pass {
   }
 
   #markFinding(): void {
-    const space = this.#space;
+    const { space, checks, findings } = this.#engine;
     const target = this.target!;
     const { check } = target;
     if (check === null) return;
-    const always = check.kind === "step" ? this.#checks.irreflexiveBits : 0;
+    const always = check.kind === "step" ? checks.irreflexiveBits : 0;
     for (let k = 0; k < space.count; k++) {
       if (((space.concerned[k] | always) & check.bit) === 0) continue;
       space.loadStep(k);
-      if (this.#findings.violates(target, space.actionOf(k), space.from, space.to))
+      if (findings.violates(target, space.actionOf(k), space.from, space.to))
         this.#mark(space.parentOf[k], space.isFault(k) ? 1 : 0);
     }
   }
 
   #markAncestors(): void {
-    const space = this.#space;
-    const { marks, control } = this.#memory;
+    const { space, memory } = this.#engine;
+    const { marks, control } = memory;
     const first = control[CONTROL.levelStart];
     const end = control[CONTROL.levelEnd];
     const isOnDisk = control[DISK.onDisk] === 1;
@@ -94,13 +84,13 @@ export class Marking implements Pass {
 
   /** Whether the level being expanded is the one that shows the finding. */
   #isLast(): boolean {
-    const { control } = this.#memory;
+    const { control } = this.#engine.memory;
     return control[CONTROL.depth] === control[TRACE.targetDepth];
   }
 
   #mark(slot: number, cost: number): void {
-    const { marks } = this.#memory;
-    const state = this.#space.parents[slot];
+    const { marks } = this.#engine.memory;
+    const state = this.#engine.space.parents[slot];
     const mark = Math.min(cost, COST_MAX) + 1;
     if (marks[state] === 0 || marks[state] > mark) marks[state] = mark;
   }
