@@ -1,14 +1,14 @@
-/** What holds in every thread that runs functions of a spec, whatever it runs them for. */
+/** Sets up a thread that evaluates a spec's functions. */
 import { type FunctionKind, watchCalls } from "../engine/evaluation/call-frame.ts";
 import { evaluationBegins, evaluationEnds, watchOuterChanges } from "../guard/outer-changes.ts";
-import "../guard/patches/index.ts";
 import { refuseMisuse } from "../guard/patches/collections.ts";
+import { callBegins, callEnds, publishCalls } from "./spec-calls.ts";
+import "../guard/patches/index.ts";
 import { refuseExit, replaceConsole } from "../guard/patches/spec-console.ts";
-import { callBegins, callEnds, tellCalls } from "./spec-calls.ts";
 
-/** Before the spec is loaded. `thread`: its slot in the memory where threads say which function they are in. */
+/** Call it before loading the spec. `thread`: this thread's slot in `calls`; see spec-calls.ts. */
 export function beginSpecThread(calls: SharedArrayBuffer, thread: number): void {
-  tellCalls(calls, thread);
+  publishCalls(calls, thread);
   watchCalls({
     begins(kind, name) {
       callBegins(knownWords(kind, name));
@@ -27,7 +27,7 @@ export function beginSpecThread(calls: SharedArrayBuffer, thread: number): void 
 
 const wordsByKind = new Map<FunctionKind, Map<string, string>>();
 
-/** Returns the same string each time, because a new one would be hashed anew for each call. */
+/** Caches `inWords`, because a new string would be hashed again on each call. */
 function knownWords(kind: FunctionKind, name: string): string {
   const known = wordsByKind.get(kind)?.get(name);
   if (known !== undefined) return known;

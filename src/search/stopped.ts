@@ -1,33 +1,30 @@
-/** What is said of a search that ended before it had a verdict: at a limit that was asked for, or for want of room. */
+/** The message for a search that stopped before it had a verdict, at a limit or because a table was full. */
 
 import { type Full, STOP } from "../engine/stop.ts";
 import type { SearchOptions, SearchResult } from "./result.ts";
 
-/** With more memory the tables do not get larger. */
+/** Above this --max-memory, the tables get no larger. */
 const TABLES_MEMORY_BYTES_MAX = 16 * 2 ** 30;
 
 interface Stop {
   readonly stop: number;
-  /** What there was no more room for, if that was it. */
+  /** The table that was full, if that is the reason. */
   readonly full: Full;
   readonly growing: string;
-  /** The function of the spec that did not return, or null. */
   readonly unended: string | null;
-  /** Temporal properties that hold only because of bounds. */
   readonly undecided: readonly Undecided[];
-  /** See Outcomes. */
   readonly unshown?: readonly string[];
-  /** Orders of names that were tried, for each state that was generated. */
+  /** The permutations of scalarset members that symmetry reduction tried, per generated state. */
   readonly ordersTried: number;
 }
 
-/** A temporal property, and the bounds, budgets and constraints without which it might be broken. */
+/** A temporal property, and the bounds, budgets and constraints without which it might be violated. */
 export interface Undecided {
   readonly property: string;
   readonly bounds: readonly string[];
 }
 
-/** With so many most of the time goes into them. */
+/** From this many permutations per state on, symmetry reduction takes most of the time. */
 const ORDERS_MAX = 10;
 
 export function stoppedAt(
@@ -46,11 +43,11 @@ export function stoppedAt(
   if (stop === STOP.bounds) return { by, message: undecidedText(undecided), growing: "", undecided };
   const [why, advice] = reasonOf(stop, full, options);
   const claims = unshown.map((network) => `, and m.ignore(${network}) was not shown to be right`).join("");
-  const told = `${why}: ${where}; no verdict${claims}`;
+  const text = `${why}: ${where}; no verdict${claims}`;
   const message =
     unended === null
-      ? [told, growing || advice].filter((text) => text !== "").join(". ")
-      : `${told}, because ${unended} did not return`;
+      ? [text, growing || advice].filter((part) => part !== "").join(". ")
+      : `${text}, because ${unended} did not return`;
   return {
     by,
     message,
@@ -61,8 +58,8 @@ export function stoppedAt(
 }
 
 function undecidedText(undecided: readonly Undecided[]): string {
-  const told = undecided.map(({ property, bounds }) => `${property} (${bounds.join(", ")})`);
-  return `${told.join("; ")}: not broken only because bounds end every run; no verdict. Let runs go on as the protocol does, or end them by a rule of it`;
+  const text = undecided.map(({ property, bounds }) => `${property} (${bounds.join(", ")})`);
+  return `${text.join("; ")}: not broken only because bounds end every run; no verdict. Let runs go on as the protocol does, or end them by a rule of it`;
 }
 
 function reasonOf(stop: number, full: Full, options: SearchOptions): [why: string, advice: string] {

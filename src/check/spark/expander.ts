@@ -9,8 +9,11 @@ import type { Finding } from "../../engine/properties/findings.ts";
 import type { Pass } from "../../engine/state-space.ts";
 import { CONTROL, type SharedMemory } from "../../engine/store/memory.ts";
 import { BreadthFirst } from "../../search/bfs/breadth-first.ts";
+import { BFS } from "../../search/bfs/control.ts";
 import { takeRange } from "../../search/bfs/levels.ts";
+import { DISK } from "../../search/disk/control.ts";
 import type { SearchOptions } from "../../search/result.ts";
+import { TRACE } from "../../search/trace/control.ts";
 import { Marking } from "../../search/trace/marking.ts";
 import { RuleError } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model/model.ts";
@@ -43,14 +46,13 @@ export class Expander {
   constructor(model: Model, options: SearchOptions, memory: SharedMemory) {
     this.#tables = new LevelTables(model, options, memory);
     const { engine } = this.#tables;
-    const { space, transitions, checks, findings } = engine;
-    this.#breadthFirst = new BreadthFirst(space, engine, {
+    this.#breadthFirst = new BreadthFirst(engine, {
       deadlock: options.deadlock,
       worker: 0,
       sample: null,
       isFull: () => this.#isFull,
     });
-    this.#marking = new Marking(space, memory, transitions, checks, findings);
+    this.#marking = new Marking(engine);
   }
 
   get #isFull(): boolean {
@@ -64,7 +66,7 @@ export class Expander {
     const { control, stats } = engine.memory;
     this.#begin(level);
     stats.fill(0);
-    control[CONTROL.boundsHit] = 0;
+    control[BFS.boundsHit] = 0;
     for (const block of blocks)
       for (let left = this.#tables.read(block); left.length > 0; ) {
         left = this.#expandSome(left);
@@ -74,7 +76,7 @@ export class Expander {
     if (specErrors.first !== null) throw specErrors.first.error;
     return {
       stats: [...stats],
-      boundsHit: control[CONTROL.boundsHit],
+      boundsHit: control[BFS.boundsHit],
       returnedSame: control[CONTROL.returnedSame] !== 0,
       notes: [...this.#tables.notes],
       failure: null,
@@ -84,7 +86,7 @@ export class Expander {
   #begin({ depth, notes }: Level): void {
     const { memory, checks, findings } = this.#tables.engine;
     memory.control[CONTROL.depth] = depth;
-    memory.control[CONTROL.onDisk] = 0;
+    memory.control[DISK.onDisk] = 0;
     this.#tables.notes.fill(0);
     this.#tables.notes.set(notes);
     for (const check of checks.all) check.active = check.kind !== "reachable" || check.property!.expected;
@@ -161,9 +163,9 @@ export class Expander {
     this.#begin(level);
     const finding = engine.findings.violations()[target];
     const isLast = finding.levelDepth === level.depth;
-    control[CONTROL.targetDepth] = finding.levelDepth;
+    control[TRACE.targetDepth] = finding.levelDepth;
     // This level is stored after the next level, which is the order that marking expects of states from disk.
-    control[CONTROL.onDisk] = 1;
+    control[DISK.onDisk] = 1;
     this.#marking.target = finding;
     const base = above.map(({ block, marks }) => ({ states: tables.read(block), marks }));
     for (const block of blocks) {

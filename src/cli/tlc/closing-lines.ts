@@ -1,5 +1,4 @@
 /** The lines of TLC's output that scripts search for. With `-tool`, each line is framed with TLC's message code. */
-import type { FinishedRun } from "../../check/in-this-process.ts";
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import { format } from "../../report/itf.ts";
 import { inNotation } from "../../report/notation.ts";

@@ -3,12 +3,15 @@
 import { CapacityError } from "../parts/capacity-error.ts";
 import { supposing } from "./evaluate-spec.ts";
 
-/** As `supposing`; but that there is no more room for values says nothing of the spec, and ends the search. */
-export function attempted<T>(run: () => T): T | null {
+/**
+ * Evaluates a spec's function on a state that may be unreachable, like `supposing`. Rethrows a CapacityError, because a
+ * full table says nothing about the spec and must end the search.
+ */
+export function attempted<T>(evaluate: () => T): T | null {
   let full: CapacityError | null = null;
   const made = supposing(() => {
     try {
-      return run();
+      return evaluate();
     } catch (error) {
       if (error instanceof CapacityError) full = error;
       throw error;

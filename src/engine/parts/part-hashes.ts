@@ -3,7 +3,7 @@ import type { PartStore } from "./part-store.ts";
 
 export class PartHashes {
   readonly #parts: PartStore;
-  /** By location and part; 0 where it was not asked for yet. */
+  /** By slot and part id; 0 if the hash is not computed yet. */
   readonly #known: Int32Array[];
 
   constructor(parts: PartStore, slotCount: number) {

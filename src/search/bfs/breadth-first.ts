@@ -1,102 +1,82 @@
 /**
- * Breadth-first search: the pass that stores successors, checks what is new, and notes what is found.
- *
- * Per worker; what it finds is kept in shared memory by the depth of the level alone (findings.ts), so that it does not
- * matter who finds it.
+ * The pass of the breadth-first search: stores successors, checks the new ones, and records findings. Each worker has
+ * one. A finding records only the depth of its level (findings.ts), so it does not matter which worker makes it.
  */
 
-import type { PartStore } from "../../engine/parts/part-store.ts";
+import type { Engine } from "../../engine/engine.ts";
 import { avalanche } from "../../engine/parts/words.ts";
 import type { Check } from "../../engine/properties/check.ts";
 import type { Checks } from "../../engine/properties/checks.ts";
-import type { Findings } from "../../engine/properties/findings.ts";
 import type { Pass, StateSpace } from "../../engine/state-space.ts";
 import { STOP } from "../../engine/stop.ts";
-import { CONTROL, type SharedMemory, STATS } from "../../engine/store/memory.ts";
-import type { Transitions } from "../../engine/transitions/transitions.ts";
+import { CONTROL, type SharedMemory, STATS, statsOf } from "../../engine/store/memory.ts";
+import { DISK } from "../disk/control.ts";
 import type { Sample } from "../result.ts";
 import { BatchChecks } from "./batch-checks.ts";
+import { BFS } from "./control.ts";
 
-/** One more than a random number can be. */
-const ALL_KEPT = 2 ** 32;
+/** The random numbers of `#drawn` are below this. */
+const DRAW_END = 2 ** 32;
 
-/** Below which of the random numbers the states of a level are kept. */
-function keptOf({ width }: Sample, levelWidth: number): number {
-  return levelWidth <= width ? ALL_KEPT : Math.floor((width / levelWidth) * ALL_KEPT);
+/** Returns the limit below which a state's random number must be for the state to be in the sample of its level. */
+function drawLimitOf({ width }: Sample, levelWidth: number): number {
+  return levelWidth <= width ? DRAW_END : Math.floor((width / levelWidth) * DRAW_END);
+}
+
+interface BreadthFirstOptions {
+  readonly deadlock: boolean;
+  readonly worker: number;
+  readonly sample: Sample | null;
+  /** Returns whether the states in memory must go to disk before more are stored. */
+  readonly isFull: () => boolean;
+  /** Called for each batch that is committed. */
+  readonly onSteps?: () => void;
 }
 
 export class BreadthFirst implements Pass {
   readonly skipsKnown = true;
   readonly skipsStuttering: boolean;
+  readonly #engine: Engine;
   readonly #memory: SharedMemory;
   readonly #space: StateSpace;
-  readonly #parts: PartStore;
-  readonly #transitions: Transitions;
   readonly #checks: Checks;
-  readonly #findings: Findings;
   readonly #batchChecks: BatchChecks;
   readonly #deadlock: boolean;
   readonly #isFull: () => boolean;
   readonly #onSteps: (() => void) | null;
   readonly #stats: Float64Array;
 
-  // Of the batch: what happens when it counts.
+  // The counts and findings of the current batch. They take effect in `#commit`.
   #boundTerminal = 0;
   #faultTerminal = 0;
-  #idle = 0;
+  #stuttering = 0;
   readonly #staged: (() => void)[] = [];
 
-  // Which states a search that leaves some out goes on from: those whose hash is below this.
+  // A sampling search expands only the states whose random number is below `#drawLimit`.
   readonly #sample: Sample | null;
-  #keptBelow = ALL_KEPT;
+  #drawLimit = DRAW_END;
   readonly #ids: Int32Array;
 
-  constructor(
-    space: StateSpace,
-    {
-      memory,
-      parts,
-      transitions,
-      checks,
-      findings,
-    }: {
-      readonly memory: SharedMemory;
-      readonly parts: PartStore;
-      readonly transitions: Transitions;
-      readonly checks: Checks;
-      readonly findings: Findings;
-    },
-    options: {
-      readonly deadlock: boolean;
-      readonly worker: number;
-      readonly sample: Sample | null;
-      /** Whether states are to be written to disk before more are found. */
-      readonly isFull: () => boolean;
-      /** Called when the steps of a batch count. */
-      readonly onSteps?: () => void;
-    },
-  ) {
+  constructor(engine: Engine, options: BreadthFirstOptions) {
+    const { space, memory, checks, findings } = engine;
+    this.#engine = engine;
     this.#isFull = options.isFull;
     this.#onSteps = options.onSteps ?? null;
     this.skipsStuttering = this.#onSteps === null;
     this.#space = space;
     this.#memory = memory;
-    this.#parts = parts;
-    this.#transitions = transitions;
     this.#checks = checks;
-    this.#findings = findings;
     this.#deadlock = options.deadlock;
     this.#sample = options.sample;
-    const start = options.worker * memory.statsStride;
-    this.#stats = memory.stats.subarray(start, start + memory.statsStride);
+    this.#stats = statsOf(memory, options.worker);
     this.#batchChecks = new BatchChecks(space, checks, findings);
     this.#ids = new Int32Array(checks.slotCount);
   }
 
-  /** After a barrier. */
+  /** Called after a barrier. */
   refresh(): void {
     this.#batchChecks.refresh();
-    this.#keptBelow = this.#sample === null ? ALL_KEPT : keptOf(this.#sample, this.#levelWidth());
+    this.#drawLimit = this.#sample === null ? DRAW_END : drawLimitOf(this.#sample, this.#levelWidth());
   }
 
   #levelWidth(): number {
@@ -105,49 +85,51 @@ export class BreadthFirst implements Pass {
   }
 
   wants(state: number): boolean {
-    return this.#keptBelow === ALL_KEPT || this.#drawn(state) < this.#keptBelow;
+    return this.#drawLimit === DRAW_END || this.#drawn(state) < this.#drawLimit;
   }
 
-  /** A random number for a state, from 0 to ALL_KEPT: by content, so that it is the same for any number of workers. */
+  /** Returns a random number for a state. It hashes the content, so it is the same for any number of workers. */
   #drawn(state: number): number {
     const ids = this.#ids;
     this.#space.table.load(state, ids);
     let hash = this.#sample!.seed;
-    for (let at = 0; at < ids.length; at++) hash = avalanche(hash ^ this.#parts.hashOfPart(at, ids[at]));
+    const { parts } = this.#engine;
+    for (let at = 0; at < ids.length; at++) hash = avalanche(hash ^ parts.hashOfPart(at, ids[at]));
     return hash >>> 0;
   }
 
   onEnd(_: number, ids: Int32Array, boundsHit: number): void {
-    const by = boundsHit === 0 ? "nothing" : this.#transitions.replay.cutBy(ids, boundsHit);
+    const by = boundsHit === 0 ? "nothing" : this.#engine.transitions.replay.cutBy(ids, boundsHit);
     if (by !== "nothing") {
       this.#boundTerminal++;
       if (by === "faults" && this.#deadlock && !this.#checks.isFinal(ids)) this.#faultTerminal++;
       return;
     }
-    if (this.#deadlock && !this.#checks.isFinal(ids)) this.#staged.push(() => this.#findings.noteDeadlock());
+    if (this.#deadlock && !this.#checks.isFinal(ids))
+      this.#staged.push(() => this.#engine.findings.noteDeadlock());
   }
 
-  /** Faults need not come: without them the state would be a deadlock, unless a bound or a budget ends it. */
+  /** Faults need not happen. Without them the state would be a deadlock, unless a bound or a budget blocks a step. */
   onFaultsAlone(ids: Int32Array, boundsHit: number): void {
     if (!this.#deadlock || this.#checks.isFinal(ids)) return;
-    if (boundsHit === 0 || this.#transitions.replay.cutBy(ids, boundsHit) !== "bounds") this.#faultTerminal++;
+    if (boundsHit === 0 || this.#engine.transitions.replay.cutBy(ids, boundsHit) !== "bounds") this.#faultTerminal++;
   }
 
   onStuttering(ids: Int32Array): void {
-    if (this.#deadlock && !this.#checks.isFinal(ids)) this.#idle++;
+    if (this.#deadlock && !this.#checks.isFinal(ids)) this.#stuttering++;
   }
 
   onError(_: number, action: number): void {
-    this.#staged.push(() => this.#findings.noteActionError(action));
+    this.#staged.push(() => this.#engine.findings.noteActionError(action));
   }
 
   onExcluded(check: Check, found: number): void {
-    this.#findings.noteConstraint(check, found);
+    this.#engine.findings.noteConstraint(check, found);
   }
 
   mustPause(): boolean {
     const { control } = this.#memory;
-    const statesMax = control[CONTROL.statesMax];
+    const statesMax = control[BFS.statesMax];
     if (statesMax > 0 && this.#space.table.roots.idCount >= statesMax && !this.isOver())
       control[CONTROL.interrupt] = STOP.states;
     return this.isOver() || this.#isFull();
@@ -164,12 +146,12 @@ export class BreadthFirst implements Pass {
   work(): void {
     const space = this.#space;
     const stored = space.store();
-    // The files on disk may have some of them.
-    if (this.#memory.control[CONTROL.onDisk] === 0) this.#stats[STATS.distinct] += stored;
+    // On disk, a state that is new in memory may already be in a file, so the merge counts it.
+    if (this.#memory.control[DISK.onDisk] === 0) this.#stats[STATS.distinct] += stored;
     const { roots, inner } = space.table;
     if (roots.full || inner.full) {
-      this.#memory.control[CONTROL.isTorn] = 1;
-      this.#findings.noteCapacity("states");
+      this.#memory.control[BFS.isTorn] = 1;
+      this.#engine.findings.noteCapacity("states");
     }
     this.#batchChecks.run();
     this.#onSteps?.();
@@ -179,7 +161,7 @@ export class BreadthFirst implements Pass {
   clear(): void {
     this.#boundTerminal = 0;
     this.#faultTerminal = 0;
-    this.#idle = 0;
+    this.#stuttering = 0;
     this.#staged.length = 0;
   }
 
@@ -189,13 +171,13 @@ export class BreadthFirst implements Pass {
     stats[STATS.expanded] += parentCount;
     stats[STATS.boundTerminal] += this.#boundTerminal;
     stats[STATS.faultTerminal] += this.#faultTerminal;
-    stats[STATS.idle] += this.#idle;
+    stats[STATS.idle] += this.#stuttering;
     for (let action = 0; action < generated.length; action++) {
       stats[STATS.generated] += generated[action];
       stats[STATS.first + 2 * action] += enabled[action];
       stats[STATS.first + 2 * action + 1] += generated[action];
     }
-    if (boundsHit !== 0) Atomics.or(this.#memory.control, CONTROL.boundsHit, boundsHit);
+    if (boundsHit !== 0) Atomics.or(this.#memory.control, BFS.boundsHit, boundsHit);
     for (const note of this.#staged) note();
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Watches over the directory of a search on disk, from the thread that started it: removes files that nobody needs any
- * more, and ends the search while there is still room to keep what memory has.
+ * Monitors the directory of a search on disk, from the main thread. Removes unused state files, and stops the search
+ * while the disk still has room for the states in memory.
  */
 import { readdir, rm, statfs } from "node:fs/promises";
 import { join } from "node:path";
@@ -8,6 +8,7 @@ import { STOP } from "../../engine/stop.ts";
 import { CONTROL, headerOf, type SharedMemory } from "../../engine/store/memory.ts";
 import { PairTable } from "../../engine/store/pair-table.ts";
 import type { Savepoint } from "../../engine/store/savepoint.ts";
+import { DISK } from "./control.ts";
 import { SPARE_BYTES } from "./disk-states.ts";
 import { HOLDS, numberInName, StateFiles } from "./state-files.ts";
 
@@ -18,7 +19,7 @@ export class DirectoryWatch {
   readonly #memory: SharedMemory;
   readonly #savepoint: Savepoint;
   #lookedAt = 0;
-  /** The savepoint whose files were looked through last. */
+  /** The version of the last savepoint for which unused files were removed. */
   #tidied = 0;
   #looking: Promise<void> | null = null;
 
@@ -28,25 +29,25 @@ export class DirectoryWatch {
     this.#savepoint = savepoint;
   }
 
-  /** `kept`: numbers of the files that the last checkpoint names. */
-  look(now: number, kept: ReadonlySet<number>): void {
-    if (this.#memory.control[CONTROL.onDisk] === 0 || this.#looking !== null) return;
+  /** `checkpointed`: the numbers of the files in the last checkpoint. */
+  look(now: number, checkpointed: ReadonlySet<number>): void {
+    if (this.#memory.control[DISK.onDisk] === 0 || this.#looking !== null) return;
     if (now < this.#lookedAt + LOOK_MS) return;
     this.#lookedAt = now;
-    this.#looking = this.#look(kept)
-      // What cannot be asked of this system, or removed from it, is told when something cannot be written.
+    this.#looking = this.#look(checkpointed)
+      // Errors are ignored here. If they matter, a later write fails and is reported.
       .catch(() => {})
       .finally(() => {
         this.#looking = null;
       });
   }
 
-  /** When the workers have ended: what no checkpoint names, and the last savepoint does not either, is in the way. */
-  async end(kept: ReadonlySet<number>): Promise<void> {
+  /** Removes the files that neither the checkpoint nor the last savepoint names. Call it after the workers end. */
+  async end(checkpointed: ReadonlySet<number>): Promise<void> {
     await this.#looking;
     const saved = this.#savepoint.read();
-    const named = saved === null ? kept : StateFiles.namedIn(this.#savepoint.of(saved).files).numbers;
-    await this.#remove((number) => !named.has(number) && !kept.has(number)).catch(() => {});
+    const named = saved === null ? checkpointed : StateFiles.namedIn(this.#savepoint.of(saved).files).numbers;
+    await this.#remove((number) => !named.has(number) && !checkpointed.has(number)).catch(() => {});
   }
 
   async #remove(isUnused: (number: number) => boolean): Promise<void> {
@@ -56,13 +57,13 @@ export class DirectoryWatch {
     }
   }
 
-  async #look(kept: ReadonlySet<number>): Promise<void> {
+  async #look(checkpointed: ReadonlySet<number>): Promise<void> {
     const { version } = this.#savepoint;
     const saved = version === this.#tidied ? null : this.#savepoint.read();
     if (saved !== null) {
       this.#tidied = version;
       const { numbers, next } = StateFiles.namedIn(this.#savepoint.of(saved).files);
-      await this.#remove((number) => number < next && !numbers.has(number) && !kept.has(number));
+      await this.#remove((number) => number < next && !numbers.has(number) && !checkpointed.has(number));
     }
     const { bavail, bsize } = await statfs(this.#directory);
     const { control } = this.#memory;
@@ -70,13 +71,11 @@ export class DirectoryWatch {
       control[CONTROL.interrupt] = STOP.disk;
   }
 
-  /** What it takes to keep the search as it is now. */
+  /** Estimates the disk space that saving the search would need now. */
   #bytesNeeded(): number {
     const files = new StateFiles(this.#memory).all(HOLDS.states);
-    const [count, bytes] = files.reduce(
-      ([count, bytes], file) => [count + file.count, bytes + file.byteCount],
-      [1, 0],
-    );
+    const count = files.reduce((sum, file) => sum + file.count, 1);
+    const bytes = files.reduce((sum, file) => sum + file.byteCount, 0);
     const inMemory = PairTable.countIn(headerOf(this.#memory, "roots"));
     return SPARE_BYTES + (1.5 * inMemory * bytes) / count;
   }

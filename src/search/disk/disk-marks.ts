@@ -1,40 +1,34 @@
 /**
- * Marks of states on disk: all shortest ways to a finding, as in marking.ts, where there may be more of them than memory holds.
+ * Marks all shortest paths to a finding, like trace/marking.ts, when the states do not fit in memory.
  *
- * A level is taken into memory a part at a time, behind marked states of the next level, as many as have room: the base. Each
- * part is expanded with each base. What becomes marked is written with its marks, and is the base for the level before.
+ * Memory holds a base, which is as many marked states of the next level as fit, followed by a portion of the current
+ * level. Each portion is expanded against each base. The newly marked states are written with their marks, and form the
+ * bases for the level before. The methods that return the next phase run in the serial section; they return null when
+ * all levels are marked.
  */
-import type { StateSpace } from "../../engine/state-space.ts";
-import type { Barrier } from "../../engine/store/barrier.ts";
-import { CONTROL, type SharedMemory } from "../../engine/store/memory.ts";
+import { CONTROL } from "../../engine/store/memory.ts";
 import { takeRange } from "../bfs/levels.ts";
-import { PHASE } from "../phase.ts";
+import { PHASE, type PhaseId } from "../phase.ts";
 import { SOURCE_SHARE } from "./disk-search.ts";
 import { type DiskStates, NOT_WANTED } from "./disk-states.ts";
 import { HOLDS, type StateFile } from "./state-files.ts";
 
 const BASE_SHARE = SOURCE_SHARE / 2;
 
-/** So many files of marks are made into one. */
+/** This many files of marks are joined into one. */
 const FILES_JOINED = 16;
 
-/** A label has a mark, and the depth in its lower bits. */
+/** A state's label is mark * MARK + depth. */
 const MARK = 2 ** 24;
 
 export class DiskMarks {
   readonly #disk: DiskStates;
-  readonly #memory: SharedMemory;
-  readonly #space: StateSpace;
-  readonly #barrier: Barrier;
 
-  constructor(disk: DiskStates, space: StateSpace, memory: SharedMemory, barrier: Barrier) {
+  constructor(disk: DiskStates) {
     this.#disk = disk;
-    this.#space = space;
-    this.#memory = memory;
-    this.#barrier = barrier;
   }
 
-  /** The marked states of a level that is done, or the parts of one that is not. */
+  /** Returns the files with the marked states of a level: one if the level is done, else one for each portion. */
   #markedAt(depth: number): StateFile[] {
     return this.#disk.files
       .all(HOLDS.marks)
@@ -42,69 +36,67 @@ export class DiskMarks {
   }
 
   get #depth(): number {
-    return this.#memory.control[CONTROL.depth];
+    return this.#disk.memory.control[CONTROL.depth];
   }
 
-  // --- serial: each gives the phase that follows -------------------------------------------------------
-
-  /** Begins with the level that shows the finding, and with no marks. */
-  begin(depth: number): number {
+  /** Drops all marks and starts at the level where the finding occurs. */
+  begin(depth: number): PhaseId {
     const { files } = this.#disk;
     for (const file of files.all(HOLDS.marks)) files.forget(file);
-    this.#memory.control[CONTROL.depth] = depth;
+    this.#disk.memory.control[CONTROL.depth] = depth;
     return this.#nextBase();
   }
 
-  #nextBase(): number {
+  #nextBase(): PhaseId {
     const { files } = this.#disk;
     this.#disk.empty();
-    for (const file of files.sources) file.noSource();
+    for (const file of files.sources) file.stopAsSource();
     const [above] = this.#markedAt(this.#depth + 1);
     if (above === undefined) return this.#firstPart();
-    above.goOnAsSource();
+    above.resumeAsSource();
     this.#disk.beginTaking();
     return PHASE.take;
   }
 
-  /** Memory has the base: the first states of the level come behind it. */
-  #firstPart(): number {
+  /** Starts to load the first portion of the level, after the base that is now in memory. */
+  #firstPart(): PhaseId {
     const { files } = this.#disk;
     const depth = this.#depth;
-    const { roots, inner } = this.#space.table;
+    const { roots, inner } = this.#disk.space.table;
     files.base = [roots.idCount, inner.idCount];
-    for (const file of files.sources) file.noSource();
-    for (const file of files.all(HOLDS.states))
-      if (file.depthFirst <= depth && depth <= file.depthLast) file.beSource();
+    for (const file of files.sources) file.stopAsSource();
+    for (const file of files.ofLevel(depth)) file.startAsSource();
     this.#disk.beginTaking();
     return PHASE.take;
   }
 
-  after(phase: number): number | null {
-    if (phase === PHASE.take) return this.#afterTake();
-    if (phase === PHASE.mark) return PHASE.write;
-    if (phase === PHASE.write) return this.#afterWrite();
+  afterJoin(): PhaseId | null {
     this.#disk.files.endJoin();
-    return this.#goOn();
+    return this.#continue();
   }
 
   get #takesBase(): boolean {
     return this.#disk.files.sources.some(({ isMarked }) => isMarked);
   }
 
-  #afterTake(): number {
+  afterTake(): PhaseId {
     const isBase = this.#takesBase;
     if (this.#disk.mustTakeMore(isBase ? BASE_SHARE : SOURCE_SHARE)) return PHASE.take;
     if (isBase) return this.#firstPart();
-    takeRange(this.#memory, this.#memory.control[CONTROL.levelStart], this.#space.table.roots.idCount);
+    takeRange(
+      this.#disk.memory,
+      this.#disk.memory.control[CONTROL.levelStart],
+      this.#disk.space.table.roots.idCount,
+    );
     return PHASE.mark;
   }
 
-  #afterWrite(): number | null {
-    return this.#markedAt(this.#depth).length >= FILES_JOINED ? PHASE.join : this.#goOn();
+  afterWrite(): PhaseId | null {
+    return this.#markedAt(this.#depth).length >= FILES_JOINED ? PHASE.join : this.#continue();
   }
 
-  #goOn(): number | null {
-    const { roots, inner } = this.#space.table;
+  #continue(): PhaseId | null {
+    const { roots, inner } = this.#disk.space.table;
     const [rootCount, innerCount] = this.#disk.files.base;
     if (this.#disk.hasSource) {
       roots.truncate(rootCount);
@@ -116,44 +108,34 @@ export class DiskMarks {
     return this.#nextLevel();
   }
 
-  #nextLevel(): number | null {
-    if (this.#toJoin().length > 0) return PHASE.join;
+  #nextLevel(): PhaseId | null {
+    if (this.filesToJoin().length > 0) return PHASE.join;
     const depth = this.#depth;
     if (depth === 0) return null;
-    this.#memory.control[CONTROL.depth] = depth - 1;
+    this.#disk.memory.control[CONTROL.depth] = depth - 1;
     return this.#nextBase();
   }
 
-  /** The parts of a level, or those of all before it. */
-  #toJoin(): StateFile[] {
+  /** Returns the files to join: the portions of this level or, if there are many, the files of the finished levels. */
+  filesToJoin(): StateFile[] {
     const parts = this.#markedAt(this.#depth);
     if (parts.length > 1) return parts;
     const others = this.#disk.files.all(HOLDS.marks).filter(({ number }) => number !== parts[0]?.number);
     return others.length >= FILES_JOINED ? others : [];
   }
 
-  // --- for the workers ---------------------------------------------------------------------------------
-
-  work(phase: number): void {
-    const { files } = this.#disk;
-    if (phase === PHASE.take) {
-      const depth = this.#depth;
-      if (this.#takesBase) this.#disk.take(BASE_SHARE, (_, label) => Math.floor(label / MARK));
-      else
-        this.#disk.take(SOURCE_SHARE, (file, label) => (file.depthFirst + label === depth ? 0 : NOT_WANTED));
-    } else if (phase === PHASE.write) this.#write();
-    else {
-      this.#barrier.meet(() => files.beginJoin(this.#toJoin()));
-      this.#disk.join(files.joined, files.all().at(-1)!);
-    }
+  take(): void {
+    const depth = this.#depth;
+    if (this.#takesBase) this.#disk.take(BASE_SHARE, (_, label) => Math.floor(label / MARK));
+    else this.#disk.take(SOURCE_SHARE, (file, label) => (file.depthFirst + label === depth ? 0 : NOT_WANTED));
   }
 
-  /** Writes what became marked. */
-  #write(): void {
-    const { control, marks } = this.#memory;
+  /** Writes the newly marked states. */
+  write(): void {
+    const { control, marks } = this.#disk.memory;
     const { files } = this.#disk;
     const depth = this.#depth;
-    this.#barrier.meet(() => void files.add(HOLDS.marks, depth, depth));
+    this.#disk.barrier.meet(() => void files.add(HOLDS.marks, depth, depth));
     this.#disk.write(
       files.all().at(-1)!,
       control[CONTROL.levelStart],
@@ -163,12 +145,10 @@ export class DiskMarks {
     );
   }
 
-  // --- when all levels are marked ------------------------------------------------------------------------
-
-  /** The mark of a state that is so deep, or 0. Serial. */
+  /** Returns the mark of a state at `depth`, or 0 if it has none. Call it after all levels are marked. */
   markOf(ids: Int32Array, depth: number): number {
-    const { canonicalizer } = this.#space;
-    const { ids: representative } = canonicalizer.represented(ids, this.#memory.arena);
+    const { canonicalizer } = this.#disk.space;
+    const { ids: representative } = canonicalizer.represented(ids, this.#disk.memory.arena);
     const label = this.#disk.find(representative, this.#disk.files.all(HOLDS.marks));
     return label >= 0 && label % MARK === depth ? Math.floor(label / MARK) : 0;
   }

@@ -1,83 +1,76 @@
 /**
- * The same breadth-first search with its states on disk: memory has a part of the level that is expanded, and successors.
+ * Breadth-first search with the states on disk. Memory holds a portion of the current level, and its successors.
  *
- * When the tables are full, or that part is used up, all successors are written to disk, sorted, and the tables are emptied.
- * When nothing is left of the level, they are merged with all states that are known (delayed duplicate detection): what is
- * in none of the files is the next level. Every file is read in sequence alone. States are sorted in partitions by a hash of
- * their parts, which workers take one after the other.
+ * When the tables are full or the portion is expanded, the successors are sorted and written, and the tables are
+ * emptied. At the end of the level they are merged with all known states (delayed duplicate detection), and the new
+ * ones form the next level. Files are read only sequentially. States are partitioned by a hash, and workers claim one
+ * partition at a time. Parts and cached transitions stay in memory, since there are far fewer of them than states.
  *
- * Values of variables, and what is remembered of transitions, stay in memory: there are far fewer of them.
+ * All workers call `write`, `merge` and `take` together. The other methods run in the serial section.
  */
-import type { StateSpace } from "../../engine/state-space.ts";
-import type { Barrier } from "../../engine/store/barrier.ts";
-import { CONTROL, type SharedMemory, STATS } from "../../engine/store/memory.ts";
+import { CONTROL, STATS } from "../../engine/store/memory.ts";
+import { BFS } from "../bfs/control.ts";
 import { takeRange } from "../bfs/levels.ts";
-import { PHASE } from "../phase.ts";
+import { CHECKPOINT } from "../checkpoint/control.ts";
+import { PHASE, type PhaseId } from "../phase.ts";
+import { DISK } from "./control.ts";
 import { type DiskStates, NOT_WANTED } from "./disk-states.ts";
 import { HOLDS, type StateFile } from "./state-files.ts";
 
-/** At most so much of the tables is filled with states that are to be expanded; the rest is for their successors. */
+/** The states to expand fill at most this share of the tables. The rest is for their successors. */
 export const SOURCE_SHARE = 0.35;
 
-/** So many files of successors, or of known states, are made into one: each costs time with every state that is looked for. */
+/** This many files of successors, or of known states, are joined into one, because each file slows down the merge. */
 const FILES_JOINED = 16;
 
-/** Marks states of the level that were put off. */
+/** The mark of a deferred state of the level. */
 const DEFERRED = 1;
 
 export class DiskSearch {
   readonly #disk: DiskStates;
-  readonly #memory: SharedMemory;
-  readonly #space: StateSpace;
-  readonly #barrier: Barrier;
 
-  constructor(disk: DiskStates, space: StateSpace, memory: SharedMemory, barrier: Barrier) {
+  constructor(disk: DiskStates) {
     this.#disk = disk;
-    this.#space = space;
-    this.#memory = memory;
-    this.#barrier = barrier;
   }
 
-  /** Serial: whether what is in memory must be written before the search goes on. */
+  /** Returns whether the states in memory must be written before the search continues. */
   mustWrite(isLevelDone: boolean): boolean {
-    const { control } = this.#memory;
+    const { control } = this.#disk.memory;
     if (!this.#disk.isOn) return this.#disk.isFull();
-    return isLevelDone || this.#disk.isFull() || control[CONTROL.savepointWanted] !== 0;
+    return isLevelDone || this.#disk.isFull() || control[CHECKPOINT.savepointWanted] !== 0;
   }
 
-  work(phase: number): void {
-    const disk = this.#disk;
-    if (phase === PHASE.write) this.#write();
-    else if (phase === PHASE.merge) this.#merge();
-    else if (phase === PHASE.join) this.#join();
-    else disk.take(SOURCE_SHARE, this.#isOfLevel);
+  /** Chooses the next phase when memory holds no states. Runs in the serial section. */
+  nextPhase(): PhaseId {
+    if (this.filesToJoin().length > 0) return PHASE.join;
+    if (!this.#disk.hasSource) return PHASE.merge;
+    this.#disk.beginTaking();
+    return PHASE.take;
   }
 
-  // --- writing ---------------------------------------------------------------------------------------
-
-  /** Writes all that files do not have yet: known states the first time, states that were not expanded, successors. */
-  #write(): void {
-    const { control, levels, marks } = this.#memory;
-    const { postponed, table } = this.#space;
+  /** Writes the states that no file has yet: successors, unexpanded states and, the first time, all known states. */
+  write(): void {
+    const { control, levels, marks } = this.#disk.memory;
+    const { postponed, table } = this.#disk.space;
     const disk = this.#disk;
     const { files } = disk;
     const start = control[CONTROL.levelStart];
     const next = control[CONTROL.levelNext];
     const end = control[CONTROL.levelEnd];
     const depth = control[CONTROL.depth];
-    const { rank, size } = this.#barrier;
+    const { rank, size } = this.#disk.barrier;
     const before = files.next;
     const count = end - start;
     marks.fill(0, start + Math.floor((count * rank) / size), start + Math.floor((count * (rank + 1)) / size));
-    this.#barrier.meet(() => {});
+    this.#disk.barrier.meet(() => {});
     for (const given of postponed.splice(0)) marks[given < 0 ? ~given : given] = DEFERRED;
-    this.#barrier.meet(() => {
+    this.#disk.barrier.meet(() => {
       const hasRest = next < end || marks.subarray(start, end).includes(DEFERRED);
       if (!disk.isOn) {
         files.order = disk.partsInOrder();
         files.add(HOLDS.states, 0, depth);
       }
-      if (hasRest) files.add(HOLDS.rest, depth, depth).beSource();
+      if (hasRest) files.add(HOLDS.rest, depth, depth).startAsSource();
       if (table.roots.idCount > end) files.add(HOLDS.candidates, depth + 1, depth + 1);
     });
     disk.refresh();
@@ -99,51 +92,48 @@ export class DiskSearch {
     }
   }
 
-  /** Serial, when all is written: the tables are emptied. */
+  /** Empties the tables. */
   afterWrite(): void {
-    const { control, stats, statsStride } = this.#memory;
+    const { control, stats, statsStride } = this.#disk.memory;
     const { files } = this.#disk;
     if (!this.#disk.isOn) {
-      control[CONTROL.onDisk] = 1;
-      control[CONTROL.statesMax] = 0;
-      // From now on a state is counted when it is known to be new.
+      control[DISK.onDisk] = 1;
+      control[BFS.statesMax] = 0;
+      // From now on a state is counted only when the merge finds that it is new.
       for (let row = STATS.distinct; row < stats.length; row += statsStride) stats[row] = 0;
-      stats[STATS.distinct] = control[CONTROL.storedBefore];
+      stats[STATS.distinct] = control[BFS.storedBefore];
     }
     for (const file of files.all(HOLDS.rest)) if (file.left === 0) files.forget(file);
-    control[CONTROL.savepointWanted] = 0;
+    control[CHECKPOINT.savepointWanted] = 0;
     this.#disk.empty();
   }
 
-  // --- merging ---------------------------------------------------------------------------------------
-
-  /** Makes the next level of what is in no file. */
-  #merge(): void {
+  /** Writes the next level: the successors that are not among the known states. */
+  merge(): void {
     const { files } = this.#disk;
-    const depth = this.#memory.control[CONTROL.depth] + 1;
-    this.#barrier.meet(() => void files.add(HOLDS.states, depth, depth));
+    const depth = this.#disk.memory.control[CONTROL.depth] + 1;
+    this.#disk.barrier.meet(() => void files.add(HOLDS.states, depth, depth));
     const known = files.all(HOLDS.states);
     const level = known.pop()!;
     this.#disk.merge(files.all(HOLDS.candidates), known, level);
   }
 
-  /** Serial: the next level is known. */
+  /** Counts the new level and makes it the source of the states to expand. */
   afterMerge(): void {
     const { files } = this.#disk;
     for (const file of files.all(HOLDS.candidates)) files.forget(file);
-    for (const file of files.sources) file.noSource();
+    for (const file of files.sources) file.stopAsSource();
     const level = files.all(HOLDS.states).at(-1)!;
-    this.#memory.stats[STATS.distinct] += level.count;
-    level.beSource();
+    this.#disk.memory.stats[STATS.distinct] += level.count;
+    level.startAsSource();
   }
 
-  /** Files that should be one. */
-  #toJoin(): StateFile[] {
+  filesToJoin(): StateFile[] {
     const candidates = this.#disk.files.all(HOLDS.candidates);
     if (candidates.length >= FILES_JOINED) return candidates;
     const known = this.#disk.files.all(HOLDS.states).filter(({ isSource }) => !isSource);
     if (known.length < FILES_JOINED) return [];
-    // The small ones, so that a state is not written again too often.
+    // Join only the small files, so that no state is rewritten too often.
     const files = known.sort((a, b) => a.count - b.count);
     let sum = 0;
     let end = 0;
@@ -152,40 +142,24 @@ export class DiskSearch {
     return files.slice(0, end);
   }
 
-  get mustJoin(): boolean {
-    return this.#toJoin().length > 0;
+  /** Loads states of the current level into memory. */
+  take(): void {
+    const { control } = this.#disk.memory;
+    this.#disk.take(SOURCE_SHARE, (file, label) =>
+      file.depthFirst + label === control[CONTROL.depth] ? 0 : NOT_WANTED,
+    );
   }
 
-  #join(): void {
-    const { files } = this.#disk;
-    this.#barrier.meet(() => files.beginJoin(this.#toJoin()));
-    this.#disk.join(files.joined, files.all().at(-1)!);
-  }
-
-  /** Serial. */
-  afterJoin(): void {
-    this.#disk.files.endJoin();
-  }
-
-  // --- taking states into memory -----------------------------------------------------------------------
-
-  readonly #isOfLevel = (file: StateFile, label: number): number =>
-    file.depthFirst + label === this.#memory.control[CONTROL.depth] ? 0 : NOT_WANTED;
-
-  /** Serial: whether more is to be taken. If not, what was taken is the range to be expanded. */
+  /** Returns whether `take` must continue. If not, makes the loaded states the range to expand. */
   mustTakeMore(): boolean {
     if (this.#disk.mustTakeMore(SOURCE_SHARE)) return true;
-    takeRange(this.#memory, 0, this.#space.table.roots.idCount);
+    takeRange(this.#disk.memory, 0, this.#disk.space.table.roots.idCount);
     return false;
   }
 
-  // --- what is known ---------------------------------------------------------------------------------
-
-  /** States of a level: all, or the first so many, which a hash has chosen. */
+  /** Yields up to `count` states of a level. They come from the first partitions, so a hash chooses them. */
   *statesAt(depth: number, count: number): Iterable<Int32Array> {
-    const files = this.#disk.files
-      .all(HOLDS.states)
-      .filter((file) => file.depthFirst <= depth && depth <= file.depthLast);
+    const files = this.#disk.files.ofLevel(depth);
     let left = count;
     for (const ids of this.#disk.statesIn(files, (file, label) => file.depthFirst + label === depth)) {
       if (left-- <= 0) return;
@@ -193,7 +167,7 @@ export class DiskSearch {
     }
   }
 
-  /** Bytes of the states that are known. */
+  /** The size of the files of known states. */
   get byteCount(): number {
     return this.#disk.files.all(HOLDS.states).reduce((sum, { byteCount }) => sum + byteCount, 0);
   }

@@ -1,30 +1,28 @@
 /**
- * Who can go on in a state, and where that leads: the steps of a state with the fair processes that take them.
+ * Lists the steps of a state, with the fair processes that take them.
  *
- * A process is what `m.fair` makes fair by itself: an action with its arguments (of a delivery, the message), an action, or
- * several together. Each has a number; under other names it is perhaps another one. A process is possible where one of
- * its steps changes the state. Where only a bound, a budget or a constraint keeps it from that, it is refused: the real
- * system would go on, and how is not known.
+ * A process is a unit of fairness of `m.fair`: an action with its arguments (for a delivery, the message), a whole
+ * action, or a group of actions. Each has a number, and a permutation may map it to another process. A process is
+ * possible (enabled) if one of its steps changes the state. It is refused if only a bound, a budget or a constraint
+ * blocks it: the real system would continue, but the search does not know how.
  */
 
+import type { Engine } from "../../engine/engine.ts";
 import { boundValue, type Instance } from "../../engine/evaluation/instances.ts";
-import type { PartStore } from "../../engine/parts/part-store.ts";
 import { EMPTY_LINK } from "../../engine/parts/part-values.ts";
-import type { Check } from "../../engine/properties/check.ts";
-import { type Checks, FOUND } from "../../engine/properties/checks.ts";
+import { type Check } from "../../engine/properties/check.ts";
+import { FOUND } from "../../engine/properties/checks.ts";
 import type { Permutation } from "../../engine/symmetry/permutation.ts";
 import { RenamedInstances } from "../../engine/symmetry/renamings.ts";
 import type { CompiledOutcome } from "../../engine/transitions/action-evaluations.ts";
-import type { Transitions } from "../../engine/transitions/transitions.ts";
 import { RuleError, rangesNotClosed } from "../../spec/errors.ts";
 import type { FairnessDefinition } from "../../spec/model/definitions.ts";
-import type { Model } from "../../spec/model/model.ts";
 
 /** Stands for a constraint among the bits of bounds and budgets. */
 export const CONSTRAINT_BIT = 1 << 31;
 
-/** In place of a process: nobody fair. */
-const NOBODY = -1;
+/** The process number of a step that is not fair. */
+const NOT_FAIR = -1;
 
 export interface Change {
   readonly instance: Instance;
@@ -33,27 +31,25 @@ export interface Change {
   readonly process: number;
 }
 
-export interface Going {
+export interface StateSteps {
   /** All steps that change the state and stay within the constraints. */
   readonly changes: readonly Change[];
-  /** Processes that are possible. */
+  /** The enabled processes. */
   readonly possible: ReadonlySet<number>;
-  /** Processes that are refused, and by which bounds, as bits. */
+  /** The processes that only bounds block, each with those bounds as bits. */
   readonly refused: ReadonlyMap<number, number>;
 }
 
 interface Process {
   readonly isStrong: boolean;
-  /** Null for what is fair whatever the arguments. */
+  /** Null if the process covers all arguments of its actions. */
   readonly instance: Instance | null;
-  /** Values of computed parameters, or the message. */
+  /** The values of the action's computed parameters, or the message of a delivery. */
   readonly given: unknown;
 }
 
 export class FairSteps {
-  readonly #parts: PartStore;
-  readonly #transitions: Transitions;
-  readonly #checks: Checks;
+  readonly #engine: Engine;
   readonly #constraints: readonly Check[];
   /** By ordinal of the action. */
   readonly #fairness: readonly (FairnessDefinition | null)[];
@@ -61,45 +57,40 @@ export class FairSteps {
   readonly #processes: Process[] = [];
   readonly #numbers = new Map<string, number>();
 
-  constructor(model: Model, parts: PartStore, transitions: Transitions, checks: Checks) {
-    this.#parts = parts;
-    this.#transitions = transitions;
-    this.#checks = checks;
+  constructor(engine: Engine) {
+    const { model, parts, transitions, checks } = engine;
+    this.#engine = engine;
     this.#constraints = checks.all.filter(({ kind }) => kind === "constraint");
     this.#fairness = model.actions.map(
       ({ name }) => model.fairness.find(({ actions }) => actions.includes(name)) ?? null,
     );
-    this.#renamed = model.actions.map(
-      (action) =>
-        new RenamedInstances(
-          `action ${action.name}`,
-          transitions.instances.filter((instance) => instance.action === action),
-          parts,
-        ),
-    );
+    this.#renamed = model.actions.map((action) => {
+      const instances = transitions.instances.filter((instance) => instance.action === action);
+      return new RenamedInstances(`action ${action.name}`, instances, parts);
+    });
   }
 
-  of(ids: Int32Array): Going {
+  of(ids: Int32Array): StateSteps {
     const changes: Change[] = [];
     const possible = new Set<number>();
     const refused = new Map<number, number>();
     const refuse = (process: number, by: number): void => {
-      if (process !== NOBODY) refused.set(process, (refused.get(process) ?? 0) | by);
+      if (process !== NOT_FAIR) refused.set(process, (refused.get(process) ?? 0) | by);
     };
-    for (const instance of this.#transitions.instances) {
+    for (const instance of this.#engine.transitions.instances) {
       if (instance.slot >= 0 && ids[instance.slot] === EMPTY_LINK) continue;
       const { name, ordinal } = instance.action;
-      for (const run of this.#transitions.replay.knownRunsOf(instance, ids)) {
-        if (run.isRangeBounded && this.#fairness[ordinal] !== null)
+      for (const evaluation of this.#engine.transitions.replay.knownRunsOf(instance, ids)) {
+        if (evaluation.isRangeBounded && this.#fairness[ordinal] !== null)
           throw new RuleError(
             `action ${name}: a range of it asks for a bound, so that it is not known who is refused; ask in the action, which is fair`,
             name,
           );
-        for (const outcome of run.outcomes) {
-          const process = outcome.fault === null ? this.#processOf(instance, outcome.argument) : NOBODY;
-          const to = this.#transitions.replay.applyTo(outcome.steps, ids);
+        for (const outcome of evaluation.outcomes) {
+          const process = outcome.fault === null ? this.#processOf(instance, outcome.argument) : NOT_FAIR;
+          const to = this.#engine.transitions.replay.applyTo(outcome.steps, ids);
           if (to === null) {
-            const by = process === NOBODY ? 0 : this.#transitions.replay.refusalOf(outcome.steps, ids);
+            const by = process === NOT_FAIR ? 0 : this.#engine.transitions.replay.refusalOf(outcome.steps, ids);
             if (by !== 0) refuse(process, by);
           } else if (to.some((part, at) => part !== ids[at])) {
             if (this.#isInside(to)) {
@@ -108,17 +99,18 @@ export class FairSteps {
             } else refuse(process, CONSTRAINT_BIT);
           }
         }
-        for (const argument of run.bounded) refuse(this.#processOf(instance, argument), run.boundsHit);
+        for (const argument of evaluation.bounded)
+          refuse(this.#processOf(instance, argument), evaluation.boundsHit);
       }
     }
-    possible.delete(NOBODY);
+    possible.delete(NOT_FAIR);
     for (const process of possible) refused.delete(process);
     return { changes, possible, refused };
   }
 
   #isInside(ids: Int32Array): boolean {
     return this.#constraints.every(
-      (check) => (this.#checks.evaluate(check, ids, ids, null) & FOUND.false) === 0,
+      (check) => (this.#engine.checks.evaluate(check, ids, ids, null) & FOUND.false) === 0,
     );
   }
 
@@ -126,28 +118,28 @@ export class FairSteps {
     return this.#processes[process].isStrong;
   }
 
-  /** Which process one is under other names. */
+  /** Returns the process that a permutation maps `process` to. */
   renamed(process: number, permutation: Permutation): number {
     const { instance, given, isStrong } = this.#processes[process];
     if (instance === null || permutation.rank === 0) return process;
     const renamed = this.#renamed[instance.action.ordinal].of(instance, permutation);
     if (renamed === null) throw rangesNotClosed(`action ${instance.action.name}`, instance.action.name);
-    const bytes = this.#parts.encodeRenamed(given, permutation);
+    const bytes = this.#engine.parts.encodeRenamed(given, permutation);
     return this.#numberOf(`instance ${renamed.ordinal} ${bytes.join()}`, () => ({
       isStrong,
       instance: renamed,
-      given: this.#parts.codec.decode(bytes),
+      given: this.#engine.parts.codec.decode(bytes),
     }));
   }
 
   #processOf(instance: Instance, argument: unknown): number {
     const { action } = instance;
     const fairness = this.#fairness[action.ordinal]!;
-    if (fairness === null) return NOBODY;
+    if (fairness === null) return NOT_FAIR;
     const isStrong = fairness.strength === "strong";
     if (fairness.per !== "instance") {
       const { per, actions } = fairness;
-      // Actions may have any name, also that of a group.
+      // The prefix keeps the keys apart, since an action may have any name.
       const key = per === "action" ? `action ${action.ordinal}` : `group ${JSON.stringify(actions)}`;
       return this.#numberOf(key, () => ({ isStrong, instance: null, given: null }));
     }
@@ -155,12 +147,9 @@ export class FairSteps {
       action.receive !== null
         ? argument
         : boundValue(action.computed.map(({ name }) => (argument as Record<string, unknown>)[name]));
-    const bytes = this.#parts.codec.encode(given);
-    return this.#numberOf(`instance ${instance.ordinal} ${bytes.join()}`, () => ({
-      isStrong,
-      instance,
-      given,
-    }));
+    const bytes = this.#engine.parts.codec.encode(given);
+    const key = `instance ${instance.ordinal} ${bytes.join()}`;
+    return this.#numberOf(key, () => ({ isStrong, instance, given }));
   }
 
   #numberOf(key: string, make: () => Process): number {

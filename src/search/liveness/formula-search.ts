@@ -1,9 +1,9 @@
 /**
- * Takes the place of TemporalSearch for a spec in TLA+. When all states are stored, one worker builds their graph and has
- * each formula decide itself on it (src/tla/temporal). A counterexample comes with the decision.
+ * Replaces TemporalSearch for a TLA+ spec. When all states are stored, one worker builds their graph and decides each
+ * formula on it (src/tla/temporal). The decision includes the counterexample.
  *
- * A search may never end, so the worker also looks for a counterexample in the first levels: now and then in a large search, and at
- * --max-depth. The counts alone decide when, so every run of a model has the same result.
+ * A search may never end, so the worker also looks for a counterexample in the first levels: occasionally in a large
+ * search, and at --max-depth. Only the counts decide when, so every run of a model has the same result.
  */
 
 import type { Engine } from "../../engine/engine.ts";
@@ -14,21 +14,23 @@ import type { GraphLasso } from "../../spec/model/formulas.ts";
 import type { View } from "../../spec/model/front-end.ts";
 import { Stepper } from "../../walk/stepper.ts";
 import type { Violation } from "../../walk/trace.ts";
+import { BFS } from "../bfs/control.ts";
 import { takeRange } from "../bfs/levels.ts";
-import { PHASE } from "../phase.ts";
+import { PHASE, type PhaseId } from "../phase.ts";
+import type { SearchOptions } from "../result.ts";
 import { type TraceContext, traceOf } from "../trace/counterexample.ts";
 import { Ended, type FirstLevels, WholeGraph } from "./whole-graph.ts";
 
-/** The first levels are judged after the search has stored this many states, and after each fourfold increase. */
+/** The first levels are checked when the search has stored this many states, and after each fourfold increase. */
 const EARLY_FROM = 1_000_000;
-/** The stored states for each one that is judged early. It keeps all early work below a sixth of the final decision. */
-const STORED_PER_JUDGED = 8;
+/** An early check covers one in this many stored states. All early checks then cost under a sixth of the final one. */
+const STORED_PER_CHECKED = 8;
 
 export class FormulaSearch {
   readonly #engine: Engine;
   readonly #view: View | null;
   readonly #checks: readonly Check[];
-  /** By the name of the property; only in the worker that has decided. */
+  /** The counterexamples, by property name. Filled only in the worker that decides. */
   readonly #found = new Map<string, { readonly path: GraphLasso } & ReturnType<WholeGraph["follow"]>>();
 
   constructor(engine: Engine, view: View | null) {
@@ -41,14 +43,24 @@ export class FormulaSearch {
     return this.#checks.length > 0;
   }
 
-  /** Whether the last level has states, which are not expanded yet. */
+  /** Whether the search is incomplete: its last level has states, which are not expanded yet. */
   get isEarly(): boolean {
     return this.#lastWidth > 0;
   }
 
-  /** Whether the last level has taken the search past a count at which the first levels are judged. */
-  get isDue(): boolean {
-    const stored = this.#engine.memory.control[CONTROL.storedBefore];
+  /** Returns whether the first levels are to be checked now, before the last level is expanded. */
+  isDueEarly({ keepGoing, depthMax, sample }: SearchOptions): boolean {
+    if (!this.isNeeded || !this.isEarly) return false;
+    if (sample != null || (!keepGoing && this.#engine.findings.violations().length > 0)) return false;
+    return (
+      this.#engine.memory.control[CONTROL.levelCount] - 1 === depthMax ||
+      (!keepGoing && this.#hasPassedThreshold)
+    );
+  }
+
+  /** Whether the last level has taken the number of states past EARLY_FROM times a power of 4. */
+  get #hasPassedThreshold(): boolean {
+    const stored = this.#engine.memory.control[BFS.storedBefore];
     let due = EARLY_FROM;
     while (due <= stored - this.#lastWidth) due *= 4;
     return due <= stored;
@@ -61,36 +73,26 @@ export class FormulaSearch {
 
   get #firstLevels(): FirstLevels {
     const { control } = this.#engine.memory;
-    const statesMax = Math.max(EARLY_FROM, control[CONTROL.storedBefore]) / STORED_PER_JUDGED;
+    const statesMax = Math.max(EARLY_FROM, control[BFS.storedBefore]) / STORED_PER_CHECKED;
     return { levelsMax: control[CONTROL.levelCount] - 1, statesMax };
   }
 
-  start(): void {
-    const { memory } = this.#engine;
-    memory.control[CONTROL.phase] = PHASE.fairScc;
-    takeRange(memory, 0, 0);
+  start(): PhaseId {
+    takeRange(this.#engine.memory, 0, 0);
+    return PHASE.fairScc;
   }
 
-  /** Returns the phase after one; null when all is decided, or shown. */
-  next(phase: number): number | null {
-    return phase === PHASE.target ? PHASE.lasso : null;
-  }
-
-  /** Does a worker's share of a phase. Returns the violation, if the phase shows one. */
-  work(phase: number, rank: number, target: Finding | null, context: () => TraceContext): Violation | null {
-    if (rank !== 0) return null;
-    if (phase === PHASE.lasso) return this.#show(target!, context());
+  decide(): void {
     try {
-      if (phase === PHASE.fairScc) this.#judge();
+      this.#decide();
     } catch (error) {
       if (!(error instanceof Ended)) throw error;
     }
-    return null;
   }
 
-  #judge(): void {
+  #decide(): void {
     const { findings } = this.#engine;
-    // With --continue the search goes on after an action has failed, and the steps of that action are missing.
+    // With --continue the search continues after an action has thrown, so the graph lacks steps of that action.
     if (findings.violations().some(({ kind }) => kind === "action-error")) return;
     const { isEarly } = this;
     const whole = new WholeGraph(this.#engine, this.#view, isEarly ? this.#firstLevels : null);
@@ -102,7 +104,7 @@ export class FormulaSearch {
     }
   }
 
-  #show({ name }: Finding, context: TraceContext): Violation {
+  violationOf({ name }: Finding, context: TraceContext): Violation {
     const { path, states, steps } = this.#found.get(name)!;
     const { loopTo, fair, message } = path;
     const closes = states[loopTo].join() === states.at(-1)!.join();

@@ -1,43 +1,52 @@
 /**
- * The run that breaks a temporal property, in real names: first the shortest way to where what was promised stays open for
- * ever, then a loop that is fair, or nothing more if nobody has to go on.
+ * Builds the counterexample of a temporal property, with the real scalarset members: a shortest path to a node where
+ * the obligation can stay pending for ever, then a fair loop. There is no loop if no fair process must take a step.
  *
- * Steps are chosen by content alone, so that the run is the same however the search went. The loop is the shortest one
- * through the state at which it begins, as long as few ways have to be looked at; else it goes to the nearest state at which
- * somebody has had his turn, again and again, and then home.
+ * Steps are chosen only by content, so the lasso does not depend on the order of the search. The loop is the shortest
+ * one through its first state, if that is cheap to find. Otherwise the loop repeatedly goes to the nearest step or
+ * state that satisfies one more fair process, and then returns.
  */
 import type { CheckInstance } from "../../engine/properties/check.ts";
-import { compareSteps, type Step, type TraceContext, Way } from "../trace/counterexample.ts";
+import {
+  compareSteps,
+  type Path,
+  type Step,
+  type TraceContext,
+  TracePrefix,
+} from "../trace/counterexample.ts";
 import { AT_END, FAULT_COST, STEP_COST } from "./distances.ts";
 import { type Decision, nodeOf } from "./fair-scc-check.ts";
-import type { Change, FairSteps, Going } from "./fair-steps.ts";
+import type { Change, FairSteps, StateSteps } from "./fair-steps.ts";
 import type { Nodes, TemporalProperty } from "./nodes.ts";
 
-/** Places that are looked at for the shortest loop. */
+/** The search for the shortest loop gives up after this many places. */
 const PLACES_MAX = 20_000;
 
-export interface Lasso {
-  readonly start: Int32Array;
-  readonly steps: readonly Step[];
-  /** How many steps come before the loop; all of them, where the run ends. */
+export interface Lasso extends Path {
+  /** The number of steps before the loop; all steps if the behaviour ends. */
   readonly loopTo: number;
-  /** The values of the property's parameters for which it is broken. */
+  /** The instance of the property that is violated. */
   readonly instance: CheckInstance;
 }
 
-/** Where a loop has come to, and whose turn it must still be before it may close. */
+/** The last state of a partial loop, with the fairness conditions that the loop must still satisfy. */
 interface Place {
   readonly ids: Int32Array;
-  readonly going: Going;
-  /** Weakly fair, and possible ever since the loop began. */
+  readonly outgoing: StateSteps;
+  /** The weakly fair processes that have been enabled throughout the loop and have not taken a step. */
   readonly waiting: readonly number[];
-  /** Strongly fair, and possible somewhere in the loop; and those of them that have had their turn. */
+  /** The strongly fair processes that are enabled somewhere in the loop; `served`: those that have taken a step. */
   readonly owed: readonly number[];
   readonly served: readonly number[];
-  /** Whether the loop has come to a state that the property is broken by. */
+  /** For `eventuallyAlways`: whether the loop has passed a state where the predicate is false. Otherwise true. */
   readonly hasRecurred: boolean;
   readonly before: Place | null;
   readonly change: Change | null;
+}
+
+interface Scope {
+  readonly instance: CheckInstance;
+  readonly isInside: (to: Int32Array) => boolean;
 }
 
 export class LassoSearch {
@@ -46,7 +55,7 @@ export class LassoSearch {
   readonly #steps: FairSteps;
   readonly #property: TemporalProperty;
   readonly #decision: Decision;
-  readonly #going = new Map<string, Going>();
+  readonly #outgoing = new Map<string, StateSteps>();
 
   constructor(
     context: TraceContext,
@@ -62,25 +71,25 @@ export class LassoSearch {
     this.#decision = decision;
   }
 
-  /** `path`: to where the property begins to be broken. */
-  find({ start, steps }: { readonly start: Int32Array; readonly steps: readonly Step[] }): Lasso {
+  /** Extends the path to the state where the violation begins into a lasso. */
+  find({ start, steps }: Path): Lasso {
     const instance = this.#brokenIn(steps.at(-1)?.to ?? start);
-    const way = new Way(this.#context);
-    for (const step of steps) way.push(step);
+    const prefix = new TracePrefix(this.#context);
+    for (const step of steps) prefix.push(step);
     let ids = steps.at(-1)?.to ?? start;
     for (let distance = this.#distance(ids, instance); distance !== AT_END; ) {
-      const step = this.#nearer(ids, instance, distance, way);
-      way.push(step);
+      const step = this.#nearer(ids, instance, distance, prefix);
+      prefix.push(step);
       ids = step.to;
       distance = this.#distance(ids, instance);
     }
-    const loopTo = way.steps.length;
+    const loopTo = prefix.steps.length;
     const node = this.#nodeAt(ids, instance);
     const loop = this.#decision.ends.has(node) ? [] : this.#loop(ids, instance, node);
-    return { start, steps: way.steps.concat(loop), loopTo, instance };
+    return { start, steps: prefix.steps.concat(loop), loopTo, instance };
   }
 
-  /** The node of a state under its real names. */
+  /** Returns the node for a state that need not be a representative, or -1 if the state is not stored. */
   #nodeAt(ids: Int32Array, { ordinal }: CheckInstance): number {
     const { state, rank } = this.#context.space.locate(ids);
     if (state < 0) return -1;
@@ -95,7 +104,7 @@ export class LassoSearch {
       : this.#nodes.words[this.#nodes.distanceAt(Math.floor(node / valueCount), node % valueCount)];
   }
 
-  /** The first values for which a state is as near to the end as it was chosen for. */
+  /** Returns the first of the triggered instances with the least distance in a state. */
   #brokenIn(ids: Int32Array): CheckInstance {
     const { check, trigger } = this.#property;
     let best: CheckInstance | null = null;
@@ -112,7 +121,7 @@ export class LassoSearch {
     return best;
   }
 
-  #nearer(ids: Int32Array, instance: CheckInstance, distance: number, before: Way): Step {
+  #nearer(ids: Int32Array, instance: CheckInstance, distance: number, before: TracePrefix): Step {
     const leap = before.leap();
     let best: Change | null = null;
     for (const change of this.#steps.of(ids).changes) {
@@ -126,65 +135,55 @@ export class LassoSearch {
     return best;
   }
 
-  // --- the loop --------------------------------------------------------------------------------------
-
   #loop(ids: Int32Array, instance: CheckInstance, node: number): Step[] {
     const component = this.#decision.componentOf.get(node)!;
-    const isInside = (to: Int32Array): boolean =>
-      this.#decision.componentOf.get(this.#nodeAt(to, instance)) === component;
+    const scope: Scope = {
+      instance,
+      isInside: (to) => this.#decision.componentOf.get(this.#nodeAt(to, instance)) === component,
+    };
     const isHome = (place: Place): boolean => place.ids.every((part, at) => part === ids[at]);
     const isDone = (place: Place): boolean =>
       place.waiting.length === 0 &&
       place.owed.every((process) => place.served.includes(process)) &&
       place.hasRecurred;
     const start = this.#enter(null, null, ids, instance);
-    const shortest = this.#hunt(start, isInside, instance, (place) => isHome(place) && isDone(place));
+    const shortest = this.#search(start, scope, (place) => isHome(place) && isDone(place));
     if (shortest !== null) return stepsTo(shortest);
     let here = start;
     do {
-      while (!isDone(here))
-        here = this.#nearest(here, isInside, instance, (later) => isNearerToFair(here, later));
-      here = this.#nearest(here, isInside, instance, isHome);
-      // On the way home others may have become possible to whom a turn is owed.
+      while (!isDone(here)) here = this.#nearest(here, scope, (later) => isNearerToFair(here, later));
+      here = this.#nearest(here, scope, isHome);
+      // The path back may have enabled more strongly fair processes.
     } while (!isDone(here));
     return stepsTo(here);
   }
 
-  #nearest(
-    from: Place,
-    isInside: (to: Int32Array) => boolean,
-    instance: CheckInstance,
-    isGoal: (place: Place) => boolean,
-  ): Place {
-    const found = this.#hunt(from, isInside, instance, isGoal, Number.POSITIVE_INFINITY, false);
+  #nearest(from: Place, scope: Scope, isGoal: (place: Place) => boolean): Place {
+    const found = this.#search(from, scope, isGoal, false);
     if (found !== null) return found;
     throw new Error(`the loop that breaks ${this.#property.check.name} does not close`);
   }
 
-  /** Breadth-first to the nearest place that will do; null if there are too many. `isExact`: also by whose turn it was. */
-  #hunt(
-    from: Place,
-    isInside: (to: Int32Array) => boolean,
-    instance: CheckInstance,
-    isGoal: (place: Place) => boolean,
-    placesMax = PLACES_MAX,
-    isExact = true,
-  ): Place | null {
+  /**
+   * Searches breadth-first for the nearest goal; null if none is found. With `isExact`, places that differ only in
+   * their fairness conditions are distinct, and the search gives up after PLACES_MAX places.
+   */
+  #search(from: Place, scope: Scope, isGoal: (place: Place) => boolean, isExact = true): Place | null {
     const seen = new Set([keyOf(from, isExact)]);
     let level = [from];
     while (level.length > 0) {
       const next: Place[] = [];
       for (const place of level) {
-        const changes = place.going.changes.filter(({ to }) => isInside(to));
+        const changes = place.outgoing.changes.filter(({ to }) => scope.isInside(to));
         changes.sort((a, b) => compareSteps(this.#context, a, b));
         for (const change of changes) {
-          const made = this.#enter(place, change, change.to, instance);
+          const made = this.#enter(place, change, change.to, scope.instance);
           if (isGoal(made)) return made;
           const key = keyOf(made, isExact);
           if (seen.has(key)) continue;
           seen.add(key);
           next.push(made);
-          if (seen.size > placesMax) return null;
+          if (isExact && seen.size > PLACES_MAX) return null;
         }
       }
       level = next;
@@ -194,10 +193,10 @@ export class LassoSearch {
 
   #enter(before: Place | null, change: Change | null, ids: Int32Array, instance: CheckInstance): Place {
     const key = ids.join();
-    const going = this.#going.get(key) ?? this.#steps.of(ids);
-    this.#going.set(key, going);
+    const outgoing = this.#outgoing.get(key) ?? this.#steps.of(ids);
+    this.#outgoing.set(key, outgoing);
     const { kind, check } = this.#property;
-    const here = [...going.possible, ...going.refused.keys()];
+    const here = [...outgoing.possible, ...outgoing.refused.keys()];
     const by = change?.process ?? -1;
     const strong = here.filter((process) => this.#steps.isStrong(process));
     const waiting = here.filter(
@@ -209,7 +208,7 @@ export class LassoSearch {
     const served = before?.served ?? [];
     return {
       ids,
-      going,
+      outgoing,
       waiting: waiting.sort(inOrder),
       owed: [...new Set([...(before?.owed ?? []), ...strong])].sort(inOrder),
       served:
@@ -228,7 +227,7 @@ function inOrder(a: number, b: number): number {
   return a - b;
 }
 
-/** Whether somebody has had his turn since, or need not have it. */
+/** Returns whether `later` satisfies a condition that the first place still has to satisfy. */
 function isNearerToFair({ waiting, owed, served, hasRecurred }: Place, later: Place): boolean {
   return (
     later.waiting.length < waiting.length ||

@@ -1,6 +1,6 @@
 /**
- * Builds the graph on which temporal formulas of TLA+ are decided, from the remembered runs of actions. One worker does,
- * while the others wait. The graph has no symmetry: a formula may speak of one member of a symmetry set.
+ * Builds the graph on which the temporal formulas of TLA+ are decided, from memoized evaluations of actions. One worker
+ * builds it while the others wait. It uses no symmetry, because a formula may refer to one member of a symmetry set.
  */
 import type { Engine } from "../../engine/engine.ts";
 import { ask } from "../../engine/evaluation/evaluate-spec.ts";
@@ -15,12 +15,12 @@ import type { View } from "../../spec/model/front-end.ts";
 import { initialStates } from "../bfs/initial-states.ts";
 import { viewKey } from "../bfs/view-filter.ts";
 import { HashIndex, hashOfIds } from "../hash-index.ts";
-import type { Step } from "../trace/counterexample.ts";
+import { isInside, type Step } from "../trace/counterexample.ts";
 
-/** A limit or an interrupt has ended the search. */
+/** Thrown when a limit or an interrupt stops the search. */
 export class Ended extends Error {}
 
-/** The first levels of a graph: as many as have `statesMax` states together, and at most `levelsMax`. */
+/** Selects the first levels of a graph: at most `levelsMax`, with at most `statesMax` states in total. */
 export interface FirstLevels {
   readonly levelsMax: number;
   readonly statesMax: number;
@@ -30,7 +30,7 @@ export class WholeGraph {
   readonly #engine: Engine;
   readonly #view: View | null;
   readonly #width: number;
-  /** The parts of all states, one state after the other. */
+  /** The part ids of all states, `#width` for each. */
   readonly #ids = new IntList();
   readonly #index = new HashIndex();
   readonly #views = new Map<string, number>();
@@ -40,7 +40,7 @@ export class WholeGraph {
   readonly #by = new IntList();
   readonly #initial: readonly number[];
 
-  /** With `only`, later states count as outside the constraints: steps to them are enabled, and no run takes them. */
+  /** With `only`, later states count as outside the constraints: steps to them are enabled, but never taken. */
   constructor(engine: Engine, view: View | null, only: FirstLevels | null) {
     this.#engine = engine;
     this.#view = view;
@@ -48,7 +48,7 @@ export class WholeGraph {
     const initial = new Set(initialStates(engine).map((ids) => this.#numberOf(ids)));
     let [levels, levelEnd] = [0, 0];
     for (let state = 0; state < this.#standsFor.length; state++) {
-      this.#heed();
+      this.#throwIfStopped();
       if (state === levelEnd) {
         levelEnd = this.#standsFor.length;
         if (only !== null && (++levels > only.levelsMax || levelEnd > only.statesMax)) this.#leaveOut(state);
@@ -66,7 +66,7 @@ export class WholeGraph {
     for (let state = first; state < length; state++) if (items[state] >= first) items[state] = -1;
   }
 
-  /** Returns the graph for a property. Errors of tests are reported under its name. */
+  /** Returns the graph for a property. Errors in its predicates are reported under the property's name. */
   graphFor(property: PropertyDefinition): StateGraph {
     const { parts, transitions } = this.#engine;
     const partAt = (state: number, slot: number): number => this.#ids.items[state * this.#width + slot];
@@ -79,9 +79,9 @@ export class WholeGraph {
       by: this.#by.toArray(),
       instances: transitions.instances,
       partAt,
-      heed: () => this.#heed(),
+      heed: () => this.#throwIfStopped(),
       ask: (test, before, after, onRead) => {
-        this.#heed();
+        this.#throwIfStopped();
         const source = (state: number, side: number) => (slot: number) => {
           onRead?.(slot, side);
           return parts.value(parts.kindAt[slot], partAt(state, slot));
@@ -94,7 +94,7 @@ export class WholeGraph {
     };
   }
 
-  /** Returns a path as steps of the spec. Under a view its states are not always those of the graph. */
+  /** Converts a lasso of the graph into steps of the spec. With a VIEW, the states may differ from the graph's. */
   follow(path: GraphLasso): { readonly states: readonly Int32Array[]; readonly steps: readonly Step[] } {
     const view = this.#view;
     const keyOf = (ids: Int32Array): string =>
@@ -104,7 +104,7 @@ export class WholeGraph {
       const wanted = keyOf(this.#idsOf(this.#made.items[step]));
       const found = this.#engine.transitions.replay
         .successors(states.at(-1)!)
-        .filter(({ to }) => keyOf(to) === wanted && this.#isInside(to));
+        .filter(({ to }) => keyOf(to) === wanted && isInside(this.#engine.checks, to));
       const taken = found.find(({ instance }) => instance.ordinal === this.#by.items[step]) ?? found[0];
       if (taken === undefined)
         throw view === null
@@ -119,7 +119,7 @@ export class WholeGraph {
     return { states, steps };
   }
 
-  #heed(): void {
+  #throwIfStopped(): void {
     if (this.#engine.memory.control[CONTROL.interrupt] !== STOP.none) throw new Ended();
   }
 
@@ -144,7 +144,7 @@ export class WholeGraph {
     tree.refresh();
   }
 
-  /** Under a view the graph may have states that the search has not expanded. */
+  /** Throws the error of an action. With a VIEW, the graph may reach states that the search has not expanded. */
   #throwFor(instance: Instance, ids: Int32Array): never {
     const { error } = this.#engine.transitions.observe(instance, -1, ids);
     throw new EvaluationError("action", `action ${instance.action.name} threw: ${messageOf(error)}`, error);
@@ -160,7 +160,7 @@ export class WholeGraph {
     });
     if (state !== next) return state;
     for (let at = 0; at < width; at++) this.#ids.push(ids[at]);
-    this.#standsFor.push(this.#isInside(ids) ? this.#firstWithView(ids, state) : -1);
+    this.#standsFor.push(isInside(this.#engine.checks, ids) ? this.#firstWithView(ids, state) : -1);
     return state;
   }
 
@@ -169,12 +169,5 @@ export class WholeGraph {
     const key = viewKey(this.#engine, this.#view, ids);
     if (!this.#views.has(key)) this.#views.set(key, state);
     return this.#views.get(key)!;
-  }
-
-  #isInside(ids: Int32Array): boolean {
-    const { checks } = this.#engine;
-    return checks.all.every(
-      (check) => check.kind !== "constraint" || checks.evaluate(check, ids, ids, null) === 0,
-    );
   }
 }

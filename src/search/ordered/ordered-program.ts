@@ -1,4 +1,4 @@
-/** Runs the ordered search of a spec in TLA+ (src/tla/run) within the limits of a check, and reports it as the engine's search does. */
+/** Runs the ordered search of a TLA+ spec (src/tla/run) within the limits, and converts its result to Outcomes. */
 import type { Engine } from "../../engine/engine.ts";
 import { STOP } from "../../engine/stop.ts";
 import { CONTROL, STATS } from "../../engine/store/memory.ts";
@@ -9,14 +9,14 @@ import type { Model } from "../../spec/model/model.ts";
 import type { Counts, OrderedOptions } from "../../spec/model/ordered.ts";
 import type { Violation } from "../../walk/trace.ts";
 import { EXIT_BOUND, type PropertyResult, type SearchOptions } from "../result.ts";
-import { type Outcomes, ResultData } from "../result-data.ts";
+import { constraintBound, type Outcomes, ResultData } from "../result-data.ts";
 import { dumpFile } from "./dump-file.ts";
 import { violationOf } from "./ordered-trace.ts";
 
-/** A Map holds 2 ** 24 entries, and one state may have many successors. */
+/** A Map holds at most 2 ** 24 entries. The margin is for the successors of the last state. */
 const STATES_MAX = 15_000_000;
 
-/** Returns what needs the ordered search, or null. */
+/** Returns the option or construct that requires the ordered search, or null. */
 export function orderOf(
   { frontEnd }: Model,
   { walks, dump }: SearchOptions,
@@ -71,7 +71,7 @@ export function searchInOrder(
   const limit = walks && asked === STOP.seconds ? STOP.none : asked;
   const stop =
     (walks || isSampled) && isOpen && (limit === STOP.none || limit === STOP.depth) ? STOP.sample : limit;
-  // From here on a limit leaves the time for traces.
+  // From here on, a limit does not stop the building of traces.
   control[CONTROL.explored] = 1;
   control[CONTROL.interrupt] = STOP.none;
   const base = new ResultData(engine, options, false).outcomes({
@@ -86,7 +86,6 @@ export function searchInOrder(
     if (stop !== STOP.none || !isOpen || end === "periodic") return "undecided";
     return kind === "temporal" ? (found.decisions.get(name) ?? "undecided") : "holds";
   };
-  const cut = (name: string) => ({ name, kind: "constraint" as const, limit: null, hit: true });
   const cause = found.asymmetry
     ? `${found.asymmetry.construct} may tell its members apart; --trust-symmetry applies it`
     : `with ${order!.name} it needs a spec without temporal properties, and --trust-symmetry if formulas print or write`;
@@ -94,40 +93,29 @@ export function searchInOrder(
   const lacksSymmetry = !walks && base.symmetry.length > 0 && !found.isSymmetric;
   const outcomes: Outcomes = {
     ...base,
-    ...{
-      stop,
-      levels,
-      isSampled,
-      actions: found.actions,
-      inOrder: order!.name,
-      hasFindings: found.findings.length > 0,
-    },
-    ...{
-      generated: counts.generated,
-      distinct: counts.distinct,
-      queued: counts.queue,
-      depth: found.longest ?? counts.diameter - 1,
-      walkCount: counts.traces ?? 0,
-    },
+    stop,
+    levels,
+    isSampled,
+    actions: found.actions,
+    inOrder: order!.name,
+    hasFindings: found.findings.length > 0,
+    generated: counts.generated,
+    distinct: counts.distinct,
+    queued: counts.queue,
+    depth: found.longest ?? counts.diameter - 1,
+    walkCount: counts.traces ?? 0,
     properties: base.properties.map(({ why, ...one }) => ({ ...one, verdict: verdictOf(one) })),
     bounds: [
-      ...base.bounds.map((bound) => (found.cutting.has(bound.name) ? cut(bound.name) : bound)),
-      ...(end === "exit" ? [cut(EXIT_BOUND)] : []),
+      ...base.bounds.map((bound) => (found.cutting.has(bound.name) ? constraintBound(bound.name) : bound)),
+      ...(end === "exit" ? [constraintBound(EXIT_BOUND)] : []),
     ],
     symmetry: found.isSymmetric ? base.symmetry : [],
-    specWarnings: [
-      ...base.specWarnings,
-      ...(lacksSymmetry
-        ? [
-            {
-              kind: "field" as const,
-              name: "SYMMETRY",
-              message,
-              location: found.asymmetry?.place ?? order!.location,
-            },
-          ]
-        : []),
-    ],
+    specWarnings: lacksSymmetry
+      ? [
+          ...base.specWarnings,
+          { kind: "field", name: "SYMMETRY", message, location: found.asymmetry?.place ?? order!.location },
+        ]
+      : base.specWarnings,
     ...(end === "periodic" && {
       failure: { kind: "condition", message: "_PERIODIC is false", action: null, location: order!.location },
     }),

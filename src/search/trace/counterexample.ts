@@ -1,30 +1,25 @@
 /**
- * From a finding to the trace that is printed.
+ * Builds the trace of a finding.
  *
- * A marking pass has given every state that lies on a shortest path its cost: the fewest faults on the way
- * from there to the violation. The trace starts at a real initial state and takes at each step, among the
- * successors whose representative has the right cost, the one that follows most easily from the step before, and of
- * equal ones the first in an order that depends on content alone.
- * It is therefore a run of the spec as written, with one name per node throughout, and the same in every
- * run. Each step is found again through the spec's functions before it is printed.
+ * The marking pass has given a cost to every state on a shortest path: the fewest faults from there to the violation.
+ * The trace starts in a real initial state and always takes a successor with the least cost. Ties go to the step that
+ * is easiest to follow after the previous one, then to an order that depends only on content. So the trace is a
+ * behaviour of the spec as written, no node changes its name, and every run prints the same trace. Each step is
+ * replayed through the spec's functions before it is printed.
  */
 
+import type { Engine } from "../../engine/engine.ts";
 import { ask, runAction } from "../../engine/evaluation/evaluate-spec.ts";
 import { boundValue, type Instance, messagesFor } from "../../engine/evaluation/instances.ts";
 import { type PartAt, partsOf, type Read, Recorder } from "../../engine/evaluation/observe.ts";
 import { compareBytes } from "../../engine/parts/codec.ts";
-import type { PartStore } from "../../engine/parts/part-store.ts";
 import type { Check } from "../../engine/properties/check.ts";
 import type { Checks } from "../../engine/properties/checks.ts";
-import type { Finding, Findings } from "../../engine/properties/findings.ts";
-import type { StateSpace } from "../../engine/state-space.ts";
-import type { SharedMemory } from "../../engine/store/memory.ts";
+import type { Finding } from "../../engine/properties/findings.ts";
 import type { CompiledOutcome, Run } from "../../engine/transitions/action-evaluations.ts";
-import type { Transitions } from "../../engine/transitions/transitions.ts";
 import type { Audit } from "../../guard/audit/audit.ts";
 import { callSite } from "../../spec/call-site.ts";
 import { AssertionFailure, AsymmetryError, IMPURITY, impure, RuleError } from "../../spec/errors.ts";
-import type { Model } from "../../spec/model/model.ts";
 import { SENDING } from "../../spec/state/state-variable.ts";
 import { type Id, isId } from "../../spec/values/ids.ts";
 import type { FailedPath, Failure } from "../../walk/causes.ts";
@@ -35,21 +30,14 @@ import type { TraceStep, Violation } from "../../walk/trace.ts";
 import { traceStep, withRelevance } from "../../walk/trace-step.ts";
 import { shortened } from "./shorten.ts";
 
-/** Where a trace's states come from and who judges them. */
-export interface TraceContext {
-  readonly model: Model;
-  readonly memory: SharedMemory;
-  readonly parts: PartStore;
-  readonly transitions: Transitions;
-  readonly checks: Checks;
-  readonly findings: Findings;
-  readonly space: StateSpace;
+export interface TraceContext
+  extends Pick<Engine, "model" | "memory" | "parts" | "transitions" | "checks" | "findings" | "space"> {
   readonly initialStates: readonly Int32Array[];
-  /** The mark of a state so many steps from the start: its cost + 1, or 0 when no shortest path leads through it. */
+  /** Returns the mark of a state at `depth`: its cost + 1, or 0 if no shortest path leads through it. */
   readonly markOf: (ids: Int32Array, depth: number) => number;
-  /** Whether the search left states out, so that there may be shorter ways. */
+  /** Whether the search skipped states, so that shorter paths may exist. */
   readonly isSampled: boolean;
-  /** Null where nothing is audited. */
+  /** Null if the audit is off. */
   readonly audit: Pick<Audit, "expectStep" | "expectAnswer"> | null;
 }
 
@@ -59,35 +47,36 @@ export interface Step {
   readonly to: Int32Array;
 }
 
-/** A violation, and the path that it ends, for whoever looks for causes; null for a deadlock, which read nothing. */
+export interface Path {
+  readonly start: Int32Array;
+  readonly steps: readonly Step[];
+}
+
+/** `path` is the input for finding causes. It is null for a deadlock, which has no reads to explain. */
 export interface Explained {
   readonly violation: Violation;
   readonly path: FailedPath | null;
 }
 
-/** The violation of a finding, with its shortest trace. Serial; after the marking pass. */
+/** Returns the violation of a finding, with a shortest trace. Runs in the serial section, after the marking pass. */
 export function explained(finding: Finding, context: TraceContext): Explained {
   const path = markedPath(finding, context);
-  const { start } = path;
-  let { steps } = path;
-  if (context.isSampled) steps = [...shortened(steps, (fewer) => followed(finding, context, start, fewer))];
-  return describe(finding, context, start, steps);
+  if (!context.isSampled) return describe(finding, context, path);
+  const steps = shortened(path.steps, (fewer) => followed(finding, context, { ...path, steps: fewer }));
+  return describe(finding, context, { ...path, steps });
 }
 
-/** The first of the shortest ways that were marked. */
-export function markedPath(
-  finding: Finding,
-  context: TraceContext,
-): { readonly start: Int32Array; readonly steps: readonly Step[] } {
+/** Returns the preferred one of the marked shortest paths. */
+export function markedPath(finding: Finding, context: TraceContext): Path {
   const start = firstState(finding, context);
-  const way = new Way(context);
+  const prefix = new TracePrefix(context);
   let ids = start;
-  while (way.steps.length < finding.length) {
-    const step = nextStep(finding, context, ids, way);
-    way.push(step);
+  while (prefix.steps.length < finding.length) {
+    const step = nextStep(finding, context, ids, prefix);
+    prefix.push(step);
     ids = step.to;
   }
-  return { start, steps: way.steps };
+  return { start, steps: prefix.steps };
 }
 
 function firstState(finding: Finding, context: TraceContext): Int32Array {
@@ -97,7 +86,7 @@ function firstState(finding: Finding, context: TraceContext): Int32Array {
   else {
     const costs = candidates.map((ids) => context.markOf(ids, 0));
     const least = costs.reduce(
-      (least, cost) => (cost > 0 && cost < least ? cost : least),
+      (min, cost) => (cost > 0 && cost < min ? cost : min),
       Number.POSITIVE_INFINITY,
     );
     candidates = candidates.filter((_, n) => costs[n] === least);
@@ -108,8 +97,8 @@ function firstState(finding: Finding, context: TraceContext): Int32Array {
 }
 
 /**
- * A trace that cannot be followed. Under symmetry that is what a spec does which is not symmetric, before the audit
- * has met it; otherwise it is a bug of the engine.
+ * Returns the error for a trace that cannot be followed. With symmetry, the spec is asymmetric in a way that the audit
+ * has not found. Without symmetry, it is a bug in the engine.
  */
 function lost({ parts }: TraceContext, what: string): Error {
   const { sets } = parts.names;
@@ -121,7 +110,7 @@ function lost({ parts }: TraceContext, what: string): Error {
   );
 }
 
-function nextStep(finding: Finding, context: TraceContext, ids: Int32Array, before: Way): Step {
+function nextStep(finding: Finding, context: TraceContext, ids: Int32Array, before: TracePrefix): Step {
   const depth = before.steps.length;
   const leap = before.leap();
   const last = depth === finding.levelDepth;
@@ -151,8 +140,8 @@ function nextStep(finding: Finding, context: TraceContext, ids: Int32Array, befo
   return best;
 }
 
-/** The steps of a trace up to now, and the nodes that took them. */
-export class Way {
+/** The steps of a trace so far, and the nodes that took them. */
+export class TracePrefix {
   readonly steps: Step[] = [];
   readonly #context: TraceContext;
   readonly #nodes = new Set<Id | null>();
@@ -167,8 +156,8 @@ export class Way {
   }
 
   /**
-   * How far a reader's eye must go from these steps to another: to where a message arrives that was sent just now (0), back to
-   * the same node (1), to one that has done something before (2), or elsewhere (3).
+   * Returns a function that rates how hard a next step is to follow for a reader: 0 if it delivers a message that was
+   * just sent, 1 if the same node takes it, 2 if its node has taken an earlier step, and 3 otherwise.
    */
   leap(): (step: Step) => number {
     const last = this.steps.at(-1);
@@ -188,7 +177,7 @@ export class Way {
   }
 }
 
-/** Who takes a step: the receiver of a message, or the first id that an action is given; null for nobody. */
+/** Returns the node that takes a step: the receiver of a message, or the first id among the arguments; else null. */
 function nodeOf({ instance, outcome }: Step): Id | null {
   const argument = outcome.argument as Record<string, unknown>;
   const ids = (instance.action.receive === null ? Object.values(argument) : [argument.to]).filter(isId);
@@ -207,14 +196,14 @@ export function compareSteps(context: TraceContext, a: Step, b: Step): number {
   return given !== 0 ? given : compareByContent(context, a.to, b.to);
 }
 
-/** The message of a delivery; else the values of computed parameters. */
+/** Encodes the message of a delivery, or the values of an action's computed parameters. */
 function argumentBytes(
   { codec }: Pick<Stepper, "codec">,
   instance: Instance,
   { argument }: Pick<CompiledOutcome, "argument">,
 ): Uint8Array {
   if (instance.action.receive !== null) return codec.encode(argument);
-  // The other parameters are those of the instance.
+  // The instance fixes the other parameters.
   const bound = argument as Record<string, unknown>;
   const values = instance.action.computed.map(({ name }) => boundValue(bound[name]));
   return Uint8Array.from(values.flatMap((value) => [...codec.encode(value)]));
@@ -234,15 +223,8 @@ export function compareByContent(
   return 0;
 }
 
-// --- leaving steps out -------------------------------------------------------------------------------
-
-/** Takes the same steps from a state, up to the first that shows what was found; null if that does not happen. */
-function followed(
-  finding: Finding,
-  context: TraceContext,
-  start: Int32Array,
-  steps: readonly Step[],
-): Step[] | null {
+/** Replays `steps` from `start`, and returns them up to the first that shows the finding; null if none does. */
+function followed(finding: Finding, context: TraceContext, { start, steps }: Path): Step[] | null {
   const made: Step[] = [];
   let ids = start;
   for (const step of steps) {
@@ -251,19 +233,20 @@ function followed(
     made.push(next);
     const action = next.instance.action.ordinal;
     if (finding.check !== null && context.findings.violates(finding, action, ids, next.to)) return made;
-    const isOutside = ({ kind }: Check): boolean => kind === "constraint";
-    if (
-      context.checks.all
-        .filter(isOutside)
-        .some((check) => context.checks.evaluate(check, next.to, next.to, null) !== 0)
-    )
-      return null;
+    if (!isInside(context.checks, next.to)) return null;
     ids = next.to;
   }
   return finding.check === null && endsSo(finding, context, ids) ? made : null;
 }
 
-/** The step of the same action with the same arguments, from another state; null if it is not possible there. */
+/** Returns whether a state satisfies all constraints. */
+export function isInside(checks: Checks, ids: Int32Array): boolean {
+  return checks.all.every(
+    (check) => check.kind !== "constraint" || checks.evaluate(check, ids, ids, null) === 0,
+  );
+}
+
+/** Returns the step with the same action and arguments from another state; null if it is not enabled there. */
 function sameStep(context: TraceContext, ids: Int32Array, step: Step): Step | null {
   const { parts, transitions } = context;
   const argument = argumentBytes(parts, step.instance, step.outcome);
@@ -277,7 +260,7 @@ function sameStep(context: TraceContext, ids: Int32Array, step: Step): Step | nu
   return to === null ? null : { instance: step.instance, outcome: outcome, to };
 }
 
-/** Whether a state is the deadlock that was found, or the action throws there. */
+/** Returns whether a state shows the finding: it is a deadlock, or the finding's action throws in it. */
 function endsSo({ kind, action }: Finding, { transitions, checks }: TraceContext, ids: Int32Array): boolean {
   if (kind === "deadlock")
     return (
@@ -292,18 +275,11 @@ function endsSo({ kind, action }: Finding, { transitions, checks }: TraceContext
   );
 }
 
-// --- telling it ------------------------------------------------------------------------------------
-
-function describe(
-  finding: Finding,
-  context: TraceContext,
-  start: Int32Array,
-  steps: readonly Step[],
-): Explained {
+function describe(finding: Finding, context: TraceContext, { start, steps }: Path): Explained {
   const states = [start, ...steps.map((step) => step.to)];
   const stepper = new Stepper(context.transitions.values.declared);
   const { trace, values } = traceOf(context, stepper, states, steps);
-  const { read, by, instance, error, failure } = why(finding, context, stepper, states, steps);
+  const { read, by, instance, error, failure } = why(finding, context, stepper, { start, steps });
   const reads = readValues(stepper, values, read, by);
   const declared = finding.check?.question.of ?? context.model.actions[finding.action];
   const asked = finding.check?.kind;
@@ -326,7 +302,7 @@ function describe(
   return { violation, path: failure === null ? null : { states: values, steps: taken, failure } };
 }
 
-/** The steps as the Stepper tells them, and the states as values. Each step is made again first. */
+/** Replays each step, and returns the printable trace and the states as values. */
 export function traceOf(
   context: TraceContext,
   stepper: Stepper,
@@ -336,12 +312,8 @@ export function traceOf(
   const values = states.map((ids) => context.transitions.values.all(ids));
   const made = steps.map((step, at) => {
     expectRepeatable(context, states[at], step);
-    return madeAgain(
-      stepper,
-      values[at],
-      { ...step, instance: stepper.instances[step.instance.declared] },
-      values[at + 1],
-    );
+    const instance = stepper.instances[step.instance.declared];
+    return madeAgain(stepper, values[at], { ...step, instance }, values[at + 1]);
   });
   const aliases = stepper.model.frontEnd?.run.aliases(values) ?? [];
   const trace = values.map((value, at) => ({
@@ -351,7 +323,7 @@ export function traceOf(
   return { trace, values };
 }
 
-/** Has the audit make a step once more, whatever it looked at while the search went on. */
+/** Audits a step of the trace, whether or not the audit sampled it during the search. */
 function expectRepeatable(
   { audit, parts, transitions }: TraceContext,
   ids: Int32Array,
@@ -367,7 +339,7 @@ function expectRepeatable(
     audit.expectStep(instance, message, ids, transitions.observe(instance, message, ids));
 }
 
-/** The same step by the spec's own functions. Throws a RuleError if they do not lead to the same state. */
+/** Replays a step with the spec's own functions. Throws a RuleError if they do not lead to the same state. */
 function madeAgain(stepper: Stepper, from: Parts, { instance, outcome }: Step, to: Parts): Successor {
   const { name, receive } = instance.action;
   const argument = argumentBytes(stepper, instance, outcome);
@@ -383,7 +355,7 @@ function madeAgain(stepper: Stepper, from: Parts, { instance, outcome }: Step, t
   return made;
 }
 
-/** What a step sent, and on which links. */
+/** Returns the messages that a step sent, with the slots of their links. */
 function sentBy({ parts }: TraceContext, { outcome }: Step): FailedPath["steps"][number]["sent"] {
   const sent: { slot: number; message: unknown }[] = [];
   for (let n = 0; n < outcome.steps.length; n += 2) {
@@ -398,18 +370,12 @@ interface Why {
   readonly read: readonly Read[];
   readonly by: ReadBy;
   readonly instance: string;
-  /** What was thrown, or null. */
   readonly error: Error | null;
   readonly failure: Failure | null;
 }
 
-function why(
-  finding: Finding,
-  context: TraceContext,
-  stepper: Stepper,
-  states: readonly Int32Array[],
-  steps: readonly Step[],
-): Why {
+function why(finding: Finding, context: TraceContext, stepper: Stepper, { start, steps }: Path): Why {
+  const states = [start, ...steps.map((step) => step.to)];
   const lastStep = states.length - 1;
   const after = states[lastStep];
   const { values } = context.transitions;
@@ -418,13 +384,13 @@ function why(
       return { read: [], by: "state", instance: "", error: null, failure: null };
     for (const instance of values.isSplit ? stepper.instances : context.transitions.instances) {
       if (instance.action.ordinal !== finding.action) continue;
-      for (const run of values.isSplit
-        ? wholeRuns(instance, values.whole(after))
+      for (const evaluation of values.isSplit
+        ? wholeEvaluations(instance, values.whole(after))
         : context.transitions.runsOf(instance, after)) {
-        if (run.error === null) continue;
-        const called = callText(instance, run.argument);
-        const failure = { instance, argument: run.argument };
-        return { read: run.reads, by: "action", instance: called, error: run.error, failure };
+        if (evaluation.error === null) continue;
+        const called = callText(instance, evaluation.argument);
+        const failure = { instance, argument: evaluation.argument };
+        return { read: evaluation.reads, by: "action", instance: called, error: evaluation.error, failure };
       }
     }
     throw new (values.isSplit ? RuleError : Error)(
@@ -451,15 +417,15 @@ function why(
   throw lost(context, `${finding.name} holds in the last state of its trace`);
 }
 
-/** Runs an action on whole values: a trace names variables, not the parts into which a search has split them. */
-function wholeRuns(instance: Instance, partAt: PartAt): Pick<Run, "error" | "argument" | "reads">[] {
+/** Evaluates an action on unsplit values, because a trace names the declared variables and not their pieces. */
+function wholeEvaluations(instance: Instance, partAt: PartAt): Pick<Run, "error" | "argument" | "reads">[] {
   return messagesFor(instance, partAt).map((message) => {
     const recorder = new Recorder();
     return { ...runAction(instance, message, partsOf(partAt), recorder), reads: recorder.reads };
   });
 }
 
-/** Returns what a check that has failed reads of whole values. */
+/** Returns the reads of a failed check, evaluated on unsplit values. */
 function wholeReads(
   { question, name }: Check,
   bound: Record<string, unknown>,

@@ -1,55 +1,41 @@
 /**
- * Marking: the pass that finds all shortest ways to a finding. Levels are expanded again, backwards; a state is marked that
- * shows the finding, or that has a marked successor in the next level. A mark is one more than the fewest faults on the
- * way; 0 is "unmarked". See counterexample.ts.
+ * The pass that marks all shortest paths to a finding. It expands the levels again, from the last to the first, and
+ * marks each state that shows the finding or has a marked successor in the next level. A mark is 1 + the fewest faults
+ * from the state to the finding; 0 means unmarked. counterexample.ts follows the marks.
  */
-import type { Check } from "../../engine/properties/check.ts";
-import type { Checks } from "../../engine/properties/checks.ts";
-import type { Finding, Findings } from "../../engine/properties/findings.ts";
-import type { Pass, StateSpace } from "../../engine/state-space.ts";
-import { CONTROL, type SharedMemory } from "../../engine/store/memory.ts";
-import type { Transitions } from "../../engine/transitions/transitions.ts";
 
-/** Largest cost that a mark can hold: one less than a byte, as 0 is "unmarked". */
+import type { Engine } from "../../engine/engine.ts";
+import type { Finding } from "../../engine/properties/findings.ts";
+import type { Pass } from "../../engine/state-space.ts";
+import { CONTROL } from "../../engine/store/memory.ts";
+import { DISK } from "../disk/control.ts";
+import { TRACE } from "./control.ts";
+
+/** The largest cost that a mark can hold, since a mark is one byte and 0 means unmarked. */
 const COST_MAX = 254;
 
 export class Marking implements Pass {
-  /** What is looked for. */
   target: Finding | null = null;
-  readonly #memory: SharedMemory;
-  readonly #space: StateSpace;
-  readonly #transitions: Transitions;
-  readonly #checks: Checks;
-  readonly #findings: Findings;
+  readonly #engine: Engine;
 
-  constructor(
-    space: StateSpace,
-    memory: SharedMemory,
-    transitions: Transitions,
-    checks: Checks,
-    findings: Findings,
-  ) {
-    this.#space = space;
-    this.#memory = memory;
-    this.#transitions = transitions;
-    this.#checks = checks;
-    this.#findings = findings;
+  constructor(engine: Engine) {
+    this.#engine = engine;
   }
 
   onEnd(slot: number, ids: Int32Array, boundsHit: number): void {
     if (this.target!.kind !== "deadlock" || !this.#isLast()) return;
-    if (boundsHit !== 0 && this.#transitions.replay.cutBy(ids, boundsHit) !== "nothing") return;
-    if (!this.#checks.isFinal(ids)) this.#mark(slot, 0);
+    if (boundsHit !== 0 && this.#engine.transitions.replay.cutBy(ids, boundsHit) !== "nothing") return;
+    if (!this.#engine.checks.isFinal(ids)) this.#mark(slot, 0);
   }
 
   onError(slot: number, action: number): void {
     if (this.target!.action === action && this.#isLast()) this.#mark(slot, 0);
   }
 
-  onExcluded(_: Check, __: number): void {}
+  onExcluded(): void {}
 
   mustPause(): boolean {
-    return this.#memory.control[CONTROL.interrupt] !== 0;
+    return this.#engine.memory.control[CONTROL.interrupt] !== 0;
   }
 
   isOver(): boolean {
@@ -68,29 +54,29 @@ export class Marking implements Pass {
   }
 
   #markFinding(): void {
-    const space = this.#space;
+    const { space, checks, findings } = this.#engine;
     const target = this.target!;
     const { check } = target;
     if (check === null) return;
-    const always = check.kind === "step" ? this.#checks.irreflexiveBits : 0;
+    const always = check.kind === "step" ? checks.irreflexiveBits : 0;
     for (let k = 0; k < space.count; k++) {
       if (((space.concerned[k] | always) & check.bit) === 0) continue;
       space.loadStep(k);
-      if (this.#findings.violates(target, space.actionOf(k), space.from, space.to))
+      if (findings.violates(target, space.actionOf(k), space.from, space.to))
         this.#mark(space.parentOf[k], space.isFault(k) ? 1 : 0);
     }
   }
 
   #markAncestors(): void {
-    const space = this.#space;
-    const { marks, control } = this.#memory;
+    const { space, memory } = this.#engine;
+    const { marks, control } = memory;
     const first = control[CONTROL.levelStart];
     const end = control[CONTROL.levelEnd];
-    const isOnDisk = control[CONTROL.onDisk] === 1;
+    const isOnDisk = control[DISK.onDisk] === 1;
     space.lookUp();
     for (let k = 0; k < space.count; k++) {
       const found = space.targets[k];
-      // Of the next level are those behind this one; from disk levels come backwards.
+      // Only successors in the next level count. They lie after this level in the table, or before it with --disk.
       if (found < 0 || (isOnDisk ? found >= first : found < end) || marks[found] === 0) continue;
       this.#mark(space.parentOf[k], marks[found] - 1 + (space.isFault(k) ? 1 : 0));
     }
@@ -98,13 +84,13 @@ export class Marking implements Pass {
 
   /** Whether the level being expanded is the one that shows the finding. */
   #isLast(): boolean {
-    const { control } = this.#memory;
-    return control[CONTROL.depth] === control[CONTROL.targetDepth];
+    const { control } = this.#engine.memory;
+    return control[CONTROL.depth] === control[TRACE.targetDepth];
   }
 
   #mark(slot: number, cost: number): void {
-    const { marks } = this.#memory;
-    const state = this.#space.parents[slot];
+    const { marks } = this.#engine.memory;
+    const state = this.#engine.space.parents[slot];
     const mark = Math.min(cost, COST_MAX) + 1;
     if (marks[state] === 0 || marks[state] > mark) marks[state] = mark;
   }
