@@ -9,7 +9,7 @@ import { CONTROL } from "../../engine/store/memory.ts";
 import { causesOf } from "../../walk/causes.ts";
 import { Stepper } from "../../walk/stepper.ts";
 import { initialStates } from "../bfs/initial-states.ts";
-import { takeLevel } from "../bfs/levels.ts";
+import { takeLevel, takeRange } from "../bfs/levels.ts";
 import type { WorkerContext } from "../context.ts";
 import { finish } from "../finish.ts";
 import { PHASE, type PhaseId, type Phases } from "../phase.ts";
@@ -54,7 +54,11 @@ export function nextTarget(context: WorkerContext): PhaseId {
     const at = ++control[TRACE.targetIndex];
     if (at >= targets.length) return finish(context);
     const { kind, levelDepth } = targets[at];
-    if (kind === "temporal") return PHASE.target;
+    if (kind === "temporal") {
+      // A violation in the first levels leaves a level unexpanded, and the next phase would wait for it.
+      takeRange(engine.memory, 0, 0);
+      return PHASE.target;
+    }
     if (levelDepth >= 0) {
       control[TRACE.targetDepth] = levelDepth;
       if (context.isOnDisk) return context.disk!.marks.begin(levelDepth);
