@@ -1,6 +1,6 @@
 /** Explains a mismatch or a violated property: finds the failed guard, the values and the log lines that wrote them. */
 
-import { runAction, supposing } from "../engine/evaluation/evaluate-spec.ts";
+import { evaluateAction, supposing } from "../engine/evaluation/evaluate-spec.ts";
 import { fieldOf, isFielded, partsOf, type Read, Recorder, SHAPE } from "../engine/evaluation/observe.ts";
 import { toItf } from "../engine/itf.ts";
 import { callSite, type SourceLocation } from "../spec/call-site.ts";
@@ -131,7 +131,7 @@ export class Explainer {
     if (call === undefined) return { conditions: [], reads: [] };
     const recorder = new Recorder();
     const conditions = this.#source.conditionsOf(() =>
-      runAction(alone(call), call.argument, partsOf(this.#steps.reader(parts)), recorder, () => null),
+      evaluateAction(alone(call), call.argument, partsOf(this.#steps.reader(parts)), recorder, () => null),
     );
     return { conditions, reads: recorder.reads };
   }

@@ -3,7 +3,7 @@
  * writes: values in a real system grow with the log, and the cost of a step must depend only on its changes.
  */
 
-import { applied, runAction } from "../engine/evaluation/evaluate-spec.ts";
+import { applied, evaluateAction } from "../engine/evaluation/evaluate-spec.ts";
 import { type Instance, messagesFor } from "../engine/evaluation/instances.ts";
 import type { PartAt } from "../engine/evaluation/observe.ts";
 import { Codec } from "../engine/parts/codec.ts";
@@ -176,7 +176,7 @@ export class Steps {
   /** Evaluates a call. A failed assertion disables the step; any other error is a spec error and is thrown. */
   evaluate(call: Call, from: Parts): CallResult {
     const { instance, argument } = call;
-    const { outcomes, error } = runAction(alone(call), argument, this.reader(from));
+    const { outcomes, error } = evaluateAction(alone(call), argument, this.reader(from));
     if (error instanceof AssertionFailure) return { moves: [], refused: null, assertion: error };
     if (error !== null) throw threw(actionText(instance, argument), error);
     const moves: CallResult["moves"][number][] = [];
@@ -222,7 +222,7 @@ export function rangesOf(instance: Instance, reader: PartAt): (readonly unknown[
     ranges = action.computed.map(({ values }) => Unordered.itemsOf(values(state, bound)));
     return null;
   };
-  const { error } = runAction({ ...instance, action: { ...action, computed: [], run } }, null, reader);
+  const { error } = evaluateAction({ ...instance, action: { ...action, computed: [], run } }, null, reader);
   if (error !== null && !(error instanceof AssertionFailure)) throw threw(action.name, error);
   return ranges;
 }

@@ -6,8 +6,8 @@
  */
 
 import { NotDeterministicError } from "../engine/evaluation/decision-tree.ts";
-import type { RunOutcome } from "../engine/evaluation/error-places.ts";
-import { runAction } from "../engine/evaluation/evaluate-spec.ts";
+import type { ActionOutcome } from "../engine/evaluation/error-places.ts";
+import { evaluateAction } from "../engine/evaluation/evaluate-spec.ts";
 import { type Instance, messagesFor } from "../engine/evaluation/instances.ts";
 import { Recorder } from "../engine/evaluation/observe.ts";
 import { IgnoreOffWanted, offForAction } from "../engine/ignore/ignore-off.ts";
@@ -29,7 +29,7 @@ export interface NumberedSuccessor extends Successor {
 
 /** The result of an action instance in every state in which it reads the same values. */
 interface Memoized {
-  readonly outcomes: readonly (RunOutcome & { readonly text: string })[];
+  readonly outcomes: readonly (ActionOutcome & { readonly text: string })[];
   /** Whether a bound blocked an outcome. */
   readonly isCut: boolean;
 }
@@ -120,7 +120,7 @@ export class MemoizedSteps {
     const partAt = (slot: number): unknown => this.#values[numbers[slot]];
     if (instance.action.receive !== null) recorder.note(0, instance.slot, null);
     for (const message of messagesFor(instance, partAt)) {
-      const evaluation = runAction(instance, message, partAt, recorder);
+      const evaluation = evaluateAction(instance, message, partAt, recorder);
       isCut ||= evaluation.boundsHit.length > 0;
       for (const outcome of evaluation.outcomes)
         outcomes.push({ ...outcome, text: actionText(instance, outcome.argument) });

@@ -121,11 +121,11 @@ export class Engine {
     parts.reset();
     space.table.roots.reset(slots);
     space.table.inner.reset(slots);
-    this.forgetRuns();
+    this.clearEvaluations();
   }
 
   /** Clears all memoized results, so that the spec's functions are called again. Runs in the serial section. */
-  forgetRuns(): void {
+  clearEvaluations(): void {
     this.transitions.entries.reset();
     this.transitions.resetOperations();
     this.tree.reset();

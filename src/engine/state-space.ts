@@ -52,7 +52,7 @@ export class StateSpace implements Batch {
   readonly table: StateTable;
   readonly canonicalizer: Canonicalizer;
   /** The states whose expansion is deferred until after a barrier; ~state if the pass has already accepted it. */
-  readonly postponed: number[] = [];
+  readonly deferred: number[] = [];
 
   // The step that `loadStep` loaded last: the part ids before and after it, and a bitmap of the changed slots.
   readonly from: Int32Array;
@@ -191,7 +191,7 @@ export class StateSpace implements Batch {
     const { control } = this.#memory;
     const span = control[CONTROL.levelEnd] - control[CONTROL.levelStart];
     const chunk = Math.max(1, Math.min(256, Math.floor(span / (64 * 8))));
-    const again = this.postponed.splice(0);
+    const again = this.deferred.splice(0);
     this.#at = this.#end = 0;
     for (;;) {
       const first = this.parentCount;
@@ -209,10 +209,10 @@ export class StateSpace implements Batch {
       // Return only with an empty batch: processing a batch may give the pass further states to expand.
       if (taken === 0 && this.parentCount === 0) return;
       if (!this.#expandBlock(pass, first, taken < BLOCK_SIZE)) continue;
-      for (const state of again) this.postponed.push(state);
-      for (; this.#at < this.#end; this.#at++) this.postponed.push(this.#at);
+      for (const state of again) this.deferred.push(state);
+      for (; this.#at < this.#end; this.#at++) this.deferred.push(this.#at);
       for (let other = pass.next?.() ?? -1; other >= 0; other = pass.next?.() ?? -1)
-        this.postponed.push(~other);
+        this.deferred.push(~other);
       return;
     }
   }
@@ -266,7 +266,7 @@ export class StateSpace implements Batch {
     if (this.parentCount > 0) {
       if (this.#isPossible(pass)) pass.work();
       else {
-        for (let n = 0; n < this.parentCount; n++) this.postponed.push(~this.parents[n]);
+        for (let n = 0; n < this.parentCount; n++) this.deferred.push(~this.parents[n]);
         this.#transitions.overflow = false;
         Atomics.store(this.#memory.control, CONTROL.pause, 1);
       }

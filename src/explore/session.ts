@@ -3,7 +3,7 @@
  * the session stores none. Choices are numbered in the Stepper's order, without duplicates that have the same text and
  * next state. So a path means the same in every process that has the same spec and parameters.
  */
-import { changesOf, untoldChanges } from "../report/changes.ts";
+import { changesBesideMessages, changesOf } from "../report/changes.ts";
 import { format, formatMessage } from "../report/itf.ts";
 import { plural } from "../report/layout.ts";
 import { headline } from "../report/text/trace-text.ts";
@@ -361,7 +361,7 @@ export class Session {
         fault: fault !== null,
         detail: detailOf(stepChoice(this.#stepper, made)),
         ...messages,
-        changes: untoldChanges(this.#stateOf(from), this.#stateOf(parts), this.#networks, messages),
+        changes: changesBesideMessages(this.#stateOf(from), this.#stateOf(parts), this.#networks, messages),
         violates: this.#violatedIn([from, parts], [instance.action.name]),
         repeats: null,
       };

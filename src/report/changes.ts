@@ -109,7 +109,7 @@ function allChanges(
 }
 
 /** Returns a step's changes, except the network changes that its listed messages already explain. */
-export function untoldChanges(
+export function changesBesideMessages(
   before: ItfState,
   after: ItfState,
   networks: readonly string[],

@@ -17,7 +17,7 @@ export function repeats({ loopTo }: Ending, last: number): boolean {
 }
 
 /** Describes the loop: `steps 2 to 4 can repeat for ever`, or `the run may stop after step 3`. */
-export function goesOn(ending: Ending, last: number): string {
+export function loopText(ending: Ending, last: number): string {
   const first = ending.loopTo + 1;
   if (!repeats(ending, last))
     return `the run may stop ${last === 0 ? "where it begins" : `after step ${last}`}`;

@@ -270,7 +270,7 @@ export interface SearchHooks {
   /** JSON data that identifies the search. It is stored in each checkpoint. */
   readonly aboutCheckpoint?: unknown;
   /** Called when the search restarts instead of resuming its checkpoint. `why` continues "the checkpoint ...". */
-  readonly onBegunAnew?: (why: string) => void;
+  readonly onRestart?: (why: string) => void;
   /** Called when a checkpoint cannot be written. With `isOver` the search has ended, and its progress is lost. */
   readonly onCheckpointFailed?: (why: string, isOver: boolean) => void;
 }

@@ -244,7 +244,7 @@ class Search {
         const memory = memoryOf(loaded.buffers);
         this.#loaded = { ...loaded, memory };
         if (loaded.isOrdered) this.#options = { ...this.#options, workers: 1 };
-        this.#hooks.onLoaded?.(loaded.told);
+        this.#hooks.onLoaded?.(loaded.loadInfo);
         this.#watch.begin(memory);
         if (!loaded.isOrdered) this.#checkpoints?.begin(memory);
         if ((this.#options.others ?? "needed") !== "needed") this.#startUntil(this.#options.workers);
@@ -255,7 +255,7 @@ class Search {
         return;
       case "restart":
         this.#watch.secondsBefore = 0;
-        this.#hooks.onBegunAnew?.(message.why);
+        this.#hooks.onRestart?.(message.why);
         return;
       case "growing":
         this.#watch.growing = message.growing;

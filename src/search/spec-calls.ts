@@ -59,7 +59,7 @@ export function callEnds(): void {
 }
 
 /** Calls `run` and publishes `name` until it returns or, if it returns a promise, until that settles. */
-export function whileTold<T>(name: string, run: () => T): T {
+export function asSpecCall<T>(name: string, run: () => T): T {
   callBegins(name);
   let made: T | undefined;
   try {

@@ -29,7 +29,7 @@ import { orderOf } from "./ordered/ordered-program.ts";
 import { reserve } from "./reserve.ts";
 import type { LoadedSpec, SearchFailure, SearchOptions, UnloadedSpec } from "./result.ts";
 import type { Outcomes } from "./result-data.ts";
-import { whileTold } from "./spec-calls.ts";
+import { asSpecCall } from "./spec-calls.ts";
 import { memoryNeeds, WorkerProgram } from "./worker.ts";
 
 export type WorkerMessage =
@@ -58,7 +58,7 @@ export interface FirstLoaded {
   readonly buffers: MemoryBuffers;
   /** Names of the actions, in the order in which workers count them. */
   readonly actions: readonly string[];
-  readonly told: unknown;
+  readonly loadInfo: unknown;
   /** Whether the spec needs the ordered search, which has only one worker. */
   readonly isOrdered: boolean;
 }
@@ -78,7 +78,7 @@ export interface WorkerData {
 
 /** The result of the function `prepare` of an UnloadedSpec. */
 export type Prepared =
-  | { readonly spec: LoadedSpec; readonly model: Model; readonly told: unknown }
+  | { readonly spec: LoadedSpec; readonly model: Model; readonly loadInfo: unknown }
   | { readonly refused: unknown };
 
 const setup = workerData as WorkerData;
@@ -91,11 +91,11 @@ let copy: Model | null = null;
 
 async function load(spec: LoadedSpec): Promise<Model> {
   watchEnvironment(bundlePath(spec.moduleUrl));
-  const { default: loaded } = await whileTold(
+  const { default: loaded } = await asSpecCall(
     "the top level of the spec",
     () => import(spec.moduleUrl) as Promise<{ default: Spec }>,
   );
-  return whileTold("model()", () => loaded.instantiate(spec.parameters)).switchIgnoreOff(
+  return asSpecCall("model()", () => loaded.instantiate(spec.parameters)).switchIgnoreOff(
     setup.options.ignoreOff,
   );
 }
@@ -111,7 +111,7 @@ async function loadCopy(spec: LoadedSpec): Promise<Model> {
 }
 
 async function prepare(spec: WorkerData["spec"]): Promise<Prepared> {
-  if ("moduleUrl" in spec) return { spec, model: await load(spec), told: null };
+  if ("moduleUrl" in spec) return { spec, model: await load(spec), loadInfo: null };
   const asked = once(parentPort!, "message");
   const { prepare } = (await import(spec.preparedBy)) as {
     readonly prepare: (ask: unknown) => Promise<Prepared>;
@@ -139,12 +139,18 @@ async function begin(): Promise<SharedMemory | null> {
   const needs = memoryNeeds(model, checkpoint?.isDisk === true ? workers : 0);
   const reserved = reserve(memoryBytesMax, workers, needs);
   const memory = { ...reserved, control: new Int32Array(setup.control) };
-  const { spec, told } = prepared;
+  const { spec, loadInfo } = prepared;
   const isOrdered = orderOf(model, setup.options) !== null;
   if (!isOrdered) copy = await loadCopy(spec);
   post({
     type: "loaded",
-    loaded: { spec, buffers: buffersOf(memory), actions: actions.map(({ name }) => name), told, isOrdered },
+    loaded: {
+      spec,
+      buffers: buffersOf(memory),
+      actions: actions.map(({ name }) => name),
+      loadInfo,
+      isOrdered,
+    },
   });
   return memory;
 }

@@ -94,10 +94,10 @@ export class WorkerProgram {
       engine.space.release();
       if (savepoint !== null) {
         engine.parts.release();
-        savepoint.noteDeferred(worker, engine.space.postponed);
+        savepoint.noteDeferred(worker, engine.space.deferred);
       }
       // The serial section reads the sum after all workers have arrived.
-      Atomics.add(control, CONTROL.postponed, engine.space.postponed.length);
+      Atomics.add(control, CONTROL.postponed, engine.space.deferred.length);
       barrier.meet(() => this.#serial());
     }
     if (specErrors.first !== null) context.reporter.refusal(specErrors.first);

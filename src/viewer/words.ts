@@ -1,5 +1,5 @@
 /** Describes steps in words, for the rows of the diagram, for screen readers and for tooltips. */
-import { changesOf, isSetChange, itemTexts, untoldChanges } from "../report/changes.ts";
+import { changesBesideMessages, changesOf, isSetChange, itemTexts } from "../report/changes.ts";
 import { format, formatMessage, MESSAGE_WORDS, recordFields } from "../report/itf.ts";
 import { afterLast } from "../report/lasso.ts";
 import type { TraceMessage, TraceStep } from "../walk/trace.ts";
@@ -55,7 +55,7 @@ export function announcementOf(
         return `${text} ${from === null ? "" : `from ${from} `}to ${to}`;
       })
       .join(", ");
-  const changes = untoldChanges(before.state, step.state, networks, step).length;
+  const changes = changesBesideMessages(before.state, step.state, networks, step).length;
   return [
     `Step ${step.step} of ${stepCount - 1}: ${step.action ?? ""}.`,
     ...(step.fault ? ["A fault."] : []),

@@ -10,7 +10,7 @@
  * be able to terminate this thread and continue without causes.
  */
 import { isList } from "immutable";
-import { ask, type Question, runAction, supposing } from "../engine/evaluation/evaluate-spec.ts";
+import { ask, evaluateAction, type Question, supposing } from "../engine/evaluation/evaluate-spec.ts";
 import { type Instance, messagesFor } from "../engine/evaluation/instances.ts";
 import { partsOf, type Read, Recorder, SHAPE } from "../engine/evaluation/observe.ts";
 import type { Channel, Mailbox } from "../spec/state/state-variable.ts";
@@ -96,7 +96,7 @@ class Causes {
         const there = messagesFor(instance, at(parts)).some((one) => isEqual(this.#stepper, one, message));
         return (
           (there || message === null) &&
-          runAction(instance, message, partsOf(at(parts)), recorder).error !== null
+          evaluateAction(instance, message, partsOf(at(parts)), recorder).error !== null
         );
       };
       throws(after);
@@ -140,7 +140,7 @@ class Causes {
     const needed = this.#needed[step];
     const message = instance.action.receive === null ? null : argument;
     const recorder = new Recorder();
-    runAction(instance, message, partsOf(at(from)), recorder);
+    evaluateAction(instance, message, partsOf(at(from)), recorder);
     if (message !== null) this.#needMessage({ slot: instance.slot, field: null, message }, step - 1);
     const differs = (parts: Parts): Difference | null => {
       const { successors } = this.#stepper.expandBy(instance, message, parts);

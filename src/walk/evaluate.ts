@@ -1,6 +1,6 @@
 /** Finds what fails at the end of a path, and the values that it read, by evaluating the spec's own functions. */
 
-import { ask, type Question, runAction } from "../engine/evaluation/evaluate-spec.ts";
+import { ask, evaluateAction, type Question } from "../engine/evaluation/evaluate-spec.ts";
 import { messagesFor, productOf } from "../engine/evaluation/instances.ts";
 import { fieldOf, isFielded, type PartAt, type Read, Recorder, SHAPE } from "../engine/evaluation/observe.ts";
 import { wholeReads } from "../engine/evaluation/plain-evaluations.ts";
@@ -114,7 +114,7 @@ function firstFailure(stepper: Stepper, path: Path, name: string): Failure | nul
     if (instance.action.name !== name) continue;
     for (const message of messagesFor(instance, partAt)) {
       const recorder = new Recorder();
-      const { error, argument } = runAction(instance, message, partAt, recorder);
+      const { error, argument } = evaluateAction(instance, message, partAt, recorder);
       if (error === null) continue;
       return {
         step,

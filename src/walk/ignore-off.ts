@@ -1,6 +1,6 @@
 /** Searches decoded states for a reason to switch `m.ignore` off (see engine/ignore/ignore-off.ts). */
 
-import { ask, type Question, runAction, supposing } from "../engine/evaluation/evaluate-spec.ts";
+import { ask, evaluateAction, type Question, supposing } from "../engine/evaluation/evaluate-spec.ts";
 import { messagesFor, productOf } from "../engine/evaluation/instances.ts";
 import { Recorder } from "../engine/evaluation/observe.ts";
 import {
@@ -82,7 +82,7 @@ function* actionReasons({ model, instances }: Stepper, parts: Parts): Generator<
   const partAt = (slot: number): unknown => parts[slot];
   for (const instance of instances) {
     const recorder = new Recorder();
-    for (const message of messagesFor(instance, partAt)) runAction(instance, message, partAt, recorder);
+    for (const message of messagesFor(instance, partAt)) evaluateAction(instance, message, partAt, recorder);
     yield* offForAction(model, instance.action, recorder.reads);
   }
 }

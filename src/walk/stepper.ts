@@ -9,12 +9,12 @@
 import {
   applied,
   ask,
+  evaluateAction,
+  evaluateInitializer,
   initialPart,
   isFinal,
   look,
   refusedInitially,
-  runAction,
-  runInitializer,
   storing,
 } from "../engine/evaluation/evaluate-spec.ts";
 import { type Instance, instancesOf, messagesFor, productOf } from "../engine/evaluation/instances.ts";
@@ -130,7 +130,7 @@ export class Stepper {
     let states: Parts[] = [first];
     for (const make of this.model.initializers)
       states = states.flatMap((from) =>
-        runInitializer(make, partsOf(from), (operations) => {
+        evaluateInitializer(make, partsOf(from), (operations) => {
           const made = [...from];
           for (const operation of operations) {
             const part = this.applied(made[operation.slot], operation);
@@ -191,8 +191,8 @@ export class Stepper {
     // Evaluate once on proxies, as the search does, to reject reads of fields that a record lacks. The result may
     // contain proxies, so it is discarded.
     if (!this.#isPlain)
-      runAction(instance, message, observedParts(partsOf(parts)), new Recorder(), () => null);
-    const evaluation = runAction(instance, message, partsOf(parts));
+      evaluateAction(instance, message, observedParts(partsOf(parts)), new Recorder(), () => null);
+    const evaluation = evaluateAction(instance, message, partsOf(parts));
     const { outcomes, boundsHit, error, argument: last } = evaluation;
     const refused = evaluation.bounded.map((argument): Refused => ({ instance, argument }));
     let cut = boundsHit.length > 0;

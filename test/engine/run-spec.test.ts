@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { watchCalls } from "../../src/engine/evaluation/call-frame.ts";
-import { ask, isFinal, runAction } from "../../src/engine/evaluation/evaluate-spec.ts";
+import { ask, evaluateAction, isFinal } from "../../src/engine/evaluation/evaluate-spec.ts";
 import { instancesOf } from "../../src/engine/evaluation/instances.ts";
 import type { Model, Outcome, State } from "../../src/index.ts";
 import { membersOf } from "../../src/spec/values/ids.ts";
@@ -178,7 +178,7 @@ test("a watcher is told which function runs, by kind and name, and when none doe
   try {
     const [up] = instancesOf(model.actions);
     const [small] = model.properties;
-    runAction(up!, null, () => 0);
+    evaluateAction(up!, null, () => 0);
     ask({ kind: "invariant", of: small! }, {}, () => 0);
     ask({ kind: "premise", of: small! }, {}, () => 0);
     isFinal(model, () => 0);

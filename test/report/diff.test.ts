@@ -1,11 +1,11 @@
 /** What is told to have changed between two states. */
 import { expect, test } from "vitest";
 import {
+  changesBesideMessages,
   changesByPosition,
   changesOf,
   isSetChange,
   itemTexts,
-  untoldChanges,
 } from "../../src/report/changes.ts";
 import { format } from "../../src/report/itf.ts";
 import type { Itf, TraceMessage } from "../../src/walk/trace.ts";
@@ -130,13 +130,25 @@ const mailbox = (...entries: [Itf, Itf][]): Itf => map(["n1", map()], ["n2", map
 test("messages sent and received are not told again as changes of the network", () => {
   const [empty, full] = [{ net: mailbox() }, { net: mailbox([message, 1]) }];
   expect(
-    untoldChanges(empty, full, ["net"], { sent: [ping], received: [], discarded: [], lost: [], doubled: [] }),
+    changesBesideMessages(empty, full, ["net"], {
+      sent: [ping],
+      received: [],
+      discarded: [],
+      lost: [],
+      doubled: [],
+    }),
   ).toEqual([]);
   expect(
-    untoldChanges(full, empty, ["net"], { sent: [], received: [ping], discarded: [], lost: [], doubled: [] }),
+    changesBesideMessages(full, empty, ["net"], {
+      sent: [],
+      received: [ping],
+      discarded: [],
+      lost: [],
+      doubled: [],
+    }),
   ).toEqual([]);
   expect(
-    untoldChanges(full, full, ["net"], {
+    changesBesideMessages(full, full, ["net"], {
       sent: [ping],
       received: [ping],
       discarded: [],
@@ -150,7 +162,7 @@ test("what messages do not account for is told: a second copy, a link that was c
   const twice = { net: mailbox([message, 2]) };
   expect(
     told(
-      untoldChanges({ net: mailbox() }, twice, ["net"], {
+      changesBesideMessages({ net: mailbox() }, twice, ["net"], {
         sent: [ping],
         received: [],
         discarded: [],
@@ -160,7 +172,7 @@ test("what messages do not account for is told: a second copy, a link that was c
     ),
   ).toEqual(["net[n2][{type: Ping, from: n1, to: n2}] (none) -> 2"]);
   const channel = (...queue: Itf[]): Itf => map([pair("n1", "n2"), queue]);
-  const cleared = untoldChanges({ net: channel(message, message) }, { net: channel() }, ["net"], {
+  const cleared = changesBesideMessages({ net: channel(message, message) }, { net: channel() }, ["net"], {
     sent: [],
     received: [],
     discarded: [],
@@ -173,6 +185,12 @@ test("what messages do not account for is told: a second copy, a link that was c
 test("a message that stays in the network after it was delivered is no change", () => {
   const full = { net: mailbox([message, 1]) };
   expect(
-    untoldChanges(full, full, ["net"], { sent: [], received: [ping], discarded: [], lost: [], doubled: [] }),
+    changesBesideMessages(full, full, ["net"], {
+      sent: [],
+      received: [ping],
+      discarded: [],
+      lost: [],
+      doubled: [],
+    }),
   ).toEqual([]);
 });

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { checkReport } from "../../src/report/formats/json.ts";
 import { REPORT_KINDS, type ReportInput } from "../../src/report/formats/kinds.ts";
-import { fairRows, goesOn, lassoSentences } from "../../src/report/lasso.ts";
+import { fairRows, lassoSentences, loopText } from "../../src/report/lasso.ts";
 import { textReport } from "../../src/report/text/text.ts";
 import type { Ending, Violation } from "../../src/walk/trace.ts";
 import { fair, LASSO_RUN, LOOP, lassoResult, STOP, served } from "./lasso.ts";
@@ -130,7 +130,7 @@ test.each([
   [3, "step 4 can repeat for ever"],
   [4, "the run may stop after step 4"],
 ])("which steps repeat, after step %i", (loopTo, text) => {
-  expect(goesOn({ loopTo, fair: [] }, 4)).toBe(text);
+  expect(loopText({ loopTo, fair: [] }, 4)).toBe(text);
 });
 
 test("a run that was found at random has perhaps not the shortest way", () => {

@@ -7,7 +7,7 @@
  * grouped into orbits by trying all permutations, and an orbit is counted by one of its shallowest states.
  */
 
-import { runAction } from "../../src/engine/evaluation/evaluate-spec.ts";
+import { evaluateAction } from "../../src/engine/evaluation/evaluate-spec.ts";
 import { type Instance, messagesFor, productOf } from "../../src/engine/evaluation/instances.ts";
 import { ObservedSource } from "../../src/engine/evaluation/observe.ts";
 import { AssertionFailure, takeSpecError } from "../../src/spec/errors.ts";
@@ -168,7 +168,7 @@ export class Oracle {
       const { action } = instance;
       // A delivery is run for each message by itself; the bindings of other actions are one run.
       for (const message of messagesFor(instance, partAt)) {
-        const { outcomes, boundsHit, error } = runAction(instance, message, partAt);
+        const { outcomes, boundsHit, error } = evaluateAction(instance, message, partAt);
         if (error !== null) errors.set(action.name, error instanceof AssertionFailure);
         for (const bound of boundsHit) hit.add(bound.name);
         isCut ||= boundsHit.length > 0;

@@ -1,7 +1,7 @@
 /** Bundles, imports and validates a spec file. Every failure becomes a one-line error. */
 import "../../guard/patches/index.ts";
 import { withoutNondeterminism, withoutNondeterminismNow } from "../../guard/patches/nondeterminism.ts";
-import { whileTold } from "../../search/spec-calls.ts";
+import { asSpecCall } from "../../search/spec-calls.ts";
 import { Spec } from "../../spec/define-spec.ts";
 import { ParameterError, SpecError } from "../../spec/errors.ts";
 import type { SourceLocation } from "../../spec/model/definitions.ts";
@@ -83,7 +83,7 @@ async function importModule(
 ): Promise<object> {
   importing = file;
   try {
-    const module = await whileTold("the top level of the spec", () =>
+    const module = await asSpecCall("the top level of the spec", () =>
       loading(() => import(bundled.url) as Promise<object>),
     );
     importing = null;
@@ -105,7 +105,7 @@ function loadedFile(file: string, bundled: Bundle, spec: Spec): LoadedFile {
     bundle: bundled,
     resolve(given) {
       try {
-        return whileTold("an assumption over the parameters", () => spec.resolve(given));
+        return asSpecCall("an assumption over the parameters", () => spec.resolve(given));
       } catch (error) {
         // ParameterError and AssumptionError have exit codes of their own and say what is wrong.
         if (error instanceof SpecError) throw new UserError(exitCodeOfError(error), error.message);
@@ -114,7 +114,7 @@ function loadedFile(file: string, bundled: Bundle, spec: Spec): LoadedFile {
     },
     instantiate(values) {
       try {
-        return whileTold("model()", () => withoutNondeterminismNow(bundled, () => spec.instantiate(values)));
+        return asSpecCall("model()", () => withoutNondeterminismNow(bundled, () => spec.instantiate(values)));
       } catch (error) {
         // The user asked for a fault that the model cannot have.
         if (error instanceof ParameterError) throw new UserError(exitCodeOfError(error), error.message);

@@ -68,7 +68,7 @@ export function sourcePlace(
 }
 
 /** Maps the locations of all declared actions and properties from the bundle to the source files. */
-export function placed(declared: Declared, bundle: Pick<Locator, "locate">): Declared {
+export function declaredInSource(declared: Declared, bundle: Pick<Locator, "locate">): Declared {
   const inSource = <T extends Declared["actions" | "properties"][number]>(one: T): T => ({
     ...one,
     location: sourcePlace(one.location, bundle),

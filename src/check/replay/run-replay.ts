@@ -30,7 +30,7 @@ import { EXIT, UserError } from "../errors.ts";
 import { codeOfKind, exitCodeOfError } from "../exit-code.ts";
 import { placeInSpec } from "../load/bundle.ts";
 import { type LoadedFile, loadSpec } from "../load/load-spec.ts";
-import { placed, sourcePlace } from "../load/source-map.ts";
+import { declaredInSource, sourcePlace } from "../load/source-map.ts";
 import { specPath } from "../load/spec-path.ts";
 import { restoredFiles, type TlaFiles } from "../load/tla-files.ts";
 import { optionWords, parameterWords } from "../options/option-table.ts";
@@ -340,7 +340,7 @@ function runInfo(
     ...unknownRun(packageVersion(), loaded.file, command),
     spec: loaded.spec.name,
     parameters,
-    declared: placed(declaredBy(model), loaded.bundle),
+    declared: declaredInSource(declaredBy(model), loaded.bundle),
     ...modelInfo(model),
     deadlockChecked: true,
     audited: false,

@@ -23,7 +23,7 @@ export function startCheck(isApart = false): CheckProcess | null {
   return environment === null ? null : new CheckProcess(environment);
 }
 
-export interface OfCommand extends Pick<CheckHooks, "onEnding"> {
+export interface CommandHooks extends Pick<CheckHooks, "onEnding"> {
   /** Adds settings that have no public option. */
   readonly adjust?: ((options: CheckedOptions) => CheckedOptions) | undefined;
 }
@@ -34,7 +34,7 @@ export async function runCheck(
   raw: RawOptions,
   caller: Caller,
   started: CheckProcess | null = null,
-  { adjust, onEnding }: OfCommand = {},
+  { adjust, onEnding }: CommandHooks = {},
 ): Promise<FinishedRun> {
   const checked = checkOptions(raw, caller);
   const options = adjust?.(checked) ?? checked;

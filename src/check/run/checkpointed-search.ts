@@ -41,7 +41,7 @@ export async function prepareCheckpointing(
         return [...new Map([...readBefore, ...variablesRead(bundled)])];
       },
     },
-    onBegunAnew,
+    onRestart,
     onCheckpointFailed: (why, isOver) =>
       say(
         `${isOver ? "what was found since the last checkpoint is lost" : "no checkpoint was written, and the search goes on"}: ${oneLine(why)}`,

@@ -22,7 +22,7 @@ import { errorOf, expectedExitCode, isMet } from "../exit-code.ts";
 import { type Bundle, bundleSpec } from "../load/bundle.ts";
 import { type VariablesRead, variablesRead } from "../load/content-hash.ts";
 import { fileWarnings } from "../load/data-files.ts";
-import { placed, sourcePlace } from "../load/source-map.ts";
+import { declaredInSource, sourcePlace } from "../load/source-map.ts";
 import { neverLoaded, strayError } from "../load/stray-error.ts";
 import { isTla } from "../load/tla-files.ts";
 import { commandFor } from "../options/check-words.ts";
@@ -91,7 +91,7 @@ export async function checkHere(
     const info =
       loadedInfo === null
         ? unloadedRun(file, options)
-        : { ...loadedInfo, declared: placed(loadedInfo.declared, bundled) };
+        : { ...loadedInfo, declared: declaredInSource(loadedInfo.declared, bundled) };
     const remarks = info.remarks && { remarks: [...info.remarks, ...fileWarnings(bundled.file)] };
     const run = { ...info, ...remarks, command: commandFor(file, options, found.stopped !== null) };
     const result = withSourcePlaces(found, run, bundled, options.search.properties);

@@ -27,7 +27,7 @@ export async function prepare({ file, bundle, options }: CheckRequest): Promise<
     const model = loaded.instantiate(parameters);
     checkAgainstModel(loaded.spec, model, options);
     const told = runInfo(loaded, model, parameters, options);
-    return { spec: { moduleUrl: bundled.url, parameters }, model, told };
+    return { spec: { moduleUrl: bundled.url, parameters }, model, loadInfo };
   } catch (error) {
     return { refused: errorData(error) };
   }

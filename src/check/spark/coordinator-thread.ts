@@ -21,7 +21,7 @@ export async function open(
 ): Promise<{ readonly told: unknown; readonly parameters: Readonly<Record<string, ParameterValue>> }> {
   const prepared = await prepare(ask);
   if ("refused" in prepared) throw thrownFrom(prepared.refused as ErrorData);
-  const { model, told, spec } = prepared;
+  const { model, loadInfo, spec } = prepared;
   const temporal = model.properties.filter(
     ({ name, kind }) => isTemporal(kind) && (options.properties?.includes(name) ?? true),
   );

@@ -138,10 +138,10 @@ export class Expander {
       space.run(pass satisfies Pass);
       space.release();
       if (control[CONTROL.interrupt] !== 0) throw new Error("a level was interrupted");
-      const isDone = space.postponed.length === 0 && control[CONTROL.levelNext] >= control[CONTROL.levelEnd];
+      const isDone = space.deferred.length === 0 && control[CONTROL.levelNext] >= control[CONTROL.levelEnd];
       if (isDone) return [];
       if (tables.mustWiden || this.#isFull) {
-        const rest = space.postponed.splice(0).map((state) => (state < 0 ? ~state : state));
+        const rest = space.deferred.splice(0).map((state) => (state < 0 ? ~state : state));
         for (let state = control[CONTROL.levelNext]; state < control[CONTROL.levelEnd]; state++)
           rest.push(state);
         return rest;

@@ -1,7 +1,7 @@
 /** `dscheck check`: runs one check, then prints its result and writes its reports. */
 
 import { EXIT, oneLine, UserError, writeInternalError } from "../../check/errors.ts";
-import { type OfCommand, runCheck, startCheck } from "../../check/run/check.ts";
+import { type CommandHooks, runCheck, startCheck } from "../../check/run/check.ts";
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
 import { shellCommand } from "../../check/system/shell.ts";
@@ -24,7 +24,7 @@ export async function checkCommand(given: Arguments, json: boolean): Promise<num
 export async function checkAndReport(
   given: Arguments,
   json: boolean,
-  adjust?: OfCommand["adjust"],
+  adjust?: CommandHooks["adjust"],
 ): Promise<FinishedRun> {
   const started = startCheck(true);
   const quiet = given.flags.has("quiet");

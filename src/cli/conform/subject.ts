@@ -2,7 +2,7 @@
 import { describeThrown, EXIT, UserError } from "../../check/errors.ts";
 import { type Bundle, type BundleFile, openBundle } from "../../check/load/bundle.ts";
 import { openSpec } from "../../check/load/load-spec.ts";
-import { placed, sourcePlace } from "../../check/load/source-map.ts";
+import { declaredInSource, sourcePlace } from "../../check/load/source-map.ts";
 import { type CheckedOptions, wrongOption } from "../../check/options/options.ts";
 import { checkAgainstModel, givenParameters } from "../../check/options/options-for-spec.ts";
 import { runInfo } from "../../check/run/model-info.ts";
@@ -106,7 +106,7 @@ async function opened(setup: Setup): Promise<Subject> {
   if (starts.length === 0) throw new SpecError(`${setup.spec.file} has no initial state`);
   const run = runInfo(loaded, model, parameters, options);
   const info: SubjectInfo = {
-    run: { ...run, declared: placed(run.declared, specBundle) },
+    run: { ...run, declared: declaredInSource(run.declared, specBundle) },
     actions: namesOf(model.actions),
     properties: namesOf(properties),
     unseen: { actions: namesOf(reader.unseen), max: setup.unseenMax ?? UNSEEN_DEFAULT },

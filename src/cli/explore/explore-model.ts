@@ -1,7 +1,7 @@
 /** Loads a spec for `explore` and `repl`, with its session, its background search and the export of scenarios. */
 import { resolve } from "node:path";
 import { type LoadedFile, loadSpec } from "../../check/load/load-spec.ts";
-import { placed, sourcePlace } from "../../check/load/source-map.ts";
+import { declaredInSource, sourcePlace } from "../../check/load/source-map.ts";
 import { optionWords, parameterWords } from "../../check/options/option-table.ts";
 import { type CheckedOptions, wrongOption } from "../../check/options/options.ts";
 import { givenParameters } from "../../check/options/options-for-spec.ts";
@@ -59,7 +59,7 @@ export async function loadLiveModel(
       rewrite: loaded.bundle.rewrite,
     });
     const info = runInfo(loaded, model, parameters, options);
-    const declared = placed(info.declared, loaded.bundle);
+    const declared = declaredInSource(info.declared, loaded.bundle);
     useNotation(declared.notation);
     const run = { ...info, declared, command: commandFor(command, loaded, options) };
     const search = new BackgroundSearch(

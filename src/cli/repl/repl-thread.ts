@@ -10,7 +10,7 @@ import { modelForScenario } from "../../check/replay/scenario-model.ts";
 import { toItf } from "../../engine/itf.ts";
 import type { Path, StateAnswer } from "../../explore/api.ts";
 import type { Found, Question } from "../../explore/session.ts";
-import { whileTold } from "../../search/spec-calls.ts";
+import { asSpecCall } from "../../search/spec-calls.ts";
 import { Stepper } from "../../walk/stepper.ts";
 import type { Itf } from "../../walk/trace.ts";
 import { type LoadedModel, linkedPath, loadLiveModel } from "../explore/explore-model.ts";
@@ -146,7 +146,7 @@ export function scenario(path: Path, spec: string): Promise<string> {
 
 /** Marks the evaluation as a call of the spec, so that a message can name the expression if it never returns. */
 function inCall(question: Question<unknown>): Question<unknown> {
-  return (state) => whileTold("the expression", () => question(state));
+  return (state) => asSpecCall("the expression", () => question(state));
 }
 
 function asked<T>(run: () => T): T {

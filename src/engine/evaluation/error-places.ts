@@ -15,7 +15,7 @@ import type { ObservedSource } from "./observe.ts";
 export type Calls = Map<Operation, Call>;
 
 /** One successor that an action or initializer returned, as operations on parts. */
-export interface RunOutcome {
+export interface ActionOutcome {
   readonly operations: readonly Operation[];
   readonly fault: FaultKind | null;
   /** The argument of the action: bindings by name, or the message. */
@@ -25,10 +25,10 @@ export interface RunOutcome {
 /** The outcomes of an evaluation and their source state, which can still be read. */
 export interface Made {
   readonly source: ObservedSource;
-  readonly outcomes: readonly RunOutcome[];
+  readonly outcomes: readonly ActionOutcome[];
 }
 
-export type Store<Stored> = (outcome: RunOutcome, source: ObservedSource) => Stored;
+export type Store<Stored> = (outcome: ActionOutcome, source: ObservedSource) => Stored;
 
 /** Stores the outcomes. Throws if the function discarded a state, or set a variable to `undefined` by accident. */
 export function checked<Stored>(

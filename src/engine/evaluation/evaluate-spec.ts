@@ -32,7 +32,7 @@ import { argumentsOf } from "../../spec/values/value.ts";
 import { type Copies, copyOf } from "../identity/copies.ts";
 import { haveSameOutcomes } from "../identity/outcomes.ts";
 import { call, evaluate, evaluateValue, type FunctionKind, readsOrder, Thrown } from "./call-frame.ts";
-import { type Calls, checked, type Made, type RunOutcome, type Store } from "./error-places.ts";
+import { type ActionOutcome, type Calls, checked, type Made, type Store } from "./error-places.ts";
 import type { Instance } from "./instances.ts";
 import { ObservedSource, type PartAt, type PartSource, type Recorder } from "./observe.ts";
 import { asAnswer, forced, isSeveral } from "./returned.ts";
@@ -79,7 +79,7 @@ export function specErrorWhileLoading(): RuleError | null {
   return takeSpecError();
 }
 
-export interface ActionResult<Stored = RunOutcome> {
+export interface ActionResult<Stored = ActionOutcome> {
   /** In the order in which the action returned them. Empty if the action threw. */
   readonly outcomes: readonly Stored[];
   readonly boundsHit: readonly Bound[];
@@ -97,7 +97,7 @@ export interface ActionResult<Stored = RunOutcome> {
 }
 
 /** Evaluates an action for all values of its computed ranges or, if it is a delivery, for one message. */
-export function runAction(
+export function evaluateAction(
   instance: Instance,
   message: unknown,
   parts: PartSource,
@@ -107,14 +107,14 @@ export function runAction(
  * Also calls `store` on each outcome while the state can still be read. Callers that observe fields need this: an
  * outcome may contain the proxy of a record, and storing the outcome reads that proxy.
  */
-export function runAction<Stored>(
+export function evaluateAction<Stored>(
   instance: Instance,
   message: unknown,
   parts: PartSource,
   recorder: Recorder | null,
   store: Store<Stored>,
 ): ActionResult<Stored>;
-export function runAction(
+export function evaluateAction(
   instance: Instance,
   message: unknown,
   parts: PartSource,
@@ -198,7 +198,7 @@ function performOnce(
 ): Performed {
   const { action } = instance;
   const source = new ObservedSource(parts, recorder, false, 0, calls);
-  const outcomes: RunOutcome[] = [];
+  const outcomes: ActionOutcome[] = [];
   const bounded: unknown[] = [];
   let isRangeBounded = false;
   let argument: unknown = instance.bound;
@@ -280,7 +280,7 @@ export function initialPart(variable: StateVariable, slot: number): unknown {
 }
 
 /** Evaluates a function given to `m.initial`. Returns the result of `store` for each state that it returns. */
-export function runInitializer<Stored>(
+export function evaluateInitializer<Stored>(
   make: (state: State) => Outcome,
   partAt: PartAt,
   store: (operations: readonly Operation[]) => Stored,

@@ -230,16 +230,16 @@ export class RecordProxy implements ProxyHandler<object> {
 }
 
 /** Whether a value is or contains the proxy of a record. */
-export function holdsView(value: unknown): boolean {
+export function holdsProxy(value: unknown): boolean {
   if (proxyOf(value) !== undefined) return true;
-  if (isValueObject(value)) return Object.values(value).some(holdsView);
-  if (isRecord(value)) return value.toSeq().some(holdsView);
+  if (isValueObject(value)) return Object.values(value).some(holdsProxy);
+  if (isRecord(value)) return value.toSeq().some(holdsProxy);
   return (
-    isCollection(value) && value.some((item, key) => holdsView(item) || (key !== item && holdsView(key)))
+    isCollection(value) && value.some((item, key) => holdsProxy(item) || (key !== item && holdsProxy(key)))
   );
 }
 
-refuseEqualDefaults(holdsView);
+refuseEqualDefaults(holdsProxy);
 
 function entriesOf(fields: object): [string, unknown][] {
   return isPlainObject(fields)

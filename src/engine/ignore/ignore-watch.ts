@@ -8,7 +8,7 @@ import type { IgnoreOff } from "../../spec/state/ignoring.ts";
 import type { SpecErrors } from "../evaluation/spec-errors.ts";
 import type { PartStore } from "../parts/part-store.ts";
 import type { Checks } from "../properties/checks.ts";
-import type { Run } from "../transitions/action-evaluations.ts";
+import type { ActionEvaluation } from "../transitions/action-evaluations.ts";
 import type { Transitions } from "../transitions/transitions.ts";
 import {
   handlesMessages,
@@ -54,7 +54,7 @@ export class IgnoreWatch {
   }
 
   /** Records the networks that an action changes without spending a budget. It may change only ignored messages. */
-  #noteLinks(action: number, { outcomes }: Run): void {
+  #noteLinks(action: number, { outcomes }: ActionEvaluation): void {
     const { model, parts, ignored } = this.#engine;
     for (const { steps } of outcomes) {
       const networks: number[] = [];
@@ -66,7 +66,7 @@ export class IgnoreWatch {
         else if (model.variables[kind].role === "budget")
           spends ||= steps[n + 1] !== parts.operations.intern(slot, "spend", 0);
       }
-      if (!spends) for (const network of networks) parts.keepNote([CHANGES_LINKS, network, action]);
+      if (!spends) for (const network of networks) parts.saveNote([CHANGES_LINKS, network, action]);
     }
   }
 

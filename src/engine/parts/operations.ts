@@ -214,7 +214,7 @@ export class Operations {
       if (code === "remove") {
         if (!held || words[at + 1] === 0) return NOT_POSSIBLE;
         const left = rules.taken(words[at + 1]);
-        if (left === 0 && !rules.memoizes) words.splice(at, 2);
+        if (left === 0 && !rules.retainsDelivered) words.splice(at, 2);
         else words[at + 1] = left;
       } else {
         if (held && code === "sendOnce") return NOT_POSSIBLE;

@@ -237,11 +237,11 @@ export class PartTable {
   }
 
   /** Saves some words in the table, so that they are part of a checkpoint. */
-  keepNote(words: readonly number[]): void {
+  saveNote(words: readonly number[]): void {
     this.internWords(this.kinds[this.notesKind], words);
   }
 
-  /** Yields the notes saved by `keepNote`. */
+  /** Yields the notes saved by `saveNote`. */
   *notes(): Generator<readonly number[]> {
     const stored = this.kinds[this.notesKind];
     for (let id = 0; id < this.countOf(this.notesKind); id++) yield this.content(stored, id);

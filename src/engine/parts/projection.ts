@@ -16,9 +16,9 @@ export function positionsIn(mask: number): number[] | null {
   return mask < 0 ? null : positions.filter((position) => (mask & (1 << position)) !== 0);
 }
 
-const projections = new WeakMap<PartTable, Map<string, PartViews>>();
+const projections = new WeakMap<PartTable, Map<string, Projection>>();
 
-export class PartViews {
+export class Projection {
   /** The positions of the projected fields; null for the whole part. */
   readonly positions: readonly number[] | null;
   readonly #parts: PartTable;
@@ -33,11 +33,11 @@ export class PartViews {
   }
 
   /** Returns the projection onto the fields in the mask `seen`. A negative mask stands for the whole part. */
-  static seenBy(parts: PartTable, kind: number, seen: number): PartViews {
-    const known = projections.get(parts) ?? new Map<string, PartViews>();
+  static seenBy(parts: PartTable, kind: number, seen: number): Projection {
+    const known = projections.get(parts) ?? new Map<string, Projection>();
     const key = `${kind}:${Math.max(-1, seen)}`;
     if (!known.has(key))
-      projections.set(parts, known.set(key, new PartViews(parts, kind, positionsIn(seen))));
+      projections.set(parts, known.set(key, new Projection(parts, kind, positionsIn(seen))));
     return known.get(key)!;
   }
 

@@ -8,7 +8,7 @@
  */
 
 import { KeySet } from "../key-set.ts";
-import type { PartViews } from "../parts/projection.ts";
+import type { Projection } from "../parts/projection.ts";
 import type { Check, CheckInstance, CheckMember } from "./check.ts";
 import type { Checks } from "./checks.ts";
 
@@ -18,7 +18,7 @@ export interface Memoized {
   readonly isClosed: boolean;
   /** The slots that the members read, and the projection that they read in each slot. */
   readonly slots: Int32Array;
-  readonly views: readonly PartViews[];
+  readonly projections: readonly Projection[];
   /** The projected values (for a step: before, then after) for which all members hold and no goal is reached. */
   readonly known: KeySet;
 }
@@ -44,7 +44,7 @@ export interface CheckGroup extends Memoized {
 
 /** The groups that read the same projection of a slot, and the bits of their checks. */
 interface Readers {
-  readonly view: PartViews;
+  readonly projection: Projection;
   bits: number;
   readonly groups: CheckGroup[];
 }
@@ -103,15 +103,15 @@ export class CheckGroups {
       if (joined.length === 0) continue;
       const group = this.#groupOf(joined, old);
       this.all.push(group);
-      group.views.forEach((view, n) => {
-        addReader(readersAt[group.slots[n]], view, group);
+      group.projections.forEach((projection, n) => {
+        addReader(readersAt[group.slots[n]], projection, group);
       });
     }
     this.readersAt = readersAt;
   }
 
   #groupOf(members: readonly Member[], old: ReadonlyMap<string, Memoized>): CheckGroup {
-    const { isClosed, slots, views, known } = this.#memoizedFor(members, old);
+    const { isClosed, slots, projections, known } = this.#memoizedFor(members, old);
     const checks = [...new Set(members.map(({ check }) => check))].map((check): GroupedCheck => {
       const own = members.filter((member) => member.check === check);
       const saves = own.length < members.length && slots.length > 1;
@@ -126,7 +126,7 @@ export class CheckGroups {
     return {
       isClosed,
       slots,
-      views,
+      projections,
       known,
       checks,
       bits,
@@ -139,13 +139,13 @@ export class CheckGroups {
   #memoizedFor(members: readonly Member[], old: ReadonlyMap<string, Memoized>): Memoized {
     const slots = Int32Array.from(new Set(members.flatMap(({ reads }) => reads))).sort();
     const checks = [...new Set(members.map(({ check }) => check))];
-    const views = Array.from(slots, (slot) => this.#checks.reads.projectionOf(checks, slot));
+    const projections = Array.from(slots, (slot) => this.#checks.reads.projectionOf(checks, slot));
     const names = members.map(({ check, instance }) => `${check.ordinal}.${instance.ordinal}`).join();
-    const key = `${views.map(({ positions }, n) => `${slots[n]}:${positions}`).join(";")} ${names}`;
+    const key = `${projections.map(({ positions }, n) => `${slots[n]}:${positions}`).join(";")} ${names}`;
     const memoized = old.get(key) ?? {
       isClosed: this.#checks.reads.isClosed(members),
       slots,
-      views,
+      projections,
       known: new KeySet(Math.max(1, slots.length * (this.#isOfSteps ? 2 : 1))),
     };
     this.#memoized.set(key, memoized);
@@ -153,9 +153,9 @@ export class CheckGroups {
   }
 }
 
-function addReader(all: Readers[], view: PartViews, group: CheckGroup): void {
-  const readers = all.find((one) => one.view === view);
-  if (readers === undefined) all.push({ view, bits: group.bits, groups: [group] });
+function addReader(all: Readers[], projection: Projection, group: CheckGroup): void {
+  const readers = all.find((one) => one.projection === projection);
+  if (readers === undefined) all.push({ projection, bits: group.bits, groups: [group] });
   else {
     readers.bits |= group.bits;
     readers.groups.push(group);

@@ -29,7 +29,7 @@ const ANSWER = { true: -1, false: -2, error: -3 } as const;
 /** Stands for the error of a memoized evaluation. To get the real error, evaluate again. */
 const THREW = new Error("a remembered evaluation threw");
 
-export interface CheckRun {
+export interface CheckEvaluation {
   readonly check: Check;
   readonly instance: CheckInstance;
   readonly before: Int32Array;
@@ -43,7 +43,7 @@ export class Checks {
   readonly reads: ReadSets;
   readonly plain: PlainEvaluations | null;
   /** The audit's hook; see ActionEvaluations.onEvaluation. The states are reused: copy them to keep them. */
-  onEvaluation: ((evaluation: CheckRun) => readonly Read[]) | null = null;
+  onEvaluation: ((evaluation: CheckEvaluation) => readonly Read[]) | null = null;
   /** Called for every observed evaluation, with the `reads` and `listed` of its Recorder. */
   onReads: ((check: Check, reads: readonly Read[], listed: readonly StateVariable[]) => void) | null = null;
   /** Called when a check causes a spec error; see ActionEvaluations.onSpecError. */

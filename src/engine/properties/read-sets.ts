@@ -11,7 +11,7 @@
 import { rangesNotClosed } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { PartStore } from "../parts/part-store.ts";
-import { fieldBit, PartViews, WHOLE } from "../parts/projection.ts";
+import { fieldBit, Projection, WHOLE } from "../parts/projection.ts";
 import { CONTROL, type SharedMemory } from "../store/memory.ts";
 import type { NamedWords } from "../store/savepoint.ts";
 import { type Renaming, swapsOf } from "../symmetry/renamings.ts";
@@ -154,12 +154,12 @@ export class ReadSets {
   }
 
   /** Returns the projection of a slot onto the fields that any of the checks has ever read in its variable. */
-  projectionOf(checks: readonly Check[], slot: number): PartViews {
+  projectionOf(checks: readonly Check[], slot: number): Projection {
     const { tables } = this.#memory;
     const kind = this.#parts.kindAt[slot];
     let read = 0;
     for (const { ordinal } of checks) read |= tables[this.#fieldsAt + ordinal * this.#kindCount + kind];
-    return PartViews.seenBy(this.#parts, kind, read);
+    return Projection.seenBy(this.#parts, kind, read);
   }
 
   /** Records that a step property fails or throws on a stuttering step. No step may skip it from then on. */

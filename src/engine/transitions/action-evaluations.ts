@@ -4,8 +4,8 @@ import type { FaultKind } from "../../spec/faults/kinds.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { Operation } from "../../spec/state/state.ts";
 import { BEYOND, NotDeterministicError } from "../evaluation/decision-tree.ts";
-import type { RunOutcome } from "../evaluation/error-places.ts";
-import { type ActionResult, runAction, storing } from "../evaluation/evaluate-spec.ts";
+import type { ActionOutcome } from "../evaluation/error-places.ts";
+import { type ActionResult, evaluateAction, storing } from "../evaluation/evaluate-spec.ts";
 import type { EvaluationTree } from "../evaluation/evaluation-tree.ts";
 import { type Instance, instancesOf } from "../evaluation/instances.ts";
 import {
@@ -41,7 +41,7 @@ export interface CompiledOutcome {
   readonly argument: unknown;
 }
 
-export interface Run extends Omit<ActionResult<CompiledOutcome>, "boundsHit"> {
+export interface ActionEvaluation extends Omit<ActionResult<CompiledOutcome>, "boundsHit"> {
   /** The bounds that the evaluation hit, as bits. */
   readonly boundsHit: number;
   readonly reads: readonly Read[];
@@ -72,10 +72,15 @@ export class ActionEvaluations {
    * reads that the action makes in renamed states, mapped back to this state.
    */
   onEvaluation:
-    | ((instance: Instance, message: number, ids: Int32Array, evaluation: Run) => readonly Read[])
+    | ((
+        instance: Instance,
+        message: number,
+        ids: Int32Array,
+        evaluation: ActionEvaluation,
+      ) => readonly Read[])
     | null = null;
   /** Called with the action's ordinal for every new observed evaluation. */
-  onReads: ((action: number, evaluation: Run) => void) | null = null;
+  onReads: ((action: number, evaluation: ActionEvaluation) => void) | null = null;
   /** Called when an action causes a spec error. If the hook returns, the search continues to the end of the level. */
   onSpecError: (action: number, error: RuleError) => void = (_, error) => {
     throw error;
@@ -236,7 +241,7 @@ export class ActionEvaluations {
   }
 
   /** Returns the budgets that an evaluation tries to spend, as bits, whether or not they have enough left. */
-  #spentBy({ outcomes }: Run): number {
+  #spentBy({ outcomes }: ActionEvaluation): number {
     let spent = 0;
     for (const { steps } of outcomes)
       for (let n = 0; n < steps.length; n += 2)
@@ -245,12 +250,17 @@ export class ActionEvaluations {
   }
 
   /** Evaluates an instance without memoization: once, or once for each message that it can receive. */
-  runsOf(instance: Instance, ids: Int32Array): Run[] {
+  evaluationsOf(instance: Instance, ids: Int32Array): ActionEvaluation[] {
     return this.messagesFor(instance, ids).map((message) => this.observe(instance, message, ids));
   }
 
   /** Calls the action and records its reads, without memoization. */
-  observe(instance: Instance, message: number, ids: Int32Array, values: ObservedValues = "observed"): Run {
+  observe(
+    instance: Instance,
+    message: number,
+    ids: Int32Array,
+    values: ObservedValues = "observed",
+  ): ActionEvaluation {
     const isReversed = values !== "observed";
     const observed =
       values === "whole, reversed" ? this.values.whole(ids, true) : this.values.observed(ids, isReversed);
@@ -264,7 +274,7 @@ export class ActionEvaluations {
     ids: Int32Array,
     observed: ObservedParts | PartAt,
     isReversed = false,
-  ): Run {
+  ): ActionEvaluation {
     const recorder = new Recorder();
     const { parts } = this;
     const network = message < 0 ? -1 : parts.kindAt[instance.slot];
@@ -274,7 +284,7 @@ export class ActionEvaluations {
         : isReversed
           ? parts.messageReversed(network, message)
           : parts.message(network, message);
-    const evaluation = runAction(instance, received, observed, recorder, (outcome, source) =>
+    const evaluation = evaluateAction(instance, received, observed, recorder, (outcome, source) =>
       this.#compile(instance, outcome, source, ids),
     );
     let boundsHit = 0;
@@ -316,7 +326,7 @@ export class ActionEvaluations {
 
   #compile(
     { action }: Instance,
-    { operations: all, fault, argument }: RunOutcome,
+    { operations: all, fault, argument }: ActionOutcome,
     source: ObservedSource,
     ids: Int32Array,
   ): CompiledOutcome {
@@ -374,7 +384,7 @@ function withoutOverwritten(operations: readonly Operation[]): readonly Operatio
 }
 
 function rowOf(
-  { outcomes, boundsHit, error }: Pick<Run, "outcomes" | "boundsHit" | "error">,
+  { outcomes, boundsHit, error }: Pick<ActionEvaluation, "outcomes" | "boundsHit" | "error">,
   reads: readonly number[],
 ): number[] {
   const rows = [outcomes.length, boundsHit, error === null ? 0 : 1, 0, reads.length, ...reads];

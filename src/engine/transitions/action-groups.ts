@@ -13,7 +13,7 @@ import type { StateVariable } from "../../spec/state/state-variable.ts";
 import { BEYOND } from "../evaluation/decision-tree.ts";
 import { type Instance, instancesOf } from "../evaluation/instances.ts";
 import type { PartStore } from "../parts/part-store.ts";
-import { fieldBit, PartViews } from "../parts/projection.ts";
+import { fieldBit, Projection } from "../parts/projection.ts";
 import { CONTROL, type SharedMemory } from "../store/memory.ts";
 import type { NamedWords } from "../store/savepoint.ts";
 import { DisabledGroups } from "./disabled-groups.ts";
@@ -48,7 +48,7 @@ export interface ActionGroup {
   /** The slots in the key. The number slot + slotCount stands for the head of a channel. */
   readonly key: Int32Array;
   /** By position in the key: the projection of the part, or null for the whole part. */
-  readonly projections: readonly (PartViews | null)[];
+  readonly projections: readonly (Projection | null)[];
   // The next two are sparse, because there can be as many groups as slots and each group reads few slots.
   /** By slot: the mask of the fields in the key; -1 for a whole part. By slot + slotCount: nonzero for a head. */
   readonly known: ReadonlyMap<number, number>;
@@ -161,7 +161,7 @@ export class ActionGroups {
       const fields = Array.from(key, (at) => this.#fieldsReadBy(instances, at, this.#publishedAt));
       const projections = Array.from(key, (at, n) =>
         isByFields && at < this.#slotCount && fields[n] >= 0
-          ? PartViews.seenBy(this.#parts, this.#parts.kindAt[at], fields[n])
+          ? Projection.seenBy(this.#parts, this.#parts.kindAt[at], fields[n])
           : null,
       );
       const whole = new Set<number>();

@@ -3,7 +3,7 @@ import { ROW } from "../evaluation/evaluation-tree.ts";
 import type { Instance } from "../evaluation/instances.ts";
 import type { IgnoredMessages } from "../ignore/ignored.ts";
 import { NOT_POSSIBLE } from "../parts/operations.ts";
-import type { ActionEvaluations, CompiledOutcome, Run } from "./action-evaluations.ts";
+import type { ActionEvaluation, ActionEvaluations, CompiledOutcome } from "./action-evaluations.ts";
 
 /** Number of evaluations that a worker caches together with the arguments of their outcomes. */
 const OBSERVED_MAX = 2 ** 16;
@@ -20,7 +20,7 @@ export class Replay {
   #lastCut = 0;
   readonly #after: Int32Array;
   /** By the position of the evaluation's row in the decision tree. */
-  readonly #observed = new Map<number, Run>();
+  readonly #observed = new Map<number, ActionEvaluation>();
   #observedVersion = -1;
 
   constructor(actions: ActionEvaluations, ignored: IgnoredMessages) {
@@ -37,7 +37,7 @@ export class Replay {
   }
 
   /** Evaluates an instance for each of its messages. This worker caches the results of memoized evaluations. */
-  knownRunsOf(instance: Instance, ids: Int32Array): Run[] {
+  memoizedEvaluationsOf(instance: Instance, ids: Int32Array): ActionEvaluation[] {
     const version = this.#actions.trees.version;
     if (version !== this.#observedVersion || this.#observed.size > OBSERVED_MAX) this.#observed.clear();
     this.#observedVersion = version;
@@ -69,7 +69,7 @@ export class Replay {
   successors(ids: Int32Array): { instance: Instance; outcome: CompiledOutcome; to: Int32Array }[] {
     const found: { instance: Instance; outcome: CompiledOutcome; to: Int32Array }[] = [];
     for (const instance of this.#actions.instances)
-      for (const evaluation of this.#actions.runsOf(instance, ids))
+      for (const evaluation of this.#actions.evaluationsOf(instance, ids))
         for (const outcome of evaluation.outcomes) {
           const to = this.applyTo(outcome.steps, ids);
           if (to !== null) found.push({ instance, outcome, to });

@@ -25,11 +25,11 @@ import { memoizesCalls } from "../../engine/evaluation/recorded-calls.ts";
 import type { SpecErrors } from "../../engine/evaluation/spec-errors.ts";
 import type { Asked } from "../../engine/ignore/ignored.ts";
 import { avalanche } from "../../engine/parts/words.ts";
-import { type CheckRun, Checks } from "../../engine/properties/checks.ts";
+import { type CheckEvaluation, Checks } from "../../engine/properties/checks.ts";
 import { splittingOf } from "../../engine/split/split-model.ts";
 import type { ScalarsetMembers } from "../../engine/symmetry/permutation.ts";
 import { allRenamingsOf, RenamedInstances, Renaming, swapsOf } from "../../engine/symmetry/renamings.ts";
-import type { Run } from "../../engine/transitions/action-evaluations.ts";
+import type { ActionEvaluation } from "../../engine/transitions/action-evaluations.ts";
 import { AsymmetryError, impure, type OrderSite } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { type Id, membersOf, nameOfId } from "../../spec/values/ids.ts";
@@ -135,7 +135,12 @@ export class Audit {
   }
 
   /** Audits an evaluation of an action. Returns further reads that the key of the memoized result must include. */
-  afterRun(instance: Instance, message: number, ids: Int32Array, evaluation: Run): readonly Read[] {
+  afterAction(
+    instance: Instance,
+    message: number,
+    ids: Int32Array,
+    evaluation: ActionEvaluation,
+  ): readonly Read[] {
     if (!this.isActive) return NOTHING;
     const renamed = this.#renamedInstances[instance.action.ordinal];
     return this.#audit(
@@ -145,7 +150,7 @@ export class Audit {
   }
 
   /** Audits an evaluation of a property, premise, constraint or final-state test. Returns further reads, as above. */
-  afterAnswer(evaluation: CheckRun): readonly Read[] {
+  afterAnswer(evaluation: CheckEvaluation): readonly Read[] {
     return this.isActive ? this.#audit(new AuditedAnswer(this.#context, evaluation), readsOrder()) : NOTHING;
   }
 
@@ -161,11 +166,11 @@ export class Audit {
   }
 
   /** Evaluates all actions and checks in one state, and audits each evaluation. */
-  lookAt(ids: Int32Array): void {
+  auditState(ids: Int32Array): void {
     const { checks, transitions } = this.#context;
     for (const instance of transitions.instances)
       for (const message of transitions.messagesFor(instance, ids))
-        this.afterRun(instance, message, ids, transitions.observe(instance, message, ids));
+        this.afterAction(instance, message, ids, transitions.observe(instance, message, ids));
     for (const check of checks.all)
       for (const instance of check.instances) {
         const { answer, reads } = checks.observe(check, instance.bound, ids, ids);
@@ -178,12 +183,12 @@ export class Audit {
    * differs. No renaming is tried, because a trace uses one naming throughout. `expectAnswer` does the same for a
    * check.
    */
-  expectStep(instance: Instance, message: number, ids: Int32Array, evaluation: Run): void {
+  expectStep(instance: Instance, message: number, ids: Int32Array, evaluation: ActionEvaluation): void {
     const renamed = this.#renamedInstances[instance.action.ordinal];
     expectRepeatable(new AuditedAction(this.#context, renamed, instance, message, ids, evaluation));
   }
 
-  expectAnswer(evaluation: CheckRun): void {
+  expectAnswer(evaluation: CheckEvaluation): void {
     expectRepeatable(new AuditedAnswer(this.#context, evaluation));
   }
 

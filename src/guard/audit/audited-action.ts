@@ -6,7 +6,7 @@ import { mapped } from "../../engine/mapped.ts";
 import { avalanche } from "../../engine/parts/words.ts";
 import { KEY_OF_ENTRY } from "../../engine/split/key-reads.ts";
 import type { RenamedInstances, Renaming } from "../../engine/symmetry/renamings.ts";
-import type { ObservedValues, Run } from "../../engine/transitions/action-evaluations.ts";
+import type { ActionEvaluation, ObservedValues } from "../../engine/transitions/action-evaluations.ts";
 import { EvaluationError, IMPURITY, RuleError } from "../../spec/errors.ts";
 import {
   type AuditContext,
@@ -19,13 +19,13 @@ import {
 } from "./audited-evaluation.ts";
 import { NamePattern } from "./name-pattern.ts";
 
-export class AuditedAction implements AuditedEvaluation<Run> {
+export class AuditedAction implements AuditedEvaluation<ActionEvaluation> {
   readonly of: number;
   readonly name: string;
   readonly culprit: string;
   readonly impurity = IMPURITY.action;
   readonly reads: readonly Read[];
-  readonly made: Run;
+  readonly made: ActionEvaluation;
   readonly places: number;
   readonly content: number;
   readonly #context: AuditContext;
@@ -43,7 +43,7 @@ export class AuditedAction implements AuditedEvaluation<Run> {
     instance: Instance,
     message: number,
     ids: Int32Array,
-    evaluation: Run,
+    evaluation: ActionEvaluation,
   ) {
     const { parts } = context;
     this.#context = context;
@@ -96,7 +96,7 @@ export class AuditedAction implements AuditedEvaluation<Run> {
     return this.#effectOf(this.#again("whole, reversed")) === this.#effect;
   }
 
-  #again(values: ObservedValues): Run {
+  #again(values: ObservedValues): ActionEvaluation {
     return this.#context.transitions.observe(this.#instance, this.#message, this.#ids, values);
   }
 
@@ -104,7 +104,7 @@ export class AuditedAction implements AuditedEvaluation<Run> {
    * Describes the effect of an evaluation on this state, as the new part in each changed slot. Operations cannot be
    * compared here: an evaluation on whole values writes whole records, while an observed one writes fields.
    */
-  #effectOf({ outcomes, boundsHit, error }: Run): string {
+  #effectOf({ outcomes, boundsHit, error }: ActionEvaluation): string {
     const { parts } = this.#context;
     const ids = this.#ids;
     const texts = mapped(outcomes, ({ steps, fault }) => {
@@ -123,7 +123,7 @@ export class AuditedAction implements AuditedEvaluation<Run> {
     return `${boundsHit} ${error === null} ${texts.sort().join(";")}`;
   }
 
-  under(renaming: Renaming): RenamedEvaluation<Run> {
+  under(renaming: Renaming): RenamedEvaluation<ActionEvaluation> {
     const { parts, transitions, renamedStates } = this.#context;
     const instance = this.#instanceUnder(renaming);
     const { slot } = this.#instance;
@@ -164,7 +164,7 @@ export class AuditedAction implements AuditedEvaluation<Run> {
    * Describes the memoized result of an evaluation in the state `ids`, renamed unless `renaming` is null. It lists
    * operations, because the cache also applies them to parts that the evaluation did not read.
    */
-  #describe(evaluation: Run, ids: Int32Array, renaming: Renaming | null): string {
+  #describe(evaluation: ActionEvaluation, ids: Int32Array, renaming: Renaming | null): string {
     const { boundsHit, error, bounded } = evaluation;
     const refused = mapped(bounded, (argument) => this.#processUnder(argument, renaming)).sort();
     return `${boundsHit} ${error === null} ${refused.join()} ${this.#outcomesUnder([evaluation], ids, renaming)}`;
@@ -178,7 +178,11 @@ export class AuditedAction implements AuditedEvaluation<Run> {
     return this.#context.parts.encodeRenamed(boundValue(given), renaming).join();
   }
 
-  #outcomesUnder(evaluations: readonly Run[], ids: Int32Array, renaming: Renaming | null): string {
+  #outcomesUnder(
+    evaluations: readonly ActionEvaluation[],
+    ids: Int32Array,
+    renaming: Renaming | null,
+  ): string {
     const texts = evaluations.flatMap(({ outcomes, readsOrder }) =>
       mapped(
         outcomes,
@@ -260,7 +264,7 @@ export class AuditedAction implements AuditedEvaluation<Run> {
   #wholeIn(ids: Int32Array, renaming: Renaming): Whole {
     const { transitions } = this.#context;
     const instances = transitions.instances.filter(({ action }) => action === this.#instance.action);
-    const evaluations = instances.flatMap((instance) => transitions.runsOf(instance, ids));
+    const evaluations = instances.flatMap((instance) => transitions.evaluationsOf(instance, ids));
     // The set of evaluations depends on the messages of each link, or the members of each bucket.
     const links = instances
       .filter(({ slot }) => slot >= 0)

@@ -2,7 +2,7 @@
 
 import type { Read } from "../../engine/evaluation/observe.ts";
 import { avalanche } from "../../engine/parts/words.ts";
-import type { CheckAnswer, CheckRun } from "../../engine/properties/checks.ts";
+import type { CheckAnswer, CheckEvaluation } from "../../engine/properties/checks.ts";
 import type { Renaming } from "../../engine/symmetry/renamings.ts";
 import { IMPURITY } from "../../spec/errors.ts";
 import { isTemporal } from "../../spec/model/definitions.ts";
@@ -26,11 +26,11 @@ export class AuditedAnswer implements AuditedEvaluation<CheckAnswer> {
   readonly places: number;
   readonly content: number;
   readonly #context: AuditContext;
-  readonly #evaluation: CheckRun;
+  readonly #evaluation: CheckEvaluation;
   #states: readonly [Int32Array, Int32Array];
   #read: Inputs | null = null;
 
-  constructor(context: AuditContext, evaluation: CheckRun) {
+  constructor(context: AuditContext, evaluation: CheckEvaluation) {
     const { check, reads, before, after, answer } = evaluation;
     this.#context = context;
     this.#evaluation = evaluation;

@@ -8,7 +8,7 @@
  */
 import type { Read } from "../../engine/evaluation/observe.ts";
 import type { PartStore } from "../../engine/parts/part-store.ts";
-import { PartViews } from "../../engine/parts/projection.ts";
+import { Projection } from "../../engine/parts/projection.ts";
 import type { Permutation } from "../../engine/symmetry/permutation.ts";
 import { locateMessage } from "../../spec/state/messages.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
@@ -29,7 +29,7 @@ export class ChosenValues {
   readonly #swaps: readonly Permutation[];
   /** The variables whose stored values have been closed under renaming. */
   readonly #closed = new Set<number>();
-  readonly #projections = new Map<string, PartViews>();
+  readonly #projections = new Map<string, Projection>();
 
   /** `swaps` generate all renamings. */
   constructor(variables: readonly StateVariable[], parts: PartStore, swaps: readonly Permutation[]) {
@@ -88,11 +88,11 @@ export class ChosenValues {
   }
 
   /** Returns the projections of a variable's parts onto the fields in the bit mask `seen`. */
-  projectionsOf(kind: number, seen: number): PartViews {
+  projectionsOf(kind: number, seen: number): Projection {
     const key = `${kind} ${seen}`;
     let projections = this.#projections.get(key);
     if (projections === undefined) {
-      projections = PartViews.seenBy(this.#parts, kind, seen);
+      projections = Projection.seenBy(this.#parts, kind, seen);
       this.#projections.set(key, projections);
     }
     return projections;

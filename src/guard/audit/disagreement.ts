@@ -23,6 +23,6 @@ const ALL = { isChosen: () => true, isSample: false };
  */
 export function settle(disagreement: Disagreement, context: AuditContext, specErrors: SpecErrors): void {
   const renamings = auditRenamings(context.model, context.parts.names);
-  new Audit(context, renamings, ALL, specErrors).lookAt(disagreement.ids);
+  new Audit(context, renamings, ALL, specErrors).auditState(disagreement.ids);
   if (specErrors.first === null) throw new DisagreementError(disagreement);
 }

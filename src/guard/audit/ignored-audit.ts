@@ -23,7 +23,7 @@ import type { IgnoredMessages } from "../../engine/ignore/ignored.ts";
 import type { PartStore } from "../../engine/parts/part-store.ts";
 import type { Findings } from "../../engine/properties/findings.ts";
 import { type Renaming, swapsOf } from "../../engine/symmetry/renamings.ts";
-import type { Run } from "../../engine/transitions/action-evaluations.ts";
+import type { ActionEvaluation } from "../../engine/transitions/action-evaluations.ts";
 import type { Transitions } from "../../engine/transitions/transitions.ts";
 import { RuleError } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model/model.ts";
@@ -117,41 +117,46 @@ export class IgnoredAudit {
     if (before !== after) changes.set(key, { before, after, action });
     if (!this.#isPersisted) return;
     const by = this.#model.actions.findIndex(({ name }) => name === action);
-    this.#parts.keepNote([slot, before, after, by]);
+    this.#parts.saveNote([slot, before, after, by]);
   }
 
   /** Notes a network that an action reads. All workers need the note, so it is stored among the parts. */
   #noteNetwork(network: number): void {
     if (this.#lookedInto.has(network)) return;
     this.#lookedInto.add(network);
-    this.#parts.keepNote([NOTE.network, network]);
+    this.#parts.saveNote([NOTE.network, network]);
   }
 
   /** Notes messages that an outcome sends with `sendOnce` while it also does something else. */
-  #noteSentOnce(steps: Run["outcomes"][number]["steps"]): void {
+  #noteSentOnce(steps: ActionEvaluation["outcomes"][number]["steps"]): void {
     for (let n = 0; n < steps.length; n += 2) {
       const [slot, operation] = [steps[n], steps[n + 1]];
       if (operation < 0 || this.#ignored.receiverAt[slot] < 0 || this.#sentOnce.has(operation)) continue;
       const message = this.#parts.operations.messageSentOnce(operation);
       if (message < 0) continue;
       this.#sentOnce.add(operation);
-      this.#parts.keepNote([NOTE.sentOnce, this.#parts.kindAt[slot], message]);
+      this.#parts.saveNote([NOTE.sentOnce, this.#parts.kindAt[slot], message]);
     }
   }
 
   #noteState(ids: Int32Array): void {
     if (this.#state !== null) return;
     this.#state = ids.slice();
-    if (this.#isPersisted) this.#parts.keepNote([NOTE.state, ...ids]);
+    if (this.#isPersisted) this.#parts.saveNote([NOTE.state, ...ids]);
   }
 
-  noteRun(instance: Look["instance"], message: number, ids: Int32Array, evaluation: Run): void {
+  noteEvaluation(
+    instance: Look["instance"],
+    message: number,
+    ids: Int32Array,
+    evaluation: ActionEvaluation,
+  ): void {
     if (!isOfFaults(instance))
       for (const { slot } of evaluation.reads)
         if (this.#ignored.receiverAt[slot] >= 0) this.#noteNetwork(this.#parts.kindAt[slot]);
     for (const { steps } of evaluation.outcomes) if (steps.length > 2) this.#noteSentOnce(steps);
     if (this.#looks.note(instance, message, ids, evaluation) && this.#isPersisted)
-      this.#parts.keepNote([NOTE.look, instance.ordinal, message, ...ids]);
+      this.#parts.saveNote([NOTE.look, instance.ordinal, message, ...ids]);
   }
 
   /** Loads the notes from the checkpoint that this process has restored. */

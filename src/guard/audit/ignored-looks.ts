@@ -13,7 +13,7 @@ import type { Instance } from "../../engine/evaluation/instances.ts";
 import type { Read } from "../../engine/evaluation/observe.ts";
 import type { IgnoredMessages } from "../../engine/ignore/ignored.ts";
 import type { PartStore } from "../../engine/parts/part-store.ts";
-import type { Run } from "../../engine/transitions/action-evaluations.ts";
+import type { ActionEvaluation } from "../../engine/transitions/action-evaluations.ts";
 import type { Transitions } from "../../engine/transitions/transitions.ts";
 import type { Channel, Mailbox } from "../../spec/state/state-variable.ts";
 import { uncertainLink } from "../../spec/state/uncertain-link.ts";
@@ -57,7 +57,7 @@ interface Attempt extends Choice {
   readonly instance: Instance;
   readonly message: number;
   /** The evaluation in the same state without further messages. */
-  readonly evaluation: Run;
+  readonly evaluation: ActionEvaluation;
   /** Returns the further messages that a link may hold. If null, a link may hold any. */
   readonly others: ((link: number) => readonly unknown[]) | null;
   count: number;
@@ -83,7 +83,7 @@ export class IgnoredLooks {
   }
 
   /** Notes an evaluation of an action. Returns whether it must be tried at the end. */
-  note(instance: Instance, message: number, ids: Int32Array, evaluation: Run): boolean {
+  note(instance: Instance, message: number, ids: Int32Array, evaluation: ActionEvaluation): boolean {
     if (isOfFaults(instance)) return false;
     const { receiverAt } = this.#ignored;
     const looks = evaluation.reads.some(({ slot }) => receiverAt[slot] >= 0);
@@ -94,7 +94,11 @@ export class IgnoredLooks {
     return true;
   }
 
-  #attempt({ instance, message, ids }: Look, evaluation: Run, others: Attempt["others"]): Attempt {
+  #attempt(
+    { instance, message, ids }: Look,
+    evaluation: ActionEvaluation,
+    others: Attempt["others"],
+  ): Attempt {
     const chosen = new Map<number, number>();
     for (const read of evaluation.reads)
       chosen.set(read.slot, (chosen.get(read.slot) ?? 0) | this.#values.lookedAt(read, ids));
@@ -102,7 +106,10 @@ export class IgnoredLooks {
   }
 
   /** Returns the messages, other than the received one, that are removed by outcomes that also do something else. */
-  #takenBy({ outcomes }: Run, received: number): { readonly link: number; readonly message: number }[] {
+  #takenBy(
+    { outcomes }: ActionEvaluation,
+    received: number,
+  ): { readonly link: number; readonly message: number }[] {
     return outcomes.flatMap(({ steps }) => {
       const taken: { link: number; message: number }[] = [];
       for (let n = 0; n < steps.length; n += 2) {
@@ -183,7 +190,7 @@ export class IgnoredLooks {
   #evaluateWith(
     { instance, message, ids, others }: Attempt,
     answers: { isYes: boolean; because: unknown }[],
-  ): { readonly made: Run | null; readonly isKnown: boolean } {
+  ): { readonly made: ActionEvaluation | null; readonly isKnown: boolean } {
     let asked = 0;
     let isKnown = true;
     const doubts = {
@@ -222,6 +229,6 @@ export function isOfFaults({ action }: Instance): boolean {
 }
 
 /** Describes the outcomes of an evaluation, for comparison. */
-function describeOutcomes({ outcomes }: Run): string[] {
+function describeOutcomes({ outcomes }: ActionEvaluation): string[] {
   return outcomes.map(({ steps, fault }) => `${fault} ${steps.join()}`);
 }

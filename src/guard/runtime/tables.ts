@@ -4,7 +4,7 @@
  * natively.
  */
 import { hash } from "immutable";
-import { holdsView } from "../../engine/evaluation/record-proxy.ts";
+import { holdsProxy } from "../../engine/evaluation/record-proxy.ts";
 import { type Attempt, currentAttempt, identical, isValue } from "../../engine/identity/comparisons.ts";
 import { isPlainObject, isValueObject } from "../../spec/values/value.ts";
 import { refuseLookalikes } from "./literals.ts";
@@ -16,7 +16,7 @@ class Keys {
   #unhashed: object[] = [];
 
   add(key: object): void {
-    if (holdsView(key)) this.#unhashed.push(key);
+    if (holdsProxy(key)) this.#unhashed.push(key);
     else this.#byHash.set(hash(key), [...(this.#byHash.get(hash(key)) ?? []), key]);
   }
 
@@ -25,7 +25,7 @@ class Keys {
   }
 
   candidatesFor(key: object): object[] {
-    const hashed = holdsView(key) ? [...this.#byHash.values()].flat() : (this.#byHash.get(hash(key)) ?? []);
+    const hashed = holdsProxy(key) ? [...this.#byHash.values()].flat() : (this.#byHash.get(hash(key)) ?? []);
     return [...hashed, ...this.#unhashed];
   }
 }

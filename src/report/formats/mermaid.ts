@@ -5,7 +5,7 @@
  */
 import type { TraceStep, Violation } from "../../walk/trace.ts";
 import { formatMessage } from "../itf.ts";
-import { fairRows, goesOn, repeats } from "../lasso.ts";
+import { fairRows, loopText, repeats } from "../lasso.ts";
 import { plural, truncated } from "../layout.ts";
 import { fateOf, followMessages, type MessageCopy, type MessageFate } from "../messages.ts";
 import { printable } from "../printable.ts";
@@ -146,7 +146,7 @@ class Diagram {
   #titles(): string[] {
     const { ending, ...violation } = this.#violation;
     const title = shortTitle(violation, this.#run);
-    return ending === undefined ? [title] : [title, goesOn(ending, violation.trace.length - 1)];
+    return ending === undefined ? [title] : [title, loopText(ending, violation.trace.length - 1)];
   }
 
   #arrow(indent: string, copy: MessageCopy, arrow: string, label: string): void {

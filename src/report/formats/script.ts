@@ -3,7 +3,7 @@
  * docs/SCENARIOS.md describes the format. While `version` is 1, fields may be added but never changed.
  */
 import type { Itf, ItfState, TraceStep, Violation } from "../../walk/trace.ts";
-import { listChangesIn, untoldChanges } from "../changes.ts";
+import { changesBesideMessages, listChangesIn } from "../changes.ts";
 import { claimOf } from "../claim.ts";
 import { MESSAGE_WORDS, mapEntries, ownerText, same } from "../itf.ts";
 import type { RunInfo } from "../run-info.ts";
@@ -34,7 +34,7 @@ export function scriptFile(run: RunInfo, violation: Violation): string {
 }
 
 function stepLine(step: TraceStep, before: TraceStep, run: RunInfo, nodes: ReadonlySet<string>): object {
-  const lists = listChangesIn(untoldChanges(before.state, step.state, run.networks, step));
+  const lists = listChangesIn(changesBesideMessages(before.state, step.state, run.networks, step));
   return {
     step: step.step,
     action: step.actionName,
@@ -43,7 +43,7 @@ function stepLine(step: TraceStep, before: TraceStep, run: RunInfo, nodes: Reado
     node: nodeOf(step, nodes),
     fault: step.fault,
     ...Object.fromEntries(MESSAGE_WORDS.map((word) => [word, step[word]])),
-    changed: byPath(untoldChanges(before.state, step.state, run.networks, step, true)),
+    changed: byPath(changesBesideMessages(before.state, step.state, run.networks, step, true)),
     ...(Object.keys(lists).length === 0 ? {} : { lists }),
     after: changedParts(before.state, step.state, run),
   };

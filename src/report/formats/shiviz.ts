@@ -8,7 +8,7 @@
  * Discarding a message unread orders nothing, and neither does reading another node's variables, as abstract specs do.
  */
 import type { Itf, TraceStep, Violation } from "../../walk/trace.ts";
-import { untoldChanges } from "../changes.ts";
+import { changesBesideMessages } from "../changes.ts";
 import { format, formatMessage, mapEntries, same, tupleItems } from "../itf.ts";
 import { afterLast } from "../lasso.ts";
 import { followMessages, isTransport, type MessageCopy } from "../messages.ts";
@@ -129,7 +129,7 @@ function eventText(run: RunInfo, trace: readonly TraceStep[], number: number): s
   const step = trace[number];
   const sent = step.sent.map(({ message, from, to }) => `sent ${formatMessage(message, from, to)} to ${to}`);
   const changes = inNotation(run, () =>
-    untoldChanges(trace[number - 1].state, step.state, run.networks, step)
+    changesBesideMessages(trace[number - 1].state, step.state, run.networks, step)
       .filter(({ path }) => !run.budgets.includes(path))
       .map((change) => `${change.path}: ${changeText(change)}`),
   );

@@ -1,6 +1,6 @@
 /** Short texts about the steps of a trace, for tables, diagrams and SARIF code flows. */
 import type { ReadValue, TraceMessage, TraceStep, Violation } from "../../walk/trace.ts";
-import { untoldChanges } from "../changes.ts";
+import { changesBesideMessages } from "../changes.ts";
 import { format, formatMessage } from "../itf.ts";
 import { inNotation } from "../notation.ts";
 import type { RunInfo } from "../run-info.ts";
@@ -21,7 +21,7 @@ export function changeSummaries(
 ): ChangeSummary[] {
   if (before === undefined) return [];
   return inNotation(run, () =>
-    untoldChanges(before.state, step.state, run.networks, step).map((change) => ({
+    changesBesideMessages(before.state, step.state, run.networks, step).map((change) => ({
       path: change.path,
       text: changeText(change),
     })),

@@ -4,7 +4,7 @@
  */
 import type { BoundResult, PropertyResult, SearchResult } from "../../search/result.ts";
 import type { Violation } from "../../walk/trace.ts";
-import { goesOn, isTemporal } from "../lasso.ts";
+import { isTemporal, loopText } from "../lasso.ts";
 import { bytes, capital, columns, duration, grouped, hang, listed, plural, unbroken } from "../layout.ts";
 import { logLine } from "../printable.ts";
 import {
@@ -284,7 +284,7 @@ function violationsInWords(violations: readonly Violation[], properties: readonl
     const steps = violation.trace.length - 1;
     const { ending } = violation;
     if (ending !== undefined)
-      return `${KIND_IN_WORDS[violation.kind](violation)}, as ${goesOn(ending, steps)}`;
+      return `${KIND_IN_WORDS[violation.kind](violation)}, as ${loopText(ending, steps)}`;
     const length = steps < 0 ? "" : ` after ${plural(steps, "step")}`;
     const thrown = violation.message === "" ? "" : `: ${unbroken(violation.message).replace(/\.$/, "")}`;
     return `${KIND_IN_WORDS[violation.kind](violation)}${length}${thrown}`;

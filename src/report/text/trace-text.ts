@@ -8,7 +8,7 @@ import type {
   TraceStep,
   Violation,
 } from "../../walk/trace.ts";
-import { type Change, isSetChange, itemTexts, staysInNetwork, untoldChanges } from "../changes.ts";
+import { type Change, changesBesideMessages, isSetChange, itemTexts, staysInNetwork } from "../changes.ts";
 import {
   format,
   formatMessage,
@@ -18,7 +18,7 @@ import {
   ownerText,
   setMembers,
 } from "../itf.ts";
-import { afterLast, fairRows, goesOn, NOTHING_MUST_HAPPEN, repeats } from "../lasso.ts";
+import { afterLast, fairRows, loopText, NOTHING_MUST_HAPPEN, repeats } from "../lasso.ts";
 import { capital, columns, hang, hangProse, listed, plural } from "../layout.ts";
 import { inNotation, notation } from "../notation.ts";
 import type { RunInfo } from "../run-info.ts";
@@ -135,7 +135,7 @@ export function headline(violation: Violation): string {
     case "step":
       return `Step property ${which} is violated${steps > 0 ? ` by step ${steps}` : ""}${place}`;
     case "temporal":
-      return `Temporal property ${which} is violated${ending === undefined ? "" : `: ${goesOn(ending, steps)}`}${place}`;
+      return `Temporal property ${which} is violated${ending === undefined ? "" : `: ${loopText(ending, steps)}`}${place}`;
     case "deadlock":
       return `Deadlock${when}: no action is enabled${notation() === undefined ? ", and the state is not declared final" : ""}`;
     case "assertion":
@@ -227,7 +227,7 @@ export function effectRows(
       return [word, `${messageText(message, networks)}${stays ? "  (stays in the network)" : ""}`];
     }),
   );
-  const changes = untoldChanges(before.state, step.state, networks, step);
+  const changes = changesBesideMessages(before.state, step.state, networks, step);
   return { messages, changes: changes.map((change) => [change.path, changeText(change)]) };
 }
 

@@ -59,7 +59,7 @@ export class AuditHooks {
     const audit = new Audit(this.#context(), renamings, this.#plan, specErrors);
     this.audit = audit;
     transitions.onEvaluation = (instance, message, ids, evaluation) =>
-      audit.afterRun(instance, message, ids, evaluation);
+      audit.afterAction(instance, message, ids, evaluation);
     transitions.onAppend = (...append) => audit.afterAppend(...append);
     checks.onEvaluation = (evaluation) => audit.afterAnswer(evaluation);
     engine.ignored.onAsked = (asked) => audit.afterIgnoring(asked);
@@ -73,8 +73,8 @@ export class AuditHooks {
     this.#ignored = ignored;
     transitions.onChange = (...change) => ignored.note(...change);
     transitions.onEvaluation = (instance, message, ids, evaluation) => {
-      if (audit.isActive) ignored.noteRun(instance, message, ids, evaluation);
-      return audit.afterRun(instance, message, ids, evaluation);
+      if (audit.isActive) ignored.noteEvaluation(instance, message, ids, evaluation);
+      return audit.afterAction(instance, message, ids, evaluation);
     };
   }
 

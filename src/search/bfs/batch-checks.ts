@@ -146,10 +146,10 @@ export class BatchChecks {
         difference &= ~(mask << shift);
         const readers = groups.readersAt[at];
         for (let r = 0; r < readers.length; r++) {
-          const { view, bits, groups: reading } = readers[r];
+          const { projection, bits, groups: reading } = readers[r];
           if (
             (bits & concerned) === 0 ||
-            view.of((before >> shift) & mask) === view.of((after >> shift) & mask)
+            projection.of((before >> shift) & mask) === projection.of((after >> shift) & mask)
           )
             continue;
           for (let g = 0; g < reading.length; g++) {

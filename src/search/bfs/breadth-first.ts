@@ -112,7 +112,8 @@ export class BreadthFirst implements Pass {
   /** Faults need not happen. Without them the state would be a deadlock, unless a bound or a budget blocks a step. */
   onFaultsAlone(ids: Int32Array, boundsHit: number): void {
     if (!this.#deadlock || this.#checks.isFinal(ids)) return;
-    if (boundsHit === 0 || this.#engine.transitions.replay.cutBy(ids, boundsHit) !== "bounds") this.#faultTerminal++;
+    if (boundsHit === 0 || this.#engine.transitions.replay.cutBy(ids, boundsHit) !== "bounds")
+      this.#faultTerminal++;
   }
 
   onStuttering(ids: Int32Array): void {

@@ -1,8 +1,8 @@
 import type { Engine } from "../../engine/engine.ts";
 import {
+  evaluateInitializer,
   initialPart,
   refusedInitially,
-  runInitializer,
   storing,
 } from "../../engine/evaluation/evaluate-spec.ts";
 import type { PartStore } from "../../engine/parts/part-store.ts";
@@ -79,7 +79,7 @@ function initialized(
 ): Int32Array[] {
   const partAt = (at: number): unknown =>
     reversed ? parts.valueReversed(parts.kindAt[at], ids[at]) : parts.value(parts.kindAt[at], ids[at]);
-  return runInitializer(make, partAt, (operations) => {
+  return evaluateInitializer(make, partAt, (operations) => {
     const made = ids.slice();
     for (const operation of operations) {
       const { slot, kind, code, operand } = operation;

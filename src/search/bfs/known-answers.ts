@@ -22,7 +22,7 @@ export class KnownAnswers {
   }
 
   /** Adds the look-up for successor `k`, or for the step to it. */
-  add({ slots, views, isClosed, known }: Memoized, k: number, isOfStep: boolean): void {
+  add({ slots, projections, isClosed, known }: Memoized, k: number, isOfStep: boolean): void {
     const { parentValues, parentOf, words, values, table } = this.#space;
     const { wordCount, valueCount, wordOf, shiftOf, maskOf } = table;
     const keys = this.#keys;
@@ -33,12 +33,12 @@ export class KnownAnswers {
     const base = k * (isCanonical ? valueCount : wordCount);
     for (let n = 0; n < length; n++) {
       const at = slots[n];
-      keys[first + n] = views[n].of((seen[base + wordOf[at]] >> shiftOf[at]) & maskOf[at]);
+      keys[first + n] = projections[n].of((seen[base + wordOf[at]] >> shiftOf[at]) & maskOf[at]);
     }
     for (let n = 0; isOfStep && n < length; n++) {
       const at = slots[n];
       const word = parentValues[parentOf[k] * valueCount + wordOf[at]];
-      keys[first + length + n] = views[n].of((word >> shiftOf[at]) & maskOf[at]);
+      keys[first + length + n] = projections[n].of((word >> shiftOf[at]) & maskOf[at]);
     }
     this.#sets[this.count] = known;
     this.#hashes[this.count++] = known.hashOf(keys, first);

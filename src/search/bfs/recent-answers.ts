@@ -35,9 +35,9 @@ export class RecentAnswers {
   }
 
   /** Returns a new tag and three (word, mask) pairs, or null for no caching. A step's first pair is of its source. */
-  #packed({ slots, views }: CheckGroup, isOfSteps: boolean): Int32Array | null {
+  #packed({ slots, projections }: CheckGroup, isOfSteps: boolean): Int32Array | null {
     const { wordOf, shiftOf, maskOf } = this.#space.table;
-    if (slots.length > VIEWED_MAX && views.some(({ positions }) => positions !== null)) return null;
+    if (slots.length > VIEWED_MAX && projections.some(({ positions }) => positions !== null)) return null;
     const masks = new Map<number, number>();
     for (const at of slots) masks.set(wordOf[at], (masks.get(wordOf[at]) ?? 0) | (maskOf[at] << shiftOf[at]));
     if (masks.size > (isOfSteps ? 1 : WORDS)) return null;

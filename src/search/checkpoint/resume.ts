@@ -41,7 +41,7 @@ export function resume(context: WorkerContext, schema: CheckpointSchema, checkpo
     if (context.temporal.isDueEarly(options)) context.enter(PHASE.fairScc);
     else if (mustEndLevels(context)) context.enter(endLevels(context));
     else endIfSlow(context, control[CONTROL.depth]);
-  } else for (const state of putOff) context.engine.space.postponed.push(state);
+  } else for (const state of putOff) context.engine.space.deferred.push(state);
 }
 
 /**
@@ -51,7 +51,7 @@ export function resume(context: WorkerContext, schema: CheckpointSchema, checkpo
 function restoreEngine(context: WorkerContext, schema: CheckpointSchema, checkpoint: Checkpoint): void {
   const { engine, control } = context;
   restore(engine, schema, checkpoint);
-  engine.forgetRuns();
+  engine.clearEvaluations();
   limitStates(context);
   context.audit.restore();
   // From now on the cache keys include every slot that was ever read.

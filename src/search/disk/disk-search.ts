@@ -51,7 +51,7 @@ export class DiskSearch {
   /** Writes the states that no file has yet: successors, unexpanded states and, the first time, all known states. */
   write(): void {
     const { control, levels, marks } = this.#disk.memory;
-    const { postponed, table } = this.#disk.space;
+    const { deferred, table } = this.#disk.space;
     const disk = this.#disk;
     const { files } = disk;
     const start = control[CONTROL.levelStart];
@@ -63,7 +63,7 @@ export class DiskSearch {
     const count = end - start;
     marks.fill(0, start + Math.floor((count * rank) / size), start + Math.floor((count * (rank + 1)) / size));
     this.#disk.barrier.meet(() => {});
-    for (const given of postponed.splice(0)) marks[given < 0 ? ~given : given] = DEFERRED;
+    for (const given of deferred.splice(0)) marks[given < 0 ? ~given : given] = DEFERRED;
     this.#disk.barrier.meet(() => {
       const hasRest = next < end || marks.subarray(start, end).includes(DEFERRED);
       if (!disk.isOn) {

@@ -10,7 +10,7 @@
 import type { Engine } from "../../engine/engine.ts";
 import { boundValue, type Instance } from "../../engine/evaluation/instances.ts";
 import { EMPTY_LINK } from "../../engine/parts/part-values.ts";
-import { type Check } from "../../engine/properties/check.ts";
+import type { Check } from "../../engine/properties/check.ts";
 import { FOUND } from "../../engine/properties/checks.ts";
 import type { Permutation } from "../../engine/symmetry/permutation.ts";
 import { RenamedInstances } from "../../engine/symmetry/renamings.ts";
@@ -80,7 +80,7 @@ export class FairSteps {
     for (const instance of this.#engine.transitions.instances) {
       if (instance.slot >= 0 && ids[instance.slot] === EMPTY_LINK) continue;
       const { name, ordinal } = instance.action;
-      for (const evaluation of this.#engine.transitions.replay.knownRunsOf(instance, ids)) {
+      for (const evaluation of this.#engine.transitions.replay.memoizedEvaluationsOf(instance, ids)) {
         if (evaluation.isRangeBounded && this.#fairness[ordinal] !== null)
           throw new RuleError(
             `action ${name}: a range of it asks for a bound, so that it is not known who is refused; ask in the action, which is fair`,
@@ -90,7 +90,8 @@ export class FairSteps {
           const process = outcome.fault === null ? this.#processOf(instance, outcome.argument) : NOT_FAIR;
           const to = this.#engine.transitions.replay.applyTo(outcome.steps, ids);
           if (to === null) {
-            const by = process === NOT_FAIR ? 0 : this.#engine.transitions.replay.refusalOf(outcome.steps, ids);
+            const by =
+              process === NOT_FAIR ? 0 : this.#engine.transitions.replay.refusalOf(outcome.steps, ids);
             if (by !== 0) refuse(process, by);
           } else if (to.some((part, at) => part !== ids[at])) {
             if (this.#isInside(to)) {

@@ -9,14 +9,14 @@
  */
 
 import type { Engine } from "../../engine/engine.ts";
-import { ask, runAction } from "../../engine/evaluation/evaluate-spec.ts";
+import { ask, evaluateAction } from "../../engine/evaluation/evaluate-spec.ts";
 import { boundValue, type Instance, messagesFor } from "../../engine/evaluation/instances.ts";
 import { type PartAt, partsOf, type Read, Recorder } from "../../engine/evaluation/observe.ts";
 import { compareBytes } from "../../engine/parts/codec.ts";
 import type { Check } from "../../engine/properties/check.ts";
 import type { Checks } from "../../engine/properties/checks.ts";
 import type { Finding } from "../../engine/properties/findings.ts";
-import type { CompiledOutcome, Run } from "../../engine/transitions/action-evaluations.ts";
+import type { ActionEvaluation, CompiledOutcome } from "../../engine/transitions/action-evaluations.ts";
 import type { Audit } from "../../guard/audit/audit.ts";
 import { callSite } from "../../spec/call-site.ts";
 import { AssertionFailure, AsymmetryError, IMPURITY, impure, RuleError } from "../../spec/errors.ts";
@@ -251,7 +251,7 @@ function sameStep(context: TraceContext, ids: Int32Array, step: Step): Step | nu
   const { parts, transitions } = context;
   const argument = argumentBytes(parts, step.instance, step.outcome);
   const found = transitions
-    .runsOf(step.instance, ids)
+    .evaluationsOf(step.instance, ids)
     .flatMap(({ outcomes }) => outcomes)
     .filter((outcome) => compareBytes(argumentBytes(parts, step.instance, outcome), argument) === 0);
   const isSame = ({ steps }: CompiledOutcome): boolean => steps.join() === step.outcome.steps.join();
@@ -271,7 +271,7 @@ function endsSo({ kind, action }: Finding, { transitions, checks }: TraceContext
   return transitions.instances.some(
     (instance) =>
       instance.action.ordinal === action &&
-      transitions.runsOf(instance, ids).some(({ error }) => error !== null),
+      transitions.evaluationsOf(instance, ids).some(({ error }) => error !== null),
   );
 }
 
@@ -386,7 +386,7 @@ function why(finding: Finding, context: TraceContext, stepper: Stepper, { start,
       if (instance.action.ordinal !== finding.action) continue;
       for (const evaluation of values.isSplit
         ? wholeEvaluations(instance, values.whole(after))
-        : context.transitions.runsOf(instance, after)) {
+        : context.transitions.evaluationsOf(instance, after)) {
         if (evaluation.error === null) continue;
         const called = callText(instance, evaluation.argument);
         const failure = { instance, argument: evaluation.argument };
@@ -418,10 +418,13 @@ function why(finding: Finding, context: TraceContext, stepper: Stepper, { start,
 }
 
 /** Evaluates an action on unsplit values, because a trace names the declared variables and not their pieces. */
-function wholeEvaluations(instance: Instance, partAt: PartAt): Pick<Run, "error" | "argument" | "reads">[] {
+function wholeEvaluations(
+  instance: Instance,
+  partAt: PartAt,
+): Pick<ActionEvaluation, "error" | "argument" | "reads">[] {
   return messagesFor(instance, partAt).map((message) => {
     const recorder = new Recorder();
-    return { ...runAction(instance, message, partsOf(partAt), recorder), reads: recorder.reads };
+    return { ...evaluateAction(instance, message, partsOf(partAt), recorder), reads: recorder.reads };
   });
 }
 

@@ -119,7 +119,7 @@ export function addIgnore(model: Declarations, kind: StateVariable, by: StateVar
   if (by?.role !== "perNode" || by.owners[0] !== kind.owners[1])
     throw new SpecError(`m.ignore(${kind.name}) needs a variable of the nodes that receive its messages`);
   if (typeof test !== "function") throw new SpecError(`m.ignore(${kind.name}) needs a function`);
-  if (kind.rules.order === "none" && kind.rules.memoizes)
+  if (kind.rules.order === "none" && kind.rules.retainsDelivered)
     throw new SpecError(
       `${kind.name}: a ${kind.network} remembers what was sent; nothing on it can be ignored`,
     );

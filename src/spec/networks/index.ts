@@ -14,7 +14,7 @@ interface CommonRules {
 export interface UnorderedRules extends CommonRules {
   readonly order: "none";
   /** Whether a message stays on the link, with count 0, after its last copy is delivered. `sendOnce` then sees it. */
-  readonly memoizes: boolean;
+  readonly retainsDelivered: boolean;
   /** Returns the count after a send. `count` is 0 for a new message. */
   readonly sent: (count: number) => number;
   /** Returns the count after a delivery. `count` is above 0. */
@@ -36,7 +36,7 @@ export type NetworkKind = (typeof NETWORK_KINDS)[number];
 /** Counts copies; a delivery takes one. Messages may arrive in any order, late, or never. */
 const BAG: UnorderedRules = {
   order: "none",
-  memoizes: false,
+  retainsDelivered: false,
   sent: (count) => count + 1,
   taken: (count) => count - 1,
   lossless: null,
@@ -46,11 +46,11 @@ const BAG: UnorderedRules = {
 export const NETWORK_RULES: Readonly<Record<NetworkKind, NetworkRules>> = {
   bag: BAG,
   // A bag that keeps delivered messages with count 0, as the classic Raft specs do to send each message once.
-  "sent-bag": { ...BAG, memoizes: true },
+  "sent-bag": { ...BAG, retainsDelivered: true },
   // Sending a message that is already in flight changes nothing. A delivery removes the message.
   set: {
     order: "none",
-    memoizes: false,
+    retainsDelivered: false,
     sent: () => 1,
     taken: () => 0,
     lossless: null,
@@ -59,7 +59,7 @@ export const NETWORK_RULES: Readonly<Record<NetworkKind, NetworkRules>> = {
   // Everything ever sent stays deliverable: reordering and duplication without bound.
   "sent-set": {
     order: "none",
-    memoizes: true,
+    retainsDelivered: true,
     sent: () => 1,
     taken: (count) => count,
     lossless: "a message need never be delivered",

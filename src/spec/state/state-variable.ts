@@ -270,7 +270,7 @@ function applyToMailbox(
   if (code === "remove") {
     if (count === undefined || count === 0) return NOT_POSSIBLE;
     const left = rules.taken(count);
-    return left === 0 && !rules.memoizes ? mailbox.delete(message) : mailbox.set(message, left);
+    return left === 0 && !rules.retainsDelivered ? mailbox.delete(message) : mailbox.set(message, left);
   }
   if (code === "sendOnce" && count !== undefined) return NOT_POSSIBLE;
   if (code === "sendIfNew" && count !== undefined) return mailbox;

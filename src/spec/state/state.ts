@@ -164,7 +164,7 @@ export class State implements StateView {
   sent<M extends Addressed>(network: Network<M>, to: M["to"], from?: End<M>): ImmutableMap<M, number> {
     const { kind } = network;
     expectRole(kind, NETWORKS, "sent");
-    if (kind.rules!.order === "fifo" || !kind.rules!.memoizes)
+    if (kind.rules!.order === "fifo" || !kind.rules!.retainsDelivered)
       throw new RuleError(
         `asks what was sent on ${kind.name}; a ${kind.network} forgets what it has delivered: use mailbox(), or a sent-bag`,
       );
@@ -184,7 +184,7 @@ export class State implements StateView {
     from: End<M> | undefined,
     delivered: boolean,
   ): ImmutableMap<M, number> {
-    const forgets = kind.rules!.order === "fifo" || !kind.rules!.memoizes;
+    const forgets = kind.rules!.order === "fifo" || !kind.rules!.retainsDelivered;
     const linkFrom = (sender: Id): ImmutableMap<M, number> => {
       const link = this.#read(kind, kind.locate([sender, to])) as ImmutableMap<M, number> | List<M>;
       if (isList(link)) return link.countBy((message) => message).toMap();
