@@ -21,7 +21,7 @@ export async function prepareCheckpointing(
   // Hash the source files now: after a later edit they would describe a different spec.
   const about = { ...(await searchedSpec(path, bundled, options)), isDisk };
   const say = (text: string): void => void process.stderr.write(`dscheck: ${text}\n`);
-  const onBegunAnew = (why: string): void =>
+  const onRestart = (why: string): void =>
     say(`the checkpoint in ${directory} ${why}; the search begins anew with the same options`);
   const found = checkpoint.resume ? checkpointIn(directory) : null;
   let resume = found !== null;

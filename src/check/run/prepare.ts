@@ -26,7 +26,7 @@ export async function prepare({ file, bundle, options }: CheckRequest): Promise<
     const parameters = loaded.resolve(givenParameters(loaded.spec, options));
     const model = loaded.instantiate(parameters);
     checkAgainstModel(loaded.spec, model, options);
-    const told = runInfo(loaded, model, parameters, options);
+    const loadInfo = runInfo(loaded, model, parameters, options);
     return { spec: { moduleUrl: bundled.url, parameters }, model, loadInfo };
   } catch (error) {
     return { refused: errorData(error) };
