@@ -18,7 +18,7 @@ let coordinator: Coordinator | null = null;
 export async function open(
   ask: CheckRequest,
   options: SearchOptions,
-): Promise<{ readonly told: unknown; readonly parameters: Readonly<Record<string, ParameterValue>> }> {
+): Promise<{ readonly loadInfo: unknown; readonly parameters: Readonly<Record<string, ParameterValue>> }> {
   const prepared = await prepare(ask);
   if ("refused" in prepared) throw thrownFrom(prepared.refused as ErrorData);
   const { model, loadInfo, spec } = prepared;
@@ -32,7 +32,7 @@ export async function open(
     );
   model.switchIgnoreOff(options.ignoreOff);
   coordinator = new Coordinator(model, options, reserveTables(model, options.memoryBytesMax));
-  return { told, parameters: spec.parameters };
+  return { loadInfo, parameters: spec.parameters };
 }
 
 export function begin(partitions: number): ReturnType<Coordinator["begin"]> {

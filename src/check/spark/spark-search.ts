@@ -73,8 +73,8 @@ async function searched(
     new URL("./coordinator-thread.js", import.meta.url),
   );
   try {
-    const { told, parameters } = await thread.call("open", ask, options);
-    onLoaded?.(told);
+    const { loadInfo, parameters } = await thread.call("open", ask, options);
+    onLoaded?.(loadInfo);
     const driver = await begun(`dscheck ${ask.file}`);
     const about = await searchedSpec(resolve(ask.file), ask.bundle, ask.options);
     const files = filesOf(scratch, { parameters, options, bundle: ask.bundle.file });
