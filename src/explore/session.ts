@@ -3,6 +3,7 @@
  * the session stores none. Choices are numbered in the Stepper's order, without duplicates that have the same text and
  * next state. So a path means the same in every process that has the same spec and parameters.
  */
+
 import { changesBesideMessages, changesOf } from "../report/changes.ts";
 import { format, formatMessage } from "../report/itf.ts";
 import { plural } from "../report/layout.ts";
@@ -10,6 +11,7 @@ import { headline } from "../report/text/trace-text.ts";
 import { SpecError } from "../spec/errors.ts";
 import type { PropertyDefinition, SourceLocation } from "../spec/model/definitions.ts";
 import type { Model } from "../spec/model/model.ts";
+import { noInitialState } from "../spec/model/wording.ts";
 import type { StateView } from "../spec/state/state.ts";
 import { differentInitialStates, stepChoice } from "../walk/choice.ts";
 import { failedProperties, reachedAt } from "../walk/evaluate.ts";
@@ -85,10 +87,7 @@ export class Session {
       .filter((variable) => variable.network !== null)
       .map((variable) => variable.name);
     this.#initial = differentInitialStates(this.#stepper);
-    if (this.#initial.length === 0)
-      throw new SpecError(
-        `the spec has no initial state; ${model.frontEnd === null ? "what m.initial() is given must return at least one" : "no state satisfies the initial predicate"}`,
-      );
+    if (this.#initial.length === 0) throw noInitialState(model);
   }
 
   /**

@@ -1,7 +1,9 @@
 /** Sets up a thread that evaluates a spec's functions. */
+
 import { type FunctionKind, watchCalls } from "../engine/evaluation/call-frame.ts";
 import { evaluationBegins, evaluationEnds, watchOuterChanges } from "../guard/outer-changes.ts";
 import { refuseMisuse } from "../guard/patches/collections.ts";
+import { INITIAL_PREDICATE } from "../spec/model/wording.ts";
 import { callBegins, callEnds, publishCalls } from "./spec-calls.ts";
 import "../guard/patches/index.ts";
 import { refuseExit, replaceConsole } from "../guard/patches/spec-console.ts";
@@ -39,7 +41,7 @@ function knownWords(kind: FunctionKind, name: string): string {
 function inWords(kind: FunctionKind, name: string): string {
   switch (kind) {
     case "initial":
-      return name === "m.initial" ? name : `the initial value of ${name}`;
+      return name === "m.initial" || name === INITIAL_PREDICATE ? name : `the initial value of ${name}`;
     case "step":
       return `step property ${name}`;
     case "premise":

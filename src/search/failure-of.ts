@@ -10,14 +10,13 @@ import { CheckpointError } from "./checkpoint/checkpoint.ts";
 import { StorageError } from "./disk/storage.ts";
 import { AddressSpaceError } from "./reserve.ts";
 import type { SearchFailure } from "./result.ts";
-import { withTlaAdvice } from "./tla-advice.ts";
 
 /** `model`: null if the error was thrown before the model was declared. */
 export function failureOf(error: unknown, model: Model | null): SearchFailure {
   const failure = asThrown(error, model);
-  if (model?.frontEnd == null) return failure;
-  const symmetryOff = error instanceof AsymmetryError && { symmetryOff: symmetryRemark(error, failure) };
-  return { ...failure, message: withTlaAdvice(failure.message), ...symmetryOff };
+  if (model?.frontEnd == null || !(error instanceof AsymmetryError)) return failure;
+  const message = `${error.finding}; remove SYMMETRY from the configuration`;
+  return { ...failure, message, symmetryOff: symmetryRemark(error, failure) };
 }
 
 /** A warning names at most this many causes. */

@@ -60,6 +60,7 @@ export interface Outcomes {
   readonly crowdedVariables: readonly string[];
   readonly wholeReaders: readonly WholeReader[];
   readonly splitVariables: readonly string[];
+  readonly isTla: boolean;
   readonly ties: { seen: number; tried: number };
   readonly isSampled: boolean;
   /** The networks whose `m.ignore` the audit had not finished checking when the search had to stop. */
@@ -155,6 +156,7 @@ export class ResultData {
       splitVariables: model.variables
         .filter(({ firstSlot }) => values.isSplitAt(firstSlot))
         .map(({ name }) => name),
+      isTla: this.#engine.model.frontEnd !== null,
       ties: { seen: space.canonicalizer.tiesSeen, tried: space.canonicalizer.ordersTried },
       isSampled: this.isSampled,
       hasFindings: findings.violations().length > 0,

@@ -4,6 +4,7 @@
  *
  * A slot holds a count of call starts and ends, the length of the name (0 outside a call), and the name in UTF-8.
  */
+import type { Spec } from "../spec/define-spec.ts";
 
 const SLOT_BYTES = 256;
 const SLOT_WORDS = SLOT_BYTES / 4;
@@ -121,4 +122,10 @@ export class CallReader {
     const name = new Uint8Array(this.#memory, thread * SLOT_BYTES + NAME_BYTE, length).slice();
     return new TextDecoder().decode(name);
   }
+}
+
+/** Returns the name under which the declaration of a spec's model is published. */
+export function declarationName({ location }: Spec): string {
+  const isTla = /\.(tla|launch)$/i.test(location?.file ?? "");
+  return isTla ? "the evaluation of constants, assumptions or first states" : "model()";
 }

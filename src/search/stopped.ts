@@ -16,6 +16,7 @@ interface Stop {
   readonly unshown?: readonly string[];
   /** The permutations of scalarset members that symmetry reduction tried, per generated state. */
   readonly ordersTried: number;
+  readonly isTla?: boolean;
 }
 
 /** A temporal property, and the bounds, budgets and constraints without which it might be violated. */
@@ -28,7 +29,7 @@ export interface Undecided {
 const ORDERS_MAX = 10;
 
 export function stoppedAt(
-  { stop, full, growing: grows, unended, ordersTried, undecided, unshown = [] }: Stop,
+  { stop, full, growing: grows, unended, ordersTried, isTla = false, undecided, unshown = [] }: Stop,
   options: SearchOptions,
   states: SearchResult["states"],
 ): SearchResult["stopped"] {
@@ -36,7 +37,7 @@ export function stoppedAt(
   const growing =
     ordersTried < ORDERS_MAX
       ? grows
-      : "most of the time goes into telling interchangeable ids apart that look alike, as in a ring or a chain; try --no-symmetry, or declare them with orderedIds()";
+      : `most of the time goes into telling interchangeable ids apart that look alike, as in a ring or a chain; try --no-symmetry${isTla ? "" : ", or declare them with orderedIds()"}`;
   const [by] = Object.entries(STOP).find(([, value]) => value === stop) as [never, number];
   const count = (n: number): string => n.toLocaleString("en-US");
   const where = `${count(states.distinct)} distinct states, depth ${count(states.depth)}, ${count(states.queued)} queued`;

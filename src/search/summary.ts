@@ -78,6 +78,7 @@ export function resultOf(
         unended: givenUp?.unended ?? null,
         undecided: outcomes?.undecided ?? [],
         unshown: outcomes?.unshown ?? [],
+        isTla: outcomes?.isTla === true,
         ordersTried: ((outcomes?.ties.tried ?? 0) * options.workers) / Math.max(1, generated),
       },
       options,

@@ -2,6 +2,7 @@
  * The entry point of a worker thread: loads the spec, runs the WorkerProgram and posts its results. The first worker
  * also reserves the shared memory, because the sizes depend on the loaded model.
  */
+
 import { once } from "node:events";
 import { parentPort, workerData } from "node:worker_threads";
 import { CapacityError } from "../engine/parts/capacity-error.ts";
@@ -29,7 +30,7 @@ import { orderOf } from "./ordered/ordered-program.ts";
 import { reserve } from "./reserve.ts";
 import type { LoadedSpec, SearchFailure, SearchOptions, UnloadedSpec } from "./result.ts";
 import type { Outcomes } from "./result-data.ts";
-import { asSpecCall } from "./spec-calls.ts";
+import { asSpecCall, declarationName } from "./spec-calls.ts";
 import { memoryNeeds, WorkerProgram } from "./worker.ts";
 
 export type WorkerMessage =
@@ -95,7 +96,7 @@ async function load(spec: LoadedSpec): Promise<Model> {
     "the top level of the spec",
     () => import(spec.moduleUrl) as Promise<{ default: Spec }>,
   );
-  return asSpecCall("model()", () => loaded.instantiate(spec.parameters)).switchIgnoreOff(
+  return asSpecCall(declarationName(loaded), () => loaded.instantiate(spec.parameters)).switchIgnoreOff(
     setup.options.ignoreOff,
   );
 }

@@ -27,6 +27,7 @@ import { AssertionFailure, SpecError } from "../spec/errors.ts";
 import type { FaultKind } from "../spec/faults/kinds.ts";
 import type { PropertyDefinition, PropertyKind } from "../spec/model/definitions.ts";
 import type { Model } from "../spec/model/model.ts";
+import { initializerName } from "../spec/model/wording.ts";
 import type { Operation, StateView } from "../spec/state/state.ts";
 import { Disabled, SENDING, type StateVariable } from "../spec/state/state-variable.ts";
 import { withNames } from "../spec/values/ids.ts";
@@ -130,7 +131,7 @@ export class Stepper {
     let states: Parts[] = [first];
     for (const make of this.model.initializers)
       states = states.flatMap((from) =>
-        evaluateInitializer(make, partsOf(from), (operations) => {
+        evaluateInitializer(initializerName(this.model), make, partsOf(from), (operations) => {
           const made = [...from];
           for (const operation of operations) {
             const part = this.applied(made[operation.slot], operation);

@@ -263,7 +263,7 @@ describe("symmetry", () => {
   test("may be of 12 nodes, and is refused for 13", () => {
     expect(explore(crowning(12))).toMatchObject({ distinct: 2, generated: 1 + 12 + 11 });
     expect(() => explore(crowning(13))).toThrow(
-      "the scalarsets node (13) have more than 2^31 permutations; use --no-symmetry",
+      "the symmetry sets node (13) have more than 2^31 permutations; use --no-symmetry",
     );
     expect(explore(crowning(13), { symmetry: false })).toMatchObject({ distinct: 14 });
   });

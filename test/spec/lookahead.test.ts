@@ -12,6 +12,7 @@ import zab from "../../specs/zab.ts";
 import { STOP } from "../../src/engine/stop.ts";
 import { defineSpec } from "../../src/spec/define-spec.ts";
 import type { Model } from "../../src/spec/model/model.ts";
+import type { ParameterValues } from "../../src/spec/parameters.ts";
 import { explore, modelOf } from "../support/engine.ts";
 
 test("properties and faults are known before they are declared", () => {
@@ -140,7 +141,8 @@ test.each([
     const model = modelOf((m) => {
       const nodes = m.scalarset("node", 2);
       const calm = m.cell<Node | null>("calm", null);
-      const p = raft.resolve({ nodes: 2, maxElections: 1, requests: 1, loss: 1, calm: true });
+      const given = raft.resolve({ nodes: 2, maxElections: 1, requests: 1, loss: 1, calm: true });
+      const p = given as ParameterValues<typeof raft.parameters>;
       const rules = { ...paperRules(nodes), ...bug };
       const cluster = declareCluster(m, nodes, {
         ...p,

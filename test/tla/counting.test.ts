@@ -35,7 +35,7 @@ test.each([
   ],
   [raw`Next == Up /\ y' = y /\ \E T \in {Nat} : x \in T`, "member of a set"],
   [raw`Next == Up /\ y' \in SUBSET (1..30)`, "a set of 1073741824 members"],
-  [raw`INSTANCE TLCExt Next == Up /\ y' = TLCCache(TLCGet(1), {})`, "TLCCache"],
+  [raw`INSTANCE TLCExt Next == Up /\ y' = TLCCache(TLCGet(1), {})`, "TLCCache of an expression with effects"],
   [raw`Next == Up /\ y' = TLCGet("action")`, "TLCGet"],
   [raw`Next == Up /\ TLCSet("pause", TRUE) /\ y' = y`, "TLCSet"],
   [raw`INSTANCE IOUtils Next == Up /\ y' \in DOMAIN IOEnv`, "IOEnv"],

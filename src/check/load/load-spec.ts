@@ -1,4 +1,5 @@
 /** Bundles, imports and validates a spec file. Every failure becomes a one-line error. */
+import { declarationName } from "../../search/spec-calls.ts";
 import "../../guard/patches/index.ts";
 import { withoutNondeterminism, withoutNondeterminismNow } from "../../guard/patches/nondeterminism.ts";
 import { asSpecCall } from "../../search/spec-calls.ts";
@@ -114,7 +115,9 @@ function loadedFile(file: string, bundled: Bundle, spec: Spec): LoadedFile {
     },
     instantiate(values) {
       try {
-        return asSpecCall("model()", () => withoutNondeterminismNow(bundled, () => spec.instantiate(values)));
+        return asSpecCall(declarationName(spec), () =>
+          withoutNondeterminismNow(bundled, () => spec.instantiate(values)),
+        );
       } catch (error) {
         // The user asked for a fault that the model cannot have.
         if (error instanceof ParameterError) throw new UserError(exitCodeOfError(error), error.message);

@@ -15,7 +15,6 @@ import type {
   UnloadedSpec,
 } from "../../search/result.ts";
 import { NeverLoaded, RefusedSpec, search } from "../../search/search.ts";
-import { stoppedInTla } from "../../search/tla-advice.ts";
 import type { Violation } from "../../walk/trace.ts";
 import { type ErrorData, thrownFrom } from "../error-data.ts";
 import { errorOf, expectedExitCode, isMet } from "../exit-code.ts";
@@ -207,10 +206,9 @@ function withSourcePlaces(
     message: bundled.rewrite(violation.message),
     trace: violation.trace.map((step) => ({ ...step, location: sourcePlace(step.location, bundled) })),
   });
-  const { failure, stopped, symmetryOff } = result;
+  const { failure, symmetryOff } = result;
   return {
     ...result,
-    stopped: stopped === null || !isTla(run.file) ? stopped : stoppedInTla(stopped),
     properties: undecided(result, run, selected),
     violations: result.violations.map(inSource),
     specWarnings: result.specWarnings.map((warning) => ({

@@ -2,6 +2,7 @@
  * Coordinates a search on a cluster: computes the initial states, decides when to stop, and builds the results. It
  * stores only the initial states and the states on paths to violations.
  */
+
 import { supposing } from "../../engine/evaluation/evaluate-spec.ts";
 import { STOP } from "../../engine/stop.ts";
 import { CONTROL, type SharedMemory, STATS } from "../../engine/store/memory.ts";
@@ -11,8 +12,8 @@ import type { SearchOptions } from "../../search/result.ts";
 import { type Outcomes, ResultData } from "../../search/result-data.ts";
 import { withCauses } from "../../search/summary.ts";
 import { explained } from "../../search/trace/counterexample.ts";
-import { SpecError } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model/model.ts";
+import { noInitialState } from "../../spec/model/wording.ts";
 import { causesOf } from "../../walk/causes.ts";
 import { Stepper } from "../../walk/stepper.ts";
 import type { Violation } from "../../walk/trace.ts";
@@ -39,10 +40,7 @@ export class Coordinator {
     const { control } = memory;
     control[CONTROL.depth] = -1;
     const states = initialStates(engine);
-    if (states.length === 0)
-      throw new SpecError(
-        "the spec has no initial state; what m.initial() is given must return at least one",
-      );
+    if (states.length === 0) throw noInitialState(engine.model);
     const inside = states.filter((ids) => findings.checkInitial(ids));
     if (specErrors.first !== null) throw specErrors.first.error;
     refuseAllOutside(engine, inside.length);

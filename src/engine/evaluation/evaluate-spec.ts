@@ -281,6 +281,7 @@ export function initialPart(variable: StateVariable, slot: number): unknown {
 
 /** Evaluates a function given to `m.initial`. Returns the result of `store` for each state that it returns. */
 export function evaluateInitializer<Stored>(
+  name: string,
   make: (state: State) => Outcome,
   partAt: PartAt,
   store: (operations: readonly Operation[]) => Stored,
@@ -288,7 +289,7 @@ export function evaluateInitializer<Stored>(
   const attempt = (calls: Calls | null, copies: Copies | null): Made => {
     calls?.clear();
     const source = new ObservedSource(copies?.parts(partAt, false) ?? partAt, null, false, 0, calls);
-    const made = call("initial", "m.initial", [], () => forced(make(new State(source)), source));
+    const made = call("initial", name, [], () => forced(make(new State(source)), source));
     if (made instanceof Thrown) throwInitial(made.error);
     const operations = made.map(State.operationsOf);
     return {
@@ -297,13 +298,13 @@ export function evaluateInitializer<Stored>(
     };
   };
   const attemptWith = (calls: Calls | null): Made =>
-    evaluate("initial", "m.initial", [partAt], {
+    evaluate("initial", name, [partAt], {
       attempt: (copies) => attempt(calls, copies),
       agree: haveSameOutcomes,
       drop: dropMade,
     });
   const made = attemptWith(null);
-  const stored = checked("initial", "m.initial", made, ({ operations }) => store(operations), attemptWith);
+  const stored = checked("initial", name, made, ({ operations }) => store(operations), attemptWith);
   made.source.close();
   return stored;
 }

@@ -5,7 +5,9 @@
  * scalarset. An evaluation that makes such a choice, or throws, is abandoned and repeated on the normal path. `--audit
  * full` and the cross-check always take the normal path.
  */
+
 import type { Model } from "../../spec/model/model.ts";
+import { INITIAL_PREDICATE } from "../../spec/model/wording.ts";
 import { type Outcome, type Source, State } from "../../spec/state/state.ts";
 import type { PartStore } from "../parts/part-store.ts";
 import { plainly, type Question, stateOver } from "./evaluate-spec.ts";
@@ -113,7 +115,7 @@ export class PlainEvaluations {
 
   /** Returns an initializer's states, or null if abandoned. Only one state at a time is held as values. */
   initialized(ids: Int32Array, make: (state: State) => Outcome): Int32Array[] | null {
-    return plainly("initial", "m.initial", () =>
+    return plainly("initial", INITIAL_PREDICATE, () =>
       Array.from(statesIn(make(this.#ofAction.stateOf(ids, []))), (state) => {
         const made = ids.slice();
         const steps = this.#stepsTo(state);

@@ -7,6 +7,7 @@ import {
 } from "../../engine/evaluation/evaluate-spec.ts";
 import type { PartStore } from "../../engine/parts/part-store.ts";
 import { SpecError } from "../../spec/errors.ts";
+import { initializerName } from "../../spec/model/wording.ts";
 import type { Outcome, State } from "../../spec/state/state.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 import { type Parts, type PropertyInstance, Stepper } from "../../walk/stepper.ts";
@@ -35,7 +36,9 @@ export function initialStates(engine: Engine, reversed = false): Int32Array[] {
   let states: Int32Array[] = [first];
   for (const make of initializers)
     states = states.flatMap(
-      (ids) => engine.transitions.plain?.initialized(ids, make) ?? initialized(parts, ids, make, reversed),
+      (ids) =>
+        engine.transitions.plain?.initialized(ids, make) ??
+        initialized({ model, parts }, ids, make, reversed),
     );
   for (const ids of states) ignored.settle(ids);
   return states;
@@ -72,14 +75,14 @@ function intern(parts: PartStore, variable: StateVariable, slot: number, value: 
 }
 
 function initialized(
-  parts: PartStore,
+  { model, parts }: Pick<Engine, "model" | "parts">,
   ids: Int32Array,
   make: (state: State) => Outcome,
   reversed: boolean,
 ): Int32Array[] {
   const partAt = (at: number): unknown =>
     reversed ? parts.valueReversed(parts.kindAt[at], ids[at]) : parts.value(parts.kindAt[at], ids[at]);
-  return evaluateInitializer(make, partAt, (operations) => {
+  return evaluateInitializer(initializerName(model), make, partAt, (operations) => {
     const made = ids.slice();
     for (const operation of operations) {
       const { slot, kind, code, operand } = operation;

@@ -2,10 +2,11 @@
  * The phases of the breadth-first search: `explore` expands a level, and `view` applies a TLA+ VIEW to the new level.
  * All functions except the `work` of a phase run in the serial section.
  */
+
 import { SplitWanted } from "../../engine/split/split-wanted.ts";
 import { STOP } from "../../engine/stop.ts";
 import { CONTROL, STATS } from "../../engine/store/memory.ts";
-import { SpecError } from "../../spec/errors.ts";
+import { noInitialState } from "../../spec/model/wording.ts";
 import { endExploration } from "../audit/phases.ts";
 import { CHECKPOINT } from "../checkpoint/control.ts";
 import type { WorkerContext, WorkerSetup } from "../context.ts";
@@ -59,8 +60,7 @@ export function start(
   context.refresh();
   const states = initialStates(engine);
   audit.checkInitialStates(states);
-  if (states.length === 0)
-    throw new SpecError("the spec has no initial state; what m.initial() is given must return at least one");
+  if (states.length === 0) throw noInitialState(model);
   const hasBehaviour = model.frontEnd?.hasBehaviour ?? true;
   let insideCount = 0;
   for (const ids of hasBehaviour ? states : []) {

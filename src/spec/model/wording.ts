@@ -1,0 +1,22 @@
+/** Phrases of messages that depend on the language of the spec. */
+import { SpecError } from "../errors.ts";
+import type { FrontEnd } from "./front-end.ts";
+
+interface WithFrontEnd {
+  readonly frontEnd: FrontEnd | null;
+}
+
+export const INITIAL_PREDICATE = "the initial predicate";
+
+/** Returns the name of the function that makes the initial states. */
+export function initializerName({ frontEnd }: WithFrontEnd): string {
+  return frontEnd === null ? "m.initial" : INITIAL_PREDICATE;
+}
+
+export function noInitialState({ frontEnd }: WithFrontEnd): SpecError {
+  const why =
+    frontEnd === null
+      ? "what m.initial() is given must return at least one"
+      : `no state satisfies ${INITIAL_PREDICATE}`;
+  return new SpecError(`the spec has no initial state; ${why}`);
+}
