@@ -58,6 +58,8 @@ type Layer =
   | "guard"
   | "walk"
   | "conform"
+  | "diff"
+  | "mutate"
   | "tla"
   | "search"
   | "report"
@@ -72,7 +74,7 @@ function layerOf(file: string): Layer | null {
   if (file === "src/check.ts" || file === "src/replay.ts" || file === "src/index.ts") return "front";
   if (file === FORMATS) return "formats";
   if (file.startsWith("src/engine/store/")) return "store";
-  return (/^(?:src\/(spec|tla|engine|guard|walk|conform|search|report|viewer|explore|check|cli)|(specs))\//
+  return (/^(?:src\/(spec|tla|engine|guard|walk|conform|diff|mutate|search|report|viewer|explore|check|cli)|(specs))\//
     .exec(file)
     ?.slice(1)
     .find(Boolean) ?? null) as Layer | null;
@@ -81,26 +83,29 @@ function layerOf(file: string): Layer | null {
 /** Numbers alone, for all that reads and writes what is stored. */
 const FORMATS = "src/formats.ts";
 
+/** Installs the patches of Immutable.js; the entry points that can make a model import it. */
+const PATCHES = "src/guard/patches/index.ts";
+
 /** What each layer may import: prefixes of files, or packages. Built-in modules have a list of their own. */
 const MAY_IMPORT: Readonly<Record<Layer, readonly string[]>> = {
   formats: [],
   spec: ["src/spec/", "immutable"],
-  tla: ["src/tla/", "src/spec/", "immutable"],
+  tla: ["src/tla/", "src/spec/", PATCHES, "immutable"],
   store: ["src/engine/store/"],
   engine: ["src/engine/", "src/spec/", "immutable"],
-  guard: [
-    "src/guard/",
-    "src/engine/",
-    "src/walk/",
-    "src/spec/",
-    "src/search/attempted.ts",
-    "src/search/bfs/content-hashes.ts",
-    "immutable",
-    "acorn",
-    "eslint-scope",
-  ],
+  guard: ["src/guard/", "src/engine/", "src/walk/", "src/spec/", "immutable", "acorn", "eslint-scope"],
   walk: ["src/walk/", "src/engine/", "src/spec/", "immutable"],
   conform: ["src/conform/", "src/walk/", "src/engine/", "src/spec/", "immutable"],
+  diff: [
+    "src/diff/",
+    "src/engine/",
+    "src/guard/",
+    "src/report/",
+    "src/search/result.ts",
+    "src/spec/",
+    "src/walk/",
+  ],
+  mutate: ["src/mutate/", "src/check/", "src/engine/", "src/guard/", "src/search/", "src/spec/", "src/walk/"],
   search: [
     FORMATS,
     "src/search/",
@@ -175,6 +180,7 @@ const MAY_IMPORT: Readonly<Record<Layer, readonly string[]>> = {
     "@sveltejs/acorn-typescript",
   ],
   front: [
+    PATCHES,
     "src/check/",
     "src/report/",
     "src/search/result.ts",
@@ -199,7 +205,7 @@ const MAY_IMPORT_BUILT_INS: readonly string[] = [
   "src/cli/",
   "src/check/",
   "src/explore/server.ts",
-  "src/guard/environment-reads.ts",
+  "src/mutate/read-mutants.ts",
   "src/guard/printed.ts",
   "src/guard/runtime/",
   "src/report/formats/html.ts",
@@ -209,7 +215,7 @@ const MAY_IMPORT_BUILT_INS: readonly string[] = [
   "src/search/disk/directory-watch.ts",
   "src/search/ordered/dump-file.ts",
   "src/search/checkpoint/replace-file.ts",
-  "src/guard/patches/spec-console.ts",
+  "src/guard/patches/",
   "src/search/search.ts",
   "src/search/worker-thread.ts",
   "src/search/worker-threads-pool.d.ts",
@@ -237,6 +243,36 @@ function importersOf(isWanted: (target: string) => boolean): string[] {
     .map(({ file }) => file);
   return [...new Set(found)];
 }
+
+/** Returns the edges that remain when all nodes without a predecessor or without a successor are removed. */
+function onCycles<T>(all: readonly (readonly [T, T])[]): (readonly [T, T])[] {
+  const edges = all.filter(([from, to]) => from !== to);
+  const [sources, targets] = [0, 1].map((side) => new Set(edges.map((edge) => edge[side])));
+  const rest = edges.filter(([from, to]) => targets.has(from) && sources.has(to));
+  return rest.length === edges.length ? rest : onCycles(rest);
+}
+
+test("a circle is found, without the edges that lead to it or from it", () => {
+  expect(
+    onCycles([
+      [0, 1],
+      [1, 2],
+      [2, 1],
+      [2, 3],
+    ]),
+  ).toEqual([
+    [1, 2],
+    [2, 1],
+  ]);
+});
+
+test("no file of src has more than 500 lines, and no folder more than 22 files", () => {
+  const files = filesUnder("src");
+  expect(files.filter((file) => read(file).split("\n").length > 501)).toEqual([]);
+  const folders = files.map((file) => posix.dirname(file));
+  const crowded = [...new Set(folders)].filter((one) => folders.filter((other) => other === one).length > 22);
+  expect(crowded).toEqual([]);
+});
 
 describe("reading imports", () => {
   test("all forms are seen, with the file that they lead to", () => {
@@ -310,36 +346,30 @@ describe("layers", () => {
     expect(unused).toEqual([]);
   });
 
-  test("spec, store, engine, walk and search do not import each other in a circle", () => {
-    const inner: readonly (Layer | null)[] = ["spec", "store", "engine", "walk", "search"];
-    let edges = imports
+  test("the layers below the commands do not import each other in a circle", () => {
+    const inner: readonly (Layer | null)[] = ["spec", "store", "engine", "walk", "guard", "search"];
+    const edges = imports
       .map(({ file, target }) => [layerOf(file), layerOf(target)] as const)
-      .filter(([from, to]) => from !== to && inner.includes(from) && inner.includes(to));
-    expect(edges.length).toBeGreaterThan(0);
-    // Layers that nothing imports are taken away until none is left, or only a circle.
-    for (;;) {
-      const imported = new Set(edges.map(([, to]) => to));
-      const rest = edges.filter(([from]) => imported.has(from));
-      if (rest.length === edges.length) break;
-      edges = rest;
-    }
-    expect(edges).toEqual([]);
+      .filter(([from, to]) => inner.includes(from) && inner.includes(to));
+    expect(onCycles(edges)).toEqual([]);
   });
 
-  test("no files import each other in a circle, not even for types", () => {
-    let edges = imports.filter(
-      ({ file, target, lazy }) => !lazy && file.startsWith("src/") && target.startsWith("src/"),
-    );
+  test("no files of src or specs import each other in a circle, not even for types", () => {
+    const edges = imports.filter(({ lazy }) => !lazy).map(({ file, target }) => [file, target] as const);
     expect(edges.length).toBeGreaterThan(500);
-    // Files that nothing imports are taken away until none is left, or only a circle.
-    for (;;) {
-      const imported = new Set(edges.map(({ target }) => target));
-      const rest = edges.filter(({ file }) => imported.has(file));
-      if (rest.length === edges.length) break;
-      edges = rest;
-    }
-    expect(edges.map(({ file, specifier }) => `${file} imports ${specifier}`)).toEqual([]);
+    expect(onCycles(edges)).toEqual([]);
   });
+
+  test.each(["src/check/", "src/report/"])(
+    "the folders of %s do not import each other in a circle",
+    (layer) => {
+      const edges = imports
+        .filter(({ file, target }) => file.startsWith(layer) && target.startsWith(layer))
+        .map(({ file, target }) => [posix.dirname(file), posix.dirname(target)] as const);
+      expect(edges.length).toBeGreaterThan(20);
+      expect(onCycles(edges)).toEqual([]);
+    },
+  );
 
   test("a TypeScript spec loads nothing of TLA+", () => {
     const loader = "src/check/load/tla-bundle.ts";
@@ -379,7 +409,7 @@ describe("layers", () => {
       xmlbuilder2: ["src/report/formats/junit.ts"],
       yargs: ["src/cli/arguments.ts"],
       "worker-threads-pool": ["src/search/search.ts"],
-      esbuild: ["src/check/load/bundle.ts"],
+      esbuild: ["src/check/load/compile.ts"],
       yaml: ["src/cli/replay/scenario-file.ts"],
       acorn: ["src/check/load/typescript-syntax.ts", "src/guard/lint/syntax.ts"],
       "eslint-scope": ["src/guard/lint/parsed-module.ts"],
@@ -390,9 +420,9 @@ describe("layers", () => {
 
 test("functions of a spec are called in one place", () => {
   // Each is given a state, an owner or a part; the spec layer has what a function of a spec calls itself.
-  const makes = /\bnew (?:State|ObservedSource)\(|\bkind\.(?:initial|apply)\(|\btakeBrokenRule\(/;
+  const makes = /\bnew (?:State|ObservedSource)\(|\b(?:kind|variable)\.(?:initial|apply)\(|\btakeSpecError\(/;
   const callers = sources.filter((file) => !file.startsWith("src/spec/") && makes.test(read(file)));
-  expect(callers).toEqual(["src/engine/evaluation/evaluate-spec.ts"]);
+  expect(callers).toEqual(["src/engine/evaluation/call-frame.ts", "src/engine/evaluation/evaluate-spec.ts"]);
 });
 
 test("no file names a directory of one machine", () => {
