@@ -129,10 +129,7 @@ export class EventReader {
     const { actions } = this.#model;
     const action = actions.find((one) => one.name === name);
     if (action !== undefined) return action;
-    const hint = didYouMean(
-      String(name),
-      actions.map((one) => one.name),
-    );
+    const hint = didYouMean(String(name), namesOf(actions));
     throw new MapError(`${where}: the spec has no action ${String(name)} with these parameters${hint}`);
   }
 
@@ -181,10 +178,7 @@ export class EventReader {
       const variable = variables.find((one) => one.name === name);
       if (variable === undefined)
         throw new MapError(
-          `${where}: the spec has no variable ${name}${didYouMean(
-            name,
-            variables.map((one) => one.name),
-          )}`,
+          `${where}: the spec has no variable ${name}${didYouMean(name, namesOf(variables))}`,
         );
       if (variable.role === "budget")
         throw new MapError(`${where}: ${name} is a budget, which a log cannot show`);
@@ -224,11 +218,7 @@ function instancesFor(
       `${where}.${receive === null ? "arguments" : "message"} gave no object; return { name: value }`,
     );
   if (receive === null)
-    checkNames(
-      `${where}: ${action.name} has no argument`,
-      argument,
-      [...bindings, ...computed].map(({ name }) => name),
-    );
+    checkNames(`${where}: ${action.name} has no argument`, argument, namesOf([...bindings, ...computed]));
   let left = all;
   for (const { name, values } of bindings) {
     if (!Object.hasOwn(argument, name)) continue;
@@ -242,6 +232,10 @@ function instancesFor(
     left = left.filter(({ bound }) => fitting.includes(bound[name]));
   }
   return left;
+}
+
+function namesOf(all: readonly { readonly name: string }[]): string[] {
+  return all.map(({ name }) => name);
 }
 
 function unknownId(name: unknown, ids: readonly Id[], where: string): MapError {

@@ -67,13 +67,8 @@ function attempts(steps: Steps, behaviour: Run, claim: Claim): Attempt[] {
       ];
     return moves.map(({ step, parts }) => {
       const sends = claim.sends === null ? [] : outside(claim.sends, sentBy(step), "sends");
-      return {
-        ...base,
-        call,
-        step,
-        cause: "result",
-        differences: [...stateDifferences(claim.after, parts), ...sends],
-      };
+      const differences = [...stateDifferences(claim.after, parts), ...sends];
+      return { ...base, call, step, cause: "result", differences };
     });
   });
 }

@@ -98,14 +98,10 @@ export function differences(pattern: unknown, value: unknown, path: readonly str
   return Object.entries(pattern).flatMap(([key, shown]) => {
     const meant =
       isValueObject(value) && !(key in value) && Object.keys(value).find((one) => isNear(one, key));
-    if (meant)
-      return [
-        {
-          path: [...path, key],
-          logged: patternToItf(shown),
-          spec: word(`absent (does the map mean ${meant}?)`),
-        },
-      ];
+    if (meant) {
+      const spec = word(`absent (does the map mean ${meant}?)`);
+      return [{ path: [...path, key], logged: patternToItf(shown), spec }];
+    }
     if (key !== "has" || !hasItems(value)) return differences(shown, partOf(value, key), [...path, key]);
     const each = itemsOf(value).map((item) => differences(shown, item, [...path, "(nearest)"]));
     const [nearest] = each.sort((one, other) => one.length - other.length);

@@ -161,13 +161,8 @@ class Pass {
       .map((start): Run => {
         const failure = problem.properties.failure(start, null, start);
         const path = { start, last: null };
-        return {
-          ...path,
-          parts: start,
-          positions,
-          unseenCount: 0,
-          broken: failure && { ...failure, ...path },
-        };
+        const broken = failure && { ...failure, ...path };
+        return { ...path, parts: start, positions, unseenCount: 0, broken };
       })
       .sort(byPlausibility);
     this.#widest = { states: this.#frontier.length, line: null };

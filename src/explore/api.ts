@@ -4,7 +4,7 @@
  */
 import type { Change } from "../report/changes.ts";
 import type { RunInfo } from "../report/run-info.ts";
-import type { Itf, Place, ReadValue, TraceMessage, TraceStep, ViolationKind } from "../walk/trace.ts";
+import type { Itf, TraceStep, Violation } from "../walk/trace.ts";
 
 /** The indexes of the choices, from 0: first the initial state, then one successor for each step. */
 export type Path = readonly number[];
@@ -45,27 +45,16 @@ export type SearchStatus =
   | { readonly state: "failed"; readonly message: string; readonly needsReload?: true };
 
 /** A violation that the search found. */
-export interface FoundTrace {
-  readonly kind: ViolationKind;
-  readonly property: string;
-  readonly instance: string;
+export interface FoundTrace extends Pick<Violation, "kind" | "property" | "instance"> {
   /** Such as `Invariant ElectionSafety is violated after 7 steps (specs/raft.ts:123)`. */
   readonly title: string;
   readonly path: Path;
 }
 
-export interface FailureNow {
-  readonly kind: ViolationKind;
-  /** The name of the property, the name of the action that threw, or "deadlock". */
-  readonly property: string;
-  readonly instance: string;
-  readonly message: string;
-  readonly reads: readonly ReadValue[];
-  readonly location: Place | null;
-}
+export type FailureNow = Pick<Violation, "kind" | "property" | "instance" | "message" | "reads" | "location">;
 
 /** An option that the user can pick: a successor, or one of several initial states. */
-export interface Offer {
+export interface Offer extends Pick<TraceStep, "received" | "sent" | "discarded" | "lost" | "doubled"> {
   /** Such as `Timeout(n1)` or `initial state 2`. */
   readonly action: string;
   readonly actionName: string | null;
@@ -73,13 +62,6 @@ export interface Offer {
   readonly fault: boolean;
   /** Distinguishes the offer from other offers with the same `action`; otherwise empty. */
   readonly detail: string;
-  readonly received: readonly TraceMessage[];
-  readonly sent: readonly TraceMessage[];
-  /** Taken out of a network, and delivered to nobody. */
-  readonly discarded: readonly TraceMessage[];
-  /** What the network would do by itself. */
-  readonly lost: readonly TraceMessage[];
-  readonly doubled: readonly TraceMessage[];
   /** The changes that the step would make outside the networks. */
   readonly changes: readonly Change[];
   /** The names of the invariants and step properties that the step would violate. */

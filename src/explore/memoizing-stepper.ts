@@ -4,6 +4,7 @@
  */
 
 import type { Model } from "../spec/model/model.ts";
+import { cached } from "../walk/cached.ts";
 import { type Expansion, type Parts, Stepper } from "../walk/stepper.ts";
 
 export class MemoizingStepper extends Stepper {
@@ -26,12 +27,7 @@ export class MemoizingStepper extends Stepper {
   }
 
   override keyOf(parts: Parts): string {
-    let key = this.#keys.get(parts);
-    if (key === undefined) {
-      key = super.keyOf(parts);
-      this.#keys.set(parts, key);
-    }
-    return key;
+    return cached(this.#keys, parts, () => super.keyOf(parts));
   }
 }
 

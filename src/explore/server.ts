@@ -3,8 +3,10 @@
  * the server must answer only that user: a request needs the secret in its URL and a host name that is safe from DNS
  * rebinding, and must not come from another origin. All access to files and processes is left to the Backend.
  */
+
 import { randomBytes, timingSafeEqual } from "node:crypto";
-import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
+import { once } from "node:events";
+import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import { type AddressInfo, isIP } from "node:net";
 import { SpecError } from "../spec/errors.ts";
 import { type ModelAnswer, type Path, parsePath, type ReloadAnswer, type StatusAnswer } from "./api.ts";
@@ -48,7 +50,7 @@ export async function serve(
   const secret = randomBytes(16).toString("hex");
   const explorer = new ExploreServer(backend, first, secret, host);
   const server = createServer((request, response) => void explorer.answer(request, response));
-  await listen(server, host, port);
+  await once(server.listen(port, host), "listening");
   const { port: taken } = server.address() as AddressInfo;
   const name = isIP(host) === 6 ? `[${host}]` : host;
   return {
@@ -60,16 +62,6 @@ export async function serve(
       await explorer.end();
     },
   };
-}
-
-function listen(server: Server, host: string, port: number): Promise<void> {
-  return new Promise((listening, failed) => {
-    server.once("error", failed);
-    server.listen(port, host, () => {
-      server.off("error", failed);
-      listening();
-    });
-  });
 }
 
 class RequestError extends Error {

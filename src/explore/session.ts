@@ -3,6 +3,7 @@
  * the session stores none. Choices are numbered in the Stepper's order, without duplicates that have the same text and
  * next state. So a path means the same in every process that has the same spec and parameters.
  */
+
 import { changesOf, untoldChanges } from "../report/changes.ts";
 import { format, formatMessage } from "../report/itf.ts";
 import { plural } from "../report/layout.ts";
@@ -11,7 +12,8 @@ import { SpecError } from "../spec/errors.ts";
 import type { PropertyDefinition, SourceLocation } from "../spec/model/definitions.ts";
 import type { Model } from "../spec/model/model.ts";
 import type { StateView } from "../spec/state/state.ts";
-import { differentInitialStates, stepChoice } from "../walk/choice.ts";
+import { cached } from "../walk/cached.ts";
+import { differentInitialStates, firstByKey, stepChoice } from "../walk/choice.ts";
 import { failedProperties, reachedAt } from "../walk/evaluate.ts";
 import { findingsAt } from "../walk/scenario.ts";
 import { actionName, argumentsOf, NO_MESSAGES } from "../walk/step-text.ts";
@@ -146,10 +148,10 @@ export class Session {
               : "deadlock",
       isCut: cut,
       outside: this.#stepper.constraintsBroken(here),
-      offers: this.#choicesAt(here).map((one) => ({
-        ...this.#offer(one),
-        repeats: indexOrNull(keys, this.#stepper.keyOf(one.parts)),
-      })),
+      offers: this.#choicesAt(here).map((one) => {
+        const at = keys.indexOf(this.#stepper.keyOf(one.parts));
+        return { ...this.#offer(one), repeats: at < 0 ? null : at };
+      }),
     };
   }
 
@@ -291,37 +293,20 @@ export class Session {
   /** Returns the successors of a state, without duplicates that have the same text and the same next state. */
   #choicesAt(parts: Parts): readonly Successor[] {
     const { successors } = this.#stepper.expand(parts);
-    let choices = this.#choices.get(successors);
-    if (choices === undefined) {
-      const different = new Map<string, Successor>();
-      for (const one of successors) {
-        const key = `${one.text}\n${this.#stepper.keyOf(one.parts)}`;
-        if (!different.has(key)) different.set(key, one);
-      }
-      choices = [...different.values()];
-      this.#choices.set(successors, choices);
-    }
-    return choices;
+    const keyOf = ({ text, parts }: Successor): string => `${text}\n${this.#stepper.keyOf(parts)}`;
+    return cached(this.#choices, successors, () => firstByKey(successors, keyOf));
   }
 
   #stateOf(parts: Parts): ItfState {
-    let state = this.#states.get(parts);
-    if (state === undefined) {
-      state = this.#stepper.stateOf(parts);
-      this.#states.set(parts, state);
-    }
-    return state;
+    return cached(this.#states, parts, () => this.#stepper.stateOf(parts));
   }
 
   #step(at: number, made: Successor | null, parts: Parts): TraceStep {
     if (made === null) return traceStep(this.#stepper, at, null, parts);
-    let step = this.#steps.get(made);
-    if (step === undefined) {
-      step = traceStep(this.#stepper, at, made, parts);
-      const { action } = made.instance;
-      step = { ...step, location: this.#options.placeOf(action.location) };
-      this.#steps.set(made, step);
-    }
+    const step = cached(this.#steps, made, () => ({
+      ...traceStep(this.#stepper, at, made, parts),
+      location: this.#options.placeOf(made.instance.action.location),
+    }));
     return { ...step, step: at };
   }
 
@@ -350,11 +335,10 @@ export class Session {
   }
 
   #offer(made: Successor): Offer {
-    let offer = this.#offers.get(made);
-    if (offer === undefined) {
+    return cached(this.#offers, made, () => {
       const { instance, argument, from, parts, text, fault } = made;
       const messages = messagesOf(made);
-      offer = {
+      return {
         action: text,
         actionName: actionName(instance, argument),
         arguments: argumentsOf(instance, argument),
@@ -365,9 +349,7 @@ export class Session {
         violates: this.#violatedIn([from, parts], [instance.action.name]),
         repeats: null,
       };
-      this.#offers.set(made, offer);
-    }
-    return offer;
+    });
   }
 
   #violatedIn(states: readonly Parts[], actions: readonly string[]): string[] {
@@ -390,11 +372,6 @@ function detailOf(choice: StepChoice | null): string {
     ...Object.entries(others).map(([name, value]) => `${name}: ${format(value)}`),
     ...(place === null ? [] : [`outcome ${place}`]),
   ].join(", ");
-}
-
-function indexOrNull(keys: readonly string[], key: string): number | null {
-  const at = keys.indexOf(key);
-  return at < 0 ? null : at;
 }
 
 /** Hashes a state's key with FNV-1a to eight hex digits. Detects outdated links; collisions are possible. */

@@ -30,14 +30,9 @@ const world: LiveWorld = {
   address: () => location.href.replace(/#.*$/, ""),
 };
 
-function element(id: string): HTMLElement {
-  const found = document.getElementById(id);
-  if (found === null) throw new Error("the page lacks its elements");
-  return found;
-}
-
 async function open(): Promise<void> {
-  const root = element("app");
+  const root = document.getElementById("app");
+  if (root === null) throw new Error("the page lacks its elements");
   const bar = document.createElement("div");
   bar.id = "explore-bar";
   root.before(bar);

@@ -3,6 +3,7 @@
  * browser's back and forward buttons undo and redo steps, and several tabs can show different paths. All access to the
  * network and the URL goes through a LiveWorld.
  */
+
 import {
   type FoundTrace,
   type Link,
@@ -16,11 +17,11 @@ import {
   type StateAnswer,
   type StatusAnswer,
 } from "../explore/api.ts";
-import { type Change, isSetChange, itemTexts } from "../report/changes.ts";
-import { format, formatMessage } from "../report/itf.ts";
+import type { Change } from "../report/changes.ts";
 import { useNotation } from "../report/notation.ts";
 import type { TraceStep } from "../walk/trace.ts";
 import type { Choice, LiveCommands, LiveSnapshot, Snapshot, TraceSource } from "./source.ts";
+import { changeText, messageText } from "./words.ts";
 
 export interface LiveWorld {
   /** Sends a request. Rejects with an AskError if the server refuses it, and with another error if it is down. */
@@ -327,22 +328,12 @@ function commonLength(a: Path, b: Path): number {
 }
 
 function choiceOf(offer: Offer, wasTaken: boolean, networks: readonly string[]): Choice {
-  const { action, actionName, fault, violates } = offer;
-  return {
-    action,
-    actionName,
-    fault,
-    violates,
-    notes: notesOf(offer, wasTaken),
-    detail: detailOf(offer, networks),
-  };
-}
-
-function notesOf({ repeats }: Offer, wasTaken: boolean): string[] {
-  return [
+  const { action, actionName, fault, violates, repeats } = offer;
+  const notes = [
     ...(wasTaken ? ["taken before"] : []),
     ...(repeats === null ? [] : [`the state of step ${repeats} again`]),
   ];
+  return { action, actionName, fault, violates, notes, detail: detailOf(offer, networks) };
 }
 
 /** Describes an offer by its `detail` and its effects: `{term: 2}; sends n1→n2 Vote {…}; role → leader`. */
@@ -350,8 +341,7 @@ function detailOf(
   { detail, received, sent, discarded, lost, doubled, changes }: Offer,
   networks: readonly string[],
 ): string {
-  const message = ({ network, from, to, message }: Offer["sent"][number]): string =>
-    `${networks.length > 1 ? `${network} ` : ""}${from === null ? "" : format(from)}→${format(to)} ${formatMessage(message, from, to)}`;
+  const message = (one: Offer["sent"][number]): string => messageText(one, networks);
   // A delivery needs no `detail`, because the received message already distinguishes it.
   const phrases = [
     ...(detail === "" || received.length > 0 ? [] : [detail]),
@@ -373,13 +363,4 @@ function changesByOwner(changes: readonly Change[]): string[] {
     byOwner.set(owner, [...(byOwner.get(owner) ?? []), `${field} ${changeText(change)}`]);
   }
   return [...byOwner].map(([owner, texts]) => `${owner === "" ? "" : `${owner}: `}${texts.join(", ")}`);
-}
-
-function changeText(change: Change): string {
-  if (isSetChange(change))
-    return [
-      ...itemTexts(change, "added").map((text) => `+${text}`),
-      ...itemTexts(change, "removed").map((text) => `−${text}`),
-    ].join(" ");
-  return change.after === undefined ? "gone" : `→ ${format(change.after)}`;
 }

@@ -71,21 +71,7 @@ function parsed(text: string): CheckReport {
 }
 
 function traceOf(violation: ReportedViolation): ShownTrace {
-  const {
-    kind,
-    property,
-    instance,
-    message,
-    location,
-    title,
-    story,
-    reads,
-    causes,
-    trace,
-    loopTo,
-    fair,
-    dueAt,
-  } = violation;
+  const { title, trace, causes, loopTo, fair, dueAt } = violation;
   const known = messagesOf(trace);
   let state: ItfState = {};
   const steps = trace.map((step): TraceStep => {
@@ -115,6 +101,7 @@ function traceOf(violation: ReportedViolation): ShownTrace {
     loopTo === null
       ? {}
       : { ending: { loopTo, fair: fair ?? [], ...(dueAt === undefined ? {} : { dueAt }) } };
+  const { kind, property, instance, message, reads, location, story } = violation;
   const failure = { kind, property, instance, message, reads, location, story, ...ending };
   return {
     title,
@@ -162,18 +149,15 @@ function isEnd(path: string, at: number): boolean {
 function withChanges(value: Itf, changes: Changes, messages: ReadonlyMap<string, Itf>): Itf {
   const own = changes.find(([path]) => path === "")?.[1];
   if (own !== undefined) return "added" in own ? withMembers(value, own.added, own.removed) : afterOf(own);
-  const inner = (segment: string): Changes =>
-    changes
-      .filter(([path]) => path.startsWith(segment) && isEnd(path, segment.length))
-      .map(([path, change]) => [path.slice(segment.length), change]);
+
   const entries = mapEntries(value);
-  if (entries !== null) return withEntries(entries, changes, inner, messages);
+  if (entries !== null) return withEntries(entries, changes, messages);
   const items = listItems(value);
-  if (items !== null) return withItems(items, changes, inner, messages);
+  if (items !== null) return withItems(items, changes, messages);
   const fields = Object.entries(recordFields(value) ?? {});
   return Object.fromEntries(
     fields.map(([name, field]) => {
-      const here = inner(`.${format(name)}`);
+      const here = below(changes, `.${format(name)}`);
       return [name, here.length === 0 ? field : withChanges(field, here, messages)];
     }),
   );
@@ -185,20 +169,24 @@ function withMembers(value: Itf, added: readonly Itf[], removed: readonly Itf[])
   return { "#set": sorted([...remaining, ...added]) };
 }
 
-type Inner = (segment: string) => Changes;
+/** Returns the changes below one segment of a path, with that segment removed from their paths. */
+function below(changes: Changes, segment: string): Changes {
+  return changes
+    .filter(([path]) => path.startsWith(segment) && isEnd(path, segment.length))
+    .map(([path, change]) => [path.slice(segment.length), change]);
+}
 
 function withEntries(
   entries: readonly (readonly [Itf, Itf])[],
   changes: Changes,
-  inner: Inner,
   messages: ReadonlyMap<string, Itf>,
 ): Itf {
   const isKnown = new Set<string>();
   const remaining = entries.flatMap((entry): (readonly [Itf, Itf])[] => {
     const [key, value] = entry;
-    const segment = [`[${ownerText(key)}]`, `[${format(key)}]`].find((one) => inner(one).length > 0);
+    const segment = [`[${ownerText(key)}]`, `[${format(key)}]`].find((one) => below(changes, one).length > 0);
     if (segment === undefined) return [entry];
-    const here = inner(segment);
+    const here = below(changes, segment);
     for (const [path] of here) isKnown.add(segment + path);
     return isGone(here) ? [] : [[key, withChanges(value, here, messages)]];
   });
@@ -227,12 +215,7 @@ function keyOf(text: string, messages: ReadonlyMap<string, Itf>): Itf {
 }
 
 /** Applies changes to a list. Paths give removed items by their old index, and new items by their new index. */
-function withItems(
-  items: readonly Itf[],
-  changes: Changes,
-  inner: Inner,
-  messages: ReadonlyMap<string, Itf>,
-): Itf {
+function withItems(items: readonly Itf[], changes: Changes, messages: ReadonlyMap<string, Itf>): Itf {
   const isNew = ([path, change]: Changes[number]): boolean =>
     /^\[\d+\]$/.test(path) && !("added" in change) && change.before === undefined;
   const places = new Map(
@@ -240,7 +223,7 @@ function withItems(
   );
   const made = items.flatMap((item, at) => {
     // If an item was inserted at this index, the old item has only moved.
-    const here = places.has(at) ? [] : inner(`[${at}]`);
+    const here = places.has(at) ? [] : below(changes, `[${at}]`);
     if (here.length === 0) return [item];
     return isGone(here) ? [] : [withChanges(item, here, messages)];
   });

@@ -7,7 +7,7 @@
  */
 import type { RunInfo } from "../report/run-info.ts";
 import type { BoundResult, Verdict } from "../search/result.ts";
-import type { Cause, Ending, Place, ReadValue, TraceStep, ViolationKind } from "../walk/trace.ts";
+import type { Cause, TraceStep, Violation } from "../walk/trace.ts";
 
 /** The data of the page header: the spec that was checked, and the command that repeats the run. */
 export type Subject = Pick<
@@ -22,19 +22,9 @@ export type Subject = Pick<
 };
 
 /** The violation at the end of a trace. */
-export interface Failure {
-  readonly kind: ViolationKind;
-  readonly property: string;
-  /** The values of the property's parameters, such as `(n1, n2)`; empty if it has none. */
-  readonly instance: string;
-  /** The message of the failed assertion or thrown error; otherwise empty. */
-  readonly message: string;
-  readonly reads: readonly ReadValue[];
-  readonly location: Place | null;
+export interface Failure extends ViolatedNow, Pick<Violation, "message" | "reads" | "location" | "ending"> {
   /** Sentences that explain the failure; see report/story.ts. Absent if the causes were not computed. */
   readonly story?: readonly string[];
-  /** For a temporal property: the loop at the end of the trace. */
-  readonly ending?: Ending;
   /** The earlier changes that a later step or the failure depended on. Absent if the causes were not computed. */
   readonly causes?: readonly Pick<Cause, "step" | "what" | "by">[];
 }
@@ -65,11 +55,7 @@ export interface Choice {
 }
 
 /** A property that the last state or the last step violates. */
-export interface ViolatedNow {
-  readonly kind: ViolationKind;
-  readonly property: string;
-  readonly instance: string;
-}
+export type ViolatedNow = Pick<Violation, "kind" | "property" | "instance">;
 
 export interface LiveSnapshot {
   readonly choices: readonly Choice[];

@@ -1,5 +1,5 @@
 /** Describes steps in words, for the rows of the diagram, for screen readers and for tooltips. */
-import { changesOf, isSetChange, itemTexts, untoldChanges } from "../report/changes.ts";
+import { type Change, changesOf, isSetChange, itemTexts, untoldChanges } from "../report/changes.ts";
 import { format, formatMessage, MESSAGE_WORDS, recordFields } from "../report/itf.ts";
 import { afterLast } from "../report/lasso.ts";
 import type { TraceMessage, TraceStep } from "../walk/trace.ts";
@@ -20,17 +20,17 @@ export function summaryOf(
   );
   if (changes.length === 0) return changesOf(before.state, step.state).length === 0 ? "changes nothing" : "";
   return changes
-    .map((change) => {
-      const name = change.path.replace(/^\w+\[[^\]]*\]\./, "");
-      if (isSetChange(change))
-        return [
-          name,
-          ...itemTexts(change, "added").map((text) => `+${text}`),
-          ...itemTexts(change, "removed").map((text) => `−${text}`),
-        ].join(" ");
-      return `${name} ${change.after === undefined ? "gone" : `→ ${format(change.after)}`}`;
-    })
+    .map((change) => `${change.path.replace(/^\w+\[[^\]]*\]\./, "")} ${changeText(change)}`)
     .join(", ");
+}
+
+export function changeText(change: Change): string {
+  if (isSetChange(change))
+    return [
+      ...itemTexts(change, "added").map((text) => `+${text}`),
+      ...itemTexts(change, "removed").map((text) => `−${text}`),
+    ].join(" ");
+  return change.after === undefined ? "gone" : `→ ${format(change.after)}`;
 }
 
 export function messageText(message: TraceMessage, networks: readonly string[]): string {

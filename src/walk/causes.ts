@@ -17,7 +17,7 @@ import type { Channel, Mailbox } from "../spec/state/state-variable.ts";
 import { isValueObject, value } from "../spec/values/value.ts";
 import { isEqual, shownAt, valueAt } from "./evaluate.ts";
 import { messageToItf } from "./step-text.ts";
-import type { Parts, Stepper } from "./stepper.ts";
+import { type Parts, readerOf, type Stepper } from "./stepper.ts";
 import type { Cause, Effect } from "./trace.ts";
 
 /** The failure at the end of a path: a property with values for its parameters, or an action that threw. */
@@ -48,10 +48,6 @@ interface Difference {
   readonly missing: Effect | null;
 }
 type Differs = (parts: Parts) => Difference | null;
-
-function unless(fails: (parts: Parts) => boolean): Differs {
-  return (parts) => (fails(parts) ? null : { missing: null });
-}
 
 /** Longer paths are not analysed: finding the writer of each value would scan too many states. */
 const STEPS_MAX = 1_000;
@@ -89,49 +85,36 @@ class Causes {
     const last = this.#states.length - 1;
     const after = this.#states[last];
     const recorder = new Recorder();
+    const examine = (reads: readonly Read[], state: number, fails: (parts: Parts) => boolean): void =>
+      this.#examine(reads, state, (parts) => (fails(parts) ? null : { missing: null }), null);
     if ("instance" in this.#failure) {
       const { instance, argument } = this.#failure;
       const message = instance.action.receive === null ? null : argument;
       const throws = (parts: Parts): boolean => {
-        const there = messagesFor(instance, at(parts)).some((one) => isEqual(this.#stepper, one, message));
+        const there = messagesFor(instance, readerOf(parts)).some((one) =>
+          isEqual(this.#stepper, one, message),
+        );
         return (
           (there || message === null) &&
-          runAction(instance, message, partsOf(at(parts)), recorder).error !== null
+          runAction(instance, message, partsOf(readerOf(parts)), recorder).error !== null
         );
       };
       throws(after);
       if (message !== null) this.#needMessage({ slot: instance.slot, field: null, message }, last);
-      this.#examine(recorder.reads.slice(), last, unless(throws), null);
+      examine(recorder.reads.slice(), last, throws);
       return;
     }
     const { question, bound } = this.#failure;
     const isStep = question.kind === "step" && last > 0;
     const before = isStep ? this.#states[last - 1] : after;
     const asked = (from: Parts, to: Parts, reader: Recorder | null = null): boolean =>
-      ask(question, bound, partsOf(at(from)), partsOf(at(to)), reader) !== true;
+      ask(question, bound, partsOf(readerOf(from)), partsOf(readerOf(to)), reader) !== true;
     asked(before, after, recorder);
-    const { reads } = recorder;
-    if (!isStep) {
-      this.#examine(
-        reads,
-        last,
-        unless((parts) => asked(parts, parts)),
-        null,
-      );
-      return;
-    }
-    this.#examine(
-      reads.filter(({ side }) => side === 1),
-      last,
-      unless((parts) => asked(before, parts)),
-      null,
-    );
-    this.#examine(
-      reads.filter(({ side }) => side === 0),
-      last - 1,
-      unless((parts) => asked(parts, after)),
-      null,
-    );
+    const readsOf = (side: 0 | 1): Read[] => recorder.reads.filter((read) => read.side === side);
+    if (isStep) {
+      examine(readsOf(1), last, (parts) => asked(before, parts));
+      examine(readsOf(0), last - 1, (parts) => asked(parts, after));
+    } else examine(recorder.reads, last, (parts) => asked(parts, parts));
   }
 
   #examineStep(step: number): void {
@@ -140,7 +123,7 @@ class Causes {
     const needed = this.#needed[step];
     const message = instance.action.receive === null ? null : argument;
     const recorder = new Recorder();
-    runAction(instance, message, partsOf(at(from)), recorder);
+    runAction(instance, message, partsOf(readerOf(from)), recorder);
     if (message !== null) this.#needMessage({ slot: instance.slot, field: null, message }, step - 1);
     const differs = (parts: Parts): Difference | null => {
       const { successors } = this.#stepper.expandBy(instance, message, parts);
@@ -173,14 +156,8 @@ class Causes {
     for (const { item, writer, missing } of found.length === 0 && by === null ? possible : found) {
       this.#needed[writer].push({ slot: item.slot, field: item.field });
       const { what, value: after } = this.#shown(item, writer);
-      this.#causes.push({
-        step: writer,
-        what,
-        before: this.#shown(item, writer - 1).value,
-        after,
-        by,
-        missing,
-      });
+      const before = this.#shown(item, writer - 1).value;
+      this.#causes.push({ step: writer, what, before, after, by, missing });
     }
   }
 
@@ -223,10 +200,6 @@ class Causes {
   #shown({ slot, field }: Item, step: number): ReturnType<typeof shownAt> {
     return shownAt(this.#stepper, this.#states[step], slot, field);
   }
-}
-
-function at(parts: Parts): (slot: number) => unknown {
-  return (slot) => parts[slot];
 }
 
 /** Returns a copy of `parts` in which one item has its value from `other`. */

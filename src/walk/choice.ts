@@ -2,6 +2,7 @@
  * Distinguishes steps that have the same text, such as two messages between the same nodes or two outcomes of one
  * action, so that a trace can be written to a file and replayed. Steps that lead to the same state count as one.
  */
+import { cached } from "./cached.ts";
 import { matches } from "./pattern.ts";
 import { argumentsOf } from "./step-text.ts";
 import type { Parts, Stepper, Successor } from "./stepper.ts";
@@ -9,11 +10,12 @@ import type { Itf, StepChoice } from "./trace.ts";
 
 /** Returns the first successor for each distinct next state. */
 export function differentStates(stepper: Stepper, successors: readonly Successor[]): Successor[] {
+  return firstByKey(successors, ({ parts }) => stepper.keyOf(parts));
+}
+
+export function firstByKey(successors: readonly Successor[], keyOf: (one: Successor) => string): Successor[] {
   const byKey = new Map<string, Successor>();
-  for (const successor of successors) {
-    const key = stepper.keyOf(successor.parts);
-    if (!byKey.has(key)) byKey.set(key, successor);
-  }
+  for (const one of successors) cached(byKey, keyOf(one), () => one);
   return [...byKey.values()];
 }
 

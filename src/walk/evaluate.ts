@@ -2,7 +2,7 @@
 
 import { ask, type Question, runAction } from "../engine/evaluation/evaluate-spec.ts";
 import { messagesFor, productOf } from "../engine/evaluation/instances.ts";
-import { fieldOf, isFielded, type PartAt, type Read, Recorder, SHAPE } from "../engine/evaluation/observe.ts";
+import { fieldOf, isFielded, type Read, Recorder, SHAPE } from "../engine/evaluation/observe.ts";
 import { wholeReads } from "../engine/evaluation/plain-evaluations.ts";
 import { toItf } from "../engine/itf.ts";
 import { compareBytes } from "../engine/parts/codec.ts";
@@ -10,7 +10,7 @@ import { callSite } from "../spec/call-site.ts";
 import { AssertionFailure } from "../spec/errors.ts";
 import type { SourceLocation } from "../spec/model/definitions.ts";
 import { boundText, callText } from "./step-text.ts";
-import type { Parts, Stepper } from "./stepper.ts";
+import { type Parts, readerOf, type Stepper } from "./stepper.ts";
 import type { ReadValue, ViolationKind } from "./trace.ts";
 
 export interface Failure {
@@ -109,7 +109,7 @@ export function failedActions(stepper: Stepper, path: Path): Failure[] {
 
 function firstFailure(stepper: Stepper, path: Path, name: string): Failure | null {
   const step = path.states.length - 1;
-  const partAt = at(path.states[step]);
+  const partAt = readerOf(path.states[step]);
   for (const instance of stepper.instances) {
     if (instance.action.name !== name) continue;
     for (const message of messagesFor(instance, partAt)) {
@@ -138,11 +138,7 @@ function evaluate(
   const after = states.at(-1)!;
   const before = question.kind === "step" ? states.at(-2)! : after;
   const recorder = new Recorder();
-  return { answer: ask(question, bound, at(before), at(after), recorder), reads: recorder.reads };
-}
-
-function at(parts: Parts): PartAt {
-  return (slot) => parts[slot];
+  return { answer: ask(question, bound, readerOf(before), readerOf(after), recorder), reads: recorder.reads };
 }
 
 /** The kind of function that read a value: a failed action, a state predicate or a step property. */
@@ -157,7 +153,7 @@ export function readValues(
 ): ReadValue[] {
   const last = states.length - 1;
   const { frontEnd } = stepper.model;
-  const isShown = ({ slot }: Read): boolean => frontEnd?.partOf(at(states[last]), slot) !== null;
+  const isShown = ({ slot }: Read): boolean => frontEnd?.partOf(readerOf(states[last]), slot) !== null;
   const values = (frontEnd === null ? reads : wholeReads(reads).filter(isShown))
     .filter(({ field, slot }) => field !== SHAPE && slot < stepper.model.slotCount)
     .map(({ side, slot, field }): ReadValue => {
@@ -168,12 +164,8 @@ export function readValues(
       while (writtenAt > 0 && isEqual(stepper, valueAt(states[writtenAt - 1], slot, field), value))
         writtenAt--;
       const shown = shownAt(stepper, states[at], slot, field);
-      return {
-        what: shown.what,
-        side: isBeforeStep || by === "action" ? "before" : "after",
-        value: shown.value,
-        writtenAt,
-      };
+      const when = isBeforeStep || by === "action" ? "before" : "after";
+      return { what: shown.what, side: when, value: shown.value, writtenAt };
     });
   if (frontEnd === null) return values;
   // A TLA+ variable may be split over several parts. Report it once, with the latest write to any part.
@@ -191,7 +183,7 @@ export function shownAt(
 ): Pick<ReadValue, "what" | "value"> {
   const { frontEnd } = stepper.model;
   return (
-    frontEnd?.partOf(at(parts), slot) ?? {
+    frontEnd?.partOf(readerOf(parts), slot) ?? {
       what: stepper.kindAt(slot).describe(slot) + (field === null ? "" : `.${field}`),
       value: toItf(valueAt(parts, slot, field)),
     }

@@ -14,7 +14,7 @@ import {
 import type { PropertyDefinition } from "../spec/model/definitions.ts";
 import type { Model } from "../spec/model/model.ts";
 import type { IgnoreOff } from "../spec/state/ignoring.ts";
-import { type Parts, Stepper, type Successor } from "./stepper.ts";
+import { type Parts, readerOf, Stepper, type Successor } from "./stepper.ts";
 
 export interface Walk {
   /** The names of the properties to check; null for all. */
@@ -79,7 +79,7 @@ function* reasonsIn(
 
 function* actionReasons({ model, instances }: Stepper, parts: Parts): Generator<IgnoreOff> {
   if (reducedNetworks(model).every(({ faultBudgets }) => faultBudgets.length === 0)) return;
-  const partAt = (slot: number): unknown => parts[slot];
+  const partAt = readerOf(parts);
   for (const instance of instances) {
     const recorder = new Recorder();
     for (const message of messagesFor(instance, partAt)) runAction(instance, message, partAt, recorder);
@@ -96,13 +96,7 @@ function* asked(
 ): Generator<IgnoreOff, boolean> {
   const recorder = new Recorder();
   const answers = productOf("bindings" in question.of ? question.of.bindings : []).map((bound) =>
-    ask(
-      question,
-      bound,
-      (slot) => before[slot],
-      (slot) => after[slot],
-      recorder,
-    ),
+    ask(question, bound, readerOf(before), readerOf(after), recorder),
   );
   yield* offForQuestion(model, question, recorder.reads, recorder.listed);
   return answers.every((answer) => answer === true);

@@ -7,7 +7,7 @@ import { ask } from "../engine/evaluation/evaluate-spec.ts";
 import { boundValue, type Instance } from "../engine/evaluation/instances.ts";
 import type { FairnessDefinition, PropertyDefinition } from "../spec/model/definitions.ts";
 import { actionText } from "./step-text.ts";
-import type { Parts, Stepper } from "./stepper.ts";
+import { type Parts, readerOf, type Stepper } from "./stepper.ts";
 import type { Ending, FairProcess } from "./trace.ts";
 
 /** The states of a lasso, starting with an initial state, and the steps between them. */
@@ -22,11 +22,6 @@ export interface LassoTrace {
   readonly loopTo: number;
 }
 
-interface Process {
-  readonly name: string;
-  readonly strength: FairProcess["strength"];
-}
-
 /** Describes the loop of a lasso. Throws unless the lasso closes, is fair and violates the property for `bound`. */
 export function endingOf(
   stepper: Stepper,
@@ -39,49 +34,41 @@ export function endingOf(
     throw new Error(`the run that should break ${property.name} ${why}`);
   };
   if (stepper.keyOf(states.at(-1)!) !== stepper.keyOf(states[loopTo])) refuse("does not close");
-  if (!isViolated(property, bound, lasso)) refuse("does not break it");
+  const predicate = (kind: PropertyDefinition["kind"] | "premise") => (parts: Parts) =>
+    ask({ kind, of: property }, bound, readerOf(parts)) === true;
+  const [goal, premise] = [predicate(property.kind), predicate("premise")];
+  if (!isViolated(property, lasso, goal, premise)) refuse("does not break it");
   const fair = processesOf(stepper, lasso);
   const unfair = fair.find(({ takenAt, impossibleAt }) => takenAt === null && impossibleAt === null);
   if (unfair !== undefined) refuse(`is not fair to ${unfair.name}`);
-  const due = property.kind === "leadsTo" ? { dueAt: dueIn(property, bound, lasso) } : {};
+  const due = property.kind === "leadsTo" ? { dueAt: dueIn(lasso, goal, premise) } : {};
   return { loopTo, ...due, fair };
 }
 
-/** Returns the first state in which the premise of `leadsTo` is true and from which on the goal is never true. */
-function dueIn(property: PropertyDefinition, bound: Record<string, unknown>, { states }: LassoTrace): number {
-  const done = states.findLastIndex((parts) => isTrue("goal", property, bound, parts));
-  return states.findIndex((parts, at) => at > done && isTrue("premise", property, bound, parts));
-}
+type Predicate = (parts: Parts) => boolean;
 
-function isTrue(
-  what: "goal" | "premise",
-  of: PropertyDefinition,
-  bound: Record<string, unknown>,
-  parts: Parts,
-): boolean {
-  const question = { kind: what === "goal" ? of.kind : what, of } as const;
-  return ask(question, bound, (slot) => parts[slot]) === true;
+/** Returns the first state in which the premise of `leadsTo` is true and from which on the goal is never true. */
+function dueIn({ states }: LassoTrace, goal: Predicate, premise: Predicate): number {
+  const done = states.findLastIndex(goal);
+  return states.findIndex((parts, at) => at > done && premise(parts));
 }
 
 function isViolated(
-  property: PropertyDefinition,
-  bound: Record<string, unknown>,
+  { kind }: PropertyDefinition,
   { states, loopTo }: LassoTrace,
+  goal: Predicate,
+  premise: Predicate,
 ): boolean {
-  const has = (parts: Parts): boolean => isTrue("goal", property, bound, parts);
   const loop = states.slice(loopTo);
-  switch (property.kind) {
+  switch (kind) {
     case "eventually":
-      return !states.some(has);
+      return !states.some(goal);
     case "leadsTo":
-      return states.some(
-        (parts, at) =>
-          isTrue("premise", property, bound, parts) && !states.slice(at).some(has) && !loop.some(has),
-      );
+      return states.some((parts, at) => premise(parts) && !states.slice(at).some(goal) && !loop.some(goal));
     case "infinitelyOften":
-      return !loop.some(has);
+      return !loop.some(goal);
     case "eventuallyAlways":
-      return !loop.every(has);
+      return !loop.every(goal);
     default:
       return false;
   }
@@ -89,7 +76,7 @@ function isViolated(
 
 /** Returns how the loop treats each fairness condition. An action that only a bound blocks counts as enabled. */
 function processesOf(stepper: Stepper, { states, steps, loopTo }: LassoTrace): FairProcess[] {
-  const known = new Map<string, Process>();
+  const known = new Map<string, Pick<FairProcess, "name" | "strength">>();
   const fairness = new Map<string, FairnessDefinition>(
     stepper.model.fairness.flatMap((one) => one.actions.map((name) => [name, one] as const)),
   );

@@ -187,10 +187,7 @@ function initialState(stepper: Stepper, wanted: Scenario["initial"], recording: 
       : all.filter((parts) => wanted === null || matches(wanted, stepper.stateOf(parts)));
   if (left.length === 1) return left[0];
   if (left.length === 0)
-    throw new ScenarioError(0, {
-      kind: "no-match",
-      offered: all.map((parts) => stepper.stateOf(parts)),
-    });
+    throw new ScenarioError(0, { kind: "no-match", offered: all.map((parts) => stepper.stateOf(parts)) });
   throw new ScenarioError(0, {
     kind: "ambiguous",
     before: null,
@@ -226,10 +223,7 @@ function successorFor(
       ? recording.nearest(step, named, (one) => argumentDifferences(given(one)))
       : named.filter((one) => pattern === undefined || matches(pattern, given(one)));
   if (fitting.length === 0)
-    throw new ScenarioError(step, {
-      kind: "no-match",
-      offered: different(named.map(given)),
-    });
+    throw new ScenarioError(step, { kind: "no-match", offered: different(named.map(given)) });
   let left = differentStates(stepper, fitting);
   if (differences !== undefined) {
     const before = stepper.stateOf(parts);

@@ -30,6 +30,7 @@ import type { Model } from "../spec/model/model.ts";
 import type { Operation, StateView } from "../spec/state/state.ts";
 import { Disabled, SENDING, type StateVariable } from "../spec/state/state-variable.ts";
 import { withNames } from "../spec/values/ids.ts";
+import { cached } from "./cached.ts";
 import { actionText, boundText, messageToItf, stateToItf } from "./step-text.ts";
 import type { ItfState, TraceMessage } from "./trace.ts";
 
@@ -130,7 +131,7 @@ export class Stepper {
     let states: Parts[] = [first];
     for (const make of this.model.initializers)
       states = states.flatMap((from) =>
-        runInitializer(make, partsOf(from), (operations) => {
+        runInitializer(make, readerOf(from), (operations) => {
           const made = [...from];
           for (const operation of operations) {
             const part = this.applied(made[operation.slot], operation);
@@ -174,7 +175,7 @@ export class Stepper {
     const refused: Refused[] = [];
     let cut = false;
     for (const instance of this.instances)
-      for (const message of messagesFor(instance, partsOf(parts))) {
+      for (const message of messagesFor(instance, readerOf(parts))) {
         const made = this.expandBy(instance, message, parts);
         successors.push(...made.successors);
         errors.push(...made.errors);
@@ -191,8 +192,8 @@ export class Stepper {
     // Evaluate once on proxies, as the search does, to reject reads of fields that a record lacks. The result may
     // contain proxies, so it is discarded.
     if (!this.#isPlain)
-      runAction(instance, message, observedParts(partsOf(parts)), new Recorder(), () => null);
-    const evaluation = runAction(instance, message, partsOf(parts));
+      runAction(instance, message, observedParts(readerOf(parts)), new Recorder(), () => null);
+    const evaluation = runAction(instance, message, readerOf(parts));
     const { outcomes, boundsHit, error, argument: last } = evaluation;
     const refused = evaluation.bounded.map((argument): Refused => ({ instance, argument }));
     let cut = boundsHit.length > 0;
@@ -254,14 +255,14 @@ export class Stepper {
 
   /** Evaluates a user's query on the same read-only state that properties get. */
   look<T>(parts: Parts, question: (state: StateView) => T): T {
-    return look(partsOf(parts), question);
+    return look(readerOf(parts), question);
   }
 
   /** Whether a property is true in a state for all values of its parameters. Rethrows the property's error. */
   isTrue(property: PropertyDefinition, parts: Parts): boolean {
     return productOf(property.bindings).every((bound) => {
       const answer = withNames(false, () =>
-        ask({ kind: property.kind, of: property }, bound, partsOf(parts)),
+        ask({ kind: property.kind, of: property }, bound, readerOf(parts)),
       );
       if (answer instanceof Error) throw answer;
       return answer;
@@ -280,8 +281,8 @@ export class Stepper {
     for (const property of this.model.properties) {
       if (property.kind !== kind || (action !== null && property.except.includes(action))) continue;
       if (!isAsked(property) || property.isInitial === true) continue;
-      for (const bound of this.#boundOf(property)) {
-        const answer = ask({ kind, of: property }, bound, partsOf(before), partsOf(after));
+      for (const bound of cached(this.#bound, property, () => productOf(property.bindings))) {
+        const answer = ask({ kind, of: property }, bound, readerOf(before), readerOf(after));
         if (answer === !wanted) continue;
         const error = answer instanceof Error ? answer.message : null;
         found.push({ property, instance: boundText(bound, property), error });
@@ -290,19 +291,9 @@ export class Stepper {
     return found;
   }
 
-  /** Returns all combinations of values for the parameters of a property. */
-  #boundOf(property: PropertyDefinition): ReturnType<typeof productOf> {
-    let bound = this.#bound.get(property);
-    if (bound === undefined) {
-      bound = productOf(property.bindings);
-      this.#bound.set(property, bound);
-    }
-    return bound;
-  }
-
   /** Whether the spec declares the state final, so that having no successors is not a deadlock. */
   isFinal(parts: Parts): boolean {
-    return isFinal(this.model, partsOf(parts));
+    return isFinal(this.model, readerOf(parts));
   }
 
   /** Whether the state satisfies all constraints of the spec. The search expands only such states. */
@@ -313,13 +304,13 @@ export class Stepper {
   /** Returns the names of the constraints that are false, or throw, in a state. */
   constraintsBroken(parts: Parts): string[] {
     const names = this.model.constraints
-      .filter((of) => ask({ kind: "constraint", of }, {}, partsOf(parts)) !== true)
+      .filter((of) => ask({ kind: "constraint", of }, {}, readerOf(parts)) !== true)
       .map(({ name }) => name);
     return [...new Set(names)];
   }
 
   stateOf(parts: Parts): ItfState {
-    return stateToItf(this.model, (slot) => parts[slot]);
+    return stateToItf(this.model, readerOf(parts));
   }
 
   /** Applies an operation to a decoded part. Returns the new part, or a Disabled if the operation is not possible. */
@@ -354,7 +345,7 @@ export class Stepper {
     const made = [...parts];
     const ignored: TraceMessage[] = [];
     for (const link of this.ignoringLinks) {
-      const dropped = droppedFrom(link, partsOf(parts));
+      const dropped = droppedFrom(link, readerOf(parts));
       if (dropped === null) continue;
       made[link.slot] = this.#canonical(dropped.left);
       ignored.push(...dropped.messages.map((message) => messageToItf(link.network, message)));
@@ -380,6 +371,6 @@ export class Stepper {
   }
 }
 
-function partsOf(parts: Parts): PartAt {
+export function readerOf(parts: Parts): PartAt {
   return (slot) => parts[slot];
 }

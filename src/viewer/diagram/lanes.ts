@@ -146,14 +146,8 @@ export function rolesOf(
   const found = [...fields].flatMap(([what, of]): Roles[] => {
     if (of === null) return [];
     const changes = [...of.values()];
-    const values = [
-      ...new Set(
-        changes
-          .flat()
-          .sort((a, b) => a.since - b.since)
-          .map(({ value }) => value),
-      ),
-    ];
+    const inOrder = changes.flat().sort((a, b) => a.since - b.since);
+    const values = [...new Set(inOrder.map(({ value }) => value))];
     return values.length <= ROLES_MAX && changes.some((own) => own.length > 1) ? [{ what, values, of }] : [];
   });
   const rank = ({ what }: Roles): number => {

@@ -19,8 +19,6 @@ export interface PlacedText {
   readonly text: string;
   /** The fate of the message, such as `lost`; may be empty. */
   readonly note: string;
-  /** The positions of the steps that the label belongs to. */
-  readonly steps: readonly number[];
 }
 
 type Level = "above" | "below";
@@ -95,7 +93,7 @@ export function textsOf(
       const row = since === 0 ? undefined : rows.get(rowOf(shown, since));
       row?.block(places.xOf(at), LANE_ROOM);
       const free: Side = comesFrom(row?.row ?? 0, at) === 1 ? -1 : 1;
-      row?.put({ kind: "role", note: "", steps: [since] }, { type: "", detail: value }, places.xOf(at), [
+      row?.put({ kind: "role", note: "" }, { type: "", detail: value }, places.xOf(at), [
         ["above", free],
         ["above", -free as Side],
         ["below", free],
@@ -106,10 +104,9 @@ export function textsOf(
     const { copy, fate, to } = branch;
     const note =
       copy.duplicateOf !== null && copy.receivedAt === null ? `copy, ${FATE_TEXTS[fate]}` : FATE_TEXTS[fate];
-    const steps = [copy.sentAt, copy.receivedAt ?? copy.lostAt!];
     rows
       .get(branch.row)
-      ?.put({ kind: "message", note, steps }, line.label, places.xOf(to), [
+      ?.put({ kind: "message", note }, line.label, places.xOf(to), [
         [branch.place % 2 === 0 ? "above" : "below", sideOf(line, to)],
       ]);
   }
@@ -119,7 +116,7 @@ export function textsOf(
     rows
       .get(start)
       ?.put(
-        { kind: "waiting", note: "", steps: [] },
+        { kind: "waiting", note: "" },
         { type: label.type, detail },
         places.xOf(from) + side * WAITING_ROOM,
         [["below", side]],
@@ -133,7 +130,7 @@ function sideOf({ from, side }: Line, lane: number): Side {
   return from === lane ? side : (-side as Side);
 }
 
-type TextInfo = Pick<PlacedText, "kind" | "note" | "steps">;
+type TextInfo = Pick<PlacedText, "kind" | "note">;
 
 class Row {
   readonly row: number;

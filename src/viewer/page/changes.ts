@@ -66,7 +66,7 @@ export function childrenOf({ path, before, after, mark }: Difference): Differenc
         path,
         mapEntries(old) ?? [],
         mapEntries(now) ?? [],
-        (key) => ownerLabel(key),
+        ownerLabel,
         (key) => `[${ownerLabel(key)}]`,
       );
     case "record":
@@ -74,7 +74,7 @@ export function childrenOf({ path, before, after, mark }: Difference): Differenc
         path,
         Object.entries(recordFields(old) ?? {}),
         Object.entries(recordFields(now) ?? {}),
-        (name) => String(name),
+        String,
         (name) => `.${fieldText(name)}`,
       );
     case "set":
@@ -108,8 +108,7 @@ export function matches({ path, before, after }: Difference, text: string): bool
   const wanted = text.toLowerCase();
   const texts = [
     path,
-    ...(before === undefined ? [] : [format(before)]),
-    ...(after === undefined ? [] : [format(after)]),
+    ...[before, after].filter((value) => value !== undefined).map((value) => format(value)),
   ];
   return texts.some((one) => one.toLowerCase().includes(wanted));
 }

@@ -4,7 +4,7 @@ import { format, MESSAGE_WORDS } from "../../report/itf.ts";
 import { fairRows, NOTHING_MUST_HAPPEN } from "../../report/lasso.ts";
 import { capital } from "../../report/layout.ts";
 import { notation } from "../../report/notation.ts";
-import type { Ending, Itf, ReadValue, TraceMessage, TraceStep } from "../../walk/trace.ts";
+import type { Ending, Itf, ReadValue, TraceStep } from "../../walk/trace.ts";
 import { Icon } from "../diagram/shapes.tsx";
 import type { UiState } from "../ui-state.ts";
 import { messageText } from "../words.ts";
@@ -61,9 +61,14 @@ function StepPanel({ ui }: { readonly ui: UiState }) {
       <table class="messages">
         <caption class="hidden">Messages of this step</caption>
         <tbody>
-          {MESSAGE_WORDS.map((word) => (
-            <Messages key={word} what={word} of={step[word]} networks={networks} />
-          ))}
+          {MESSAGE_WORDS.flatMap((word) =>
+            step[word].map((message, at) => (
+              <tr key={`${word} ${at}`}>
+                <th scope="row">{word}</th>
+                <td>{messageText(message, networks)}</td>
+              </tr>
+            )),
+          )}
         </tbody>
       </table>
     </section>
@@ -93,25 +98,6 @@ function Mattered({ ui, step }: { readonly ui: UiState; readonly step: number })
         </li>
       ))}
     </ul>
-  );
-}
-
-interface MessagesProps {
-  readonly what: string;
-  readonly of: readonly TraceMessage[];
-  readonly networks: readonly string[];
-}
-
-function Messages({ what, of, networks }: MessagesProps) {
-  return (
-    <>
-      {of.map((message, at) => (
-        <tr key={`${at}`}>
-          <th scope="row">{what}</th>
-          <td>{messageText(message, networks)}</td>
-        </tr>
-      ))}
-    </>
   );
 }
 

@@ -196,14 +196,16 @@ export function Toolbar({ ui }: { readonly ui: UiState }) {
   const step = ui.step.value;
   const { lanes } = ui.diagram.value;
   const canFilter = ui.diagram.value.chain.size > 0 || steps.some(({ relevant }, at) => relevant && at > 0);
+  const isAtEnd = row === shown.length - 1;
+  const button = (symbol: string, label: string, disabled: boolean, onClick: () => void) => (
+    <button type="button" disabled={disabled} aria-label={label} onClick={onClick}>
+      {symbol}
+    </button>
+  );
   return (
     <nav class="toolbar" aria-label="Steps">
-      <button type="button" disabled={row === 0} aria-label="First step" onClick={() => ui.select(shown[0])}>
-        ⇤
-      </button>
-      <button type="button" disabled={row === 0} aria-label="Step before" onClick={() => ui.move(-1)}>
-        ↑
-      </button>
+      {button("⇤", "First step", row === 0, () => ui.select(shown[0]))}
+      {button("↑", "Step before", row === 0, () => ui.move(-1))}
       <input
         class="slider"
         type="range"
@@ -214,22 +216,8 @@ export function Toolbar({ ui }: { readonly ui: UiState }) {
         aria-valuetext={`Step ${step?.step} of ${steps.length - 1}: ${step?.action ?? "initial state"}`}
         onInput={(event) => ui.select(shown[Number(event.currentTarget.value)])}
       />
-      <button
-        type="button"
-        disabled={row === shown.length - 1 && ui.loopStart.value === null}
-        aria-label="Next step"
-        onClick={() => ui.move(1)}
-      >
-        ↓
-      </button>
-      <button
-        type="button"
-        disabled={row === shown.length - 1}
-        aria-label="Last step"
-        onClick={() => ui.select(shown[shown.length - 1])}
-      >
-        ⇥
-      </button>
+      {button("↓", "Next step", isAtEnd && ui.loopStart.value === null, () => ui.move(1))}
+      {button("⇥", "Last step", isAtEnd, () => ui.select(shown[shown.length - 1]))}
       <output class="count">
         step {step?.step} of {steps.length - 1}
       </output>

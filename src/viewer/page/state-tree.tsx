@@ -117,10 +117,8 @@ function Branch({ one, text, changedOnly, depth }: BranchProps) {
 /** Whether a child matches the search text only because its parent's path does. */
 function named(child: Difference, text: string, parent: Difference): boolean {
   const wanted = text.toLowerCase();
-  const own = [
-    child.label,
-    ...[child.before, child.after].flatMap((value) => (value === undefined ? [] : [format(value)])),
-  ];
+  const values = [child.before, child.after].filter((value) => value !== undefined);
+  const own = [child.label, ...values.map((value) => format(value))];
   return parent.path.toLowerCase().includes(wanted) && !own.some((one) => one.toLowerCase().includes(wanted));
 }
 
