@@ -4,7 +4,8 @@
  * next state. So a path means the same in every process that has the same spec and parameters.
  */
 
-import { changesBesideMessages, changesOf } from "../report/changes.ts";
+import { changesOf } from "../report/changes.ts";
+import { changesBesideMessages } from "../report/changes.ts";
 import { format, formatMessage } from "../report/itf.ts";
 import { plural } from "../report/layout.ts";
 import { headline } from "../report/text/trace-text.ts";
@@ -13,7 +14,8 @@ import type { PropertyDefinition, SourceLocation } from "../spec/model/definitio
 import type { Model } from "../spec/model/model.ts";
 import { noInitialState } from "../spec/model/wording.ts";
 import type { StateView } from "../spec/state/state.ts";
-import { differentInitialStates, stepChoice } from "../walk/choice.ts";
+import { cached } from "../walk/cached.ts";
+import { differentInitialStates, firstByKey, stepChoice } from "../walk/choice.ts";
 import { failedProperties, reachedAt } from "../walk/evaluate.ts";
 import { findingsAt } from "../walk/scenario.ts";
 import { actionName, argumentsOf, NO_MESSAGES } from "../walk/step-text.ts";
@@ -145,10 +147,10 @@ export class Session {
               : "deadlock",
       isCut: cut,
       outside: this.#stepper.constraintsBroken(here),
-      offers: this.#choicesAt(here).map((one) => ({
-        ...this.#offer(one),
-        repeats: indexOrNull(keys, this.#stepper.keyOf(one.parts)),
-      })),
+      offers: this.#choicesAt(here).map((one) => {
+        const at = keys.indexOf(this.#stepper.keyOf(one.parts));
+        return { ...this.#offer(one), repeats: at < 0 ? null : at };
+      }),
     };
   }
 
@@ -290,37 +292,20 @@ export class Session {
   /** Returns the successors of a state, without duplicates that have the same text and the same next state. */
   #choicesAt(parts: Parts): readonly Successor[] {
     const { successors } = this.#stepper.expand(parts);
-    let choices = this.#choices.get(successors);
-    if (choices === undefined) {
-      const different = new Map<string, Successor>();
-      for (const one of successors) {
-        const key = `${one.text}\n${this.#stepper.keyOf(one.parts)}`;
-        if (!different.has(key)) different.set(key, one);
-      }
-      choices = [...different.values()];
-      this.#choices.set(successors, choices);
-    }
-    return choices;
+    const keyOf = ({ text, parts }: Successor): string => `${text}\n${this.#stepper.keyOf(parts)}`;
+    return cached(this.#choices, successors, () => firstByKey(successors, keyOf));
   }
 
   #stateOf(parts: Parts): ItfState {
-    let state = this.#states.get(parts);
-    if (state === undefined) {
-      state = this.#stepper.stateOf(parts);
-      this.#states.set(parts, state);
-    }
-    return state;
+    return cached(this.#states, parts, () => this.#stepper.stateOf(parts));
   }
 
   #step(at: number, made: Successor | null, parts: Parts): TraceStep {
     if (made === null) return traceStep(this.#stepper, at, null, parts);
-    let step = this.#steps.get(made);
-    if (step === undefined) {
-      step = traceStep(this.#stepper, at, made, parts);
-      const { action } = made.instance;
-      step = { ...step, location: this.#options.placeOf(action.location) };
-      this.#steps.set(made, step);
-    }
+    const step = cached(this.#steps, made, () => ({
+      ...traceStep(this.#stepper, at, made, parts),
+      location: this.#options.placeOf(made.instance.action.location),
+    }));
     return { ...step, step: at };
   }
 
@@ -349,11 +334,10 @@ export class Session {
   }
 
   #offer(made: Successor): Offer {
-    let offer = this.#offers.get(made);
-    if (offer === undefined) {
+    return cached(this.#offers, made, () => {
       const { instance, argument, from, parts, text, fault } = made;
       const messages = messagesOf(made);
-      offer = {
+      return {
         action: text,
         actionName: actionName(instance, argument),
         arguments: argumentsOf(instance, argument),
@@ -364,9 +348,7 @@ export class Session {
         violates: this.#violatedIn([from, parts], [instance.action.name]),
         repeats: null,
       };
-      this.#offers.set(made, offer);
-    }
-    return offer;
+    });
   }
 
   #violatedIn(states: readonly Parts[], actions: readonly string[]): string[] {
@@ -389,11 +371,6 @@ function detailOf(choice: StepChoice | null): string {
     ...Object.entries(others).map(([name, value]) => `${name}: ${format(value)}`),
     ...(place === null ? [] : [`outcome ${place}`]),
   ].join(", ");
-}
-
-function indexOrNull(keys: readonly string[], key: string): number | null {
-  const at = keys.indexOf(key);
-  return at < 0 ? null : at;
 }
 
 /** Hashes a state's key with FNV-1a to eight hex digits. Detects outdated links; collisions are possible. */
