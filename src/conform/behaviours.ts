@@ -21,7 +21,7 @@ export interface Path {
   readonly last: Link | null;
 }
 
-export interface Run extends Path {
+export interface Behaviour extends Path {
   readonly parts: Parts;
   /** For each machine, the number of its lines that the behaviour explains. */
   readonly positions: readonly number[];
@@ -53,13 +53,13 @@ export function* replayed(path: Path): Generator<Replayed> {
 }
 
 /** Sorts the most plausible behaviours first: those without a violation, then those with fewer unseen steps. */
-export function byPlausibility(one: Run, other: Run): number {
+export function byPlausibility(one: Behaviour, other: Behaviour): number {
   return Number(one.broken !== null) - Number(other.broken !== null) || one.unseenCount - other.unseenCount;
 }
 
 /** Merges behaviours with the same future: equal states and positions, and both or neither violate a property. */
 export class BehaviourSet {
-  readonly all: Run[] = [];
+  readonly all: Behaviour[] = [];
   readonly #codec: Codec;
   readonly #slots: readonly number[];
   /** Indexes of behaviours by hash. Filled only from the second behaviour on, because most log lines leave just one. */
@@ -71,7 +71,7 @@ export class BehaviourSet {
   }
 
   /** Returns whether the behaviour is new. Of two equivalent behaviours, keeps the one with fewer unseen steps. */
-  add(behaviour: Run): boolean {
+  add(behaviour: Behaviour): boolean {
     const { all } = this;
     if (all.length > 0) {
       if (this.#buckets.size === 0) this.#bucketOf(all[0]).push(0);
@@ -87,7 +87,7 @@ export class BehaviourSet {
     return true;
   }
 
-  #bucketOf({ parts, positions }: Run): number[] {
+  #bucketOf({ parts, positions }: Behaviour): number[] {
     let hash = 0;
     for (const position of positions) hash = mixed(hash, position);
     for (const slot of this.#slots) hash = mixed(hash, hashOf(parts[slot]));
@@ -96,7 +96,7 @@ export class BehaviourSet {
     return bucket;
   }
 
-  #areOne(one: Run, other: Run): boolean {
+  #areOne(one: Behaviour, other: Behaviour): boolean {
     return (
       (one.broken === null) === (other.broken === null) &&
       one.positions.every((position, machine) => position === other.positions[machine]) &&

@@ -9,12 +9,12 @@ import { actionText } from "../walk/step-text.ts";
 import type { Parts, Stepper } from "../walk/stepper.ts";
 import type { Place } from "../walk/trace.ts";
 import {
+  type Behaviour,
   byPlausibility,
   type Link,
   linksOf,
   type Path,
   type Replayed,
-  type Run,
   replayed,
 } from "./behaviours.ts";
 import type { Line } from "./claims.ts";
@@ -51,7 +51,10 @@ export class Explainer {
   }
 
   /** Returns a mismatch for the next line of each machine, with the behaviour that came closest to the line. */
-  mismatches(stuck: readonly Run[], log: Log): { readonly mismatch: Mismatch; readonly run: Run }[] {
+  mismatches(
+    stuck: readonly Behaviour[],
+    log: Log,
+  ): { readonly mismatch: Mismatch; readonly run: Behaviour }[] {
     const sorted = stuck.toSorted(byPlausibility);
     const { positions } = sorted[0];
     const behaviours = sorted
@@ -64,7 +67,7 @@ export class Explainer {
       .map(({ line, attempt }) => ({ mismatch: this.#mismatch(line, attempt), run: attempt.behaviour }));
   }
 
-  violation(broken: NonNullable<Run["broken"]>): BrokenProperty {
+  violation(broken: NonNullable<Behaviour["broken"]>): BrokenProperty {
     const { property, instance, reads, start, last } = broken;
     const valuesOf = (side: 0 | 1, path: Path, suffix: string): SpecValue[] =>
       this.#values(
@@ -94,7 +97,7 @@ export class Explainer {
     const slots = attempt.differences.map(({ slot, path }) =>
       slot === null
         ? null
-        : { slot, field: null, path: this.#stepper.kindAt(slot).role === "mailbox" ? [] : path },
+        : { slot, field: null, path: this.#stepper.variableAt(slot).role === "mailbox" ? [] : path },
     );
     const { writers } = this.#writers(path, slots);
     const differences = attempt.differences.map(({ slot, path, logged, spec }, at) => ({
@@ -105,7 +108,8 @@ export class Explainer {
     }));
     const { conditions, reads } = this.#observed(call, behaviour.parts);
     const guard = cause === "guard" && conditions.at(-1)?.refuses ? conditions.at(-1) : undefined;
-    const declared = claim.action?.location ?? (slots[0] ? this.#stepper.kindAt(slots[0].slot).place : null);
+    const declared =
+      claim.action?.location ?? (slots[0] ? this.#stepper.variableAt(slots[0].slot).place : null);
     const links = linksOf(behaviour);
     return {
       file: line.file,
@@ -183,7 +187,7 @@ export class Explainer {
   }
 
   #nameOf(slot: number): string {
-    return this.#stepper.kindAt(slot).describe(slot);
+    return this.#stepper.variableAt(slot).describe(slot);
   }
 
   #stepAt({ step, line: { file, line }, isUnseen }: Link): StepAt {

@@ -3,7 +3,7 @@ import { toItf } from "../engine/itf.ts";
 import type { AssertionFailure } from "../spec/errors.ts";
 import type { Operation } from "../spec/state/state.ts";
 import type { Parts } from "../walk/stepper.ts";
-import type { Run } from "./behaviours.ts";
+import type { Behaviour } from "./behaviours.ts";
 import type { Claim, Line, ShownPart } from "./claims.ts";
 import { type Difference, differences, fits, patternToItf } from "./pattern.ts";
 import { CAUSES, type Mismatch } from "./result.ts";
@@ -13,7 +13,7 @@ import { type Call, rangesOf, type Step, type Steps, sentBy, shownValue } from "
 export type PartDifference = Difference & { readonly slot: number | null };
 
 export interface Attempt {
-  readonly behaviour: Run;
+  readonly behaviour: Behaviour;
   readonly claim: Claim;
   readonly cause: Mismatch["cause"];
   readonly differences: readonly PartDifference[];
@@ -26,7 +26,7 @@ export interface Attempt {
 }
 
 /** Returns the attempt that passes the most tests, then has the fewest differences. The first attempt wins a tie. */
-export function nearestAttempt(steps: Steps, behaviours: readonly Run[], line: Line): Attempt {
+export function nearestAttempt(steps: Steps, behaviours: readonly Behaviour[], line: Line): Attempt {
   return behaviours
     .flatMap((behaviour) => line.claims.flatMap((claim) => attempts(steps, behaviour, claim)))
     .reduce((best, one) => {
@@ -41,7 +41,7 @@ function distance({ cause, differences, readCount = 0 }: Attempt): number {
   return cause === "message" && differences.length === 0 ? Number.MAX_SAFE_INTEGER : differences.length;
 }
 
-function attempts(steps: Steps, behaviour: Run, claim: Claim): Attempt[] {
+function attempts(steps: Steps, behaviour: Behaviour, claim: Claim): Attempt[] {
   const base = { behaviour, claim, differences: [] };
   const before = stateDifferences(claim.before, behaviour.parts);
   if (before.length > 0 || claim.action === null) return [{ ...base, cause: "state", differences: before }];

@@ -13,7 +13,7 @@ import type { Instance } from "../engine/evaluation/instances.ts";
 import type { Codec } from "../engine/parts/codec.ts";
 import { EvaluationError } from "../spec/errors.ts";
 import type { Parts } from "../walk/stepper.ts";
-import { BehaviourSet, byPlausibility, type Run } from "./behaviours.ts";
+import { type Behaviour, BehaviourSet, byPlausibility } from "./behaviours.ts";
 import type { Line } from "./claims.ts";
 import { Independence, UNSEEN_MACHINE } from "./independence.ts";
 import type { Properties } from "./properties.ts";
@@ -61,13 +61,13 @@ export interface Ending {
   readonly stoppedBy: Stop["by"] | null;
   readonly lineCount: number;
   /** The behaviours that explain the first `lineCount` lines, the most plausible first. */
-  readonly frontier: readonly Run[];
+  readonly frontier: readonly Behaviour[];
   /** If the next line cannot be explained: the behaviours that tried it, also after unseen steps. Otherwise empty. */
-  readonly stuck: readonly Run[];
+  readonly stuck: readonly Behaviour[];
   /** Whether the limit `unseenMax` may have cut off a behaviour. */
   readonly isCut: boolean;
   /** A violation found in the line orders that were tried. Another order may avoid it. */
-  readonly suspected?: Run["broken"];
+  readonly suspected?: Behaviour["broken"];
   readonly widest: { readonly states: number; readonly line: Line | null };
 }
 
@@ -142,7 +142,7 @@ class Pass {
   readonly #effort: Effort;
   readonly #slots: readonly number[];
   readonly #budgetCount: number;
-  #frontier: readonly Run[];
+  #frontier: readonly Behaviour[];
   #lineCount = 0;
   #stateCount = 0;
   #isCut = false;
@@ -158,7 +158,7 @@ class Pass {
     this.#budgetCount = problem.steps.budgetsRead.size;
     const positions = Array<number>(problem.log.machineCount).fill(0);
     this.#frontier = problem.starts
-      .map((start): Run => {
+      .map((start): Behaviour => {
         const failure = problem.properties.failure(start, null, start);
         const path = { start, last: null };
         const broken = failure && { ...failure, ...path };
@@ -182,7 +182,7 @@ class Pass {
     }
   }
 
-  #ending(stuck: readonly Run[], stoppedBy: Ending["stoppedBy"]): Ending {
+  #ending(stuck: readonly Behaviour[], stoppedBy: Ending["stoppedBy"]): Ending {
     return {
       stoppedBy,
       stuck,
@@ -194,7 +194,7 @@ class Pass {
   }
 
   /** Follows the log as far as possible. Returns the behaviours that are stuck. */
-  #follow(): readonly Run[] {
+  #follow(): readonly Behaviour[] {
     const { log, onBroken } = this.#problem;
     const { width } = this.#effort;
     for (;;) {
@@ -220,7 +220,7 @@ class Pass {
   }
 
   /** Returns the behaviours that explain one more line (`next`), and those that attempted the line (`tried`). */
-  #advance(): { readonly tried: readonly Run[]; readonly next: Run[] } {
+  #advance(): { readonly tried: readonly Behaviour[]; readonly next: Behaviour[] } {
     const { codec, unseen, unseenMax } = this.#problem;
     const { enough, hopeless } = this.#effort;
     const next = new BehaviourSet(codec, this.#slots);
@@ -244,7 +244,7 @@ class Pass {
     return { tried: seen.all.length > 0 ? seen.all : this.#frontier, next: next.all };
   }
 
-  #takeLines(layer: readonly Run[], next: BehaviourSet): void {
+  #takeLines(layer: readonly Behaviour[], next: BehaviourSet): void {
     const { log } = this.#problem;
     if (this.#effort.orders !== "one") {
       for (const behaviour of layer) this.#takeAny(behaviour, log.heads(behaviour.positions), next);
@@ -259,7 +259,7 @@ class Pass {
   }
 
   /** Extends a behaviour by each of the lines in `heads`, and adds the results to `next`. */
-  #takeAny(behaviour: Run, heads: readonly Head[], next: BehaviourSet): void {
+  #takeAny(behaviour: Behaviour, heads: readonly Head[], next: BehaviourSet): void {
     const { steps, onLine } = this.#problem;
     let taken: (Head & { readonly moves: readonly Move[] })[] = [];
     for (const { machine, line } of heads) {
@@ -282,7 +282,7 @@ class Pass {
   }
 
   /** Calls spec code. If the spec throws, records the error and returns undefined. */
-  #guarded<T>({ unseenCount, broken }: Run, line: Line, call: () => T): T | undefined {
+  #guarded<T>({ unseenCount, broken }: Behaviour, line: Line, call: () => T): T | undefined {
     try {
       return call();
     } catch (error) {
@@ -300,7 +300,7 @@ class Pass {
   }
 
   /** Extends each behaviour of a layer by one unseen step, and returns the results that are new. */
-  #takeUnseen(layer: readonly Run[], seen: BehaviourSet, countMax: number): Run[] {
+  #takeUnseen(layer: readonly Behaviour[], seen: BehaviourSet, countMax: number): Behaviour[] {
     const { log, steps, unseen, onLine } = this.#problem;
     const from = seen.all.length;
     for (const behaviour of layer) {
@@ -319,7 +319,12 @@ class Pass {
   }
 
   /** Extends a behaviour by a move, which is unseen if `positions` is unchanged. Returns null if a property throws. */
-  #extended(behaviour: Run, { step, parts }: Move, line: Line, positions: Run["positions"]): Run | null {
+  #extended(
+    behaviour: Behaviour,
+    { step, parts }: Move,
+    line: Line,
+    positions: Behaviour["positions"],
+  ): Behaviour | null {
     if (step === null) return { ...behaviour, positions };
     const { start } = behaviour;
     const isUnseen = positions === behaviour.positions;
@@ -333,7 +338,7 @@ class Pass {
     return { start, last, parts, positions, unseenCount: behaviour.unseenCount + Number(isUnseen), broken };
   }
 
-  #add(set: BehaviourSet, behaviour: Run | null, line: Line): void {
+  #add(set: BehaviourSet, behaviour: Behaviour | null, line: Line): void {
     if (behaviour === null || !set.add(behaviour)) return;
     const { statesMax } = this.#problem;
     const states = set.all.length;

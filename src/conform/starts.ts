@@ -32,7 +32,7 @@ function swapped(stepper: Stepper, parts: Parts, set: IdSet, index: number): Par
   const naming = (ordinal: number, at: number): number =>
     ordinal !== set.ordinal ? at : at === index ? index - 1 : at === index - 1 ? index : at;
   return parts.map((_, slot) => {
-    const variable = stepper.kindAt(slot);
+    const variable = stepper.variableAt(slot);
     const positions = variable.ownersAt(slot);
     const owners = variable.owners.map((ids, at) => membersOf(ids)[naming(ids.ordinal, positions[at])]);
     return codec.decode(codec.encode(parts[variable.locate(owners)], naming));

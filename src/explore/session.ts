@@ -4,8 +4,7 @@
  * next state. So a path means the same in every process that has the same spec and parameters.
  */
 
-import { changesOf } from "../report/changes.ts";
-import { changesBesideMessages } from "../report/changes.ts";
+import { changesBesideMessages, changesOf } from "../report/changes.ts";
 import { format, formatMessage } from "../report/itf.ts";
 import { plural } from "../report/layout.ts";
 import { headline } from "../report/text/trace-text.ts";

@@ -1,6 +1,5 @@
 /** Describes steps in words, for the rows of the diagram, for screen readers and for tooltips. */
-import { type Change, changesOf, isSetChange, itemTexts } from "../report/changes.ts";
-import { changesBesideMessages } from "../report/changes.ts";
+import { type Change, changesBesideMessages, changesOf, isSetChange, itemTexts } from "../report/changes.ts";
 import { format, formatMessage, MESSAGE_WORDS, recordFields } from "../report/itf.ts";
 import { afterLast } from "../report/lasso.ts";
 import type { TraceMessage, TraceStep } from "../walk/trace.ts";

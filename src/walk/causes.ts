@@ -163,7 +163,7 @@ class Causes {
 
   #effectOf(item: Item, step: number): Effect {
     const { slot, message } = item;
-    if (message !== undefined) return { message: messageToItf(this.#stepper.kindAt(slot), message) };
+    if (message !== undefined) return { message: messageToItf(this.#stepper.variableAt(slot), message) };
     return this.#shown(item, step);
   }
 

@@ -184,7 +184,7 @@ export function shownAt(
   const { frontEnd } = stepper.model;
   return (
     frontEnd?.partOf(readerOf(parts), slot) ?? {
-      what: stepper.kindAt(slot).describe(slot) + (field === null ? "" : `.${field}`),
+      what: stepper.variableAt(slot).describe(slot) + (field === null ? "" : `.${field}`),
       value: toItf(valueAt(parts, slot, field)),
     }
   );

@@ -94,7 +94,7 @@ export class Stepper {
   readonly codec: Codec;
   readonly instances: readonly Instance[];
   readonly ignoringLinks: readonly IgnoringLink[];
-  readonly #kindAt: readonly StateVariable[];
+  readonly #variableAt: readonly StateVariable[];
   readonly #isPlain: boolean;
   readonly #bound = new Map<PropertyDefinition, ReturnType<typeof productOf>>();
 
@@ -115,7 +115,7 @@ export class Stepper {
     this.instances = instancesOf(model.actions);
     this.ignoringLinks = keepsIgnored ? [] : ignoringLinks(model);
     this.#isPlain = isPlain;
-    this.#kindAt = model.variables.flatMap((variable) =>
+    this.#variableAt = model.variables.flatMap((variable) =>
       Array.from({ length: variable.slotCount }, () => variable),
     );
   }
@@ -125,7 +125,7 @@ export class Stepper {
    * that leads to them.
    */
   initialStates(onGiven: (step: Successor, at: number) => void = () => {}): Parts[] {
-    const first = this.#kindAt.map((kind, slot) => {
+    const first = this.#variableAt.map((kind, slot) => {
       const operand = initialPart(kind, slot);
       return this.#stored(operand, { kind, slot, code: "assign", operand }, "initial state");
     });
@@ -222,8 +222,8 @@ export class Stepper {
   }
 
   /** Returns the state variable that a slot belongs to. */
-  kindAt(slot: number): StateVariable {
-    return this.#kindAt[slot];
+  variableAt(slot: number): StateVariable {
+    return this.#variableAt[slot];
   }
 
   /** Returns a key that is equal for two states exactly if the states are equal. */

@@ -3,7 +3,7 @@ import { writeSync } from "node:fs";
 import { EXIT, oneLine } from "../../check/errors.ts";
 import { codeOfKind, exitCodeOfError } from "../../check/exit-code.ts";
 import { statOf } from "../../check/load/stat.ts";
-import { linksOf, type Path, type Run } from "../../conform/behaviours.ts";
+import { type Behaviour, linksOf, type Path } from "../../conform/behaviours.ts";
 import { Explainer } from "../../conform/explain.ts";
 import { MapError } from "../../conform/pattern.ts";
 import { Properties } from "../../conform/properties.ts";
@@ -123,7 +123,7 @@ class Judge {
   }
 
   /** Prints a violation immediately, because the final report of a live log may be hours away. */
-  #reportViolation({ broken }: Run): void {
+  #reportViolation({ broken }: Behaviour): void {
     const { property, instance, last } = broken!;
     writeSync(
       2,
