@@ -34,5 +34,6 @@ export const FORMATS = {
  * 6: engine 5 compared values by the identity of decoded objects, applied `m.ignore` where it could change a verdict,
  *    took filtered ranges by member, and evaluated some ENABLED formulas of instances wrongly.
  * 7: engine 6 accepted specs that lose a change or spread a record, and did not sort the fields of a new value object.
+ * 8: engine 7 accepted changes that were lost in helpers, loops and optional chains, and `equals` of some literals.
  */
-export const ENGINE = 7;
+export const ENGINE = 8;

@@ -60,6 +60,7 @@ export const CORRECTIONS: Readonly<Record<number, readonly Correction[]>> = {
     },
   ],
   7: [{ subject: "lost changes, spread records and literals", affects: ({ tla }) => tla === null }],
+  8: [{ subject: "changes that helpers and loops lose", affects: ({ tla }) => tla === null }],
 };
 
 function hasOption(words: readonly string[], name: string, value: string): boolean {
