@@ -337,7 +337,7 @@ describe("reading imports", () => {
 
 describe("layers", () => {
   test("no import goes against them", () => {
-    expect(imports.map(wrong).find((said) => said !== null)).toBeUndefined();
+    expect(imports.flatMap((one) => wrong(one) ?? [])).toEqual([]);
   });
 
   test("each entry of those with built-in modules still uses one", () => {

@@ -1,6 +1,5 @@
 /** Converts an error that was thrown during a search into the failure that is reported. */
 
-import { basename } from "node:path";
 import { IgnoreOffWanted } from "../engine/ignore/ignore-off.ts";
 import { callSite, ownPlaceOf } from "../spec/call-site.ts";
 import { AsymmetryError, EvaluationError, RuleError, SpecError } from "../spec/errors.ts";
@@ -24,7 +23,7 @@ const SITES_MAX = 3;
 
 function symmetryRemark({ finding, sites }: AsymmetryError, { location }: SearchFailure): Remark {
   const sorted = sites.toSorted((a, b) => a.place.line - b.place.line || a.place.column - b.place.column);
-  const named = sorted.map(({ construct, place }) => `${construct} at ${basename(place.file)}:${place.line}`);
+  const named = sorted.map(({ construct, place }) => `${construct} at ${place.file.split(/[\\/]/).at(-1)}:${place.line}`);
   const causes = [...new Set(named)].slice(0, SITES_MAX);
   const cause = causes.length === 0 ? "" : `, because of ${causes.join(" or ")}`;
   return {

@@ -68,11 +68,11 @@ export function listedComparisons(list, checkouts, secondsMax) {
     if (![row.module, row.config].every((file) => existsSync(join(cwd, file))))
       return { name, missing: `check out commit ${row.commit} in ${join(checkouts, row.repository)}` };
     const command = [
-      ...["env", ...words(row.environment), process.execPath, BIN, row.module, "--config", row.config],
-      ...words(row.flags).flatMap(optionsFor),
+      ...["env", ...words(row.environment), process.execPath, BIN, "tlc", "-config", row.config, row.module],
+      ...words(row.flags),
       ...words(row.options),
       ...(row.result === "no error so far" ? ["--max-depth", row.steps] : []),
-      ...["--workers", "1", "--format", "json", "--max-seconds", secondsMax],
+      ...["--format", "json", "--max-seconds", secondsMax],
     ];
     return { name, command, cwd, judge: (run) => judge(row, run) };
   });
@@ -81,19 +81,6 @@ export function listedComparisons(list, checkouts, secondsMax) {
 /** @param {string} text */
 function words(text) {
   return text.split(" ").filter((word) => word !== "");
-}
-
-/**
- * Returns dscheck's options for one of TLC's flags.
- * @param {string} flag
- */
-function optionsFor(flag) {
-  const [name, value = ""] = flag.split("=");
-  if (name === "-deadlock") return ["--no-deadlock"];
-  if (name === "-DTLA-Library") return value.split(":").flatMap((directory) => ["--library", directory]);
-  // dscheck always has \cdot.
-  if (flag === "-Dtlc2.tool.impl.Tool.cdot=true") return [];
-  throw new BenchError(`the list has the flag ${flag}, which test/tla/repositories.js does not translate`);
 }
 
 /**

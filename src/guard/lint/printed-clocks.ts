@@ -1,6 +1,6 @@
 /**
  * Finds calls of clocks and random generators whose value is only printed, and exempts them from the guard in
- * guard/runtime/clocks.ts. The analysis follows a value through arithmetic, formatting, variables and parameters. Any
+ * guard/patches/clocks.ts. The analysis follows a value through arithmetic, formatting, variables and parameters. Any
  * other use may affect a result.
  */
 import { RUNTIME } from "./identity.ts";

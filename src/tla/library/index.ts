@@ -37,6 +37,7 @@ export const LIBRARY: ReadonlyMap<string, ModuleWithForms> = new Map(
       extended: ["Sequences", "Functions"],
       refused: { "it is for logs: see dscheck conform": "IsCausalOrder/01 CausalOrder/0111" },
     },
+    ShiViz: { extended: ["Toolbox"], refused: { [OUTPUT]: "Host/ Clock/" } },
     GraphViz: { overridden: "*", refused: { [OUTPUT]: "DotDiGraph/011" } },
     // These modules contain theorems and tactics, which only proofs use.
     TLAPS: {},
