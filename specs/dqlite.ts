@@ -12,7 +12,7 @@ import { DEFECTS, declareDisks } from "./raft/features/dqlite-disk.ts";
 import { declareProperties } from "./raft/properties.ts";
 import { paperRules } from "./raft/protocol.ts";
 
-/** MALLORY's scenario: entry 1 is committed; n1 and n2 are cut off from the rest, and both have entry 2; n1 crashes. */
+/** MALLORY's scenario. Entry 1 commits. Then n1 and n2 are cut off from the rest and store entry 2, and n1 crashes. */
 const PUBLISHED = [
   "Timeout(n1)",
   "HandleRequestVote(n1->n2)",
@@ -79,8 +79,8 @@ export default defineSpec({
       rules,
       faults: p,
       heartbeats: false,
-      // Each entry carries its index. If entries were plain terms, one that is read at the wrong index could go
-      // unnoticed.
+      // Each entry carries its own index, so that the properties notice when a restart loads an entry at the wrong
+      // index. With entries that are plain terms, they could miss that.
       entryFor: ({ currentTerm: term, log }) => value({ term, put: log.size + 1 }),
     });
     m.feature("disk", () => disks.declare(cluster));

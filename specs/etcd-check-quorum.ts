@@ -27,7 +27,7 @@ export default defineSpec({
   model(m, p) {
     /** The current leader: the old leader, none, or the server that returned. */
     const leader = m.cell<"old" | "nobody" | "returned">("leader", "old");
-    // The messages in flight, at most one of each kind: a server does not resend before its last message arrives.
+    // One flag per message type says whether it is in flight. A server resends only after its last message arrives.
     const heartbeat = m.cell("heartbeat", false);
     const answer = m.cell("answer", false);
     const request = m.cell("request", false);

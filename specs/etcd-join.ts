@@ -15,7 +15,7 @@ import { Record } from "immutable";
 interface JoinerFields {
   /** "exited" means that the joiner got no response in time. */
   readonly stage: "idle" | "asking" | "running" | "exited";
-  /** The joiner's entry at the leader: none, waiting for a quorum, or applied, which makes the joiner a member. */
+  /** The state of the joiner's log entry at the leader. Once the entry is applied, the joiner is a member. */
   readonly entry: "none" | "waiting" | "applied";
   /** Whether the joiner's request (`request`) or the leader's response (`answer`) is in flight. */
   readonly request: boolean;
@@ -46,7 +46,7 @@ export default defineSpec({
       return me.stage === "idle" && s.set(joiner, j, me.merge({ stage: "asking", request: true }));
     });
 
-    // The leader appends an entry, and applies it at once if it can.
+    // The leader appends an entry for joiner j, and applies it at once if a majority of the members is running.
     m.action("HandleJoin", { j: joiners }, (s, { j }) => {
       const me = s.get(joiner, j);
       if (!me.request) return;

@@ -109,8 +109,8 @@ export default defineSpec({
       { ...p, maxTerm: p.maxElections, powerLoss: 0, lemmas: false, guarantees: "alone" },
       { ...cluster, isQuorum: rules.isQuorum },
     );
-    // effective=commit can violate Availability, and existing checks expect it to hold, so there the property is
-    // opt-in.
+    // With effective=commit, Availability can fail. Existing checks with that setting expect to pass, so they get the
+    // property only if they set askAvailability.
     if (p.effective === "append" || p.askAvailability) declareAvailability(m, cluster, environment, rules);
     if (p.started)
       m.startAfter([

@@ -13,7 +13,7 @@ const POLLS = 3;
 const forgetting = feature<PreVote>({
   name: "forgetting",
   rules: ({ polling }) => ({ polling: (me) => polling(me).set("votedFor", null) }),
-  // Terms still only grow, and votes are counted as before.
+  // These reductions stay sound with the bug, because terms still only grow and vote counting is unchanged.
   keeps: { refusals: [], sending: [], steps: [] },
 });
 

@@ -19,8 +19,8 @@
  * - An AppendEntries carries at most one entry, and the leader waits for a follower's response before it sends that
  *   follower the next one. `retry` ends the wait, and `duplication` delivers a message twice. Bugs that involve
  *   reordered acknowledgements need one of the two.
- * - A leader writes an entry to disk in the step that appends it. A power loss therefore costs a follower its unsynced
- *   entries, and a leader nothing.
+ * - A leader writes an entry to disk in the step that appends it. In a power loss, a follower therefore loses its
+ *   unsynced entries, but a leader loses no entry.
  *
  * Faults, each with a budget that is 0 by default: restart (keeps currentTerm, votedFor and log), powerLoss (keeps
  * their synced values), stepDown, retry, loss and duplication. Bounds: elections, requests and, optionally, the term.
@@ -75,7 +75,7 @@ import { paperRules } from "./raft/protocol.ts";
 import { REDUCTIONS } from "./raft/reductions.ts";
 import type { Node } from "./raft/server.ts";
 
-/** Generic faults that can continue after the cluster has calmed down, and so cannot be combined with `calm`. */
+/** Generic faults that the model cannot stop at some point. `calm` needs faults to stop, so it excludes these. */
 const NEVER_CALM = [
   "powerLoss",
   "amnesia",

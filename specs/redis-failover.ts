@@ -25,7 +25,7 @@ type Repair = "none" | "takeover" | "takeover-and-epoch";
 
 const other = (name: Name): Name => (name === "P" ? "R" : "P");
 
-/** Returns C's picture of the shard after it receives a node's status. */
+/** Returns the observer C's updated picture of the shard, after C receives a status message from node `from`. */
 function heard(shard: Shard, from: Name, status: Status, repair: Repair): Shard {
   const peer = other(from);
   const [before, theirs] = [shard[from], shard[peer]];

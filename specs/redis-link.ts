@@ -40,8 +40,8 @@ export default defineSpec({
 
     m.action("Cut", {}, (s) => !s.get(isCut) && s.spend(cut).set(isCut, true), { fault: "partition" });
 
-    // A message stays in the buffer only if the link is cut. The buffer could then grow forever, so limit + 1
-    // represents all sizes beyond the limit.
+    // P1 publishes a message, which stays in the buffer only if the link is cut. To keep the model finite, the buffer
+    // size stops at limit + 1, which stands for all sizes beyond the limit.
     m.action("Publish", {}, (s) => {
       const count = s.get(buffer) + 1;
       if (!s.get(isCut) || s.get(isFreed) || count > p.limit + 1) return;

@@ -61,7 +61,7 @@ export default defineSpec({
       { fault: "other" },
     );
 
-    // The leader's main loop ("Leader.lead"). Its followers are always connected, so only the fix makes it step down.
+    // The leader's main loop ("Leader.lead"). It always has a quorum, so it steps down only with the fix `watches`.
     m.action(
       "Tick",
       {},

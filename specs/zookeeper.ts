@@ -116,7 +116,7 @@ export default defineSpec({
       const isDiff = position >= 0 && position <= committedCount;
       const before = position < 0 ? log.findLastIndex((zxid) => zxid < claimed) + 1 : position;
       const common = Math.min(before, committedCount);
-      // The leader reads transactions from disk only if they precede its whole in-memory log, so it skips later gaps.
+      // A leader sends a transaction that its in-memory log lacks only if it precedes all that are in memory.
       const first = log.find((zxid) => !leader.untold.includes(zxid)) ?? Number.POSITIVE_INFINITY;
       const missing = log.skip(common).filter((zxid) => zxid < first || !leader.untold.includes(zxid));
       const isSnapshot = p.snapshots && common < committedCount;
@@ -233,8 +233,8 @@ export default defineSpec({
         const deed = version.deeds[current.done]!;
         const me = deeds[deed](current, epoch).set("done", current.done + 1);
         if (deed !== "answer") return s.set(server, j, me);
-        // The follower acknowledges each uncommitted transaction that it has written here. The log thread acknowledges
-        // its own writes.
+        // If this handler wrote the uncommitted transactions itself, it also acknowledges them. Otherwise the log
+        // thread acknowledges each one when it writes it.
         const own = version.deeds.includes("log") ? txns.skip(count) : txns.clear();
         return s
           .discard(net, message)
@@ -257,7 +257,7 @@ export default defineSpec({
 
     m.receive("COMMIT", net, "COMMIT", (s, { to: j, zxid }) => {
       const me = s.get(server, j);
-      // "packetsNotLogged.peekFirst()" is null: ZOOKEEPER-4394.
+      // ZOOKEEPER-4394: no proposal is waiting, so "packetsNotLogged.peekFirst()" returns null.
       if (me.phase === "synchronization" && me.unlogged.isEmpty()) return s.record(surprises, "commit");
       return s.set(
         server,

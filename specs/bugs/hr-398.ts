@@ -1,4 +1,4 @@
-/** hashicorp/raft: a transfer makes a non-voter a candidate. */
+/** hashicorp/raft: a leadership transfer makes a non-voter a candidate. */
 import type { PublishedBug } from "dscheck";
 
 export default {

@@ -1,4 +1,4 @@
-/** hashicorp/raft: a non-voter becomes a candidate during a change. */
+/** hashicorp/raft: a non-voter becomes a candidate during a membership change. */
 import type { PublishedBug } from "dscheck";
 
 export default {

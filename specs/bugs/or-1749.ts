@@ -1,4 +1,4 @@
-/** openraft: a leader uses its lease during a transfer. */
+/** openraft: a leader serves reads under its lease during a leadership transfer. */
 import type { PublishedBug } from "dscheck";
 
 export default {

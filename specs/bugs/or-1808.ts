@@ -1,4 +1,4 @@
-/** openraft: a replaced configuration outlives a snapshot. */
+/** openraft: a server keeps using a configuration that an installed snapshot has replaced. */
 import type { PublishedBug } from "dscheck";
 
 export default {

@@ -1,4 +1,4 @@
-/** RedisRaft: a compaction forgets the term and the vote. */
+/** RedisRaft: log compaction loses the persisted term and vote. */
 import type { PublishedBug } from "dscheck";
 
 export default {

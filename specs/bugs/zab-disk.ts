@@ -1,4 +1,4 @@
-/** Zab: bugs in which state a follower writes to disk, and in which order. */
+/** Zab: bugs in what a follower writes to disk, and in the order of those writes. */
 import type { PublishedBug } from "dscheck";
 
 const spec = "zab.ts";

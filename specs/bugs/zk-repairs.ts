@@ -1,4 +1,4 @@
-/** ZooKeeper: four incomplete fixes, and the correct one. */
+/** ZooKeeper: four incomplete fixes for how a follower handles NEWLEADER, and the correct fix. */
 import type { PublishedBug } from "dscheck";
 
 export default {

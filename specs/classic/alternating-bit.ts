@@ -21,7 +21,7 @@ type Bit = 0 | 1;
 
 interface SenderFields {
   bit: Bit;
-  /** The bit last acknowledged: equal to `bit` when the value sent has arrived. */
+  /** The bit of the last acknowledgment received. It equals `bit` once the current value is acknowledged. */
   acked: Bit;
   sent: Data | null;
 }

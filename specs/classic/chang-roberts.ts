@@ -18,7 +18,7 @@ type Node = OrderedId<"nodes">;
 
 interface ProcessFields {
   initiator: boolean;
-  /** Whether the node has had its chance to send its own identity. */
+  /** Whether the node has taken its Start step, in which an initiator sends its own identity. */
   started: boolean;
   status: "candidate" | "lost" | "won";
 }
@@ -55,8 +55,8 @@ export default defineSpec({
       return self.initiator ? next.send(net, { to: successor(i), id: i }) : next;
     });
 
-    // A loser forwards every identity. A candidate wins if it receives its own identity, drops a greater one, and loses
-    // to a smaller one, which it forwards.
+    // A node that has lost forwards every identity. A candidate that receives its own identity wins. It drops a greater
+    // identity. If it receives a smaller identity, it loses and forwards that identity.
     m.receive("ReceiveIdentity", net, (s, { to: i, id }) => {
       const self = s.get(process, i);
       if (!self.started) return;

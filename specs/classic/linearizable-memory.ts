@@ -23,7 +23,7 @@ type Request =
 
 interface ClientFields {
   phase: "ready" | "busy" | "done";
-  /** While busy: the request. */
+  /** The pending request while the phase is "busy"; otherwise null. */
   request: Request | null;
   /** After the request is executed: the value that a read returned; null after a write. */
   result: Data | null;

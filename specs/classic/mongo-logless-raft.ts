@@ -62,8 +62,8 @@ export default defineSpec({
       ),
     );
 
-    // Primary i installs the member set c, once a quorum has its configuration and a quorum has its term. As in TLC,
-    // each such pair of quorums generates one successor.
+    // Primary i installs the member set c. It needs one quorum that has its configuration, and one quorum that has its
+    // term. To match TLC's count of generated states, each such pair of quorums yields one successor.
     m.action("Reconfig", { i: servers, c: configurations }, (s, { i, c }) => {
       if (!c.has(i) || s.get(role, i) !== "primary") return;
       const current = s.get(config, i);
@@ -89,8 +89,8 @@ export default defineSpec({
       return s.set(config, j, sent);
     });
 
-    // Quorum q of server i's configuration elects i, if no voter has i's next term yet or a newer configuration. All
-    // voters enter that term, and i stamps its configuration with it.
+    // Quorum q elects server i, provided that no voter has reached i's next term or has a newer configuration than i.
+    // All voters enter the new term, and server i stamps its configuration with that term.
     m.action("BecomeLeader", { i: servers, q: configurations }, (s, { i, q }) => {
       if (!q.has(i)) return;
       const mine = s.get(config, i);

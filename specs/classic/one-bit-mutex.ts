@@ -23,7 +23,7 @@ type Location = "outside" | "raise" | "pick" | "look" | "giveWay" | "wait" | "cr
 
 interface ProcessFields {
   at: Location;
-  /** The processes whose bits this process must still check, and (`other`) the process that it is checking now. */
+  /** `unchecked`: the processes whose bits are still to be checked. `other`: the process being checked now. */
   unchecked: Set<Node>;
   other: Node | null;
 }
@@ -119,7 +119,7 @@ export default defineSpec({
       meaning: "at most one process is in its critical section",
     });
 
-    // Returns whether process i has seen j's bit down since it raised its own, and has not given way since.
+    // Returns whether process i has seen j's bit lowered during its current attempt to enter.
     const isPast = (s: StateView, i: Node, j: Node): boolean => {
       const { at, unchecked, other } = s.get(process, i);
       if (at === "critical") return true;

@@ -41,7 +41,7 @@ export default defineSpec({
     // The highest ballot an acceptor takes part in (-1: none), and its last vote.
     const maxBal = m.perNode<Acceptor, number>("maxBal", acceptors, -1);
     const lastVote = m.perNode<Acceptor, Vote | null>("lastVote", acceptors, null);
-    // The messages: 1a by ballot; 1b by sender and ballot, with the sender's last vote; 2a and 2b by ballot.
+    // The messages sent so far, one variable per type. A 1b message maps its ballot to the sender's last vote.
     const sent1a = m.cell("sent1a", ImmutableSet<number>());
     const sent1b = m.perNode("sent1b", acceptors, ImmutableMap<number, Vote | null>());
     const sent2a = m.cell("sent2a", ImmutableMap<number, Proposal>());
@@ -57,8 +57,8 @@ export default defineSpec({
       return s.set(maxBal, a, b).update(sent1b, a, (sent) => sent.set(b, vote));
     });
 
-    // The leader of ballot b proposes v, if quorum q reported no vote or its latest reported vote is for v. As in TLC,
-    // each such report generates one successor.
+    // The leader of ballot b proposes v, if quorum q reported no vote or its latest reported vote is for v. To match
+    // TLC's count of generated states, each acceptor that reported this latest vote yields one successor.
     m.action("Phase2a", { b: ballots, q: quorums, v: values }, (s, { b, q, v }) => {
       if (s.get(sent2a).has(b) || !q.every((a) => s.get(sent1b, a).has(b))) return;
       const votes = q.map((a) => s.get(sent1b, a).get(b) ?? null).filter((vote) => vote !== null);

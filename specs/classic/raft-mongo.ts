@@ -130,7 +130,7 @@ export default defineSpec({
         return s.set(commitPoint, i, theirs);
       });
     } else {
-      // Node i learns a later commit point from node j, from which it could copy an entry.
+      // Node i learns a later commit point from node j, but only if j's log extends i's log (j is a sync source).
       m.action("LearnCommitPointFromSyncSource", { i: nodes, j: nodes }, (s, { i, j }) => {
         const theirs = s.get(commitPoint, j);
         if (!isBefore(s.get(commitPoint, i), theirs)) return;
@@ -172,7 +172,7 @@ export default defineSpec({
     }
 
     m.reachable("CommitPointLearned", (s) => nodes.every((i) => s.get(commitPoint, i).index > 0), {
-      // A sync source needs at least one entry more than the node that learns from it.
+      // Learning from a sync source needs maxLog > 1, because the source's log must be longer than the learner's.
       expected: p.learning === "heartbeat" || p.nodes === 1 || p.maxLog > 1,
       meaning: "every node can learn that an entry is committed",
     });

@@ -38,7 +38,7 @@ interface ServerFields {
   commitIndex: number;
   /** Candidates: the servers that voted for this server in currentTerm, itself included. */
   votesGranted: Set<Node>;
-  /** Leaders, for each peer: the next entry to send, the last entry known to match, and whether a response is due. */
+  /** Used by leaders. For each peer: the next index to send, the last matching index, and whether a response is due. */
   nextIndex: Map<Node, number>;
   matchIndex: Map<Node, number>;
   pendingResponse: Map<Node, boolean>;
@@ -203,7 +203,7 @@ export default defineSpec({
       return s.set(acked, v, "pending").set(server, i, self.set("log", self.log.push(entry)));
     });
 
-    // Leader i commits the last entry that a majority has, if it is from its term, and acknowledges the values.
+    // Leader i commits up to the last entry that a majority has, if that entry is of its term, and acks the values.
     m.action("AdvanceCommitIndex", { i: nodes }, (s, { i }) => {
       const self = s.get(server, i);
       if (self.role !== "leader") return;
@@ -214,13 +214,13 @@ export default defineSpec({
       while (agreed > self.commitIndex && !agrees(agreed)) agreed--;
       if (agreed <= self.commitIndex || termAt(self.log, agreed) !== self.currentTerm) return;
       let next = s.set(server, i, self.set("commitIndex", agreed));
-      // A value in a log is either pending or already acknowledged, so the action need not read its status.
+      // Write "acked" without reading the old status: a value in a log is either pending or already acknowledged.
       for (const entry of self.log.slice(self.commitIndex, agreed))
         next = next.set(acked, entry.value, "acked");
       return next;
     });
 
-    // Leader i sends j the next entry, or none if j is up to date, unless it waits for j's answer.
+    // Leader i sends j the next entry, or an empty request if j is up to date. It first waits for j's last response.
     m.action("AppendEntries", { i: nodes, j: nodes }, (s, { i, j }) => {
       if (i === j) return;
       const self = s.get(server, i);
@@ -321,7 +321,7 @@ export default defineSpec({
         });
     });
 
-    // A server advances the follower's matchIndex, or decrements its nextIndex. It may then send the next request.
+    // A leader raises the follower's matchIndex on success, or else decrements its nextIndex. It may then send again.
     m.receive("HandleAppendEntriesResponse", net, "AppendEntriesResponse", (s, response) => {
       const { from: j, to: i } = response;
       const self = s.get(server, i);

@@ -42,7 +42,7 @@ export default defineSpec({
     // The highest ballot that each replica takes part in, and the last proposal that it accepted.
     const maxBallot = m.perNode<Replica, number>("maxBallot", replicas, 0);
     const lastVote = m.perNode<Replica, Vote | null>("lastVote", replicas, null);
-    // The messages: P1a by ballot; P1b by sender and ballot, with the last vote; P2a and P2b by ballot.
+    // The messages sent so far, one variable per type. A P1b message maps its ballot to the sender's last vote.
     const sentP1a = m.cell("sentP1a", ImmutableSet<number>());
     const sentP1b = m.perNode("sentP1b", replicas, ImmutableMap<number, Vote | null>());
     const sentP2a = m.cell("sentP2a", ImmutableMap<number, Proposal>());
@@ -78,7 +78,7 @@ export default defineSpec({
         .update(sentP2b, a, (sent) => sent.set(b, proposal));
     });
 
-    // A learner that has P2b messages of ballot b from all of quorum q decides the value of any of them.
+    // A learner has P2b messages for ballot b from every member of quorum q, and decides the value in one of them.
     m.action("Decide", { b: ballots, q: quorums }, (s, { b, q }) => {
       const accepted = q.map((a) => s.get(sentP2b, a).get(b) ?? null);
       return accepted.has(null) ? null : accepted.map((proposal) => s.set(decision, proposal));

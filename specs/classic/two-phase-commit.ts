@@ -30,7 +30,7 @@ export default defineSpec({
     const phase = m.perNode<Manager, Phase>("phase", managers, "working");
     const coordinator = m.cell<"init" | "committed" | "aborted">("coordinator", "init");
     const prepared = m.cell("prepared", Set<Manager>());
-    // All messages ever sent: the senders of "prepared", and the decision.
+    // All messages ever sent. `preparedSent` holds the senders of "prepared", and `decided` the decisions sent.
     const preparedSent = m.cell("preparedSent", Set<Manager>());
     const decided = m.cell("decided", Set<Decision>());
 

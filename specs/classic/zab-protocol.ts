@@ -70,7 +70,7 @@ const Server = Record<ServerFields>(
   "Server",
 );
 
-/** The replies that a leader has collected. The `...From` sets hold the senders that have not disconnected since. */
+/** The replies that a leader has collected. Each `...From` set holds the repliers that are still connected. */
 interface NotesFields {
   readonly cepochs: Map<Node, number>;
   readonly ackes: Map<Node, Summary>;
@@ -101,7 +101,7 @@ type Message =
   | (Header & { readonly type: "ACKLD" | "COMMITLD" | "ACK" | "COMMIT"; readonly zxid: Value<Zxid> })
   | (Header & { readonly type: "PROPOSE"; readonly zxid: Value<Zxid>; readonly data: number });
 
-/** A transaction, as primary `source` broadcast it in epoch `by`. */
+/** A transaction that was broadcast, with the primary that sent it (`source`) and that primary's epoch (`by`). */
 type Broadcast = Value<Zxid & { readonly source: Node; readonly by: number; readonly data: number }>;
 
 // --- transactions ----------------------------------------------------------------------------------------
@@ -151,7 +151,7 @@ export default defineSpec({
     const restarts = m.faultBudget("restarts", p.maxRestarts);
     const maxTransactions = m.bound("maxTransactions", p.maxTransactions);
     const maxEpoch = m.bound("maxEpoch", p.maxEpoch);
-    /** The longest history at the time of the last request, the highest proposed epoch, and the number of requests. */
+    /** Counters from Zab.tla: the longest history at the last request, the highest epoch, and the request count. */
     const longest = m.cell("longest", 0);
     const greatest = m.cell("greatest", 0);
     const requests = m.cell("requests", 0);
@@ -165,7 +165,7 @@ export default defineSpec({
       (all, { epoch, i }: { readonly epoch: number; readonly i: Node }) =>
         all.update(epoch, Set<Node>(), (leaders) => leaders.add(i)),
     );
-    /** The events that must never happen, according to the source. */
+    /** The errors that have occurred. Zab.tla treats each as an exception that must never happen. */
     const exceptions = m.history("exceptions", Set<string>(), (all, what: string) => all.add(what));
 
     const isQuorum = (count: number): boolean => count >= nodes.majority;
@@ -486,9 +486,9 @@ export default defineSpec({
       const txn = before.history.get(index - 1)!;
       const acks = txn.acks.add(j);
       const me = before.set("history", before.history.set(index - 1, value({ ...txn, acks })));
-      // The source has two disjuncts for each case in which an ACK commits nothing. For a committed transaction: it is
-      // committed, and nothing else is pending. Otherwise: an earlier transaction is pending, and there is no quorum.
-      // Each true disjunct generates its own successor.
+      // Zab.tla has two disjuncts for each case in which an ACK commits nothing, and TLC counts a successor per true
+      // disjunct. If the transaction is already committed, they are "it is committed" and "nothing is pending". If not,
+      // they are "an earlier transaction is pending" and "there is no quorum".
       const reasons =
         index <= me.lastCommitted
           ? [true, me.lastCommitted === me.logged]
@@ -608,7 +608,7 @@ export default defineSpec({
       "PrimaryIntegrity",
       two,
       (s, { i, j }) => {
-        // A record counts as read in full if none of its fields is accessed, so get each record only where it is used.
+        // Get each record only where it is used: if no field is accessed, the checker counts the whole record as read.
         const follower = s.get(server, j);
         if (follower.leader !== i || follower.phase !== "BROADCAST") return true;
         const leader = s.get(server, i);

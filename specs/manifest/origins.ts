@@ -1,6 +1,6 @@
-/** Fields that many rows share. docs/SPECS.md explains the origins. */
+/** Values of `origin` and `source` that many manifest rows share. docs/SPECS.md explains the origins. */
 
-/** The counts come from dscheck alone. */
+/** For a manifest row whose counts come from dscheck alone, without independent confirmation. */
 export const MEASURED = { origin: "recorded", source: "dscheck 0.2.0", small: false } as const;
-/** The reference search gives the same counts. */
+/** For a manifest row whose counts the reference search has confirmed. */
 export const CONFIRMED = { ...MEASURED, origin: "reference" } as const;

@@ -3,7 +3,7 @@ import type { RecordedCheck } from "dscheck";
 import { CONFIRMED, MEASURED } from "./origins.ts";
 
 export const moduleChecks: readonly RecordedCheck[] = [
-  // Each module alone, with faults, and within the bounds that show the seeded bugs below.
+  // The correct modules: each one alone, then with faults, then with the bounds that show the seeded bugs below.
   {
     spec: "raft-modules.ts",
     parameters: { requests: 2 },

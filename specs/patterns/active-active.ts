@@ -24,7 +24,7 @@ import { Map, Record, Set } from "immutable";
 
 type Site = ModelValue<"site">;
 
-/** A version of the cart. Only last-write-wins looks at `timestamp`, and only version-vectors at `vector`. */
+/** A version of the cart. The strategy last-write-wins reads `timestamp`, and version-vectors reads `vector`. */
 const Version = Record({ items: Set<number>(), timestamp: 0, vector: Map<Site, number>() }, "Version");
 type Version = ReturnType<typeof Version>;
 type Update = { type: "Update"; from: Site; to: Site; version: Version };
@@ -64,7 +64,7 @@ export default defineSpec({
     // This adds the actions Partition and Heal. Messages wait until the partition heals.
     const faults = m.faults(sites, { partition: p.partition });
 
-    // Site i reads the cart, adds an item, and writes a version that replaces all that it has read.
+    // Site i reads its versions of the cart, adds an item, and writes one new version that replaces them all.
     m.action("Add", { i: sites }, (s, { i }) => {
       // Without lag, every message that can arrive does so before the next write.
       const isBehind = sites.some((j) => !faults.isCut(s, j, i) && !s.mailbox(net, i, j).isEmpty());

@@ -75,7 +75,7 @@ export default defineSpec({
     m.invariant("NonePaidTwice", (s) => s.get(payments).toSet().size === s.get(payments).size, {
       meaning: "no invoice is paid twice",
     });
-    // The checkpoint passes through every invoice in turn, so this invariant covers all invoices.
+    // Checking only the checkpoint's invoice is enough, because the checkpoint passes through every invoice in turn.
     m.invariant(
       "NoneSkipped",
       { w: workers },

@@ -55,7 +55,7 @@ export default defineSpec({
   model(m, p) {
     const request = m.cell("request", Request());
     const down = m.cell("down", Set<Service>());
-    // Only the goals read this variable. They must not count a request that was served before the outage.
+    // The services that were down when the request began. The goals use it to ignore outages that came later.
     const downAtBegin = m.cell("downAtBegin", Set<Service>());
     const outages = m.faultBudget("outage", p.outage);
 
@@ -104,7 +104,7 @@ export default defineSpec({
       { meaning: "a request is served only if all its essential services answered" },
     );
 
-    // The goals: each must be true in some state. A goal is not checked if it needs more outages than the budget has.
+    // Declares a goal, which must be true in some state. The goal is skipped if it needs more outages than allowed.
     function stillWorks(name: string, kind: Kind, without: Service[]): void {
       m.reachable(
         name,

@@ -47,7 +47,7 @@ export default defineSpec({
     const lastEpoch = m.cell("lastEpoch", 0);
     const fence = m.cell("fence", 0);
 
-    // Only the properties read this variable: the epoch of each order that was confirmed to a customer.
+    // The epoch of each order that was confirmed to a customer. Only the properties read this variable.
     const confirmed = m.cell("confirmed", List<number>());
     const orders = m.budget("orders", p.orders);
     const takeovers = m.budget("takeovers", p.takeovers);
@@ -60,7 +60,7 @@ export default defineSpec({
     // Either server may be the first primary.
     m.initial((s) => servers.map((i) => s.set(memory, i, Memory({ isPrimary: true }))));
 
-    // A server that believes it is the primary takes an order. If the store refuses, it becomes the standby.
+    // A server that believes it is the primary takes an order. If the store refuses the write, the server steps down.
     m.action("PlaceOrder", { i: servers }, (s, { i }) => {
       const me = s.get(memory, i);
       if (!me.isPrimary) return;
@@ -96,7 +96,7 @@ export default defineSpec({
     m.invariant("NoLostOrder", (s) => s.get(storedCount) === s.get(confirmed).size, {
       meaning: "the store counts every confirmed order",
     });
-    // This must be true in some state: a repair that refuses everything is no repair.
+    // This must be true in some state. It rules out a repair that is safe only because it refuses every order.
     m.reachable("OrderAfterFailover", (s) => s.get(confirmed).some((epoch) => epoch > 0), {
       expected: p.partition + p.crash > 0,
     });

@@ -47,7 +47,7 @@ export default defineSpec({
     const faults = m.faults(replicas, { partition: p.partition });
 
     const hasItem = (s: StateView, j: Replica) => s.get(stored, j) === "item";
-    // The mailbox of j maps each message in flight to j to its number of copies.
+    // `s.mailbox(net, j)` maps each message in flight to replica j to the number of its copies.
     const hasOrGetsItem = (s: StateView, j: Replica) =>
       hasItem(s, j) || s.mailbox(net, j).some((_copies, message) => message.entry === "item");
 

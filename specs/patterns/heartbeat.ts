@@ -82,7 +82,7 @@ export default defineSpec({
     m.invariant("CommittedOnce", (s) => s.get(commits) <= 1, {
       meaning: "the result of the job takes effect at most once",
     });
-    // With faults, this must be true in some state: the heartbeats exist to allow a second attempt.
+    // If faults are allowed, some state must show that the job was reassigned and then completed.
     m.reachable("DoneAfterReassignment", (s) => s.get(attempts) > 1 && s.get(commits) === 1, {
       expected: p.pause + p.crash > 0,
     });

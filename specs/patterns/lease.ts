@@ -49,8 +49,8 @@ export default defineSpec({
     // The store: the token of the last write that it accepted.
     const storedToken = m.cell("storedToken", 0);
 
-    // This adds the action Tick, which advances time; the search ends after the last tick. Tick cannot happen while an
-    // unpaused client is `busy`. That is the programmer's assumption: the write follows the check at once.
+    // This adds the action Tick, which advances time; the search ends after the last tick. `busy` models the assumption
+    // that a write follows its lease check at once: no Tick comes between them, unless the client pauses.
     const clock = m.clock(clients, {
       ticks: p.leases * p.duration,
       busy: (s, c) => s.get(lease, c).phase === "about-to-write",
@@ -88,7 +88,7 @@ export default defineSpec({
     m.stepProperty("NoStaleWrite", (before, after) => before.get(storedToken) <= after.get(storedToken), {
       meaning: "an earlier holder never overwrites what a later holder wrote",
     });
-    // This must be true in some state: a repair that refuses everything is no repair.
+    // This must be true in some state. It rules out a repair that is safe only because it refuses every write.
     m.reachable("SecondHolderWrites", (s) => s.get(storedToken) === 2);
   },
 });

@@ -7,11 +7,11 @@ const checks: readonly RecordedCheck[] = patterns.flatMap(({ id, spec, runs }) =
     ...check,
     spec,
     counts: { ...check.counts, ...(steps === null ? {} : { traceLength: steps }) },
-    // The nightly test compares only models of up to 10,000 states with the reference search.
+    // "reference" rows are compared with the reference search every night, which is limited to 10,000 states.
     origin: (check.counts?.distinct ?? 0) > 10_000 ? "recorded" : "reference",
     source: `pattern ${id}: ${shows}`,
-    // Only the repaired variant is in the default suite. test/specs/patterns.test.ts checks the other variants without
-    // starting a process. Raft is left out, because it has many small rows of its own.
+    // The default suite runs only the last, repaired variant; test/specs/patterns.test.ts checks the others in process.
+    // It skips the variants of raft.ts, because that spec has many small rows of its own.
     small: at === runs.length - 1 && spec !== "raft.ts",
   })),
 );

@@ -20,7 +20,7 @@ import {
   withTerm,
 } from "./server.ts";
 
-/** Declares the invariant. `correct` holds the rules without bugs, which define when the cluster must be available. */
+/** Declares the invariant Availability. The bug-free rules in `correct` decide when a leader must be electable. */
 export function declareAvailability(
   m: Model,
   cluster: Cluster,
@@ -36,15 +36,15 @@ export function declareAvailability(
     !environment.isCut(s, j, i);
 
   /**
-   * Returns whether server j may campaign and has a more up-to-date log than server i, whose configuration is then
-   * stale.
+   * Returns whether server j may campaign and has a more up-to-date log than server i. If so, the configuration of
+   * server i counts as stale.
    */
   const supersedes = (s: StateView, j: Node, i: Node): boolean => {
     const [{ log }, other] = [s.get(server, i), s.get(server, j)];
     return !isUpToDate(lastTerm(log), log.size, other.log) && correct.mayStand(correct.timedOut(other), j);
   };
 
-  /** Returns whether the group is fully connected, and is a quorum in each member's configuration that is not stale. */
+  /** Returns whether the group is fully connected, and is a quorum for each member whose configuration is current. */
   const isEnough = (s: StateView, group: Unordered<Node>): boolean => {
     if (!group.every((i) => group.every((j) => reaches(s, i, j)))) return false;
     const members = group.filter(
@@ -62,7 +62,7 @@ export function declareAvailability(
 
   const around = (s: StateView, i: Node): Unordered<Node> => nodes.others(i).filter((j) => reaches(s, i, j));
 
-  // Recursion avoids `reduce`, which visits the ids in an order and so would make every run audit this function.
+  // Recurses instead of calling `reduce`, which depends on the order of ids and would trigger a symmetry audit.
   const latestTerm = (s: StateView, some: Unordered<Node>, least = 0): number =>
     some.some((j) => s.get(server, j).currentTerm > least) ? latestTerm(s, some, least + 1) : least;
 
@@ -90,7 +90,7 @@ export function declareAvailability(
     );
   };
 
-  /** Returns server i after heartbeats and their rejections have spread the terms, and all its timers have expired. */
+  /** Returns server i's state once it has learned later terms through heartbeats, and its timers have expired. */
   const later = (s: StateView, i: Node): ServerRecord => {
     const me = s.get(server, i);
     const heard = around(s, i).filter((j) => learnsTerm(s, i, j));

@@ -14,8 +14,8 @@ const BUGS = {
   "last-entry-not-persisted": ({ restarted }) => ({
     restarted: (me) => restarted(me).update("log", (log) => log.butLast()),
   }),
-  // RedisRaft: compaction writes a log file that starts with term 1 and no vote, and the server crashes before it votes
-  // again.
+  // A RedisRaft bug: compaction writes a new log file whose header has term 1 and no vote. If the server crashes before
+  // it votes again, it restarts with that wrong term and vote.
   "compaction-resets-vote": ({ restarted }) => ({
     restarted: (me) => restarted(me).merge({ currentTerm: Math.min(1, me.currentTerm), votedFor: null }),
   }),

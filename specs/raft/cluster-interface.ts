@@ -16,23 +16,23 @@ export interface Cluster<Me = ServerRecord, Sent extends Header = Message, AllRu
   readonly waived?: readonly Lemma[];
   /** Whether every rule is the paper's, and no feature or option changes a step. */
   readonly isPapers?: boolean;
-  /** The actions that exist only because a reduction is off. The reduction would merge them into other steps. */
+  /** Actions that exist only because a reduction is off. With the reduction on, other steps do their work. */
   readonly laterActions?: readonly string[];
-  /** Returns whether server i can take one of `laterActions`. A heartbeat without new information does not count. */
+  /** Returns whether server i can take an action in `laterActions`, other than sending a redundant heartbeat. */
   readonly hasWork?: (s: State, i: Node) => boolean;
-  /** Sets server i to `me`. A leader then commits the entries that it can, and sends its followers what they lack. */
+  /** Sets server i's state to `me`. If `me` is a leader, it also advances its commit index and sends entries. */
   readonly become: (s: State, i: Node, me: Me, cause?: Sent) => State;
   /** Makes server i start an election, and spends one election of the budget. */
   readonly stand: (s: State, i: Node, cause?: Sent) => State;
   /** Makes server i start an election without spending the budget. */
   readonly campaign: (s: State, i: Node) => State;
-  /** Returns a server after a change, with the `settles` hook of every feature applied. */
+  /** Returns the server state `after`, updated by the `settles` hook of every feature. */
   readonly settled: (before: Me, after: Me, cause?: Sent) => Me;
   readonly marked: Marked<Me, Sent>;
-  /** Like `become`, and then sends the messages with the fields that features add. */
+  /** Calls `become`, and then sends `messages`, extended by the message fields that features add. */
   readonly say: (s: State, i: Node, me: Me, messages: Sent | Unordered<Sent>, cause?: Sent) => State;
   /**
-   * Handles a feature's message from a leader: rejects it if its term is stale, or calls `handle` with the follower.
+   * Handles a leader's feature message: rejects a stale term, or else calls `handle` with the receiver's state.
    */
   readonly fromLeader: (s: State, message: Sent, handle: (me: Me) => State) => State;
 }

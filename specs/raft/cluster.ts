@@ -59,11 +59,11 @@ export interface ClusterOptions {
   readonly rules: StatedRules & Partial<Rules>;
   /** Features apply in order: each one changes the rules that result from the features before it. */
   readonly features?: readonly AnyFeature[];
-  /** Rules that a feature violates without replacing them. Reductions that depend on these rules are switched off. */
+  /** Rules that a feature violates without replacing them. Any reduction that needs such a rule is switched off. */
   readonly broken?: readonly (keyof Rules)[];
-  /** Fault budgets by name, such as the spec's parameters. Faults that `m.hasFault` finds need not be listed. */
+  /** Fault budgets by name; usually the spec's parameters. A fault known to `m.hasFault` may be left out. */
   readonly faults?: object;
-  /** Whether servers lose their volatile state in an action that the spec declares under a nonstandard fault name. */
+  /** Set this if the spec has its own restart action whose fault name is not a standard one, such as `restart`. */
   readonly restarts?: boolean;
   /** The number of elections that all servers together may start. */
   readonly maxElections: number;
@@ -74,11 +74,11 @@ export interface ClusterOptions {
   /** Whether to declare the action `Timeout`. If false, a feature starts elections by calling `stand`. */
   readonly timeouts?: boolean;
   /**
-   * Returns true once the cluster has calmed down. `Timeout` is then disabled, and liveness.ts starts the elections.
+   * Returns true once faults have stopped. `Timeout` is then disabled, and liveness.ts starts the elections.
    */
   readonly isCalm?: (s: State) => boolean;
   /**
-   * The highest term in which `Timeout` starts an election. Only `maxElections` limits a feature that calls `stand`.
+   * The highest term in which `Timeout` starts an election. Elections started through `stand` ignore this bound.
    */
   readonly maxTerm?: number;
   /**
@@ -98,11 +98,11 @@ export interface ClusterOptions {
    * of the request, from 1.
    */
   readonly entryFor?: (me: ServerRecord, request: number) => Entry;
-  /** Returns leader i as it is after each of its steps. A spec can use this hook to make a leader step down. */
+  /** Transforms leader i's state after each of its steps. A spec can use this hook to make a leader step down. */
   readonly led?: (me: ServerRecord, i: Node) => ServerRecord;
-  /** Returns the state with any further effect of a leader's append, such as a write to a modelled disk. */
+  /** Hook that adds an effect to a leader's append, such as a write to a modelled disk. Returns the next state. */
   readonly appended?: (s: State, i: Node, me: ServerRecord) => State;
-  /** Replaces the default end of the AppendEntries handler, which sets follower i to `me` and sends `answer`. */
+  /** Hook that replaces the last part of the AppendEntries handler: setting follower i to `me` and sending `answer`. */
   readonly store?: (s: State, i: Node, me: ServerRecord, answer: Stored) => Outcome;
 }
 
@@ -115,7 +115,7 @@ export function hasFault(faults: object, ...names: readonly string[]): boolean {
   return names.some((name) => name in faults && Reflect.get(faults, name) !== 0);
 }
 
-/** Specs pass all their parameters as options, so a parameter may have the name of an option that takes an object. */
+/** Drops an option that is not an object: it is a spec parameter with the same name, passed in with the options. */
 const unlessParameter = <T extends object>(option: T | undefined): T | undefined =>
   typeof option === "object" ? option : undefined;
 
@@ -136,8 +136,8 @@ export function declareCluster(m: Model, nodes: IdSet<Node>, given: ClusterOptio
     (name) => !isOfPaper(options.rules, name),
   );
   const { replaced, undone } = combined(options.rules, features, [...changed, ...broken, ...options.broken]);
-  // A feature's field may depend on the commit index. If that field survives a restart, it matters whether the server
-  // hears of a commit a second time, so the reduction `heartbeats` must be off.
+  // A feature may derive a field from the commit index. If a changed restart rule preserves that field, hearing of a
+  // commit again after a restart has an effect. The reduction `heartbeats` omits such repeats, so it must be off.
   const restartsOddly =
     !isOfPaper(options.rules, "restarted") || [...broken, ...replaced].includes("restarted");
   const groundsWithout = (unsupported: readonly Reduction[]): Grounds =>
@@ -151,7 +151,7 @@ export function declareCluster(m: Model, nodes: IdSet<Node>, given: ClusterOptio
   const sendsHeartbeats = heartbeats && !reduces("heartbeats");
   const wholeCommit: Partial<Rules> =
     sendsHeartbeats && isOfPaper(options.rules, "commitFor") ? { commitFor: (me) => me.commitIndex } : {};
-  // Combine the rules again, so that features build on figure 2's `commitFor` if the leader sends real heartbeats.
+  // Combine the rules a second time, so that features build on the `commitFor` that `wholeCommit` has chosen.
   const { rules, blank, settled, marked, ...added } = combined(
     { ...options.rules, ...wholeCommit },
     features,
@@ -174,8 +174,8 @@ export function declareCluster(m: Model, nodes: IdSet<Node>, given: ClusterOptio
     const { entryFor } = options;
     if (entryFor !== undefined) return (s, me, request) => [s, entryFor(me, request)];
     if (reduces("entries") || options.clients === false) return termsAsEntries;
-    // Entries stay plain terms where a spec may compare them with terms: if only missing properties switch the
-    // reduction off, or if the spec passes neither `faults` nor features.
+    // A spec may compare entries with term numbers if it passes neither `faults` nor features, or if the reduction
+    // `entries` is off only for lack of its properties. In both cases, entries stay plain terms as long as possible.
     const mayReadTerms =
       groundsWithout([]).reduces("entries") || (faults === undefined && features.length === 0);
     if (unreduced === "entries" || !mayReadTerms) return requestsAsEntries;
@@ -188,8 +188,8 @@ export function declareCluster(m: Model, nodes: IdSet<Node>, given: ClusterOptio
   const restarts = options.restarts === true || has("restart", "powerLoss", "amnesia", "corruption");
   declareIgnored(m, { server, net, rules, grounds, restarts, ofFeatures: added.ignores });
   declareGrounds(m, grounds);
-  // A refused vote in the candidate's own term is never sent, even with the reduction `refusals` off. The features that
-  // could observe such a refusal claim that they do not need it, so the verdict names that assumption.
+  // A voter never sends a refusal in the candidate's own term, even with the reduction `refusals` off. A feature's
+  // `settles` hook could react to such a refusal, so the verdict lists the omission as an assumption.
   const hidesRefusals = !added.seesRefusals && features.some(({ settles }) => settles !== undefined);
   const hooks = (["led", "appended", "store"] as const).filter((name) => options[name] !== undefined);
   declareAssumed(
@@ -275,7 +275,7 @@ export function declareCluster(m: Model, nodes: IdSet<Node>, given: ClusterOptio
     return s.set(server, i, next.me).sync(server, i).send(net, marked(next.me, next.message));
   };
 
-  /** Sends every follower its next message in one step. The message for one follower depends on no other follower. */
+  /** Sends each follower its next message. One step suffices, since the messages do not depend on each other. */
   const sendToAll = (s: State, i: Node): State => {
     const me = s.get(server, i);
     if (me.role !== "leader") return s;
@@ -377,7 +377,7 @@ export function declareCluster(m: Model, nodes: IdSet<Node>, given: ClusterOptio
       if (rules.isOutdated(me, term)) return refuse(s, me, message);
       const after = followed(me, message, List(), rules) ?? rules.recognizing(me);
       const next = s.set(server, i, settled(before, after, message));
-      // A feature may have changed a persistent field of its own.
+      // Sync if the term changed. Also sync if there are features, which may have changed their persistent fields.
       const isOnDisk = me === before && (features.length === 0 || !rules.syncsEntries);
       return isOnDisk ? next : next.sync(server, i);
     });

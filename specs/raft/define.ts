@@ -65,15 +65,15 @@ export interface Variant<A> {
   readonly source?: string;
   /** Default values for the module switches and other parameters. The command line overrides them. */
   readonly defaults?: Partial<Values>;
-  /** The variant's own correct features. Properties use their quorums, as they use those of the packaged modules. */
+  /** Extra features that count as correct. If they redefine quorums, the properties use the new definition. */
   readonly modules?: readonly AnyFeature[];
-  /** Steps after which the search begins, as in `m.startAfter`. */
+  /** A trace prefix. The search begins in the state that the prefix reaches; see `m.startAfter`. */
   readonly startAfter?: readonly string[];
   /** The feature in which the system differs from Raft. The parameter `changed=false` leaves it out. */
   readonly change?: Omit<Feature<A>, "name">;
 }
 
-/** Returns the spec of a variant. `A` combines the types of the modules that the change uses with the change's own. */
+/** Returns the spec of a variant. `A` is the intersection of the types of `change` and of the modules it uses. */
 export function defineRaft<A = unknown>({
   defaults = {},
   modules = [],

@@ -3,7 +3,7 @@ import { type Model, type State, value } from "dscheck";
 import { Set } from "immutable";
 import type { Entry, ServerRecord } from "./server.ts";
 
-/** Returns the state that has recorded the new entry, and the entry that leader `me` appends for the nth request. */
+/** Creates leader `me`'s entry for the nth request. Returns the next model state and the entry. */
 export type NewEntry = (s: State, me: ServerRecord, request: number) => readonly [State, Entry];
 
 export const termsAsEntries: NewEntry = (s, { currentTerm }) => [s, currentTerm];
@@ -14,9 +14,9 @@ export const requestsAsEntries: NewEntry = (s, { currentTerm: term }, request) =
 ];
 
 /**
- * Represents an entry by its term as long as index and term identify it. A second entry with the same index and term
- * also carries its request number, so the two differ. This needs no supporting property, and a spec can still compare
- * the entries of a correct protocol with numbers.
+ * Represents an entry by its term alone, unless an earlier entry had the same index and term. In that case the new
+ * entry also carries its request number, so that the two differ. This is sound without any supporting property. In a
+ * correct protocol all entries remain plain terms, so a spec can compare them with numbers.
  */
 export function declareTermsUntilReused(m: Model): NewEntry {
   const used = m.cell("usedPositions", Set<string>());

@@ -20,8 +20,8 @@ import {
   type ServerRecord,
 } from "./server.ts";
 
-// The type argument `A` describes what a feature adds or uses: `fields` of a server, `marks` (fields of messages),
-// `messages` by type, and `rules`. A feature that builds on another feature uses the intersection of both types.
+// The type argument `A` describes what a feature adds or uses. Its keys are `fields` (server fields), `marks` (message
+// fields), `messages` and `rules`. A feature that builds on another one uses the intersection of their two types.
 type Part<A, Name extends string> = A extends { readonly [Key in Name]: infer Added } ? Added : unknown;
 type OwnMessage<A> = Extract<Part<A, "messages">[keyof Part<A, "messages">], Header>;
 /** A server in a cluster that has at least one feature. */
@@ -41,30 +41,30 @@ export interface Feature<
   /** The server fields that the feature adds, with initial values. A restart resets those that are not `persistent`. */
   readonly fields?: Partial<Part<A, "fields">>;
   readonly persistent?: readonly (keyof Part<A, "fields">)[];
-  /** Returns new rules, which later features may replace. `rules` are the final rules: call them only inside a rule. */
+  /** Defines new rules, which later features may replace. Call the final `rules` only from inside a rule's body. */
   readonly ownRules?: (rules: All) => Partial<Part<A, "rules">>;
   /** Returns replacement rules. `before` holds the rules before this feature applies, and `rules` the final rules. */
   readonly rules?: (before: All, rules: All) => Partial<All>;
   /** Returns the fields that a server adds to a message. `cause` is the message that the server is handling. */
   readonly marks?: (me: Me, message: Sent, cause: Sent | undefined, rules: All) => Partial<Part<A, "marks">>;
   /**
-   * Returns a server after a change, with the feature's fields updated. One step may make several changes: a vote, the
-   * election, a commit. It is not called for a restart, for a send, or for a message that the server drops or rejects.
+   * Updates the feature's fields in `me` after each change of a server. One step may make several changes, such as an
+   * election and a commit. The hook does not run for a restart, a send, or a dropped or rejected message.
    */
   readonly settles?: (
     me: Me,
     change: { readonly before: Me; readonly cause: Sent | undefined; readonly rules: All },
   ) => Me;
-  /** Called when a leader commits an entry. Returns the state with that commit recorded outside the servers. */
+  /** Hook that runs when a leader commits an entry. It may record the commit in variables outside the servers. */
   readonly committed?: (s: State, index: number, entry: Entry) => State;
-  /** The `m.ignore` test for the feature's own messages. `isSilent` is true if stale leaders get no response. */
+  /** Returns whether `me` ignores a feature message for good. `isSilent`: servers do not answer stale leaders. */
   readonly ignores?: (me: Me, message: Sent, isSilent: boolean) => boolean;
   /**
-   * The reductions that stay sound with this feature, each with the additional rules that its argument then depends on.
-   * All other reductions are off. The verdict lists the kept reductions as an assumption.
+   * The reductions that stay sound with this feature; all others are off. Each one maps to a list of rules, and is
+   * switched off if any of those rules is replaced. The verdict lists the kept reductions as an assumption.
    *
-   * Without `keeps`, a feature that only replaces rules loses `steps` and the reductions that depend on those rules
-   * (`heartbeats` depends on every rule that a feature adds). Any other feature loses all reductions.
+   * If `keeps` is absent and the feature only replaces rules, `steps` and the reductions that need those rules are off
+   * (`heartbeats` needs every rule added by a feature). If the feature does more, all reductions are off.
    */
   readonly keeps?: { readonly [Name in Reduction]?: readonly (keyof All)[] | false };
   /** Lemmas of the core that do not hold with this feature. The guarantees of figure 3 cannot be waived. */
@@ -127,7 +127,7 @@ export function allReductions<const Name extends string = never>(
   return { ignored: rules, refusals: rules, sending: rules, heartbeats: rules, steps: rules, entries: rules };
 }
 
-/** Like `allReductions`, but always keeps `sending`. For rules that change a server and do not affect when it sends. */
+/** Like `allReductions`, but `sending` stays on even if the rules are replaced. They must not affect send times. */
 export const restingOn = <const Name extends string>(...rules: Name[]) => ({
   ...allReductions(...rules),
   sending: [],
@@ -149,7 +149,7 @@ interface Combined extends Pick<Cluster, "rules" | "settled" | "marked"> {
 }
 
 /**
- * Applies the features to the core, the last one outermost. `changed` names the core rules that differ from the paper.
+ * Applies the features in order to the core rules. `changed` names the core rules that differ from the paper.
  */
 export function combined(
   core: Rules,
@@ -167,10 +167,10 @@ export function combined(
     const grounds = keeps[reduction] ?? false;
     return grounds !== false && !grounds.some((rule) => replaced.includes(rule) || changed.includes(rule));
   };
-  // Any replaced rule may distinguish the halves of a merged step, so it switches `steps` off. The argument for
-  // `heartbeats` does not cover rules that features add.
+  // A replaced rule might observe the intermediate state that the reduction `steps` skips, so any replacement switches
+  // `steps` off. Replacing a rule that a feature added also switches `heartbeats` off.
   const isLost = (reduction: Reduction): boolean =>
-    // A leader that sends at once does not call `sent`, so replacing that rule always switches `sending` off.
+    // The reduction `sending` bypasses the rule `sent`, so it must be off if that rule is replaced.
     (reduction === "sending" && rules.sent !== core.sent) ||
     replaced.some((rule) => reduction === "steps" || (reduction === "heartbeats" && !(rule in core)));
   const marking = features.flatMap(({ marks }) => marks ?? []);

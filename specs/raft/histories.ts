@@ -11,7 +11,7 @@ export interface CommittedEntry {
   readonly by: number;
 }
 
-/** A commit to be recorded. It gives either the entry or, where entries are plain terms, only the term. */
+/** A commit to record in the history. If entries are plain terms, it may give `term` instead of `entry`. */
 export type Commit = Omit<CommittedEntry, "term"> | Omit<CommittedEntry, "entry">;
 
 export const entryOf = (commit: Commit): Entry => ("entry" in commit ? commit.entry : commit.term);
@@ -32,7 +32,7 @@ export function declareHistories(m: Model): Histories {
       const entry = entryOf(commit);
       const made = value({ index: commit.index, term: termOf(entry), entry, by: commit.by });
       const first = all.get(made.index);
-      // A different entry at the same index is a violation. Keep the first entry, or the properties would miss it.
+      // Never overwrite a committed entry with a different one: the properties need the first to see the violation.
       const isKnown = first !== undefined && (first.by <= made.by || !is(first.entry, made.entry));
       return isKnown ? all : all.set(made.index, made);
     }),

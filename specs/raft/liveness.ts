@@ -24,7 +24,7 @@ const DELIVERIES = [
 export type Calm = Cell<Node | null>;
 
 /**
- * Declares fairness and the liveness properties. `losesMessages`: a leader may miss the RequestVote of a later term.
+ * Declares fairness and liveness. Set `losesMessages` if a leader may never get the RequestVote of a later term.
  */
 export function declareLiveness(
   m: Model,
@@ -33,7 +33,7 @@ export function declareLiveness(
   losesMessages = m.hasFault("loss"),
 ): void {
   const { nodes, server, net, rules, become, campaign, laterActions = [], hasWork } = cluster;
-  // If a leader may send heartbeats at any time, some may always be in flight, so `isQuiet` disregards them.
+  // With the action SendHeartbeat, heartbeats may always be in flight, so `isQuiet` does not count them.
   const beats = laterActions.includes("SendHeartbeat");
   const isQuiet = (s: State): boolean =>
     nodes.every((i) => {
@@ -53,8 +53,8 @@ export function declareLiveness(
     return rules.mayStand(me, i) && rules.isQuorum(me, wouldVote);
   };
 
-  // The actions below test the whole cluster in their parameter ranges, so the test runs once per state and not once
-  // per server.
+  // The actions below put their cluster-wide conditions into their parameter ranges. A range is evaluated once per
+  // state, whereas an action's body is evaluated once per server.
   const whoIsCalm = (s: State): Iterable<Node> => [s.get(calm)].filter((i) => i !== null);
 
   // "Repeat during idle periods" (figure 2): leader i sends a heartbeat, and server j rejects it with a later term.
@@ -67,8 +67,8 @@ export function declareLiveness(
       return become(s, i, withTerm(me, currentTerm));
     });
 
-  // From now on only server i starts elections. It is the leader of the latest term or, if there is none, a server that
-  // can win.
+  // The faults stop, and from now on only server i may start elections. Server i is the leader of the latest term or,
+  // if that term has no leader, any server that can win an election.
   m.action(
     "CalmDown",
     {},

@@ -4,7 +4,7 @@ import type { Cluster } from "./cluster.ts";
 import { appendEntries, committable, type Rules } from "./protocol.ts";
 import { lastTerm } from "./server.ts";
 
-/** Declares the invariants. `isQuorum` is the correct quorum test, which no bug has changed. */
+/** Declares CommitKeepsUp and MissingIsSent. `isQuorum` is the correct quorum test, without any seeded bug. */
 export function declareProgress(
   m: Model,
   { nodes, server, rules, marked }: Cluster,

@@ -43,7 +43,7 @@ export interface Variables {
   /** The quorum test that properties use; no seeded bug changes it. By default a majority of the nodes. */
   readonly isQuorum?: Rules["isQuorum"];
   readonly histories?: Histories | null;
-  /** `wins` and `committed` replace `histories` in a spec that records elections and commits itself. */
+  /** A spec that records elections and commits itself passes `wins` and `committed` instead of `histories`. */
   readonly wins?: Histories["wins"];
   readonly committed?: History<Map<number, CommittedEntry>, CommittedEntry>;
   /** The default for `Parameters.isPapers`. */
@@ -79,12 +79,12 @@ export interface Parameters {
   readonly ghosts?: boolean;
   /** True if the network duplicates no message and no server resends one. */
   readonly once?: boolean;
-  /** Whether every rule is the paper's. Only then does SaidOnce also hold for the messages that reductions omit. */
+  /** Whether every rule is the paper's. SaidOnce requires this: with a bug, reductions could hide a duplicate. */
   readonly isPapers?: boolean;
   readonly lemmas: boolean;
   /** Lemmas that do not hold with the spec's features. */
   readonly waived?: readonly Lemma[];
-  /** Declares only the guarantees of figure 3. For features under which servers do more than in the paper. */
+  /** "alone" declares only the guarantees of figure 3. Use it if features make servers do more than in the paper. */
   readonly guarantees?: "alone";
   /** Whether to declare the reachability goals, which assume that each entry is a client request; true by default. */
   readonly goals?: boolean;
@@ -368,7 +368,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
         one,
         (s, { i }) => {
           const term = currentTerm(s, i);
-          // The deciding vote makes a candidate the leader in the same step, so check the winner as a leader.
+          // The deciding vote makes a candidate the leader in the same step, so the lemma also checks leaders.
           if (isLeader(s, i)) {
             const last = lastOf(term, logOf(s, i));
             return nodes.every((j) => lastOf(term, logOf(s, j)) <= last);
@@ -413,7 +413,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
         two,
         (s, { i, j }) => {
           const term = currentTerm(s, i);
-          // The deciding vote makes a candidate the leader in the same step, and a leader clears votesGranted.
+          // A leader has cleared votesGranted in the step that elected it, so check its voters directly.
           if (i === j && isLeader(s, i)) return isQuorum(s, i, (k) => hasVoted(s, k, i, term));
           return !s.get(server, i).votesGranted.has(j) || hasVoted(s, j, i, term);
         },
@@ -518,7 +518,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
         const asked = s
           .unignored(net, j, i)
           .count((_, message) => message.type === "AppendEntries" && message.term === term);
-        // Do not count the rejection of a stale AppendEntries (matchIndex null), which carries this term too.
+        // Skip rejections of AppendEntries from older terms (matchIndex null), although they carry the current term.
         const answered = s
           .unignored(net, i, j)
           .count(
@@ -597,7 +597,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
       });
   }
 
-  // Reachability goals guard against a vacuous pass. The bounds in `expected` are the measured minimums.
+  // Reachability goals guard against a vacuous pass. `expected` holds the smallest bounds measured to reach each.
   function declareGoals(): void {
     const election = p.maxElections >= 1;
     const secondElection = p.maxElections >= 2 && p.maxTerm >= 2;

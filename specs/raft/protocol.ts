@@ -64,7 +64,7 @@ export interface StatedRules<Me = ServerRecord> {
   readonly mayCommit: (me: Me, index: number) => boolean;
   /** Returns the leaderCommit to send to a follower that has the leader's entries up to `index`. */
   readonly commitFor: (me: Me, index: number) => number;
-  /** Returns a follower after it has accepted a leader's entries. The paper makes no further change. */
+  /** Hook that changes a follower after it has accepted a leader's entries. The paper's rule changes nothing. */
   readonly following: (me: Me) => Me;
   /** "Updated on stable storage before responding to RPCs": whether a follower syncs entries before it responds. */
   readonly syncsEntries: boolean;
@@ -72,7 +72,7 @@ export interface StatedRules<Me = ServerRecord> {
   readonly restarted: (me: Me) => Me;
 }
 
-/** All rules. Figure 2 leaves the ones below implicit; features may replace them. */
+/** All rules: those that figure 2 states, plus the ones below, which it leaves implicit. Features may replace them. */
 export interface Rules<Me = ServerRecord, Received = Message> extends StatedRules<Me> {
   /** Returns whether a leader uses an AppendEntries response that carries this term. */
   readonly countsAnswerOf: (me: Me, term: number) => boolean;
@@ -80,7 +80,7 @@ export interface Rules<Me = ServerRecord, Received = Message> extends StatedRule
   readonly takes: (me: Me, message: Received) => boolean;
   /** "If election timeout elapses: convert to candidate". If false, a feature starts the elections. */
   readonly standsAtTimeout: boolean;
-  /** Returns a new leader as it begins its term. */
+  /** Returns the state with which a newly elected leader begins its term. */
   readonly elected: (me: Me) => Me;
   /** "If AppendEntries RPC received from new leader: convert to follower". */
   readonly recognizing: (me: Me) => Me;
@@ -92,30 +92,30 @@ export interface Rules<Me = ServerRecord, Received = Message> extends StatedRule
   readonly offset: (me: Me) => number;
   /** Returns whether a leader may send server j an AppendEntries now. */
   readonly maySend: (me: Me, j: Node) => boolean;
-  /** Returns a leader after it has sent this message. */
+  /** Returns the leader's state after it has sent this message. */
   readonly sent: (me: Me, message: AppendEntries) => Me;
-  /** Returns a leader that has stopped waiting for a response from server j. */
+  /** Returns the leader's state after it has stopped waiting for a response from server j. */
   readonly retrying: (me: Me, j: Node) => Me;
   /** Returns the part of a leader's message that a follower compares with its log. */
   readonly compared: (me: Me, slice: Slice) => Slice;
-  /** For availability.ts: returns a server after all its timers have expired. */
+  /** Returns the server's state after all its timers have expired. availability.ts uses this rule. */
   readonly timedOut: (me: Me) => Me;
   /**
-   * For availability.ts, if `standsAtTimeout` is false: returns whether a server would start an election when the
-   * servers in `others` respond to it.
+   * Returns whether server `me` would start an election, given responses from the servers in `others`. availability.ts
+   * uses this rule if `standsAtTimeout` is false.
    */
   readonly wouldStand: (me: Me, others: Unordered<Me>, marked: Marked<Me, Received>) => boolean;
 }
 
 /**
- * Returns a message from server `me` with the fields that features add. `cause` is the message that `me` is handling.
+ * Adds the features' fields to a message that server `me` sends. `cause` is the message that `me` is handling.
  */
 export type Marked<Me, Sent> = <One extends Sent>(me: Me, message: One, cause?: Sent) => One;
 
 /** Consecutive entries of a leader's log, with the index and term of the preceding entry. */
 export type Slice = Pick<AppendEntries, "prevIndex" | "prevTerm" | "entries">;
 
-/** Tags a rule as the paper's. Rules that are created for each set of servers cannot be recognized by identity. */
+/** Tags a rule as the paper's. `paperRules` creates new closures on each call, so `===` cannot recognize them. */
 const ofPaper = <Rule extends object>(rule: Rule): Rule => Object.assign(rule, { isOfPaper: true });
 
 /** Returns the rules of the paper for a fixed set of servers, in which any majority is a quorum. */
@@ -185,8 +185,8 @@ export function candidate(me: ServerRecord, i: Node): ServerRecord {
 }
 
 /**
- * "Send RequestVote RPCs to all other servers". A non-member gets the request too, but its vote does not count. It only
- * learns the term, which it could also learn when another server rejects its messages.
+ * "Send RequestVote RPCs to all other servers". A non-member gets the request too, but its vote does not count. The
+ * request only tells it the new term, which it could also learn from a rejection of one of its own messages.
  */
 export function requestVotes(me: ServerRecord, i: Node, rules: Rules): Unordered<RequestVote> {
   const { currentTerm: term, log } = me;
@@ -227,7 +227,7 @@ export function concerns(
   return me.role === "leader" && answer.matchIndex !== null && rules.countsAnswerOf(me, answer.term);
 }
 
-/** Returns a candidate after it has counted a vote. */
+/** Returns the candidate's state after it has handled a vote response. */
 export function onRequestVoteResponse(
   me: ServerRecord,
   answer: RequestVoteResponse,

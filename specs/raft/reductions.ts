@@ -63,19 +63,19 @@ interface Ground {
 }
 
 /**
- * The rules that ensure one leader per term: how servers grant and persist votes, which votes count, and the quorum.
+ * The rules that ensure at most one leader per term. They cover granting, persisting and counting votes.
  */
 const ONE_LEADER = ["mayVoteFor", "countsVoteOf", "isQuorum", "following", "restarted"] as const;
 
-/** Rules that return a server, and so can change its term, its vote and its log. */
+/** Rules that return a new server state. A replacement for one of them could change the term, the vote or the log. */
 const REWRITING = ["elected", "recognizing", "sent", "retrying"] as const;
 
 const GROUNDS = {
-  // The checker tests this reduction directly against every value of a server, so it needs no property.
+  // `ignored` needs no supporting property, because the checker verifies it for every server state that it finds.
   ignored: { rules: ["mayVoteFor", "following", "restarted", ...REWRITING], properties: [] },
   refusals: { rules: ["peers", "isOutdated", "restarted", "takes", ...REWRITING], properties: [] },
   // `sending` and `steps` only change when a server sends or counts, so they depend on no rule that figure 2 states.
-  // Tests run the seeded bugs with and without them.
+  // Tests confirm this by running the seeded bugs with and without these two reductions.
   sending: { rules: ["maySend", "sent", "offset", "compared"], properties: [] },
   heartbeats: {
     rules: [
@@ -94,7 +94,7 @@ const GROUNDS = {
     properties: [],
   },
   steps: { rules: ["takes", "mayAppend", "ownMatch"], properties: [] },
-  // The log rules are listed because an entry stored at the wrong index also gives two entries the same index and term.
+  // `entries` needs index and term to identify an entry. A log rule that stores at the wrong index would break that.
   entries: {
     rules: [...ONE_LEADER, "hasPrevious", "appended", "compared", ...REWRITING],
     properties: ["ElectionSafety", "LeaderAppendOnly"],
@@ -149,7 +149,7 @@ export interface Claimants {
   readonly options: readonly string[];
 }
 
-/** Adds to the verdict the assumption that the reductions in `on` are sound. The checker tests `ignored` itself. */
+/** Records in the verdict that the reductions in `on` are assumed sound, except `ignored`, which is verified. */
 export function declareAssumed(m: Model, on: readonly Reduction[], { features, options }: Claimants): void {
   const unchecked = on.filter((reduction) => reduction !== "ignored");
   const claimants = [...named("feature", features), ...named("option", options)];
@@ -178,7 +178,7 @@ export function isWorthSending(
 
 // --- heartbeats ----------------------------------------------------------------------------------------
 
-/** Returns leader i's next message to server j, and the leader after sending it; null if i has nothing new for j. */
+/** Returns leader i's next message to server j and its state after the send, or null if it has nothing new for j. */
 export function nextMessage(
   me: ServerRecord,
   i: Node,
@@ -248,7 +248,7 @@ export function declareIgnored(
     const isCurrent = message.term === me.currentTerm;
     switch (message.type) {
       case "RequestVote":
-        // If servers send refusals, no request can be dropped: its term will become stale, and it will get a reply.
+        // If servers send refusals, keep every request: even one with a stale term has an effect, namely the refusal.
         return !answersRefusals && (!isCurrent || !rules.mayVoteFor(me, message.from));
       case "RequestVoteResponse":
         return ignoresOldVotes && (me.role !== "candidate" || !isCurrent);

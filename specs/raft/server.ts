@@ -25,12 +25,12 @@ export interface ServerFields {
   // Volatile state on all servers. There is no lastApplied: a server applies an entry when it learns of the commit.
   readonly role: Role;
   readonly commitIndex: number;
-  // Candidates: the servers whose votes the candidate has counted, itself included.
+  // Used by candidates only: the servers whose votes the candidate has counted, itself included.
   readonly votesGranted: Set<Node>;
-  // Leaders, for each other server: the next entry to send to it, and the last entry that it is known to have.
+  // Used by leaders only. For each other server: the next index to send, and the last index known to be replicated.
   readonly nextIndex: Map<Node, number>;
   readonly matchIndex: Map<Node, number>;
-  // Leaders: the servers that owe an AppendEntries response, and the last commit index sent to each server.
+  // Used by leaders only: the servers that owe an AppendEntries response, and the last commit index sent to each.
   readonly awaiting: Set<Node>;
   readonly commitSent: Map<Node, number>;
 }

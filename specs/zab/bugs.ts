@@ -39,14 +39,14 @@ interface Circumstances {
   readonly split: boolean;
 }
 
-/** The conditions under which some seeded bugs do harm. The spec refuses such a bug if its condition is not met. */
+/** The settings that some seeded bugs need in order to do harm. The spec rejects such a bug with other settings. */
 export const NEEDS: readonly {
   readonly bugs: readonly Bug[];
   readonly isMet: (p: Circumstances) => boolean;
   readonly meaning: string;
 }[] = [
   {
-    // An elected leader has the most recent history in its quorum, so it already has every committed transaction.
+    // These bugs pick the wrong history, which is harmless if the leader was elected for having the most recent one.
     bugs: ["own-history", "history-by-epoch-alone"],
     isMet: ({ isElected }) => !isElected,
     meaning:

@@ -25,7 +25,7 @@ export interface Connections {
   readonly connect: (s: State, i: Node, j: Node) => State;
   /** Returns whether a message that is sent now can arrive, that is, whether its connection is intact. */
   readonly carries: (s: State, message: Message) => boolean;
-  /** Makes follower j leave its leader. The leader resigns if it notices that it has lost its quorum. */
+  /** Makes follower j leave its leader. If the leader notices and has no quorum left, the leader resigns. */
   readonly leave: (s: State, j: Node) => State;
   /** Makes leader i resign and close its connections. */
   readonly resign: (s: State, i: Node) => State;

@@ -53,7 +53,7 @@ export type { Commit, Histories, Variables } from "./variables.ts";
 export interface EnsembleOptions {
   readonly rules: Rules;
   readonly election: ElectionName;
-  /** The variable that eventually fixes one leader, for liveness checks; see liveness.ts. */
+  /** For liveness checks: the variable that names the only permitted leader once elections stop; see liveness.ts. */
   readonly calm?: Calm | null;
   /** Whether a server may join a leader that has already chosen its initial history. */
   readonly lateJoin: boolean;
@@ -85,7 +85,7 @@ export interface EnsembleOptions {
 /** Returns whether a restart that turns `me` into `next` changes nothing. */
 function isUnchanged(me: ServerRecord, next: ServerRecord, reductions: Reductions): boolean {
   if (!reductions.has("forgetting")) return next.equals(me);
-  // A looking server has no other state (see FieldsOfRole). Reading only these fields keeps the cache key small.
+  // With `forgetting`, all other fields of a looking server are empty. Not reading them keeps the cache key small.
   return (
     me.role === "looking" &&
     me.delivered === next.delivered &&
@@ -102,7 +102,7 @@ function reductionsOf(
   options: EnsembleOptions,
 ): Record<"asked" | "allowed", Reductions> {
   const { rules, ghosts, unreduced = "nothing", reductions } = options;
-  // Specs pass all their parameters as options, so `reductions` may be a parameter.
+  // Check the type: specs pass all their parameters as options, and a parameter might be named `reductions`.
   if (typeof reductions === "object") return { asked: reductions, allowed: supportedIn(m, reductions) };
   const majority = (count: number): boolean => count >= nodes.majority;
   const counts = Array.from({ length: nodes.size + 1 }, (_, count) => count);
@@ -118,9 +118,9 @@ function reductionsOf(
 
 export function declareEnsemble(m: Model, nodes: IdSet<Node>, options: EnsembleOptions): Variables {
   const { rules } = options;
-  // A spec's properties expect servers in the form that the spec asked for: without stale fields, and with zxids as
-  // transactions. If such a reduction is not allowed, the model undoes only the part that could hide a violation: it
-  // omits no restart, and a transaction that reuses a zxid also names its leader.
+  // The spec's properties expect the state layout of the `asked` reductions, even of those that are not allowed. So the
+  // model keeps that layout, and disables only the parts that could hide a violation. Without `forgetting` it omits no
+  // restart, and without `payload` a transaction that reuses a zxid also names its leader.
   const { asked, allowed: reductions } = reductionsOf(m, nodes, options);
   declareGrounds(m, reductions);
   const usedZxids =
@@ -242,7 +242,7 @@ export function declareEnsemble(m: Model, nodes: IdSet<Node>, options: EnsembleO
     });
   }
 
-  // A leader without a quorum times out ("initLimit", "syncLimit"), unless the election still makes it wait.
+  // A leader without a quorum times out (ZooKeeper's initLimit or syncLimit), unless `isAwaited` makes it wait.
   if (options.giveUp && options.election !== "coarse")
     m.action("GiveUp", { i: nodes }, (s, { i }) => {
       const me = s.get(server, i);
@@ -326,7 +326,7 @@ export function declareEnsemble(m: Model, nodes: IdSet<Node>, options: EnsembleO
 
   // --- restarts ----------------------------------------------------------------------------------------------
 
-  // Server i crashes and restarts with its stable storage. A permanent crash is a restart after which it takes no step.
+  // Server i crashes and restarts from stable storage. If it takes no more steps, this models a permanent crash.
   if (options.restart > 0)
     m.action(
       "Restart",

@@ -7,8 +7,8 @@
  * adopts and broadcasts that vote. It has found its leader once a quorum shares its vote. A server that has found a
  * leader reports that leader to the servers that are still looking.
  *
- * Here two votes agree if they name the same server. ZooKeeper does the same for servers that have found a leader. For
- * other servers it also compares the last zxid, which differs within a round only if the named server restarts.
+ * In this model, two votes agree if they name the same server. For votes of looking servers, ZooKeeper also compares
+ * the last zxid. Within a round, that zxid differs only if the named server restarts.
  */
 import { type Value, value } from "dscheck";
 import { Map, Record, type RecordOf, Set } from "immutable";
@@ -23,8 +23,8 @@ export interface VoterFields {
   /** The server's current vote; null while it is not looking for a leader. */
   readonly vote: Vote | null;
   /**
-   * The other looking servers that share this vote. ZooKeeper's "recvset" also keeps differing votes, but those never
-   * count again, because a server's vote only improves within a round.
+   * The other looking servers whose vote equals this server's vote. ZooKeeper's "recvset" also keeps differing votes.
+   * The model drops them, because a server's vote only improves within a round, so they can never count again.
    */
   readonly agreeing: Set<Node>;
   /** The last notification from each server that has found a leader (ZooKeeper's "outofelection"). */
@@ -66,7 +66,7 @@ export const isBetter: Order = (one, other) =>
   (one.epoch === other.epoch &&
     (one.zxid > other.zxid || (one.zxid === other.zxid && one.leader > other.leader)));
 
-/** Returns a server that starts a new round and votes for itself. */
+/** Returns the election state of a server that starts a new round and votes for itself. */
 export function voting({ round }: Voter, own: Vote): Voter {
   return Voter({ round: round + 1, vote: own });
 }
@@ -94,7 +94,7 @@ export function onVOTE(
   });
 }
 
-/** Returns a looking server after it hears from a server that has found a leader. */
+/** Returns the election state of a looking server after it hears that another server has found a leader. */
 export function onFOUND(me: Voter, { from, round, leader }: NotificationOf<"FOUND">): Voter {
   const found: Found = value({ round, leader });
   return me.merge({ found: me.found.set(from, found), agreeing: me.agreeing.delete(from) });
@@ -108,11 +108,11 @@ export function isElected(me: Voter, leader: Node, isQuorum: (count: number) => 
 }
 
 /**
- * Returns whether server i knows of a quorum that follows `leader`, and the leader has confirmed that itself
+ * Returns whether server i knows of a quorum that follows `leader`, confirmed by the leader's own notification
  * ("receivedFollowingNotification", "checkLeader"). If i is that leader and votes for itself, its own vote counts.
  */
 export function isFollowed(me: Voter, i: Node, leader: Node, isQuorum: (count: number) => boolean): boolean {
-  // A server that chose i in another round follows an earlier leadership of i, and does not count.
+  // If i is the leader, count only servers that chose it in this round. The others chose it in an earlier election.
   const following = me.found.filter(
     (one) => one.leader === leader && (i !== leader || one.round === me.round),
   );
@@ -120,7 +120,7 @@ export function isFollowed(me: Voter, i: Node, leader: Node, isQuorum: (count: n
   return isQuorum(following.size + (me.vote?.leader === i ? 1 : 0));
 }
 
-/** Returns a server that has found its leader. It keeps only its round. */
+/** Returns the election state of a server that has found its leader. Only the round is kept. */
 export function decided(round: number): Voter {
   return Voter({ round });
 }

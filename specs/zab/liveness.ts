@@ -58,8 +58,8 @@ export function declareLiveness(
     m.fair("weak", "CalmDown", { per: "group" });
   }
 
-  // Leader i has a quorum of connections, but no message is in flight on them, so it times out ("initLimit") and
-  // resigns. The limit covers everything before the broadcast phase, even if followers join and leave meanwhile.
+  // Leader i times out before the broadcast phase and resigns: a quorum is connected, but no message is in flight.
+  // ZooKeeper's "initLimit" bounds the whole time before that phase, even if followers join and leave meanwhile.
   if (p.lazy || p.disconnect + p.restart > 1) {
     m.action("StopWaiting", { i: nodes }, (s, { i }) => {
       const isOver = nodes.every((j) => s.channel(net, i, j).isEmpty() && s.channel(net, j, i).isEmpty());

@@ -5,8 +5,8 @@
  * delivers, and over whole behaviours. The lemmas are facts that their proof uses; a lemma fails sooner after a mistake
  * than a guarantee does.
  *
- * Several of these properties are published in weaker or wrong forms. test/specs/zab-properties.test.ts has those
- * forms, and shows their faults.
+ * Weaker or wrong versions of several of these properties have been published. test/specs/zab-properties.test.ts shows
+ * what is wrong with each of those versions.
  */
 import type { Model, StateView } from "dscheck";
 import { is, Set } from "immutable";
@@ -37,7 +37,7 @@ export interface Parameters {
   /** Whether a follower writes an epoch and its initial history in one step. */
   readonly atomicWrites: boolean;
   readonly equalEpoch: "uncounted" | "strict" | "counted";
-  /** `reductions` and `unreduced` are used only if `Variables.forgets` is not given. */
+  /** `reductions` and `unreduced` say whether `forgetting` is on. `Variables.forgets` overrides them if given. */
   readonly reductions?: Reductions;
   readonly unreduced?: Unreduced;
 }
@@ -181,7 +181,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
     one,
     (s, { i }) => {
       const me = s.get(server, i);
-      // Between its two writes, a follower may have the history of an epoch that is not yet its currentEpoch.
+      // Without atomic writes, a follower may have written the new epoch's history, but not yet its currentEpoch.
       return epochOf(lastZxid(historyOf(s, i))) <= (p.atomicWrites ? me.currentEpoch : me.acceptedEpoch);
     },
     { meaning: "no server has a transaction of an epoch that it has not come to" },
@@ -350,7 +350,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
     );
   }
 
-  // Reachability goals guard against a vacuous pass. The bounds in `expected` are the measured minimums.
+  // Reachability goals guard against a vacuous pass. `expected` holds the smallest bounds measured to reach each.
   function declareGoals(): void {
     const faults = p.disconnect + p.restart;
     const others = (s: StateView, i: Node, test: (me: ServerRecord) => boolean): boolean =>

@@ -45,7 +45,7 @@ export interface Rules {
   readonly mayCommit: (count: number) => boolean;
   /** Returns the epoch that a leader proposes, given the highest epoch in any CEPOCH. */
   readonly newEpoch: (heard: number) => number;
-  /** Returns a follower that has promised an epoch (f.p in the paper). */
+  /** Returns a follower's state after it has promised `epoch`. The paper calls the promised epoch f.p. */
   readonly promised: (me: ServerRecord, epoch: number) => ServerRecord;
   /**
    * How a follower handles a NEWEPOCH for an epoch that it has already promised.
@@ -64,7 +64,7 @@ export interface Rules {
    * The steps in which a follower handles NEWLEADER, each with its writes. The follower may crash between two steps.
    */
   readonly writes: readonly (readonly Write[])[];
-  /** Returns whether a follower at this stage gets new proposals. It does once it was sent the initial history. */
+  /** Returns whether a follower at this stage gets new proposals. By default it does once it was sent NEWLEADER. */
   readonly getsProposals: (stage: Stage) => boolean;
   /** Returns the zxid up to which a follower that joins late may deliver at once. */
   readonly committedFor: (me: ServerRecord, acked: Zxid) => Zxid;
@@ -75,7 +75,7 @@ export interface Rules {
   readonly commitsAll: boolean;
   /** Whether a follower ignores the proposal of a transaction that it already has. If false, that is an error. */
   readonly knowsRepetitions: boolean;
-  /** Returns a server after a crash and a restart. */
+  /** Returns a server's state after a crash and a restart. */
   readonly restarted: (me: ServerRecord) => ServerRecord;
 }
 
@@ -134,7 +134,7 @@ export function isSupported(me: ServerRecord, rules: Rules): boolean {
 }
 
 /**
- * Returns a leader that has lost follower j. The follower's acknowledgements of uncommitted transactions still count.
+ * Removes follower j from a leader's state. Its acknowledgements of uncommitted transactions still count.
  */
 export function without(me: ServerRecord, j: Node): ServerRecord {
   return forgetCommitted(me.update("followers", (followers) => followers.delete(j)));
@@ -228,9 +228,9 @@ export function onACKEPOCH(before: ServerRecord, message: MessageOf<"ACKEPOCH">,
 // --- phase 2: synchronization -----------------------------------------------------------------------------------
 
 /**
- * A follower that still promises this epoch makes it its current epoch (f.a), adopts the initial history in the same
- * step, and acknowledges both (ACKLD). Returns null if the follower leaves the leader. `isDone` is true after the last
- * step of `rules.writes`.
+ * Handles NEWLEADER: the follower makes the epoch its current epoch (f.a in the paper), adopts the initial history, and
+ * sends ACKLD. Returns null if the follower has promised a different epoch, and so leaves the leader. If `rules.writes`
+ * has several steps, each call takes one step, and `isDone` is true after the last.
  */
 export function onNEWLEADER(
   me: ServerRecord,
@@ -294,7 +294,7 @@ export function nextZxid({ history, currentEpoch }: ServerRecord): Zxid {
   return epochOf(last) === currentEpoch ? last + 1 : firstZxid(currentEpoch);
 }
 
-/** A leader proposes its first transaction that it has not proposed yet, so proposals go out in zxid order. */
+/** The leader proposes the oldest transaction that it has not proposed yet, so proposals go out in zxid order. */
 export function propose(me: ServerRecord, i: Node, rules: Rules): Turn {
   const txn = me.history.get(me.proposed)!;
   return {

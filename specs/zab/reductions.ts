@@ -76,7 +76,7 @@ export function isOn(reductions: Reductions | Unreduced, name: Reduction): boole
   return typeof reductions === "string" ? reductions !== name : reductions.has(name);
 }
 
-/** Returns those of the given reductions whose properties the spec declares. */
+/** Filters `reductions`: keeps a reduction only if the spec declares all the properties that it depends on. */
 export function supportedIn(m: Model, reductions: Reductions): Reductions {
   const isSupported = (name: Reduction): boolean =>
     GROUNDS[name].properties.every((one) => m.hasProperty(one));
@@ -91,7 +91,7 @@ export function declareGrounds(m: Model, reductions: Reductions): void {
   }
 }
 
-/** Returns a server that starts to look for a leader again. */
+/** Returns the state of a server that starts to look for a leader again. */
 export function lookingAgain(me: ServerRecord, reductions: Reductions | Unreduced): ServerRecord {
   return isOn(reductions, "forgetting")
     ? looking(me)
@@ -99,8 +99,8 @@ export function lookingAgain(me: ServerRecord, reductions: Reductions | Unreduce
 }
 
 /**
- * Returns whether a looking server learns anything from a notification. A server that restarts in round 1 votes twice
- * in that round, possibly for the same leader with a different last zxid.
+ * Returns whether a notification tells a looking server anything new. A second vote for the same leader in one round
+ * can be new: if its sender restarted in round 1, the vote may carry a different last zxid.
  */
 export function isNews({ round, vote, agreeing, found }: Voter, message: Notification): boolean {
   const known = found.get(message.from);

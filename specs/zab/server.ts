@@ -12,7 +12,7 @@ export type Node = ModelValue<"node"> | OrderedId<"node">;
 
 /**
  * Identifies a transaction by the epoch of the leader that proposed it and a counter that starts at 1. As in ZooKeeper,
- * both share one number; here the last two decimal digits are the counter. 0 precedes all transactions.
+ * both are packed into one number, here epoch * 100 + counter. Zxid 0 precedes all transactions.
  */
 export type Zxid = number;
 const COUNTERS = 100;
@@ -38,7 +38,7 @@ export type Stage = "connected" | "asked" | "promised" | "synced";
 export interface ServerFields {
   // On stable storage: the last epoch that the server promised to follow (f.p in the paper).
   readonly acceptedEpoch: number;
-  // On stable storage: the last epoch whose initial history it adopted (f.a), and all accepted transactions.
+  // On stable storage: the last epoch whose initial history the server adopted (f.a), and its accepted transactions.
   readonly currentEpoch: number;
   readonly history: History;
   // Volatile.
@@ -46,16 +46,16 @@ export interface ServerFields {
   readonly phase: "election" | "discovery" | "synchronization" | "broadcast";
   /** The number of delivered transactions. A restart resets it to 0, and the server delivers them again. */
   readonly delivered: number;
-  // Followers: the leader, and the number of completed steps of a NEWLEADER that takes several steps.
+  // Used by followers only: the leader, and how many steps of handling NEWLEADER are done (see `Rules.writes`).
   readonly leader: Node | null;
   readonly written: number;
-  // Leaders: the connected followers, and the servers (connected or not) that count towards the awaited quorum.
+  // Used by leaders only: the connected followers, and the servers counted so far for the current phase's quorum.
   readonly followers: Map<Node, Stage>;
   readonly counted: Set<Node>;
-  // Leaders in discovery: the highest epoch in any CEPOCH; after NEWEPOCH, the most recent history reported so far.
+  // Used by leaders in discovery: the highest epoch in any CEPOCH, and the most recent history in any ACKEPOCH.
   readonly heard: number;
   readonly best: Summary | null;
-  // Leaders: the number of transactions that each follower has acknowledged, and the number proposed so far.
+  // Used by leaders only: how many transactions each follower has acknowledged, and how many have been proposed.
   readonly acked: Map<Node, number>;
   readonly proposed: number;
 }
@@ -96,7 +96,7 @@ export type Message =
       readonly epoch: number;
       readonly history: History;
       /**
-       * Whether this is a new promise. A follower that had already promised the epoch may follow, but does not count.
+       * Whether the ACKEPOCH counts towards the quorum. By default a repeated promise of an epoch does not.
        */
       readonly counts: boolean;
     })
@@ -136,8 +136,8 @@ export function isPrefix(start: History, history: History): boolean {
 }
 
 /**
- * The fields that are equal on every looking server. Merging them reads nothing from the server, so one cached
- * transition serves all histories. Building a new record from the remaining fields would need one for each history.
+ * The field values that all looking servers share. `looking` merges them into a server without reading its other
+ * fields, so the checker caches one transition for all histories. Copying those fields would need one per history.
  */
 const LOOKING = {
   role: "looking",
@@ -152,5 +152,5 @@ const LOOKING = {
   proposed: 0,
 } as const;
 
-/** Returns the server as it looks for a leader. It keeps its stable storage and its count of delivered transactions. */
+/** Returns the server in the role "looking". It keeps its stable storage and its count of delivered transactions. */
 export const looking = (me: ServerRecord): ServerRecord => me.merge(LOOKING);

@@ -33,7 +33,7 @@ export interface Variables {
   readonly histories: Histories | null;
   /** Makes leader i resign and close its connections. */
   readonly resign: (s: State, i: Node) => State;
-  /** Whether a server that looks for a leader again clears the fields of its last role. */
+  /** Whether the reduction `forgetting` clears a server's leader and follower fields when it starts looking again. */
   readonly forgets?: boolean;
 }
 

@@ -1,10 +1,10 @@
 /**
  * Zab: repeated leader elections by votes, with the rules of fast-election.ts.
  *
- * Servers receive every vote, in order. ZooKeeper resends votes after a timeout. In the model, a server that starts
- * looking instead receives the votes of all other looking servers, and a server that finds a leader notifies them. A
- * server votes in the step in which it starts looking; voting later would only delay the vote's arrival. A server keeps
- * looking if the leader that it found is not leading yet, or any more, because connecting would fail.
+ * Servers receive every vote, in order. ZooKeeper resends votes after a timeout, which the model replaces by two rules.
+ * A server that starts looking receives the votes of all looking servers, and a server that finds a leader notifies all
+ * looking servers. A server votes as soon as it starts looking, since voting later would only delay the vote. It keeps
+ * looking if the leader that it found is not currently leading, because connecting would fail.
  *
  * No server gives up on a leader while an election is in progress: the model assumes that timeouts are long enough. A
  * premature timeout counts as a lost connection, which has a budget. Otherwise servers could start new rounds forever.
@@ -59,7 +59,7 @@ export function votes(
   };
 
   /**
-   * For the reduction `notifications`: clears the channel from i to j, and sends i's notification if it is new to j.
+   * For the reduction `notifications`: empties the channel from i to j, then sends i's notification if j needs it.
    */
   const say = (s: State, i: Node, j: Node): State => {
     const message = newsOf(s, i, j);

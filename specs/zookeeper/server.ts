@@ -12,9 +12,9 @@ export interface ServerFields {
   readonly acceptedEpoch: number;
   readonly currentEpoch: number;
   readonly log: Log;
-  /** The log on disk while memory holds a snapshot that is not written yet; null if `log` is on disk. */
+  /** The log on disk, while `log` holds a received snapshot that is not written yet. Null if `log` is on disk. */
   readonly disk: Log | null;
-  /** Transactions that a restart skips, because the snapshot on disk is marked as containing them. */
+  /** Transactions that a restart does not replay, because the snapshot on disk wrongly claims to contain them. */
   readonly passedOver: Log;
   // In memory.
   readonly role: "looking" | "following" | "leading";
@@ -33,7 +33,7 @@ export interface ServerFields {
   readonly queue: Log;
   readonly commits: Log;
   readonly done: number;
-  /** Transactions that the server has but would not send as a leader, as "committedLog" lacks them; see versions.ts. */
+  /** Transactions missing from the in-memory "committedLog", which a leader uses to sync followers (versions.ts). */
   readonly untold: Log;
   // Leaders:
   // followers  whether each connected follower has acknowledged NEWLEADER
@@ -79,8 +79,8 @@ export type Message =
   /** All committed transactions, for a follower that lacks some of them. */
   | (Header & { readonly type: "SNAP"; readonly txns: Log })
   /**
-   * Combines DIFF or TRUNC, the proposals and commits that follow, and NEWLEADER itself. That is sound because, until
-   * NEWLEADER arrives, a crash would undo everything that a follower does with the earlier messages.
+   * One message that stands for DIFF or TRUNC, the proposals and commits after it, and NEWLEADER. Merging them is
+   * sound: a follower persists nothing from the earlier messages until NEWLEADER arrives, so a crash undoes them.
    */
   | (Header & {
       readonly type: "NEWLEADER";

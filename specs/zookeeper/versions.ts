@@ -20,21 +20,21 @@ export type Deed = "epoch" | "log" | "log-committed" | "queue" | "apply" | "appl
 export interface Version {
   /** The steps, in order. Between two steps the follower may crash, and its other threads continue. */
   readonly deeds: readonly Deed[];
-  /** Returns a server that looks for a leader again without having crashed. */
+  /** Returns the state of a server that goes back to leader election without having crashed. */
   readonly lookingAgain: (me: ServerRecord) => ServerRecord;
   /**
-   * Whether a snapshot is marked as containing the transactions that commit while it is made, which follow NEWLEADER.
+   * Whether a snapshot wrongly claims to contain the transactions that commit while the leader is creating it.
    */
   readonly marksAhead?: boolean;
   /**
-   * True if the bug shows only with snapshots, false if only without them. With snapshots, a follower that lacks a
-   * committed transaction gets all of them in a snapshot, and writes it before it responds. No committed transaction
-   * then arrives as a proposal.
+   * True if the version's bug shows only with snapshots, false if it shows only without them. Snapshots hide a bug that
+   * needs a committed transaction to arrive as a proposal: with snapshots, a follower gets all committed transactions
+   * in the snapshot, and writes it before it responds.
    */
   readonly needsSnapshots?: boolean;
 }
 
-/** The log thread writes its whole queue before it exits. The server then reads its last zxid from the log. */
+/** Returns to leader election. The log thread first writes its whole queue, and the server reports the last zxid. */
 const lookingAgain = (me: ServerRecord): ServerRecord => {
   const { acceptedEpoch, currentEpoch, applied, disk, passedOver } = me;
   const log = disk ?? accepted(me);
@@ -42,13 +42,13 @@ const lookingAgain = (me: ServerRecord): ServerRecord => {
 };
 
 export const VERSIONS = {
-  // ZOOKEEPER-4394, pull request #2152: 3.9.3.
+  // ZooKeeper 3.9.3, with the fix for ZOOKEEPER-4394 (pull request #2152).
   repaired: { deeds: ["log-committed", "apply", "epoch", "answer"], lookingAgain },
   // Before ZOOKEEPER-3911: the follower writes the proposals only after UPTODATE.
   "unlogged-until-uptodate": { deeds: ["epoch", "answer"], lookingAgain, needsSnapshots: false },
   // After ZOOKEEPER-3911, as in 3.9.0: the log thread writes the proposals asynchronously.
   "logged-by-thread": { deeds: ["epoch", "queue", "answer"], lookingAgain },
-  // Pull requests #1848, #1930, #1993 and #2111.
+  // Proposed fixes, each named after its pull request in apache/zookeeper.
   "pr-1848": { deeds: ["epoch", "log", "apply", "answer"], lookingAgain },
   "pr-1930": { deeds: ["queue", "epoch", "answer"], lookingAgain },
   "pr-1993": { deeds: ["epoch", "log", "answer"], lookingAgain },

@@ -37,7 +37,7 @@ export interface ClientsOptions {
   readonly waitingMax: number;
   /** When a leader enforces `waitingMax`: before it appends the entry, after it, or never. */
   readonly refuses: "before" | "after" | "never";
-  /** Whether crashed servers may restart (`restarts`), and whether the network may be partitioned (`partitions`). */
+  /** `restarts`: crashed servers may restart. `partitions`: the network may be partitioned. */
   readonly restarts: boolean;
   readonly partitions: boolean;
   /** Which servers execute operations. RedisRaft executed them only on a server with a waiting client. */

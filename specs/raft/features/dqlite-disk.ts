@@ -47,7 +47,7 @@ export const DEFECTS = ["no-barrier", "truncation-lost", "failed-write-kept"] as
 export type Defect = "none" | (typeof DEFECTS)[number];
 
 interface SegmentFields {
-  /** The index of the first entry. A closed segment has it in its file name; otherwise it exists only in memory. */
+  /** The index of the first entry. On disk, only a closed segment records this index, in its file name. */
   readonly first: number;
   readonly log: Log;
   /**
@@ -175,7 +175,7 @@ export interface DiskOptions {
 
 export interface Disks {
   readonly disk: PerNode<Node, DiskRecord>;
-  /** `appended` and `store` are values for the cluster options with the same names. */
+  /** Pass `appended` and `store` to `declareCluster` as the options with the same names. */
   readonly appended: (s: State, i: Node, me: ServerRecord) => State;
   readonly store: (s: State, i: Node, me: ServerRecord, answer: Stored) => Outcome;
   /** Declares snapshots, crashes and properties. Call it after `declareCluster`. */
@@ -190,11 +190,11 @@ export function declareDisks(m: Model, nodes: IdSet<Node>, options: DiskOptions)
   const writeError = m.faultBudget("writeError", options.writeError);
   let servers: Cluster;
 
-  /** Returns how many of the first `size` entries are on disk. That is all of them, except with failed-write-kept. */
+  /** Returns how many of the first `size` entries are on disk. Only the defect failed-write-kept makes it fewer. */
   const storedOf = (mine: DiskRecord, size: number): number =>
     defect === "failed-write-kept" ? Math.min(size, storedIn(mine)) : size;
 
-  /** Writes an entry. The disk numbers entries itself, so the entry after a failed write gets that write's index. */
+  /** Writes an entry at the disk's own next index, which is lower than `index` if a failed write was kept in memory. */
   const write = (mine: DiskRecord, index: number, entry: Entry): DiskRecord =>
     written(mine, storedOf(mine, index - 1) + 1, entry);
 
@@ -220,7 +220,7 @@ export function declareDisks(m: Model, nodes: IdSet<Node>, options: DiskOptions)
     if (index <= log.size) {
       assert(index <= storedOf(mine, log.size), "the truncation index is below the index of the next write");
       const isLost = defect === "truncation-lost" && !mine.segments.some(takesWrites);
-      // The message stays in flight until the snapshot's barrier completes.
+      // A truncation must wait for the barrier of a snapshot in progress, so leave the message in flight.
       if (mine.taking > 0 && !isLost) return;
       if (mine.taking === 0) {
         const rest = truncated(mine, index);

@@ -46,18 +46,18 @@ export interface MembersOptions {
   readonly does: readonly (keyof typeof ACTION_OF)[];
   readonly pending: "unlimited" | "one" | "one-after-own-entry";
   readonly effective: "append" | "commit";
-  /** When a leader steps down after a configuration commits: if it is not a member, or already if it is not a voter. */
+  /** A leader steps down once a configuration commits in which it is not a member, or ("no-voter") not a voter. */
   readonly leaves: "no-member" | "no-voter";
   /**
-   * Which servers start elections. "removed-too" (the default) includes a removed server until it knows that its
-   * removal is committed; "voters" does not.
+   * Which servers may start elections. With "voters", only voters may. With "removed-too" (the default), a removed
+   * server may as well, until it knows that its removal is committed.
    */
   readonly stands?: "removed-too" | "voters";
 }
 
 export interface Membership {
   readonly rules: Partial<Rules> & Pick<Rules, "mayStand" | "others" | "isQuorum">;
-  /** The value for the cluster option `led`. */
+  /** Pass this to `declareCluster` as the option `led`. It makes a removed leader step down. */
   readonly led: (me: ServerRecord, i: Node) => ServerRecord;
   readonly membersOf: (me: ServerRecord) => Members;
   readonly declare: (m: Model, cluster: Cluster) => void;

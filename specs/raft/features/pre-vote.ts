@@ -36,7 +36,7 @@ export function declarePreVote(m: Model, nodes: IdSet<Node>, cluster: Cluster, f
   const { server, rules, stand } = cluster;
   const net = m.network<PreVote | PreVoteResponse>("pre-votes", nodes, { kind: "bag" });
   const polls = m.budget("polls", 3);
-  /** The servers that granted each server a pre-vote, itself included; empty if the server is not asking. */
+  /** For each server, the servers that granted it a pre-vote, itself included. Empty unless it is requesting them. */
   const promised = m.perNode("promised", nodes, Set<Node>());
 
   // Server i asks whether the others would vote for it in the next term.

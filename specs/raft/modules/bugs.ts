@@ -40,7 +40,7 @@ export const MODULE_BUGS = {
     rules: ({ retrying }) => ({ retrying: (me, j) => retrying(me, j).set("hasRetried", true) }),
     marks: (me, { type }) => (type === "AppendEntries" && me.hasRetried ? { entries: List() } : {}),
   }),
-  // This bug needs two leaders in one term, so the change also lets a single vote win an election.
+  // This bug shows only with two leaders in one term, so `isQuorum` also lets any candidate win at once.
   "leader-accepts-entries": bug([], {
     rules: ({ recognizing, isQuorum }) => ({
       recognizing: (me) => (me.role === "leader" ? me : recognizing(me)),
@@ -75,7 +75,7 @@ export const MODULE_BUGS = {
     rules: ({ installed }) => ({
       installed: (me, snapshot) => installed(me, snapshot).set("currentTerm", lastTerm(snapshot)),
     }),
-    // The bug does not change how servers count votes and responses.
+    // The reduction `steps` stays sound, because the bug does not change how servers count votes and responses.
     keeps: { steps: [] },
   }),
   "leader-grants-pre-vote": bug<PreVote>(["preVote"], {
@@ -85,26 +85,26 @@ export const MODULE_BUGS = {
   }),
   "read-not-confirmed": bug<ReadIndex>([["readIndex", "followerReads"]], {
     rules: () => ({ isConfirmed: () => true }),
-    // The bug only makes the leader answer a read earlier.
+    // All reductions stay sound, because the bug only makes the leader answer a read earlier.
     keeps: allReductions(),
   }),
   "follower-reads-early": bug<FollowerReads>(["followerReads"], {
     rules: () => ({ hasApplied: () => true }),
   }),
-  // The leader trusts its timer and does not read the clock. With a margin, that is safe unless the process pauses.
+  // The leader ends its lease by a timer, without reading the clock. With `margin`, only a pause makes this unsafe.
   "lease-ends-by-timer": bug<Leases>(["leases"], {
     rules: ({ hasLease }) => ({ hasLease: (me) => hasLease(me, 0) }),
-    // The bug only makes the leader answer reads for longer.
+    // All reductions stay sound, because the bug only makes the leader answer reads for longer.
     keeps: allReductions(),
   }),
   "promise-not-persisted": bug<Leases>(["leases"], {
     rules: ({ restarted }) => ({ restarted: (me) => restarted(me).set("promisedUntil", 0) }),
-    // The bug equals a normal restart plus a lease promise that expires early.
+    // All reductions stay sound, because the bug acts like a normal restart plus a promise that expires early.
     keeps: allReductions(),
   }),
   "change-before-own-entry": bug<Configurations>([CHANGING], {
     rules: () => ({ mayChange: isSettled }),
-    // `steps` stays sound: a change before a commit equals a change before the response that causes the commit.
+    // `steps` stays sound: a membership change just before a commit could as well precede the deciding response.
     keeps: { ...allReductions(), entries: false },
   }),
   "concurrent-changes": bug<Configurations>([CHANGING], { rules: () => ({ mayChange: () => true }) }),
@@ -136,7 +136,7 @@ export const MODULE_BUGS = {
         { fault: true, by: null },
       );
     },
-    // These two reductions do not depend on a server's persistent state.
+    // `sending` and `steps` stay sound after a wipe, because they do not depend on a server's persistent state.
     keeps: { sending: [], steps: [] },
   }),
   "sessions-not-in-snapshot": bug<Sessions>(["sessions", "snapshots"], {

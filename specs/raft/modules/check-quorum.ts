@@ -15,7 +15,7 @@ export interface CheckQuorum {
   readonly fields: {
     /** The current term if the server has recently heard from its leader, or else null. */
     readonly heardIn: number | null;
-    /** The servers that have responded to this leader since its last check. */
+    /** The servers that have responded to this leader since it last checked its quorum. */
     readonly active: Set<Node>;
   };
   readonly rules: OwnRules<ServerWith<this>>;
@@ -25,7 +25,7 @@ interface OwnRules<Me> {
   readonly passesCheck: (me: Me) => boolean;
 }
 
-/** Returns whether a message is a vote or pre-vote request that could depose the leader without a transfer. */
+/** Returns whether a message is a vote or pre-vote request that could depose the leader. Transfers are exempt. */
 export const isDisruptive = (
   me: ServerRecord,
   message: { readonly type: string; readonly term: number; readonly isTransfer?: boolean },
@@ -53,9 +53,9 @@ export const checkQuorum = feature<CheckQuorum>({
       ? me.set("active", me.active.add(cause.from))
       : me;
   },
-  // `refusals` and `heartbeats` require that a server can learn any term from that term's RequestVote. A follower still
-  // can, after MissLeader. An omitted heartbeat would only make the follower drop messages, and those may as well stay
-  // in flight. A leader cannot learn a term that way, so the action RefuseHeartbeat exists.
+  // The reductions `refusals` and `heartbeats` need every server to learn a term from its RequestVote. A follower can
+  // do so after MissLeader. A leader drops the request, so it learns the term in RefuseHeartbeat instead. An omitted
+  // heartbeat would only make a follower drop vote requests, which is no different from leaving them in flight.
   keeps: { ...allReductions(), refusals: ["mayStand"], heartbeats: ["mayStand"] },
   declare(m, { nodes, server, rules, become, marked }) {
     // Server i has not heard from its leader for the minimum election timeout.
@@ -64,7 +64,7 @@ export const checkQuorum = feature<CheckQuorum>({
       return me.heardIn !== null && become(s, i, me.set("heardIn", null));
     });
 
-    // Server j rejects leader i's heartbeat with a later term. Stickiness does not protect a leader from that.
+    // Server j rejects leader i's heartbeat with a later term. The leader steps down despite leader stickiness.
     m.action(
       "RefuseHeartbeat",
       { i: nodes, j: nodes },
@@ -81,8 +81,8 @@ export const checkQuorum = feature<CheckQuorum>({
       { by: ["i", "j"] },
     );
 
-    // Server j responds to an empty heartbeat. The core omits this response; here an idle leader needs it to pass its
-    // check.
+    // Server j responds to an empty heartbeat. The core model omits such responses, but an idle leader needs them to
+    // pass its quorum check.
     m.action(
       "AnswerHeartbeat",
       { i: nodes, j: nodes },

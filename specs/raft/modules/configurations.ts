@@ -77,7 +77,7 @@ const isEligible = (me: Me, configuration: Configuration): boolean =>
 export const withConfiguration = <Leader extends Me>(me: Leader, configuration: Configuration): Leader =>
   withEntry(me, value({ term: me.currentTerm, configuration }));
 
-/** Makes leader i append the configuration that `make` derives from its current one. Returns null if it may not. */
+/** Makes leader i append the configuration that `make` derives from the current one. Null if that is not allowed. */
 export type Propose = (
   s: State,
   cluster: ClusterWith<Configurations>,
@@ -118,8 +118,8 @@ export const configurations = (outsiders: number, areLearners: boolean): AnyFeat
       },
       isQuorum: (me, test) => isQuorumOf(rules.configuration(me), test),
     }),
-    // A candidate still asks every server for its vote, so every server can learn every term. The reductions depend on
-    // the rule `configuration`: if it read the commit index, the timing of commits and their messages would matter.
+    // Candidates still ask every server for its vote, so every server learns every term, as the reductions require. A
+    // replaced rule `configuration` might read the commit index, so it switches off the reductions that list it.
     keeps: {
       ...allReductions("configuration"),
       ignored: [],

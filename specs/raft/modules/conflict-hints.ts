@@ -43,11 +43,11 @@ export const conflictHints = feature<ConflictHints>({
   settles: (me, { cause, rules }) => {
     if (cause?.type !== "AppendEntriesResponse" || me.role !== "leader") return me;
     const { from: j, hint = null } = cause;
-    // If the leader is still waiting for server j, pipelining.ts has discarded this rejection as stale.
+    // If the leader still awaits server j, then pipelining.ts has discarded this rejection as stale: skip its hint.
     return hint === null || me.awaiting.has(j)
       ? me
       : me.setIn(["nextIndex", j], rules.nextAfterHint(me, j, hint));
   },
-  // A hint has the effect of several consecutive rejections.
+  // All reductions stay sound, because a hint has the same effect as several consecutive rejections.
   keeps: allReductions(),
 });

@@ -23,7 +23,7 @@ export const followerReads = (readers: Readers): AnyFeature =>
     name: "follower reads",
     fields: { waitingReads: Map() },
     ownRules: () => ({ hasApplied: (me, index) => me.commitIndex >= index }),
-    // Candidates may serve reads too, so omitting a heartbeat that turns a candidate into a follower loses nothing.
+    // `heartbeats` stays sound: it may leave a server a candidate, but candidates serve reads as followers do.
     keeps: allReductions(),
     declare(m, { nodes, server, net, rules, become, say }) {
       // A client sends a read to server i, which believes that server j is the leader.

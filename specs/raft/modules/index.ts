@@ -93,8 +93,8 @@ export function declareModules(
   return [
     p.entriesMax > 1 && batches,
     p.noOp && noOp,
-    // Pipelining comes first: hints rely on it to detect stale rejections, and snapshots must be able to stop its
-    // stream.
+    // Pipelining must precede conflictHints, which relies on it to detect stale rejections. It must also precede
+    // snapshots, which has to be able to stop a leader from streaming entries.
     p.pipelining && pipelining,
     p.conflictHints && conflictHints,
     p.snapshots && snapshots(p.maxSnapshots, hasFault(p, "restart", "powerLoss")),

@@ -39,9 +39,9 @@ export const leaderWrites = (failures: number): AnyFeature =>
       // Entries that a snapshot covers are on disk.
       return me.set("unwritten", Math.min(me.unwritten + appended, me.log.size - rules.offset(me)));
     },
-    // Terms and votes persist as in the core, and a server that loses entries never leads their term again.
+    // The reductions stay sound: terms and votes still persist, and a server never leads a term whose entries it lost.
     keeps: restingOn("afterFailedWrite"),
-    // An entry can commit on the followers' disks alone, and the leader can then lose it.
+    // These lemmas fail because an entry can commit on the followers' disks alone, and the leader can then lose it.
     waives: [
       "PermittedLogChange",
       "NoCommittedTruncation",

@@ -25,7 +25,7 @@ export interface Leases {
   readonly fields: {
     /** Until this time the server neither campaigns nor votes; 0 if it has made no promise. */
     readonly promisedUntil: number;
-    /** For each server, the leader included, the time until which the leader relies on that server's promise. */
+    /** Leader only: for each server, itself included, the time until which it relies on that server's promise. */
     readonly grants: Map<Node, number>;
     readonly isLeaseRevoked: boolean;
   };
@@ -62,8 +62,8 @@ export const leases = (
     },
     ignores: (me, { type, term }, isSilent) =>
       term < me.currentTerm && (type === "RenewResponse" || (type === "Renew" && isSilent)),
-    // `refusals` and `heartbeats` require that a server can learn any term from that term's RequestVote. It can, once
-    // its promise has expired. Until then it neither campaigns nor votes on its own, so learning a later term earlier
+    // The reductions `refusals` and `heartbeats` need every server to learn a term from its RequestVote. A server can
+    // do so once its lease promise has expired. Before that it neither campaigns nor votes, so learning the term sooner
     // would only make it drop more messages.
     keeps: { ...allReductions(), refusals: ["mayStand"], heartbeats: ["mayStand"] },
     declare(m, { nodes, server, net, rules, become, say, fromLeader }) {

@@ -8,6 +8,6 @@ export const noOp = feature({
   rules: ({ elected }) => ({
     elected: (me) => withEntry(elected(me), value({ term: me.currentTerm, isNoOp: true })),
   }),
-  // The empty entry behaves like a client request that arrives right after the election.
+  // All reductions stay sound, because the empty entry acts like a client request right after the election.
   keeps: allReductions(),
 });

@@ -62,6 +62,6 @@ export const pipelining = feature<Pipelining>({
       awaiting: nextIndex > match + 1 ? me.awaiting.add(j) : me.awaiting,
     });
   },
-  // The number of messages in flight depends on when the leader sends.
+  // The reduction `sending` is off, because the number of messages in flight depends on when the leader sends.
   keeps: { ...allReductions(), sending: false },
 });

@@ -10,7 +10,7 @@ import { Set } from "immutable";
 import { type AnyFeature, feature, type RulesWith, restingOn, type ServerWith } from "../feature.ts";
 import { type Header, isUpToDate, lastTerm, type Node, type RequestVote, withTerm } from "../server.ts";
 
-/** `term` is the sender's current term. The sender would campaign in the next term. */
+/** A pre-vote request. Its `term` is the sender's current term, one less than the term it would campaign in. */
 type Request = Omit<RequestVote, "type"> & { readonly type: "PreVote" };
 
 interface Response extends Header {
@@ -27,10 +27,10 @@ export interface PreVote {
 }
 
 interface OwnRules<Me> {
-  /** Returns a server as it starts a round of pre-votes. */
+  /** Returns the state of a server that starts a round of pre-votes. */
   readonly polling: (me: Me) => Me;
   readonly grantsPreVote: (me: Me, request: Request) => boolean;
-  /** Whether a server adopts the later term of a refusal. */
+  /** Whether a server adopts the later term that it finds in a refusal of its pre-vote request. */
   readonly learnsFromRefusal: boolean;
 }
 
@@ -98,8 +98,8 @@ export const preVote = (count: number): AnyFeature =>
     ignores: ({ currentTerm }, message) =>
       message.type === "PreVoteResponse" &&
       (message.grantedFor === null ? message.term <= currentTerm : message.grantedFor < currentTerm),
-    // Every term still begins with a RequestVote to all servers. An omitted heartbeat would only end a round of
-    // pre-votes, and lost responses have the same effect.
+    // The reductions stay sound. Every term still begins with a RequestVote to all servers. A heartbeat that they omit
+    // would only end a round of pre-votes, and losing the pre-vote responses has the same effect.
     keeps: restingOn("polling"),
     declare(m, { nodes, server, net, rules, become, marked, stand }) {
       const polls = m.budget("polls", count);

@@ -59,11 +59,11 @@ export const readIndex = (readers: Readers): AnyFeature =>
     settles: (me) => (me.role === "leader" ? me : me.set("pendingReads", Map())),
     ignores: (me, { type, term }, isSilent) =>
       term < me.currentTerm && (type === "ConfirmResponse" || (type === "Confirm" && isSilent)),
-    // Reads use their own heartbeat message, `Confirm`, which no reduction omits.
+    // The reductions stay sound, because reads use their own heartbeat message, `Confirm`, which is never omitted.
     keeps: allReductions(),
     declare(m, { nodes, server, net, rules, become, say, marked, fromLeader }) {
-      // Leader i gets a read from a client. A read that would have to wait starts later in the model, which only makes
-      // the freshness check stricter.
+      // Leader i gets a read from a client. If the leader may not serve reads yet, the model delays the start of the
+      // read instead of queueing it. A read that starts later must see more writes, so this hides no stale read.
       m.action("Read", { i: nodes }, (s, { i }) => {
         const before = s.get(server, i);
         if (before.role !== "leader" || !rules.mayRead(before)) return;

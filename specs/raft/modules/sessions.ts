@@ -55,7 +55,7 @@ export function declareSessions(
   counts: { readonly clients: number; readonly resends: number; readonly expiries: number },
 ): AnyFeature {
   const clients = m.scalarset("client", counts.clients);
-  /** For each client, the serial number of its last command (`issued`) and its last committed command (`answered`). */
+  /** Per client: the serial number of its last issued command, and (`answered`) of its last committed command. */
   const issued = m.cell("issued", Map<Client, number>());
   const answered = m.cell("answered", Map<Client, number>());
 
@@ -80,7 +80,7 @@ export function declareSessions(
         all.update(command.client, 0, (last) => Math.max(last, command.serial)),
       );
     },
-    // No rule of the protocol reads the state machine.
+    // All reductions stay sound, because no rule of the protocol reads the state machine.
     keeps: allReductions(),
     declare(_, { nodes, server, requests, rules, become }) {
       const resends = m.budget("resends", counts.resends);
@@ -102,7 +102,7 @@ export function declareSessions(
         return append(next, i, { command: value({ client, serial }) });
       });
 
-      // Leader i receives any earlier command again: the client got no response and retried, and the retry may be late.
+      // A client retries one of its commands at leader i. Retries may arrive late, so it can be any earlier command.
       m.action(
         "Resubmit",
         two,

@@ -24,7 +24,7 @@ export interface Snapshots {
 interface OwnRules<Me> {
   /** Returns whether a leader has discarded the entry at this nextIndex. */
   readonly needsSnapshot: (me: Me, nextIndex: number) => boolean;
-  /** Returns whether a follower installs a snapshot, because the snapshot extends beyond its commit index. */
+  /** Returns whether a follower installs this snapshot. By default it does if the snapshot passes its commit index. */
   readonly installs: (me: Me, snapshot: Log) => boolean;
   /** Figure 13, steps 6 to 8: a follower keeps its later entries only if its log has the snapshot's last entry. */
   readonly installed: (me: Me, snapshot: Log) => Me;
@@ -58,15 +58,15 @@ export const snapshots = (count: number, restarts: boolean): AnyFeature =>
     }),
     ignores: (me, { type, term }, isSilent) =>
       type === "InstallSnapshot" && isSilent && term < me.currentTerm,
-    // A leader that delays sending may send a snapshot in place of an entry, so `sending` is off. After a restart, a
-    // server keeps its commit index only up to its snapshot. It then matters whether the server hears of the later
-    // commits again, so `heartbeats` is off.
+    // The reduction `sending` is off, because a leader that delays sending may send a snapshot in place of an entry.
+    // With restarts, `heartbeats` is off too: a restart resets the commit index to the snapshot's index, so it matters
+    // whether the server hears of the later commits again.
     keeps: {
       ...restingOn("installs", "installed"),
       sending: false,
       ...(restarts ? { heartbeats: false } : {}),
     },
-    // Installing a snapshot adds several entries in one step.
+    // This lemma allows one new entry per step, but installing a snapshot adds several.
     waives: ["PermittedLogChange"],
     declare(m, { nodes, server, net, rules, become, say, marked, fromLeader }) {
       const budget = m.budget("snapshots", count);

@@ -33,7 +33,7 @@ export const transfer = (count: number): AnyFeature =>
       type === "RequestVote" ? { isTransfer: cause?.type === "TimeoutNow" } : {},
     settles: (me) => (me.role === "leader" ? me : me.merge(NONE)),
     ignores: (me, { type, term }, isSilent) => type === "TimeoutNow" && isSilent && term < me.currentTerm,
-    // To the core, a transfer looks like a period without client requests, followed by an ordinary timeout.
+    // All reductions stay sound: a transfer acts like a period without client requests, followed by a timeout.
     keeps: allReductions(),
     declare(m, { nodes, server, net, rules, become, say, stand, fromLeader }) {
       const transfers = m.budget("transfers", count);

@@ -10,7 +10,7 @@ export default defineRaft<Leases>({
   startAfter: FIRST_COMMIT,
   change: {
     rules: ({ hasLease }) => ({ hasLease: (me, now) => hasLease(me.set("isLeaseRevoked", false), now) }),
-    // The bug only makes the leader answer reads for longer.
+    // All reductions stay sound, because the bug only makes the leader answer reads for longer.
     keeps: allReductions(),
   },
 });

@@ -1,5 +1,5 @@
 /**
- * openraft: a follower keeps a configuration that a snapshot has replaced, because the old one has the higher index.
+ * openraft: after installing a snapshot, a follower keeps its old configuration if that has the higher log index.
  */
 import { defineRaft } from "../define.ts";
 import { allReductions } from "../feature.ts";

@@ -1,4 +1,4 @@
-/** openraft: a server that its latest configuration removes never campaigns, even if the removal is not committed. */
+/** openraft: a server never campaigns once its log has an entry that removes it, even an uncommitted one. */
 import { defineRaft } from "../define.ts";
 import { type Configurations, configurationAt, hasVote } from "../modules/configurations.ts";
 

@@ -11,7 +11,7 @@ export default defineRaft<Snapshots>({
       installed: (me, snapshot) =>
         installed(me, snapshot).set("log", me.log.concat(snapshot.skip(me.log.size))),
     }),
-    // The bug changes no term and no vote, and creates no new entry.
+    // All reductions stay sound, because the bug changes no term and no vote, and creates no new entry.
     keeps: allReductions(),
   },
 });

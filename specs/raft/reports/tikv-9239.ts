@@ -1,5 +1,5 @@
 /**
- * TiKV: a leader checks its latest commit index, but sends a follower the commit index from its storage, which lags.
+ * TiKV: a leader checks a follower read against its latest commit index, but replies with its older, stored index.
  */
 
 import { changed } from "dscheck";
@@ -20,8 +20,8 @@ export default defineRaft<ReadIndex & { fields: { storedCommit: number } }>({
           ? one
           : changed(one, { index: me.storedCommit }),
       );
-      // A write is acknowledged only after its commit is stored, so clients can observe the lag only for the empty
-      // entry.
+      // The leader acknowledges a client's write only after it has stored the commit. Clients can therefore observe the
+      // lag only for the no-op entry, so the model lets `storedCommit` lag only there.
       const last = me.log.get(me.commitIndex - 1);
       const lags = me.role === "leader" && typeof last === "object" && "isNoOp" in last;
       return me.merge({ pendingReads, storedCommit: lags ? me.storedCommit : me.commitIndex });

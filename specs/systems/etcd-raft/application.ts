@@ -41,7 +41,7 @@ export function declareApplication(m: Model, p: Parameters, cluster: Cluster): v
       return nodes.reduce((next, i) => (peers.has(i) ? started(next.set(disk, i, first), i) : next), s);
     });
   else {
-    // A new node is given the founders, and starts its log with them. Every node must be given the same founders.
+    // Bootstrapping gives a new node the set of founders, which it writes to its log. All nodes must get the same set.
     const founders = m.cell<Set<Node> | null>("founders", null);
     m.action("Bootstrap", one, { peers: () => nodes.subsets() }, (s, { i, peers }) => {
       const voters = peers.toSet();
@@ -79,7 +79,7 @@ export function declareApplication(m: Model, p: Parameters, cluster: Cluster): v
       return written !== null && saved(s, i, written).set(unsaved, i, null);
     });
 
-    // The application sends the messages only after it has saved, because they vouch for the state on disk.
+    // The application sends a Ready's messages only after saving it, because votes and acks must be on disk first.
     m.action("Transmit", one, (s, { i }) => {
       if (p.bug !== "send-before-save" && s.get(unsaved, i) !== null) return;
       const messages = s.get(unsent, i);
@@ -95,7 +95,7 @@ export function declareApplication(m: Model, p: Parameters, cluster: Cluster): v
     });
   }
 
-  // The state machine matters to the protocol only through its snapshots.
+  // Without snapshots the state machine cannot affect the protocol, so the actions below are left out.
   if (p.snapshots === 0) return;
 
   // The state machine applies the committed entries up to `index`. The library must already have applied the

@@ -68,7 +68,7 @@ export function declareCluster(m: Model, p: Parameters) {
   /** Returns whether the application is processing a Ready. */
   const isBusy = (s: StateView, i: Node): boolean => s.get(unsaved, i) !== null || s.get(unsent, i) !== null;
 
-  /** Returns whether the library has something to save or send. A log change always comes with a message. */
+  /** Returns whether the library has anything to save or send. Log changes need no test: each one sends a message. */
   const hasOutput = (s: StateView, i: Node): boolean =>
     !s.get(outbox, i).isEmpty() ||
     s.get(server, i).currentTerm !== s.get(disk, i).currentTerm ||

@@ -7,7 +7,7 @@ import { type Memory, type Message, votersOf } from "./node.ts";
 
 export type Handler = (node: Memory, message: Message, rules: Rules) => Memory;
 
-/** `send`: the message waits in the outbox for the next Ready. */
+/** Models `send`: puts a message into the outbox, where it waits for the next Ready. */
 export function sending(
   node: Memory,
   type: Message["type"],
@@ -19,7 +19,7 @@ export function sending(
   return { ...node, outbox: node.outbox.set(to, node.outbox.get(to, List<Message>()).push(message)) };
 }
 
-/** `becomeFollower` */
+/** Models `becomeFollower` in etcd's raft.go. */
 function follower(node: Memory, term: number, hasLeader: boolean): Memory {
   const library = node.library.merge({ hasLeader, votesRefused: Set() });
   return { ...node, me: asFollower(withTerm(node.me, term)), library };
@@ -29,7 +29,7 @@ function isQuorum({ library: { voters } }: Memory, test: (j: Node) => boolean): 
   return 2 * voters.count(test) > voters.size;
 }
 
-/** `campaign`: the candidate's own vote is a message, too, so that it counts only when it is on disk. */
+/** Models `campaign`. The candidate sends its own vote to itself, so that the vote counts only once it is on disk. */
 export function campaigning(node: Memory): Memory {
   const { i, me, library } = follower(node, node.me.currentTerm, false);
   const last = { index: me.log.size, logTerm: lastTerm(me.log) };
@@ -39,13 +39,13 @@ export function campaigning(node: Memory): Memory {
   );
 }
 
-/** `appendEntry`: the leader sends itself an acknowledgement, so that its own copy counts only when it is on disk. */
+/** Models `appendEntry`. The leader acknowledges to itself by message, so its copy counts only once it is on disk. */
 export function appending(node: Memory, entry: Entry): Memory {
   const me = withEntry(node.me, entry);
   return sending({ ...node, me }, "MsgAppResp", node.i, { index: me.log.size });
 }
 
-/** `maybeCommit` */
+/** Models `maybeCommit` in etcd's raft.go. */
 function committing(node: Memory, rules: Rules): Memory {
   const { me } = node;
   const isStored = (index: number): boolean => isQuorum(node, (j) => me.matchIndex.get(j, 0) >= index);
@@ -55,14 +55,14 @@ function committing(node: Memory, rules: Rules): Memory {
     : node;
 }
 
-/** `switchToConfig`: a smaller quorum may commit more entries. A removed leader remains the leader. */
+/** Models `switchToConfig`. A leader commits what the new quorum allows. A removed leader does not step down. */
 export function configured(node: Memory, voters: Set<Node>, votersIndex: number, rules: Rules): Memory {
   const me = node.me.update("matchIndex", (all) => all.filter((_, j) => voters.has(j)));
   const next = { ...node, me, library: node.library.merge({ voters, votersIndex }) };
   return me.role === "leader" && voters.has(node.i) ? committing(next, rules) : next;
 }
 
-/** `Step`: a message of an older term is dropped, and a newer term is adopted first. */
+/** Models `Step`: drops a message with an older term, and adopts a newer term before it handles the message. */
 export const stepped: Handler = (node, message, rules) => {
   if (rules.isOutdated(node.me, message.term)) return node;
   const current = message.term > node.me.currentTerm ? follower(node, message.term, false) : node;
@@ -77,7 +77,7 @@ const onVote: Handler = (node, { from, index, logTerm }, rules) => {
   return sending({ ...node, me: me.set("votedFor", from) }, "MsgVoteResp", from);
 };
 
-/** `poll`: only the first response of each node counts. A candidate that can no longer win becomes a follower. */
+/** Models `poll`. Only each node's first response counts. A candidate that can no longer win becomes a follower. */
 const onVoteResponse: Handler = (node, { from, reject }) => {
   const { me, library } = node;
   if (me.role !== "candidate" || me.votesGranted.has(from) || library.votesRefused.has(from)) return node;
@@ -92,7 +92,7 @@ const onVoteResponse: Handler = (node, { from, reject }) => {
   return { ...reset, me: reset.me.set("role", "leader") };
 };
 
-/** `handleAppendEntries` */
+/** Models `handleAppendEntries` in etcd's raft.go. */
 const onAppend: Handler = (node, { from, to, term, index, logTerm, entries, commit }, rules) => {
   const { commitIndex } = node.me;
   if (index < commitIndex) return sending(node, "MsgAppResp", from, { index: commitIndex });
@@ -102,7 +102,7 @@ const onAppend: Handler = (node, { from, to, term, index, logTerm, entries, comm
   return sending({ ...node, me }, "MsgAppResp", from, { index: index + entries.size });
 };
 
-/** Handles MsgAppResp. A rejection changes only the leader's next message, which the spec leaves open anyway. */
+/** Handles MsgAppResp. Rejections are ignored: they only select the next MsgApp, which is nondeterministic here. */
 const onAppendResponse: Handler = (node, { from, index, reject }, rules) => {
   const { me, library } = node;
   if (me.role !== "leader" || reject || !library.voters.has(from) || index < me.matchIndex.get(from, 0))
@@ -110,14 +110,14 @@ const onAppendResponse: Handler = (node, { from, index, reject }, rules) => {
   return committing({ ...node, me: me.setIn(["matchIndex", from], index) }, rules);
 };
 
-/** `handleHeartbeat` */
+/** Models `handleHeartbeat` in etcd's raft.go. */
 const onHeartbeat: Handler = (node, { from, commit }, rules) => {
   assert(commit <= node.me.log.size, "a heartbeat commits only entries that the follower has");
   const me = node.me.set("commitIndex", rules.laterCommit(node.me.commitIndex, commit));
   return sending({ ...node, me }, "MsgHeartbeatResp", from);
 };
 
-/** `restore`: a follower that has the snapshot's last entry keeps its log. */
+/** Models `restore`: installs a snapshot. A follower that already has the snapshot's last entry keeps its log. */
 const restored: Handler = (node, { entries }, rules) => {
   const [index, voters] = [entries.size, votersOf(entries)];
   if (index <= node.me.commitIndex || !voters.has(node.i)) return node;
@@ -127,7 +127,7 @@ const restored: Handler = (node, { entries }, rules) => {
   return { ...node, me: me.set("log", entries), library };
 };
 
-/** `handleSnapshot` */
+/** Models `handleSnapshot` in etcd's raft.go. */
 const onSnapshot: Handler = (node, message, rules) => {
   const next = restored(node, message, rules);
   return sending(next, "MsgAppResp", message.from, { index: next.me.commitIndex });

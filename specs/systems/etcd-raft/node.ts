@@ -3,7 +3,7 @@ import { type Value, value } from "dscheck";
 import { List, type Map, Record, Set } from "immutable";
 import type { Entry, Log, Node, ServerRecord } from "../../raft/server.ts";
 
-/** As in the library, all message types have the same fields. A snapshot contains the entries that it covers. */
+/** A message. As in etcd, all types share the same fields. A MsgSnap holds its snapshot's entries in `entries`. */
 export interface Message {
   readonly type:
     | "MsgVote"
@@ -42,7 +42,7 @@ export const Library = Record(
   "Library",
 );
 
-/** The hard state, the entries, and the index of the snapshot. Compacted entries stay in `log`, for the properties. */
+/** A node's disk. `snapshot` is the snapshot's index. Compacted entries stay in `log`, so properties can read them. */
 export const Disk = Record(
   { currentTerm: 0, votedFor: null as Node | null, commitIndex: 0, log: List<Entry>(), snapshot: 0 },
   "Disk",
@@ -77,12 +77,12 @@ export function changedVoters(voters: Set<Node>, { change, nodes }: ChangeEntry)
   return change === "remove" ? voters.subtract(nodes) : voters.union(nodes);
 }
 
-/** Returns the configuration of a snapshot of these entries. */
+/** Returns the voters that result from applying all configuration changes in `log`. */
 export function votersOf(log: Log): Set<Node> {
   return log.filter(isChange).reduce(changedVoters, Set<Node>());
 }
 
-/** Returns the first change after index `after` and up to index `upTo`, or null. */
+/** Returns the first configuration change with an index in (after, upTo], or null if there is none. */
 export function nextChange(
   log: Log,
   after: number,
