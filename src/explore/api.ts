@@ -1,12 +1,12 @@
 /**
- * The requests and responses between the page and the server of `dscheck explore`, as plain data. The server stores no
- * path: each request carries its own.
+ * The requests and responses between the page and the server of `dscheck explore`, as plain data. The server does not
+ * store the user's path through the model, so the page sends the path with each request.
  */
 import type { Change } from "../report/changes.ts";
 import type { RunInfo } from "../report/run-info.ts";
 import type { Itf, TraceStep, Violation } from "../walk/trace.ts";
 
-/** The indexes of the choices, from 0: first the initial state, then one successor for each step. */
+/** A path through the model, as 0-based indexes: which initial state, then which successor at each step. */
 export type Path = readonly number[];
 
 /** The response to `GET api/model`. */
@@ -20,7 +20,7 @@ export interface ModelAnswer {
 
 /** The response to `GET api/status`, which the page polls. */
 export interface StatusAnswer {
-  /** How often the spec has been loaded. Responses with different values must not be combined. */
+  /** Counts the loads of the spec. Responses with different counts may describe different models, so never mix them. */
   readonly loading: number;
   /** Whether the files of the spec have changed since it was loaded. */
   readonly isOutdated: boolean;
@@ -44,7 +44,6 @@ export type SearchStatus =
   /** `needsReload` means that the spec must be loaded again with `m.ignore` off. */
   | { readonly state: "failed"; readonly message: string; readonly needsReload?: true };
 
-/** A violation that the search found. */
 export interface FoundTrace extends Pick<Violation, "kind" | "property" | "instance"> {
   /** Such as `Invariant ElectionSafety is violated after 7 steps (specs/raft.ts:123)`. */
   readonly title: string;
@@ -60,13 +59,13 @@ export interface Offer extends Pick<TraceStep, "received" | "sent" | "discarded"
   readonly actionName: string | null;
   readonly arguments: Readonly<Record<string, Itf>>;
   readonly fault: boolean;
-  /** Distinguishes the offer from other offers with the same `action`; otherwise empty. */
+  /** Text that tells this offer from others with the same `action`. Empty if there are no others. */
   readonly detail: string;
   /** The changes that the step would make outside the networks. */
   readonly changes: readonly Change[];
   /** The names of the invariants and step properties that the step would violate. */
   readonly violates: readonly string[];
-  /** The earlier step whose state this offer returns to; null if the next state is not on the path. */
+  /** If this offer leads back to a state on the path, the number of that state's step. Otherwise null. */
   readonly repeats: number | null;
 }
 
@@ -83,7 +82,6 @@ export interface StateAnswer {
   readonly from: number;
   readonly steps: readonly TraceStep[];
   readonly title: string;
-  /** The failures at the end of the path. */
   readonly failures: readonly FailureNow[];
   /** The steps that last wrote the values that the first failure read. */
   readonly relevant: readonly number[];
@@ -103,7 +101,7 @@ export interface ReloadAnswer {
   readonly status: StatusAnswer;
   /** The corresponding path in the reloaded spec, as far as its steps are still enabled. */
   readonly path: Path;
-  /** Says why the path is shorter, or that its states have changed; null if the path is unchanged. */
+  /** A notice for the user if the reload shortened the path or changed its states. Otherwise null. */
   readonly told: string | null;
 }
 

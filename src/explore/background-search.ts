@@ -11,8 +11,8 @@ import type { Session } from "./session.ts";
 
 export class BackgroundSearch {
   /**
-   * The networks on which `m.ignore` must be switched off. Empty unless the search needs messages that the session
-   * drops. The session could not follow the traces of such a search, so the spec must be loaded again.
+   * The networks on which `m.ignore` must be switched off by reloading the spec. Set when the search turns out to need
+   * ignored messages: the Session drops those messages, so it could not replay the search's traces.
    */
   ignoreOffWanted: readonly IgnoreOff[] = [];
   readonly #session: Session;

@@ -1,7 +1,7 @@
 /**
  * The local HTTP server of `dscheck explore`, which serves the page and its API. A spec runs with the user's rights, so
- * the server must answer only that user: a request needs the secret in its URL and a host name that is safe from DNS
- * rebinding, and must not come from another origin. All access to files and processes is left to the Backend.
+ * the server must answer only that user. A request must have the secret in its URL, must use a host name that is safe
+ * from DNS rebinding, and must not come from another origin. Only the Backend accesses files and processes.
  */
 
 import { randomBytes, timingSafeEqual } from "node:crypto";
@@ -13,12 +13,10 @@ import { type ModelAnswer, type Path, parsePath, type ReloadAnswer, type StatusA
 import type { BackgroundSearch } from "./background-search.ts";
 import type { Session } from "./session.ts";
 
-/** A loaded spec. */
 export interface LiveModel {
   readonly run: ModelAnswer["run"];
   readonly session: Session;
   readonly search: BackgroundSearch;
-  /** Whether the spec's files have changed since they were loaded. */
   readonly isOutdated: () => boolean;
   /** Formats a path as a scenario file. */
   readonly scenario: (path: Path) => Promise<{ readonly name: string; readonly text: string }>;
@@ -38,7 +36,7 @@ export interface Listening {
   readonly close: () => Promise<void>;
 }
 
-/** A request body holds only a path, and no real path is this long. */
+/** The size limit of a request body. A body holds only a path of choices, which is far shorter. */
 const BODY_BYTES_MAX = 1 << 20;
 
 /** Starts the server for a loaded model. Rejects with the system's error if it cannot listen. */
@@ -116,7 +114,7 @@ class ExploreServer {
     this.#model.dispose();
   }
 
-  /** Authorizes a request, or throws a RequestError. `pathname` follows `/SECRET/`; null if that slash is missing. */
+  /** Authorizes a request, or throws. `pathname` is the text after `/SECRET/`, or null for a bare `/SECRET`. */
   #admit({ headers, url = "/" }: IncomingMessage): {
     pathname: string | null;
     searchParams: URLSearchParams;
@@ -217,7 +215,7 @@ function send(response: ServerResponse, status: number, type: string, body: stri
     "content-type": type,
     "content-length": Buffer.byteLength(body),
     "cache-control": "no-store",
-    // The page carries its own policy with the hashes, but `frame-ancestors` works only in a header.
+    // The rest of the content security policy is in the page, but `frame-ancestors` works only in a header.
     "content-security-policy": "frame-ancestors 'none'",
     "cross-origin-opener-policy": "same-origin",
     "cross-origin-resource-policy": "same-origin",

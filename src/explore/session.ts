@@ -1,7 +1,7 @@
 /**
- * Answers queries about paths through a model that the user explores by hand. A path is a list of choice indexes, and
- * the session stores none. Choices are numbered in the Stepper's order, without duplicates that have the same text and
- * next state. So a path means the same in every process that has the same spec and parameters.
+ * Answers queries about paths through a model that the user explores by hand. A path is a list of choice indexes,
+ * passed in with each query. Choices are numbered in the Stepper's order, skipping any with the same text and next
+ * state as an earlier one. The numbering is thus the same in every process that has the same spec and parameters.
  */
 
 import { changesBesideMessages, changesOf } from "../report/changes.ts";
@@ -34,7 +34,7 @@ export interface SessionOptions {
   readonly rewrite: (text: string) => string;
 }
 
-/** The argument of a user's query about a state. */
+/** The argument that a user's query function receives: a state, and a way to test properties in it. */
 export interface Asked {
   readonly state: StateView;
   /** Whether an invariant or a reachability property is true in the state. */
@@ -60,7 +60,7 @@ export interface Found {
   readonly ended: "found" | "all" | "limit" | "stopped";
 }
 
-/** The longest valid prefix of a path, with its states and steps. */
+/** The result of replaying a path: its longest valid prefix, with the states and steps along that prefix. */
 interface Followed {
   readonly path: Path;
   /** Has one element more than `made`, because no step leads to the initial state. */
@@ -311,7 +311,7 @@ export class Session {
   #title(failure: FailureNow | null, { states, made }: Followed): string {
     if (failure === null)
       return made.length === 0 ? "An initial state" : `A path of ${plural(made.length, "step")}`;
-    // The headline uses only the length of the trace.
+    // `headline` needs a trace, although it uses only the trace's length.
     const trace = states.map((parts, at) => this.#step(at, made[at - 1] ?? null, parts));
     return headline({ ...failure, trace });
   }
@@ -372,7 +372,7 @@ function detailOf(choice: StepChoice | null): string {
   ].join(", ");
 }
 
-/** Hashes a state's key with FNV-1a to eight hex digits. Detects outdated links; collisions are possible. */
+/** Hashes a state's key to eight hex digits (FNV-1a). The hash only detects outdated links, so it may collide. */
 function digestOf(key: string): string {
   let hash = 0x811c9dc5;
   for (let at = 0; at < key.length; at++) hash = Math.imul(hash ^ key.charCodeAt(at), 0x01000193);

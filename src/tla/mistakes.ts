@@ -50,7 +50,6 @@ function smallSymmetrySets(program: Program): Remark[] {
   });
 }
 
-/** Returns the operands of a union, or else the term. */
 function operandsOf(written: Term): Term[] {
   const term = unfolded(written);
   return isOperation(term, "\\cup") ? term.args.flatMap(operandsOf) : [term];

@@ -1,7 +1,7 @@
 /**
- * Prints a step as a call of the operator that names its action: `Send(n1, 7)`. The names that `\E` binds inside that
- * operator follow: `Send(n1, 7, to = n2)`. If an argument is not a constant value, it is printed as written, and the
- * names bound outside the operator follow too.
+ * Prints a step as a call of the operator that names its action: `Send(n1, 7)`. Names that `\E` binds inside that
+ * operator are appended: `Send(n1, 7, to = n2)`. An argument that is not constant is printed as source text, and then
+ * the names that are bound outside the operator are appended as well.
  */
 import type { ActionDefinition } from "../spec/model/definitions.ts";
 import type { Shown } from "../spec/model/formulas.ts";
@@ -19,7 +19,7 @@ export function declareCalls(tla: TlaModel, shown: (value: Value) => Shown): voi
   for (const [at, declared] of actions.entries()) {
     const action = tla.actions.find(({ name }) => name === declared.name)!;
 
-    // The disjuncts of one definition share its name, so their locations distinguish them.
+    // All disjuncts of a definition are shown under the definition's name, so give each its own source location.
     const isDisjunct = action.path
       .slice(namerOf(action) + 1)
       .some((one) => one.kind === "operator" && one.operator === "or");
@@ -29,7 +29,7 @@ export function declareCalls(tla: TlaModel, shown: (value: Value) => Shown): voi
       location: isDisjunct ? startOf(action.term) : declared.location,
     };
   }
-  // Hide the parameters of a property. They exist only because it is divided for speed.
+  // Hide a property's parameters from reports. They only select a piece of the property, which is divided for speed.
   for (const [at, property] of properties.entries())
     properties[at] = { ...property, call: () => ({ name: property.name, text: "", arguments: {} }) };
 }

@@ -9,7 +9,7 @@ import type { SourceText } from "./syntax/lexer.ts";
 import { parseModule } from "./syntax/parser.ts";
 import type { Name } from "./syntax/tree.ts";
 
-/** Returns the parameters. A model value or an unconfigured constant defaults to its own name, which reports omit. */
+/** Returns the parameters. A model value or unset constant has its own name as its default. Reports omit those. */
 export function parametersOf(modules: readonly SourceText[], config: SourceText): Record<string, Parameter> {
   const parameters = new Map<string, Parameter>();
   const add = ({ name, place }: Name, text: string): void => {

@@ -44,7 +44,7 @@ function withMacrosExpanded(tokens: readonly string[], macros = new Map<string, 
       const end = tokens[start] === "{" ? closing(tokens, start, "}") : tokens.indexOf("macro", start);
       if (end < 0) break;
       const parameters = tokens.slice(at + 3, start - 1).filter((one) => one !== ",");
-      // Treat a parameter as `self`, so that it and `[parameter]` both end a phrase: the argument may be `self`.
+      // The argument may be `self`, so replace each parameter by `self`. Then `p` and `[p]` both end a phrase.
       const body = tokens.slice(start, end).map((one) => (parameters.includes(one) ? "self" : one));
       macros.set(tokens[at + 1], withMacrosExpanded(tokensOf(body.join(" ")), macros));
       result.push(";");
@@ -57,7 +57,6 @@ function withMacrosExpanded(tokens: readonly string[], macros = new Map<string, 
   return result;
 }
 
-/** Returns the index of the bracket that closes the one at `start`, or `tokens.length` if there is none. */
 function closing(tokens: readonly string[], start: number, close: string): number {
   let depth = 0;
   for (let at = start; at < tokens.length; at++) {
@@ -87,7 +86,7 @@ function phrasesOf(tokens: readonly string[], keepsLabels: boolean): string[][] 
   return phrases;
 }
 
-/** Splits off a name that is declared, assigned or called, because the translation has different text next to it. */
+/** Splits a declared, assigned or called name off its phrase, because the translator rewrites the text after it. */
 function partsOf(phrase: string[], before: string, after: string): string[][] {
   if (before === "goto") return [];
   if (before === "procedure" || before === "call")

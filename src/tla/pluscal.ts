@@ -1,7 +1,7 @@
 /**
- * Detects a PlusCal algorithm whose translation is missing or out of date. The translation is verified against the
- * translator's checksum. The algorithm's checksum depends on the translator's syntax tree, so the algorithm's
- * expressions are compared instead; see pluscal-phrases.ts.
+ * Detects a PlusCal algorithm whose translation is missing or out of date. The translator records two checksums. The
+ * checksum of the translation is verified here. The checksum of the algorithm needs the translator's syntax tree, so
+ * pluscal-phrases.ts looks for the algorithm's expressions in the translation instead.
  */
 import type { Remark } from "../spec/model/front-end.ts";
 import { missingPhrase } from "./pluscal-phrases.ts";

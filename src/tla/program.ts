@@ -42,7 +42,6 @@ export interface ProgramInput {
   readonly environment?: Environment;
   readonly files?: DataFiles;
   readonly seed?: number | undefined;
-  /** Receives the output of Print and PrintT. */
   readonly print?: (line: string) => void;
 }
 
@@ -69,7 +68,7 @@ export class Program {
   readonly next: Term | null;
   /** The `v` of `[][Next]_v`. */
   readonly subscript: Term | null;
-  /** The other conjuncts of the SPECIFICATION. */
+  /** The conjuncts of the SPECIFICATION other than Init and `[][Next]_v`, such as fairness. */
   readonly temporal: readonly Term[];
   readonly invariants: readonly Named[];
   readonly constraints: readonly Named[];
@@ -82,11 +81,10 @@ export class Program {
   readonly alias: Named | null;
   readonly checksDeadlock: boolean;
   readonly symmetry: Symmetry | null;
-  /** The formula under SYMMETRY. */
   readonly permutations: Named | null;
   /** The place of a SYMMETRY that is not applied because it lacks some permutations of its sets; else null. */
   readonly partialSymmetry: Place | null;
-  /** Whether a formula other than Init or ASSUME is random. Symmetric states draw differently, so symmetry is off. */
+  /** Whether a formula besides Init and ASSUME is random. If so, SYMMETRY is off: symmetric states draw differently. */
   readonly drawsInSearch: boolean;
   readonly compiler: Compiler;
   readonly run = new Run();
@@ -214,7 +212,6 @@ export class Program {
     return this.compiler.value(term, free)(NO_STATE, values);
   }
 
-  /** Parses an expression, which may use the names of the root module. */
   expression(source: SourceText): Term {
     return this.#modules.term(parseExpression(source));
   }
@@ -268,7 +265,7 @@ export class Program {
   }
 }
 
-/** Returns the level as TLA+ defines it. There TLCGet has constant level, although it is evaluated in each state. */
+/** Like `levelOf`, but counts TLCGet as constant, as TLA+ does. `levelOf` counts it as state-level. */
 function writtenLevelOf(term: Term): number {
   const level = levelOf(term);
   const isOfRun = level === LEVEL.state && factsOf(term).hasEffect;

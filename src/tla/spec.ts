@@ -34,11 +34,8 @@ export interface TlaSources {
   readonly seed?: number | undefined;
 }
 
-/** For tests. */
 export interface TlaOptions {
-  /** If false, variables are not split. */
   readonly split?: boolean;
-  /** If false, the formulas under PROPERTY are ignored. */
   readonly properties?: boolean;
 }
 
@@ -85,7 +82,7 @@ function programOf(sources: TlaSources, constants: Readonly<Record<string, strin
   return program;
 }
 
-/** Loads a program. If variables or definitions are missing because PlusCal is untranslated, reports that cause. */
+/** Loads a program. If names are missing because a PlusCal algorithm is untranslated, the error says so. */
 function loaded(sources: TlaSources, constants: Readonly<Record<string, string>>): Program {
   const missing = sources.modules.map(pluscalRemark).find((one) => one?.message.startsWith(UNTRANSLATED));
   const refusal = missing && new TlaError("meaning", missing.location!, missing.message);

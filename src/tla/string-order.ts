@@ -1,4 +1,4 @@
-/** Reproduces the order in which TLC reads the words of a specification. TLC orders strings and model values by it. */
+/** Reproduces the order in which TLC first reads each word of a spec. TLC sorts strings and model values that way. */
 import type { Place } from "./errors.ts";
 import { READINGS } from "./library/module-facts.ts";
 import type { ConfigConstant, ConfigValue } from "./syntax/config.ts";
@@ -6,8 +6,8 @@ import type { ParsedFile } from "./syntax/parser.ts";
 import { isUnplaced } from "./values/names.ts";
 
 /**
- * Yields texts in TLC's order of strings and model values: first the values in the configuration, then the names in
- * each module in parsing order, then the strings of each module, after the strings of the modules that it imports.
+ * Yields texts in the order in which TLC first reads them. The values in the configuration come first. The names in
+ * each module follow, in parsing order. String literals come last, those of an imported module before its importer's.
  */
 export function* textsInOrder(
   constants: readonly ConfigConstant[],
@@ -20,7 +20,7 @@ export function* textsInOrder(
   ]);
   const root = files[0].module.name;
   const parsed = new Set([root]);
-  /** Returns the module that SANY parses next: the first unparsed one listed in `name`, or else in its imports. */
+  /** Returns the next module that SANY parses: the first unparsed one in the `among` list of `name` or its imports. */
   const missed = (
     name: string,
     among: "extended" | "imports",
@@ -82,7 +82,7 @@ export function readingOf({ module, imports, tokens }: ParsedFile): Reading {
 
 type Placed = { readonly text: string; readonly place: Place };
 
-/** Collects the strings in a syntax tree. Bounds come before their body, even in `{e : x \in S}`. */
+/** Collects the strings in a syntax tree. In `{e : x \in S}`, the strings of S come before those of e. */
 function stringsIn(node: unknown, found: Placed[]): Placed[] {
   if (typeof node !== "object" || node === null) return found;
   if ("text" in node) found.push(node as Placed);

@@ -9,7 +9,6 @@ const OF_APALACHE: Readonly<Record<string, string>> = {
   Guess: "gives only one member",
 };
 
-/** Returns the calls of random operators. */
 export function drawsIn(terms: readonly Term[]): Call[] {
   return callsIn(terms).filter(
     ({ definition: { body } }) => body.kind === "native" && body.native.effects?.includes("draw"),
@@ -20,7 +19,7 @@ function callsIn(terms: readonly Term[]): Call[] {
   return termsIn(...terms).filter((term) => term.kind === "call");
 }
 
-/** Returns clauses for the verdict: one for all random draws, and one for each such operator of Apalache. */
+/** Returns caveats for the verdict: one for all random draws, and one each for Apalache's Gen and Guess. */
 export function uncoveredBy(terms: readonly Term[], seed: number | null): string[] {
   const named = (calls: readonly Call[]): string => {
     const [{ definition, place }] = calls as [Call];

@@ -36,7 +36,7 @@ export function isDeclared(program: Program, name: string): boolean {
     return true;
   } catch (error) {
     if (!(error instanceof TlaError)) throw error;
-    // An operator without its arguments is declared, and fails with a different message.
+    // Any other error, such as missing arguments of an operator, shows that the name is declared.
     return !error.message.startsWith(`${name} is not defined`);
   }
 }

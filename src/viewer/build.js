@@ -20,7 +20,6 @@ await build({
   jsx: "automatic",
   jsxImportSource: "preact",
   charset: "utf8",
-  // Keep the licence comments of bundled libraries.
   legalComments: "inline",
   logLevel: "warning",
 });

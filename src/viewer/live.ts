@@ -58,7 +58,7 @@ export class LiveSource implements TraceSource {
   #model: ModelAnswer;
   #answer: StateAnswer;
   #steps: readonly TraceStep[];
-  /** The longest recent path. After the user goes back, it identifies the choice that was taken before. */
+  /** The path as it was before the user went back. It is used to mark a choice as "taken before". */
   #farthest: Path;
   #isBusy = false;
   #isThere = true;
@@ -134,7 +134,7 @@ export class LiveSource implements TraceSource {
     void this.#do(async () => this.#setStatus((await this.#world.post("api/search", "")) as StatusAnswer));
   }
 
-  /** Stops the search, even while a jump is waiting for it. Errors are left to the next poll. */
+  /** Stops the search, even while `jump` is waiting for it. Ignores errors, because the next poll reports them. */
   stopSearch(): void {
     this.#world.post("api/stop", "").then(
       (status) => {
@@ -263,7 +263,7 @@ export class LiveSource implements TraceSource {
     return linkText(this.#answer);
   }
 
-  /** Returns the choice that the user took from this state before going back, or null. */
+  /** If the user has gone back to this state, returns the choice that they took from it before. Otherwise null. */
   #next(): number | null {
     const { path } = this.#answer;
     return commonLength(path, this.#farthest) === path.length ? (this.#farthest[path.length] ?? null) : null;
@@ -336,13 +336,13 @@ function choiceOf(offer: Offer, wasTaken: boolean, networks: readonly string[]):
   return { action, actionName, fault, violates, notes, detail: detailOf(offer, networks) };
 }
 
-/** Describes an offer by its `detail` and its effects: `{term: 2}; sends n1→n2 Vote {…}; role → leader`. */
+/** Describes a possible step by its arguments and effects: `{term: 2}; sends n1→n2 Vote {…}; role → leader`. */
 function detailOf(
   { detail, received, sent, discarded, lost, doubled, changes }: Offer,
   networks: readonly string[],
 ): string {
   const message = (one: Offer["sent"][number]): string => messageText(one, networks);
-  // A delivery needs no `detail`, because the received message already distinguishes it.
+  // Omit `detail` for a step that receives a message, because printing that message already identifies the step.
   const phrases = [
     ...(detail === "" || received.length > 0 ? [] : [detail]),
     ...received.map((one) => `receives ${message(one)}`),

@@ -20,7 +20,7 @@ export interface PackedSnapshot {
   readonly traces: readonly PackedTrace[];
 }
 
-/** A primitive, or the indexes `[shape, value, value, ...]` of an object. A list has the shape LIST. */
+/** A primitive, or `[shape, ...fields]` as indexes into `shapes` and `values`. For a list, `shape` is LIST. */
 type PackedValue = null | boolean | number | string | readonly number[];
 
 const LIST = -1;
@@ -63,7 +63,7 @@ export function packSnapshot({ subject, traces }: Snapshot): PackedSnapshot {
   const values = new Values();
   const texts = new Pool<string>((text) => text);
   const owned = new Set(
-    // TLA+ variables are not split by owner, because their domain may change.
+    // Store per-node variables node by node, except in TLA+, where a variable's domain may change between states.
     subject.declared.variables
       .filter(({ owners }) => owners.length > 0 && subject.declared.notation === undefined)
       .map(({ name }) => name),
@@ -176,7 +176,6 @@ function packTrace(
   return { ...commonFields(trace), slots: slots.items, steps };
 }
 
-/** Returns the fields that packed and unpacked traces have in common. */
 function commonFields({
   title,
   failure,

@@ -196,7 +196,6 @@ function withEntries(
   return { "#map": (added.length === 0 ? remaining : sorted([...remaining, ...added])) as Itf[] };
 }
 
-/** Whether the changes remove the whole value. */
 function isGone([[path, change] = ["", {}]]: Changes): boolean {
   return path === "" && !("added" in change) && change.after === undefined;
 }
@@ -214,7 +213,7 @@ function keyOf(text: string, messages: ReadonlyMap<string, Itf>): Itf {
   return /^[A-Za-z_][\w.-]*$/.test(text) ? text : { "#unserializable": text };
 }
 
-/** Applies changes to a list. Paths give removed items by their old index, and new items by their new index. */
+/** Applies changes to a list. Removed items are addressed by their old index, added items by their new index. */
 function withItems(items: readonly Itf[], changes: Changes, messages: ReadonlyMap<string, Itf>): Itf {
   const isNew = ([path, change]: Changes[number]): boolean =>
     /^\[\d+\]$/.test(path) && !("added" in change) && change.before === undefined;
@@ -222,7 +221,7 @@ function withItems(items: readonly Itf[], changes: Changes, messages: ReadonlyMa
     changes.filter(isNew).map(([path, change]) => [Number(path.slice(1, -1)), afterOf(change)]),
   );
   const made = items.flatMap((item, at) => {
-    // If an item was inserted at this index, the old item has only moved.
+    // A change at this index describes an inserted item, so it does not apply to the old item.
     const here = places.has(at) ? [] : below(changes, `[${at}]`);
     if (here.length === 0) return [item];
     return isGone(here) ? [] : [withChanges(item, here, messages)];

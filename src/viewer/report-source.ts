@@ -1,6 +1,6 @@
 /**
- * The source of a report page. It shows the embedded run, or another run opened from a file or from the URL fragment.
- * It makes no requests, and browsers do not send the fragment, so no data reaches a server.
+ * The data source of a report page. It shows the embedded run, or another run opened from a file or the URL fragment.
+ * No data reaches a server, because the page makes no requests and browsers do not send the fragment.
  */
 
 import { decoded } from "../report/decoded.ts";

@@ -46,7 +46,7 @@ export interface Choice {
   readonly action: string;
   readonly actionName: string | null;
   readonly fault: boolean;
-  /** The messages and changes that distinguish the choice from others with the same `action`. May be empty. */
+  /** Text that tells this choice from others with the same `action`, such as its messages and changes. May be empty. */
   readonly detail: string;
   /** The names of the properties that the step would violate. */
   readonly violates: readonly string[];
@@ -70,7 +70,7 @@ export interface LiveSnapshot {
   readonly error: string | null;
 }
 
-/** The commands of a live source. Each produces a new snapshot. Failures are not thrown but appear in its `error`. */
+/** The commands of a live page. Each produces a new snapshot. They never throw, but set `LiveSnapshot.error`. */
 export interface LiveCommands {
   /** Takes `choices[index]` of the current snapshot. */
   readonly pick: (index: number) => void;
@@ -87,7 +87,7 @@ export interface LiveCommands {
 /** The value of `Opened.from` for a run that is embedded in the URL. */
 export const LINK = "the link";
 
-/** Describes a run that was opened in the page of another run. */
+/** Describes a run that the user opened from a file or link, in place of the page's own run. */
 export interface Opened {
   /** The name of the report file, or LINK. Null while the page shows its own run. */
   readonly from: string | null;
@@ -95,7 +95,7 @@ export interface Opened {
   readonly error: string | null;
 }
 
-/** The commands of a report page. Failures are not thrown but appear in `opened.error` of the next snapshot. */
+/** The commands of a report page. They never throw, but set `opened.error` in the next snapshot. */
 export interface ReportCommands {
   /** Shows the JSON report in a file. */
   readonly open: (file: {

@@ -27,7 +27,7 @@ export function createUiState(source: TraceSource, start: LinkTarget) {
   const snapshot = signal(current());
   const traceAt = signal(Math.min(start.trace, snapshot.value.traces.length - 1));
   const hiddenLanes = signal<ReadonlySet<string>>(new Set());
-  /** The user's setting of `causeOnly`. While it is null, the default depends on the trace. */
+  /** The user's choice for `causeOnly`. Null until the user chooses, so that the trace's default applies. */
   const causeChoice = signal<boolean | null>(null);
   const search = signal("");
   const changedOnly = signal(false);
@@ -83,7 +83,7 @@ export function createUiState(source: TraceSource, start: LinkTarget) {
     wanted.value = to;
   }
 
-  /** Moves the selection by some shown rows. One step forward from the end of a lasso wraps to the loop's start. */
+  /** Moves the selection by `rows` visible rows. From the last step of a lasso, +1 goes to the start of the loop. */
   function move(rows: number): void {
     if (shown.value.length === 0) return;
     const row = rowOf(shown.value, position.value);

@@ -70,7 +70,7 @@ export class ActionWriter {
   readonly #unit: Unit;
   readonly #mode: Mode;
   readonly #of: ExpressionWriter;
-  /** Maps each recursive function whose body is being generated to its JavaScript name. */
+  /** The recursive TLA+ functions whose bodies are being generated, each with its name in the generated code. */
   readonly #functions = new Map<Local, string>();
   readonly #branching = new Map<Term, boolean>();
 
@@ -163,7 +163,7 @@ export class ActionWriter {
         const { meaning, role } = term.local;
         if (meaning === null) return null;
         if (role === "let") return this.write(meaning, then);
-        // TLC only tests an argument whose value it has already computed.
+        // If TLC has already computed the argument's value, it tests that value and does not enumerate solutions.
         return this.#unless(`${this.#unit.name(term.local)}.isKnown(s)`, meaning, then);
       }
       case "mapped":
@@ -184,14 +184,14 @@ export class ActionWriter {
     }
   }
 
-  /** Wraps `then` in a function, so that `write` can use it several times and inside other scopes. */
+  /** Puts the code `then` into a function, so that the generated code can call it from several places and scopes. */
   #hoisting(then: string, write: (then: string) => string): string {
     if (/^(if\([$\w]+\(\)\))?return true;$/.test(then)) return `{${write(then)}}`;
     const name = this.#unit.fresh();
     return `{const ${name}=()=>{${then}};{${write(`if(${name}())return true;`)}}}`;
   }
 
-  /** Returns code that only tests the term if `condition` holds, and otherwise enumerates its solutions. */
+  /** Returns code that enumerates the solutions of `term`, or merely tests `term` when the code `condition` is true. */
   #unless(condition: string, term: Term, then: string): string {
     if (!this.#branches(term)) return this.write(term, then);
     return this.#hoisting(
@@ -200,7 +200,7 @@ export class ActionWriter {
     );
   }
 
-  /** Declares the continuations of a conjunction side by side, because V8 parses nested functions in quadratic time. */
+  /** Solves a conjunction. The generated functions are not nested, because V8 parses nesting in quadratic time. */
   #conjunction(conjuncts: readonly Term[], then: string): string {
     let functions = "";
     const first = conjuncts.reduceRight((rest, conjunct, at) => {
@@ -256,7 +256,7 @@ if(forAll(${rows},(${row},${go})=>{const[${names}]=${row};${body}},()=>{${then}}
     }
   }
 
-  /** Unfolds names, but stops at a mapped variable that has its own next value. */
+  /** Replaces names by their definitions. Stops at an instance's variable to which ENABLED assigns directly. */
   #plain(written: Term): Term {
     const term = meant(written);
     if (term.kind === "let") return this.#plain(unfold(term)!);

@@ -107,7 +107,7 @@ export class Compiler implements Linker {
     });
   }
 
-  /** Wraps `run` so that each evaluation has its own random stream. The places of its subterms identify the formula. */
+  /** Wraps `run` so that each evaluation has its own random stream, seeded by the formula and its inputs. */
   #seeded<Args extends [Frame | null, readonly Value[], ...unknown[]], T>(
     term: Term,
     run: (...args: Args) => T,
@@ -117,7 +117,7 @@ export class Compiler implements Linker {
     const formula = drawing(() => `${this.host.seed} ${places}`, fraction);
     return (...args) => {
       const [state, values] = args;
-      // A next state that is being built has no `load`.
+      // Skip a next state that is still being built (it has no `load`), because its variables may be unassigned.
       const frames = state === NO_STATE ? [] : [state, state?.next].filter((frame) => frame?.load);
       const parts = (): Value[] =>
         frames.flatMap((frame) => this.variables.map((one) => force(frame!.get(one))));
@@ -128,7 +128,7 @@ export class Compiler implements Linker {
     };
   }
 
-  /** Compiles a term lazily and adds a place to its errors. `key` distinguishes different compilations of one term. */
+  /** Compiles a term on first use, and adds source locations to its errors. Cached by `term` and `key`. */
   #placing<Args extends unknown[], T>(
     term: Term,
     key: readonly unknown[],
@@ -203,7 +203,7 @@ export class Compiler implements Linker {
   constant(written: Term): Constant {
     const term =
       written.kind === "call" && isDrawnOnce(written.definition) ? written.definition.body : written;
-    // A constant is computed only once, so its effects must happen even if sampling triggers the computation.
+    // Enable effects such as Print even during sampling, because a constant is never computed a second time.
     const compute = (): Result => this.host.run.during({ isLive: !this.isTraced }, () => this.#compute(term));
     const constant =
       this.#constants.get(term) ??
@@ -227,7 +227,7 @@ export class Compiler implements Linker {
   }
 }
 
-/** Returns the statements that declare the free locals of a term: `given`, and the definitions of enclosing LETs. */
+/** Returns statements that declare a term's free locals: those in `given`, and those defined by enclosing LETs. */
 function prologue(unit: Unit, term: Term, given: readonly Local[]): string {
   const writer = expressionWriter(unit);
   const defined = [...factsOf(term).free].filter(({ meaning }) => meaning !== null);
@@ -239,7 +239,7 @@ function prologue(unit: Unit, term: Term, given: readonly Local[]): string {
   ].join("");
 }
 
-/** The value of a constant term, computed once. If the value is asymmetric, each use is reported to the audit. */
+/** The value of a constant term, computed once. If it breaks SYMMETRY, each use triggers the symmetry audit. */
 class Constant {
   readonly #compute: () => Result;
   readonly #symmetry: Symmetry | null;

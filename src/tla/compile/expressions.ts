@@ -49,7 +49,7 @@ function formOf(term: Term): string {
 
 export class ExpressionWriter {
   readonly #unit: Unit;
-  /** The bound names that hold a member of a set. Members are never lazy, so they need no `force`. */
+  /** The bound names that range over a set. A set member is never lazy, so these names need no call of `force`. */
   readonly #members = new Set<Local>();
   /** The function constructors that must stay lazy. */
   readonly #lazy = new Set<Term>();
@@ -90,7 +90,7 @@ export class ExpressionWriter {
     return this.result(term);
   }
 
-  /** Like `result`, but does not look up the term itself in the cache of constants. */
+  /** Like `result`, but generates code to compute the term even if the term is a constant that could be cached. */
   computed(term: Term): string {
     return this.traced(term, this.#code(term));
   }
@@ -103,7 +103,7 @@ export class ExpressionWriter {
     return this.traced(term, `fail(${this.#unit.refer(message)})`);
   }
 
-  /** Declares a LET definition. Around an action, TLC evaluates the definition at each use, repeating its effects. */
+  /** Declares a LET definition. If the LET encloses an action, each use repeats its side effects, as in TLC. */
   declaration(local: Local, isOfAction = false): string {
     const meaning = local.meaning!;
     const code = local.role === "let" ? this.defined(meaning) : this.#given(meaning);
@@ -119,7 +119,7 @@ export class ExpressionWriter {
     ].join();
   }
 
-  /** Returns statements that run `body` for all values of the bound names. As in TLC, the first varies fastest. */
+  /** Returns nested loops that run `body` for all values of the bound names. As in TLC, the first name is innermost. */
   loops(term: TermOf<"binder">, body: string): string {
     let sets = "";
     let loops = body;
@@ -145,7 +145,7 @@ export class ExpressionWriter {
   }
 
   function(term: TermOf<"binder">, isLazy: boolean): string {
-    // Keep the rows of a recursive table lazy, because a row may use its own earlier entries.
+    // If a recursive function returns functions (rows), keep those lazy, because a row may read its own entries.
     const rows = appliesItself(term) ? functionsGivenBy(term.body) : [];
     for (const row of rows) {
       this.#lazy.add(row);
@@ -176,14 +176,14 @@ export class ExpressionWriter {
     return `new Thunk(${compute},${level <= LEVEL.state && carried.size === 0})`;
   }
 
-  /** Returns code for a function that maps the bound value to `code`. Lazy values call it on demand. */
+  /** Returns code for a JavaScript function that binds the names of `term` to its argument and evaluates `code`. */
   #byKey(term: TermOf<"binder">, code: string): string {
     const compute = `key=>{${this.bindings(term)}return ${code}}`;
     const draws = this.#draws(term.body);
     return draws ? `settled(${draws},${compute},codeOf)` : compute;
   }
 
-  /** Returns code that tests if a term draws random numbers, possibly by an operator parameter; "" if it cannot. */
+  /** Returns code that tests whether a term is random, perhaps through an operator argument. "" means never random. */
   #draws(term: Term): string {
     const { draws, free } = factsOf(term);
     if (draws || this.#unit.linker.host.seed === null) return draws ? "true" : "";
@@ -207,7 +207,7 @@ export class ExpressionWriter {
     return sieve === null ? this.result(set) : `sift(${this.result(set)},${sieve})`;
   }
 
-  /** Returns code that tests the binder's conditions on a partial member. The code gives null if fields are missing. */
+  /** Returns code that filters set members by their known fields (see sieve.ts). The code yields null if undecided. */
   #sieve(term: TermOf<"binder">, bound: Bound): string | null {
     const { level, carried } = factsOf(bound.set!);
     if (level === LEVEL.constant && carried.size === 0) return null;
@@ -292,7 +292,7 @@ export class ExpressionWriter {
     return `${this.#unit.refer(run)}.call(${this.#host(native.name, place)},${codes})`;
   }
 
-  /** Returns code for the host. Under SYMMETRY it carries the call site, so that a warning can name an asymmetry. */
+  /** Returns code that refers to the Host. Under SYMMETRY, this Host adds the call site to asymmetry warnings. */
   #host(construct: string, place: Place): string {
     const { host, isSymmetric } = this.#unit.linker;
     if (!isSymmetric) return this.#unit.refer(host);
@@ -400,7 +400,7 @@ export class ExpressionWriter {
       case "apply":
         return `${b.kind === "value" && isString(b.value) ? "field" : "apply"}(${this.defined(a)},${this.value(b)})`;
       case "UNION": {
-        // The sets stay lazy: they may be infinite.
+        // Do not list the operands of the union, because they may be infinite sets.
         const sets = isFixed(a) ? meant(a) : a;
         if (isOperation(sets, "set")) return `unionOf([${results(sets.args)}])`;
         if (sets.kind === "binder" && sets.binder === "map")

@@ -11,7 +11,6 @@ export type Assigned = Result | typeof KEPT;
 /** The pseudo-index under which a frame loads TLCGet("level"). */
 export const LEVEL_INDEX = -1;
 
-/** Returns the value of the variable with the given index. */
 export type Load = (index: number) => Result;
 
 export class Unassigned extends NoValue {}
@@ -22,11 +21,10 @@ export class Frame {
   declare readonly load: Load | null;
   declare next: Frame | null;
   declare before: Frame | null;
-  /** How many variables have no value yet. */
   declare missing: number;
-  /** Changes with each assignment in this state or the next, so that a Thunk can detect a stale value. */
+  /** A counter of the assignments in this state and the next. A Thunk compares it to detect that its value is stale. */
   declare stamp: number;
-  /** The mapped variables to which an ENABLED assigns their own next values. */
+  /** The variables of instantiated modules that ENABLED assigns directly, ignoring their WITH substitutions. */
   declare own: readonly Variable[] | null;
   /** The memoized values of definitions in this state. */
   declare known: Map<object, Result> | null;
@@ -58,14 +56,14 @@ export class Frame {
     return this.next;
   }
 
-  /** Returns a copy of this state that has no next state. */
   copy(variables: readonly Variable[]): Frame {
     return new Frame((index) => (index === LEVEL_INDEX ? this.level : this.get(variables[index])));
   }
 
   /**
-   * Returns this partly built state as the intermediate state of `\cdot`. As in TLC, a variable that the first step
-   * does not assign keeps its old value if the `whole` step has already assigned it.
+   * Returns this partly built state as the intermediate state of `A \cdot B`. A variable that `A` leaves unassigned
+   * keeps its old value if `whole`, the next state of the enclosing action, already has a value for it. TLC does the
+   * same.
    */
   between(variables: readonly Variable[], whole: Frame): Frame {
     const [open, kept] = [this.copy(variables), this.before!.copy(variables)];
@@ -74,7 +72,6 @@ export class Frame {
     );
   }
 
-  /** Returns the values of `variables`, with undefined for an unassigned variable. */
   assigned(variables: readonly Variable[]): (Result | undefined)[] {
     return variables.map((one) => (this.values[one.index] === undefined ? undefined : this.get(one)));
   }
@@ -112,7 +109,7 @@ export class Frame {
     this.#touch();
   }
 
-  /** Solves UNCHANGED: returns whether all variables can keep their values. Logs new assignments in `assigned`. */
+  /** Solves UNCHANGED. Returns false if a variable has already changed. Adds the indexes it assigns to `assigned`. */
   keepAll(variables: readonly Variable[], assigned: number[]): boolean {
     for (const variable of variables) {
       if (this.values[variable.index] === undefined) {
@@ -123,7 +120,7 @@ export class Frame {
     return true;
   }
 
-  /** Like `keepAll`, but the variables must take `values`. Skips undefined values. */
+  /** Assigns `values` to `variables`, skipping undefined. Returns false if a variable already has a different value. */
   takeAll(
     variables: readonly Variable[],
     values: readonly (Result | undefined)[],

@@ -39,7 +39,6 @@ import { type Frame, Thunk, Unassigned } from "./frame.ts";
 /** Continues building a state. Returns true to stop the enumeration of further states. */
 export type Continuation = () => boolean | undefined;
 
-/** Returns the result of `run`, or `otherwise` if it throws NoValue. */
 export function attempt<T>(run: () => T, otherwise: T): T {
   try {
     return run();
@@ -69,10 +68,10 @@ function choose(set: Result, test: (member: Value) => boolean, host: Host, isSym
   return all[first];
 }
 
-/** A larger set of functions or subsets stays lazy when it is an item of a record or tuple. */
+/** A set of functions or subsets with more members than this stays lazy inside a record or tuple. */
 const HELD_MAX = 10_000;
 
-/** Returns a record or tuple. It stays lazy if it holds a large set, as a record of types does. */
+/** Builds a record or tuple. The result is lazy if an item is too large to list, as in `[id |-> Nat]`. */
 function compound(keys: readonly Value[] | null, items: Result[]): Result {
   for (let at = 0; at < items.length; at++) {
     const item = items[at];
@@ -135,13 +134,12 @@ function includes(some: Result, all: Result): boolean {
     : isSubset(some, all);
 }
 
-/** Removes keys from a split variable without reading the other keys. Returns null if `f` is not such a variable. */
+/** Removes `keys` from `f` without reading its other entries. Returns null unless `f` is a split variable's proxy. */
 function removed(f: Result, keys: Result): Result | null {
   if (!(f instanceof Lazy && f.isView && keys instanceof FiniteSet)) return null;
   return keys.members.reduce<Result>((rest, key) => put(rest, key, undefined), f);
 }
 
-/** A faster `apply` for `r.a`. */
 function field(record: Result, key: Value): Result {
   if (record instanceof Mapping && record.keys !== null) {
     const { keys } = record;
@@ -158,7 +156,7 @@ function inDomain(key: Value, set: Result): Value {
   return isIn(key, set) ? key : outside(key, null);
 }
 
-/** Solves a `\A` in an action as a conjunction, in TLC's order: the first row, then the other rows in reverse. */
+/** Solves `\A` in an action as a conjunction over `rows`. TLC takes the first row, then the rest from last to first. */
 function forAll(
   rows: readonly Value[][],
   body: (row: Value[], then: Continuation) => boolean | undefined,

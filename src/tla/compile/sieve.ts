@@ -1,7 +1,7 @@
 /**
- * Finds the leading conditions of a quantifier that use only fields of its bound name, such as `m.type = "1b"`. Members
- * that fail these conditions are irrelevant, so a part that holds only such members need not be read. The list ends at
- * the first condition of another kind, because testing later conditions early could hide an error.
+ * Finds the leading conditions of a quantifier that use only fields of its bound name, such as `m.type = "1b"`. A
+ * member that fails them cannot affect the result, so the stored buckets of such members need not be read. The list
+ * ends at the first condition of any other form, because testing a later condition ahead of it could hide an error.
  */
 import { capturedBy, factsOf, LEVEL } from "../terms/level.ts";
 import { unfolded } from "../terms/substitute.ts";
@@ -50,7 +50,7 @@ export function sieveOf(quantifier: TermOf<"binder">, { locals, isTuple }: Bound
   return { conditions, isComplete: isComplete && conditions.length === all.length };
 }
 
-/** Returns a formula that is false for the members that cannot affect the result, or null if all members can. */
+/** Returns a condition that a member must satisfy to affect the quantifier's result, or null if there is none. */
 function guardOf({ binder, body }: TermOf<"binder">): Term | null {
   if (binder !== "\\A") return binder === "map" || binder === "function" ? null : body;
   const claim = unfolded(body);
@@ -59,7 +59,7 @@ function guardOf({ binder, body }: TermOf<"binder">): Term | null {
     : operation("~", [claim], claim.place);
 }
 
-/** Collects the fields of `member` that a term uses. Returns false if the term may use more than its fields. */
+/** Adds to `fields` each `f` for which `term` reads `member.f`. Returns false if `term` uses `member` otherwise. */
 function addFields(term: Term, member: Local, fields: Value[]): boolean {
   if (!factsOf(term).free.has(member)) return true;
   if (term.kind === "local") return false;

@@ -12,7 +12,6 @@ export interface Mode {
   readonly own: readonly Variable[];
 }
 
-/** Provides the compiled operators, actions and constants that a unit calls. */
 export interface Linker {
   readonly host: Host;
   readonly variables: readonly Variable[];

@@ -11,7 +11,7 @@ import type { Value } from "../values/value.ts";
 /** The most members for which all orders are tried. Trying n members takes n * 2^(n-1) steps. */
 export const TRIED_MAX = 12;
 
-/** Whether the fold of each subset is independent of which member comes last. False if there are too many members. */
+/** Whether folding `all` gives the same result in every order. Also false if there are too many members to try. */
 export function agreesInAnyOrder(
   all: readonly Value[],
   base: Result,
@@ -36,8 +36,8 @@ export function agreesInAnyOrder(
 }
 
 /**
- * Each row lists operators whose applications to an accumulator commute. The accumulator may be any operand of the
- * first operator, but only the left operand of the second.
+ * Each row names two operators that can update a fold's accumulator in any order with the same result. The accumulator
+ * may be any operand of the row's first operator, but must be the left operand of its second.
  */
 const COMMUTING: readonly (readonly [any: string, left: string])[] = [
   ["+", "-"],

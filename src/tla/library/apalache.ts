@@ -31,7 +31,7 @@ function foldSet(this: Host, op: Callback, base: Result, set: Result, commutes: 
 
 function setAsFunction(this: Host, set: Result): Result {
   const groups: [key: Value, values: Value[]][] = [];
-  // Pairs are sorted by their first items.
+  // Members are sorted, so pairs with the same key are adjacent.
   for (const pair of members(set)) {
     const [key, value] = (itemsOf(pair).length === 2 ? itemsOf(pair) : expected("a pair", pair)) as [
       Value,

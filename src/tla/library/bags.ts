@@ -1,4 +1,4 @@
-/** The modules Bags and BagsExt. Bags are updated key by key, so that only the changed parts of a variable are read. */
+/** The modules Bags and BagsExt. Updates go key by key, so they read only the affected parts of a split variable. */
 import { BeyondLimits } from "../errors.ts";
 import { asMapping, domain, entriesOf, fromEntries, lookUp, put, tabulate } from "../values/functions.ts";
 import { expected, force, integer, LazyFunction, type Result } from "../values/lazy.ts";

@@ -28,7 +28,6 @@ class Links {
     return this.nodes.filter((to) => this.has(force(from), to));
   }
 
-  /** Returns the nodes that are reachable from `from` in one or more steps. */
   beyond(from: Result): FiniteSet {
     const found = new Set(this.next(from));
     for (const node of found) for (const to of this.next(node)) found.add(to);
@@ -95,7 +94,10 @@ function allEdges(nodes: Result, edge: (ends: Value[]) => Value): Result {
 
 type OnGraph = (this: Host, graph: Graph, ...others: Result[]) => Result;
 
-/** Returns the operators in `own`, which take a graph first, and the operators on paths. `edge` builds an edge. */
+/**
+ * Returns a graph module's operators: those in `own`, which take the graph as their first argument, plus the operators
+ * on paths. `edge` builds an edge from its two ends.
+ */
 function graphOperators(edge: (ends: Value[]) => Value, own: Record<string, OnGraph>): Record<string, Entry> {
   const isPath = (g: Graph, path: readonly Value[]): boolean =>
     path.length > 0 && path.slice(1).every((to, at) => g.has(path[at], to));

@@ -93,7 +93,6 @@ function bodyOf(operator: Operator, parameters: readonly Local[], place: Place):
     : { kind: "native", native: operator, args, place };
 }
 
-/** Returns new definitions of the operators of a module. */
 export function definitionsOf(module: string, place: Place): Definition[] {
   return operatorsOf(module).map((operator) => {
     const parameters = operator.arities.map((arity) => newLocal("_", "parameter", arity));
@@ -102,8 +101,8 @@ export function definitionsOf(module: string, place: Place): Definition[] {
 }
 
 /**
- * Returns the built-in body that overrides a definition in the user's copy of a library module, as TLC's Java code
- * does. Returns null if the TLA+ definition applies.
+ * Returns the built-in body that replaces a definition in the user's copy of a library module, in the cases where TLC
+ * would use its Java implementation. Returns null if the user's TLA+ definition applies.
  */
 export function overrideOf(
   module: ModuleSyntax,

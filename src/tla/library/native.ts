@@ -19,7 +19,7 @@ export interface Content {
 }
 
 export interface DataFiles {
-  /** Differs between runs that may see different file contents. */
+  /** An id that differs between two runs whenever they may see different file contents. */
   readonly id: string;
   /** Returns the content of a file, or an error code such as `ENOENT`. All threads get the same result. */
   read(file: string, isBesideSpec: boolean): Content | string;
@@ -43,7 +43,7 @@ export interface Host {
   /** The random seed. Null if the specification mentions no random operator. */
   readonly seed: number | null;
   print(value: Value): void;
-  /** Reports that a result may depend on the order of `values`. This matters only if they are symmetric. */
+  /** Reports that a result may depend on the order of `values`, which breaks SYMMETRY if they hold symmetric values. */
   readsOrder(values: readonly Value[], site?: OrderSite): void;
 }
 
@@ -82,22 +82,23 @@ export interface Native {
 export type Entry = ((this: Host, ...args: Result[]) => Result) | Omit<Native, "name">;
 
 export interface LibraryModule {
-  /** Whether it is a standard module, not a community module. */
   readonly isStandard?: boolean;
   readonly extended?: readonly string[];
   readonly operators?: Readonly<Record<string, Entry>>;
   /**
-   * The operators whose result in TLC differs from their TLA+ definition; `*` for all. The built-in version overrides a
-   * file of the module. The list is minimal, because a file with a community module's name may be the user's own.
+   * The operators whose result in TLC differs from their TLA+ definition; `*` for all. They stay built in even if the
+   * user has a file for the module. The list is minimal, because that file may be an unrelated module of the same name.
    */
   readonly overridden?: string;
-  /** Other operators that TLC implements in Java. They override a file only if it has most of the module's names. */
+  /**
+   * Other operators that TLC implements in Java. They replace the definitions in a user's file only if that file
+   * defines most of this module's operators, and so is likely to be a copy of the module.
+   */
   readonly hastened?: string;
   /** Maps a reason to the operators that are refused for it. `Op/020` lists the arities of the parameters of `Op`. */
   readonly refused?: Readonly<Record<string, string>>;
 }
 
-/** Declares an operator that takes operators. */
 export function taking<const Arities extends readonly number[]>(
   arities: Arities,
   run: (
@@ -108,7 +109,6 @@ export function taking<const Arities extends readonly number[]>(
   return { arities, run: run as unknown as Native["run"] };
 }
 
-/** Declares an operator that prints one of its arguments. */
 export function printing(
   messageAt: number,
   run: (this: Host, ...args: Result[]) => Result,

@@ -34,7 +34,7 @@ export function replaceAll(this: Host, by: Result, old: Result, within: Result):
 function chosenAmong(starts: readonly number[], length: number, total: number): readonly number[] {
   const cuts = longestSelections(starts, length).map((chosen) => {
     let gaps = 0;
-    // The end of the sequence counts as one more occurrence here.
+    // Treat the end of the sequence as a last occurrence, so that a trailing gap is counted too.
     const gapsBefore = [...chosen, total].map((at, n) =>
       at > (n === 0 ? 0 : chosen[n - 1] + length) ? ++gaps : gaps,
     );

@@ -30,7 +30,7 @@ function joined({ names }: Host, s: Result, t: Result): Value {
   return isString(s) && isString(t) ? names.string(s.text + t.text) : tupleOf(itemsOf(s).concat(itemsOf(t)));
 }
 
-/** Sorts by insertion. The algorithm determines the result if `isBefore` is not a strict order. */
+/** Sorts by insertion. Keep this algorithm: if `isBefore` is not a strict order, another gives a different result. */
 export function sorted(items: readonly Value[], isBefore: Callback): Value {
   const done: Value[] = [];
   for (const item of items)
@@ -96,7 +96,6 @@ function withoutFirst(s: Result, test: (item: Value) => boolean): Result {
   return at < 0 ? s : tupleOf(itemsOf(s).toSpliced(at, 1));
 }
 
-/** Returns `s` with the `count` items starting at position `at` replaced by the sequence `by`. */
 function spliced(host: Host, s: Result, at: number, count: number, by: Result): Value {
   return joined(host, joined(host, part(host, s, 1, at - 1), by), part(host, s, at + count, lengthOf(s)));
 }
@@ -106,7 +105,7 @@ function find(host: Host, s: Result, t: Result): number {
   return upTo(lengthOf(t)).findIndex((at) => isPrefix(s, part(host, t, at + 1, lengthOf(t)))) + 1;
 }
 
-/** Declares a search in a subsequence. TLC counts positions from 1; the module's TLA+ text counts them from `from`. */
+/** Builds Select(Last)InSubSeq. As in TLC, the result is a position in `s`, not in the subsequence. */
 function selecting(method: "findIndex" | "findLastIndex") {
   return taking([0, 0, 0, 1], function (s, from, to, test) {
     const at = itemsOf(part(this, s, integer(from), integer(to)))[method]((item) => truth(test(item)));

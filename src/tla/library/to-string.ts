@@ -13,17 +13,17 @@ import { brief, textOf } from "../values/text.ts";
 import { FiniteSet, Mapping, type Value } from "../values/value.ts";
 import type { Entry, Host } from "./native.ts";
 
-/** TLC may print a larger set as `SUBSET S`. */
+/** TLC may print a set with more members than this as `SUBSET S`, without listing them. */
 const WRITTEN_MAX = 127;
 
-/** Declares an operator that converts a value to a string. `isOpen` says whether TLC may print a value differently. */
+/** Declares an operator like ToString. `isOpen` says whether TLC's text for a value depends on how it was built. */
 export function texting(
   name: string,
   convert: (value: Result) => string,
   isOpen: (value: FiniteSet | Mapping) => boolean,
 ): Entry {
   function inMessage(this: Host, value: Result): Result {
-    // The text distinguishes a symmetric value from the others. Pass it twice, since a single value has no order.
+    // Printing a model value's name breaks symmetry. `readsOrder` ignores a list of one value, so pass it twice.
     this.readsOrder([force(value), force(value)]);
     return this.names.string(convert(value));
   }

@@ -1,6 +1,6 @@
 /**
- * In TLC, replacing an operator also affects the library operators whose TLA+ definitions use it. Built-in operators
- * have no such definition here, so the affected ones are refused.
+ * In TLC, replacing an operator in the configuration also affects the library operators that are defined with it.
+ * dscheck implements library operators natively, so it cannot pass the replacement on and refuses those operators.
  */
 import { USES } from "./module-facts.ts";
 

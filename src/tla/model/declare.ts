@@ -32,7 +32,7 @@ import { columnsOf } from "./split.ts";
 import { PIECE, type TlaAction, type TlaModel } from "./tla-model.ts";
 
 export interface DeclareOptions {
-  /** If false, each variable is one part and no formula is divided. The result of the check is the same. */
+  /** If false, variables are not split into parts, nor formulas into pieces. The verdict is the same. */
   readonly split?: boolean | undefined;
   /** The variables that must not be split. */
   readonly apart?: ReadonlySet<Variable> | undefined;
@@ -41,7 +41,7 @@ export interface DeclareOptions {
 /** Declares a program. A program with only assumptions gets one state and no action. */
 export function declareModel(model: Model, program: Program, options: DeclareOptions = {}): TlaModel {
   const declared = new Declaration(model, program, options);
-  // Clear the order-read flag, which each evaluation sets for itself. If it stayed set, all would be audited.
+  // Declaring may have set the flag for order-dependent results. Clear it, or every evaluation would be audited.
   takeOrderRead();
   return declared;
 }
@@ -108,7 +108,7 @@ class Declaration implements TlaModel {
     const whole = this.program.compiler.predicate(term);
     const pieces = this.#division.predicate(term);
     const choices = choicesOf(pieces, 0);
-    // If a piece fails, evaluate the whole invariant: an earlier conjunct may guard the piece, or have no value.
+    // A piece may fail only because it lacks the conjuncts before it, so let the whole invariant decide.
     const test: Compiled<boolean> = (frame, [at, ...row]) =>
       attempt(() => pieces[at as number].run(frame, row), false) || whole(frame, []);
     placing(place, () => {
@@ -149,7 +149,7 @@ class Declaration implements TlaModel {
   }
 
   #evaluate<T>(before: StateView, after: StateView | null, run: (access: Access) => T): T {
-    // Keep only the misses of the last attempt. An attempt that overlooked a fallback value has seen wrong values.
+    // `accessing` may retry after reading wrong values, so keep only the last attempt's misses (see misses.ts).
     let misses: Place[] = [];
     const watched = (access: Access): T => {
       misses = [];
@@ -195,7 +195,7 @@ class Declaration implements TlaModel {
     });
   }
 
-  /** Declares a constraint. Constraints have no parameters, so rows with symmetric values are tested together. */
+  /** Declares a constraint, piece by piece. Rows with symmetric values form one test, so that it stays symmetric. */
   #constraint({ name, term }: Named): void {
     const whole = this.program.compiler.predicate(term);
     for (const { run: holds, rows } of this.#division.predicate(term)) {
@@ -208,7 +208,7 @@ class Declaration implements TlaModel {
   }
 }
 
-/** Returns the values of the PIECE parameter: a piece's index, followed by a row without its first `shown` values. */
+/** Returns the values of the PIECE parameter. Each is a tuple: a piece's index, then one row from column `shown` on. */
 function choicesOf(pieces: readonly Piece[], shown: number): Value[] {
   return distinct(pieces.flatMap(({ rows }, at) => rows.map((row) => tupleOf([at, ...row.slice(shown)]))));
 }

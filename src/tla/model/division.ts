@@ -19,7 +19,7 @@ export class Division {
   readonly #actions = new Map<TlaAction, Pieces<Solver>>();
   readonly #predicates = new Map<Term, Pieces<Compiled<boolean>>>();
 
-  /** Returns the cached division. Each variable must be whole or have the shape from the sampling profile. */
+  /** Returns the cached Division for `splits`. Each split must be "whole" or follow the sampling profile. */
   static of(program: Program, splits: readonly Split[], divides: boolean): Division {
     const known = divisions.get(program) ?? new Map<string, Division>();
     const key = [divides, ...splits.map(({ kind }) => kind)].join();

@@ -1,6 +1,6 @@
 /**
- * Estimates from the sample whether dividing a formula is worthwhile. A piece that reads nearly the same parts as the
- * whole formula is evaluated just as often, so it only adds cost.
+ * Estimates from sampled states whether dividing a formula into pieces saves time. A piece that reads nearly as much of
+ * the state as the whole formula gets as few cache hits, so it only adds cost.
  */
 import { Frame, KEPT, LEVEL_INDEX } from "../compile/frame.ts";
 import { attempt } from "../compile/runtime.ts";
@@ -11,14 +11,14 @@ import type { Value } from "../values/value.ts";
 import type { Judge, Piece } from "./pieces.ts";
 import type { Values } from "./sample.ts";
 
-/** A piece is evaluated in at most this many states, with at most this many of its rows. */
+/** To estimate the cost of a piece, evaluate it in at most this many states, with at most ROWS_MAX of its rows. */
 const STATES_MAX = 8;
 const ROWS_MAX = 8;
 
-/** A piece's evaluations in the search are estimated as its distinct inputs in the sample, raised to this power. */
+/** A piece with n distinct inputs in the sample is assumed to need n ** GROWTH evaluations in the search. */
 const GROWTH = 3;
 
-/** The cost of one more instance, which is looked up in every state, measured in evaluations. */
+/** The cost, in evaluations, of one more instance of a formula. Each instance needs a cache lookup in every state. */
 const INSTANCE_COST = 100;
 
 export class Estimates {
@@ -26,7 +26,7 @@ export class Estimates {
   readonly #splits: readonly Split[];
   /** A few sampled states, each as a map from part to value. */
   readonly #states: ReadonlyMap<number, Value>[];
-  /** A number that identifies each value, indexed by sampled state and then by part. */
+  /** `#numbers[state][part]` is an id for the value of that part in that sampled state. */
   readonly #numbers: readonly (readonly number[])[];
   readonly #costs = new WeakMap<Piece, number>();
 
@@ -91,7 +91,6 @@ export class Estimates {
   }
 }
 
-/** Returns up to `count` evenly spaced items. */
 function spread<T>(items: readonly T[], count: number): readonly T[] {
   if (items.length <= count) return items;
   return Array.from({ length: count }, (_, at) => items[Math.floor(((at + 0.5) * items.length) / count)]!);

@@ -1,9 +1,9 @@
 /**
- * Divides formulas into pieces that each read few parts. The engine evaluates a formula once for each combination of
- * values of the parts that it reads. So the costs of small pieces add up, where the whole formula costs their product.
+ * Divides formulas into pieces that each read few parts of the state. The engine evaluates a formula once for each
+ * combination of values of the parts that it reads. So if two pieces cost m and n evaluations, together they cost m +
+ * n, while the undivided formula costs m * n.
  *
- * Together, the pieces of an action have the same successors as the action, with the same multiplicities. A predicate
- * holds if all its pieces hold.
+ * The pieces of an action yield the same successors as the action, equally often. A predicate holds if all pieces hold.
  */
 
 import type { Program } from "../program.ts";
@@ -29,7 +29,7 @@ type Context = (inner: Term) => Term;
 
 const ROWS_MAX = 512;
 
-/** The most subterms visited in one formula. Expanding its definitions can give exponentially many. */
+/** Limits the subterms visited in one formula, because expanding definitions can produce exponentially many. */
 const VISITS_MAX = 1000;
 
 export class Divider {
@@ -60,7 +60,7 @@ export class Divider {
       const before = term.args
         .slice(0, at)
         .reduce((sum, arg) => sum + (isOperation(arg, "UNCHANGED") ? itemsIn(arg.args[0]) : 0), assignedMax);
-      // Divide only if some variable is still unassigned. Otherwise the conjunct is only tested and does not branch.
+      // Once all variables are assigned, TLC only tests a conjunct, so dividing it would add duplicate successors.
       if (at >= 0 && before < this.#splits.length)
         return this.action(
           term.args[at],
@@ -115,7 +115,7 @@ export class Divider {
     return pieces !== null && this.#isWorth(whole, pieces) ? pieces : [whole];
   }
 
-  /** Divides by the values of the first bound name if its set is constant, or by the buckets of its set. */
+  /** Divides a quantifier by its first set: one row per member if the set is constant, else one per stored bucket. */
   #quantified(
     term: TermOf<"binder">,
     table: Table,
@@ -134,7 +134,7 @@ export class Divider {
     return rows.length > ROWS_MAX ? null : [{ term: piece, locals: [...table.locals, local], rows }];
   }
 
-  /** Returns the term for the members of a set that are in the bucket of `example`; null if the set has no buckets. */
+  /** Returns a term for the members of `written` that share a bucket with `example`. Null if the set has no buckets. */
   #sliced(written: Term, example: Term): { readonly set: Term; readonly buckets: Buckets } | null {
     const set = unfolded(written);
     if (set.kind === "binder" && set.binder === "filter") {
@@ -161,7 +161,7 @@ export class Divider {
     return outer?.kind === "keyed" ? (outer.children.find(({ kind }) => kind !== "whole") ?? null) : null;
   }
 
-  /** Rewrites a predicate to an equivalent form that is easier to divide, such as a conjunction or `\A`; else null. */
+  /** Rewrites a predicate as an equivalent that is easier to divide, such as a conjunction. Null if no rule applies. */
   #rewritten(term: Term): Term | null {
     if (term.kind !== "operator") return null;
     const { operator, place } = term;
@@ -207,7 +207,6 @@ export class Divider {
   }
 }
 
-/** Counts the items of a tuple, and of the tuples in it. */
 function itemsIn(written: Term): number {
   const term = unfolded(written);
   return isOperation(term, "tuple") ? term.args.reduce((sum, item) => sum + itemsIn(item), 0) : 1;

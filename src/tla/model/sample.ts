@@ -13,7 +13,6 @@ import { listingAtMost } from "../values/sets.ts";
 import { tupleOf, type Value } from "../values/value.ts";
 import type { TlaAction } from "./tla-model.ts";
 
-/** The values of all variables. */
 export type Values = readonly Value[];
 
 const STEPS_MAX = 400;
@@ -23,10 +22,13 @@ const DRAWS_MAX = 50_000;
 const DEPTH_MAX = 80;
 /** Sampling ends after this many consecutive walks without a new state. */
 const FUTILE_MAX = 3;
-/** Sampling ends at a larger set, as it does at an error or a violation: the search may never reach that depth. */
+/**
+ * Sampling stops, without an error, when it would list a set with more members than this. The search itself may never
+ * get that deep.
+ */
 const LISTED_MAX = 2 ** 14;
 const CHOICES_MAX = 64;
-/** A walk ends at a state with a longer code, because values may grow quickly and without bound. */
+/** A walk ends at a state whose text encoding is longer than this, because values may grow without bound. */
 const TEXT_LENGTH_MAX = 5000;
 
 export function valuesIn(program: Program, built: Frame): Values {
@@ -113,7 +115,6 @@ class Walker {
     return items[Math.floor(this.#random() * items.length)]!;
   }
 
-  /** Returns a number in [0, 1) from a linear congruential generator. */
   #random(): number {
     this.#seed = (Math.imul(this.#seed, 1664525) + 1013904223) >>> 0;
     return this.#seed / 2 ** 32;

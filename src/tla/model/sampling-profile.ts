@@ -66,7 +66,7 @@ export function profileOf(program: Program): SamplingProfile {
   return profile;
 }
 
-/** Returns the fields worth bucketing by. An ordering test such as `m.term > t` excludes too few members. */
+/** Returns the fields of a condition that make good bucket keys. A test such as `m.term > t` excludes too little. */
 function selectedBy({ term, fields }: Condition): readonly Value[] {
   return term.kind === "native" ? [] : fields;
 }

@@ -1,7 +1,7 @@
 /**
- * Likely spec mistakes ("slips") that only show during evaluation. Each possible slip has a number, the same in every
- * thread, and a flag in a table that the workers share. Memoization loses no slip, because a repeated evaluation would
- * hit the same slips as the first.
+ * Warnings about likely spec mistakes ("slips") that only show during evaluation. Each possible slip has a number that
+ * all threads agree on, and a flag in shared memory. Caching hides no slip, because the first evaluation of a formula
+ * has already set every flag that a repeated evaluation would set.
  */
 import type { Remark, Slips } from "../../spec/model/front-end.ts";
 import type { Place } from "../errors.ts";

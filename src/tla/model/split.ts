@@ -57,14 +57,14 @@ export function splitActions(program: Program, next: Term, table = ONE_ROW): Tla
   return actions;
 }
 
-/** Returns the definition that names an action: the first call with a non-constant argument, else the innermost. */
+/** Returns the definition to name an action after: the first call with a non-constant argument, else the last call. */
 function namer(path: readonly Term[]): Pick<TlaAction, "name" | "place"> | undefined {
   const calls = path.filter((term) => term.kind === "call");
   return (calls.find(({ args }) => args.some((arg) => levelOf(arg) > LEVEL.constant)) ?? calls.at(-1))
     ?.definition;
 }
 
-/** Returns the term that a call, a LET or a name stands for, or null. The locals of a LET stay free in the result. */
+/** Expands a call, a LET or a defined name by one level, or returns null. A LET's names stay free in the result. */
 export function opened(term: Term): Term | null {
   if (term.kind === "let") return term.body;
   if (term.kind === "local") return term.local.meaning;
@@ -72,7 +72,7 @@ export function opened(term: Term): Term | null {
   return isRecursive(term.definition) || isDrawnOnce(term.definition) ? null : expand(term);
 }
 
-/** Extends a table by `bounds`. Returns null if a set is not constant, or if there would be no rows or too many. */
+/** Adds a column for each name in `bounds`. Returns null if a set is not constant, or gives no rows or too many. */
 export function extended(
   program: Program,
   table: Table,
@@ -91,7 +91,7 @@ export function extended(
     if (!attempt(() => rows.every(add), false)) return null;
     locals = [...locals, ...bound.locals];
     rows = wider;
-    // The engine needs the instances of an action to be closed under renaming.
+    // Under SYMMETRY, permuting the model values in a row must give another row, because the engine relies on that.
     if (program.symmetry?.preservesAll(rows.map(tupleOf)) === false) return null;
     if (rows.length === 0 || rows.some(({ length }) => length !== locals.length)) return null;
   }
@@ -100,7 +100,6 @@ export function extended(
     : { locals, rows };
 }
 
-/** Returns the values that each name takes. */
 export function columnsOf({ locals, rows }: Table): Value[][] {
   return locals.map((_, at) => distinct(rows.map((row) => row[at])));
 }

@@ -43,14 +43,13 @@ export interface TlaModel {
     term: Term,
     free?: readonly Local[],
   ): (before: StateView, after: StateView, values?: readonly Value[]) => boolean;
-  /** Declares an invariant, divided by its conjuncts and `\A`. */
   invariant(name: string, term: Term, place: Place): void;
   /** Encodes a value in the form that the engine uses for parts and parameter ranges. */
   toStored(value: Value): unknown;
   fromStored(stored: unknown): Value;
   /** Returns the values of all variables in a state, by their index. */
   join(partAt: (slot: number) => unknown): Value[];
-  /** Returns the engine's state variables that hold a TLA+ variable. Variables in `apart` share none with others. */
+  /** Returns the engine's state variables that store a TLA+ variable. They may store others, unless it is `apart`. */
   kindsOf(variable: Variable): readonly StateVariable[];
   /** Returns the variable and the keys that a slot belongs to, or null if the slot belongs to no single variable. */
   pathAt(slot: number): { readonly variable: Variable; readonly keys: readonly Value[] } | null;

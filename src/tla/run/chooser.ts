@@ -5,7 +5,6 @@ export function chooser(seed: number) {
   let draws = 0;
   const below = (count: number): number => Math.floor(drawing(() => `${seed} ${draws++}`, fraction) * count);
   return {
-    /** Returns undefined if there are no items. */
     pick: <T>(items: readonly T[]): T | undefined => items[below(items.length)],
     *shuffled<T>(items: readonly T[]): Generator<T> {
       for (const left = [...items]; left.length > 0; ) yield left.splice(below(left.length), 1)[0]!;

@@ -14,7 +14,8 @@ export function orderIn(program: Program, hasLiveness: boolean): Use {
     useOf(searched, ["count"]) ??
     useOf([...all, ...assumptions], ["ordered"]) ??
     (useOf(searched, ["set"]) && useOf(all, ["get"])) ??
-    // The engine would check a known state again at each new level, and its lassos are not shortest paths.
+    // A formula that reads the level needs TLC's order: the engine would check a known state again at each new level,
+    // and the engine's lassos are not shortest paths.
     useOf(hasLiveness ? searched : [...invariants, ...properties, view], ["level"])
   );
 }

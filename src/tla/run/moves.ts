@@ -16,7 +16,8 @@ export function movesOf({ actions, program }: TlaModel): Move[] {
     const { term, path, parameters, rows } = action;
     const locals = parameters.map(({ local }) => local);
     const solve = program.compiler.solver(term, locals, "next");
-    // A row's rank lists the choices on the path from Next: disjuncts and bound values. The first name varies fastest.
+    // TLC's order is that of the disjuncts and bound values chosen on the way down from Next. Within one `\E`, the
+    // first name varies fastest, so the names are reversed.
     const rankOf = (row: readonly Value[]): Value[] =>
       path.slice(0, -1).flatMap((above, at) =>
         above.kind === "binder"

@@ -38,12 +38,12 @@ function keyOf(given: Result): Value {
 function read(host: Host, key: Result): Value | undefined {
   if (host.run.writesRegisters) expectKnown(host, `register ${textOf(keyOf(key))}`);
   const value = host.run.registers.get(keyOf(key));
-  // A register may hold a symmetric model value, which breaks symmetry.
+  // A symmetric model value in a register breaks symmetry. `readsOrder` ignores a single value, so pass it twice.
   if (value !== undefined) host.readsOrder([value, value]);
   return value;
 }
 
-/** Writes a register. Outside the search a write has no effect, so `value` may then fail to read the run-time state. */
+/** Writes a register. Outside the search, the write is skipped and an OutsideSearch error from `value` is ignored. */
 function write({ run }: Host, key: Result, value: () => Result): true {
   try {
     const entry = [keyOf(key), force(value())] as const;
@@ -74,7 +74,6 @@ function getter(key: string, effects: Native["effects"], valueIn: (host: Host) =
   return [key, { name, arities: [], effects: effects!, run }];
 }
 
-/** The natives for `TLCGet("key")`, by key. */
 export const GETTERS: ReadonlyMap<string, Native> = new Map([
   ["level", { name: 'TLCGet("level")', arities: [], effects: ["level"], run: (state: Frame) => state.level }],
   ...(["generated", "distinct", "queue", "diameter"] as const).map((key) =>

@@ -1,7 +1,7 @@
 /**
- * The graph on which the ordered search checks temporal properties. TLC evaluates a property in a state after expanding
- * that state, and after expanding each predecessor. If the property reads registers or statistics, the state gets a
- * vertex for each of these moments.
+ * The state graph on which the ordered search checks temporal properties. TLC evaluates a property in a state several
+ * times: after expanding each predecessor, and after expanding the state itself. Registers and statistics differ
+ * between these moments, so if a property reads them, the state gets one vertex for each moment.
  */
 
 import { EvaluationError, UnsupportedError } from "../../spec/errors.ts";
@@ -26,7 +26,7 @@ interface Lasso {
   readonly about: Pick<OrderedFinding, "message" | "ending">;
 }
 
-/** The pseudo-action of the step from an earlier moment of a state to the moment when it is expanded. */
+/** Labels the artificial edge from a state's earlier vertex to its vertex for the moment of its expansion. */
 const WAITING = 1;
 
 const STOPPED = new Error("the search must end");
@@ -40,7 +40,7 @@ export class OrderedGraph {
   /** Maps an expanded state to its own vertex, followed by the vertices of its successors. */
   readonly #targets = new Map<Node, number[]>();
   #steps: Omit<Vertex, "moment">[] = [];
-  /** Whether some step reaches a stored state at a different level. */
+  /** Whether some state was reached at two different depths, so that TLCGet("level") is ambiguous for it. */
   #hasTwoLevels = false;
 
   constructor(program: Program, usesView: boolean) {
@@ -145,7 +145,7 @@ export class OrderedGraph {
       made: Int32Array.from(made),
       by: Int32Array.from(by),
       instances: [],
-      // Give each vertex a distinct part, so that no memoized result is reused for another vertex.
+      // Pretend that each vertex has different contents, so that a result memoized for one is not reused for another.
       partAt: (vertex) => vertex,
       heed,
       ask: (test, before, after, onRead) => {

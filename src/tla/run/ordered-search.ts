@@ -38,7 +38,7 @@ export function searchInOrder(tla: TlaModel, options: OrderedOptions): OrderedRe
     Object.assign(run, { registers, mustExit, counterexample: [], now: Date.now() });
     return run.during(LIVE, () => new OrderedSearch(tla, options, isSymmetric).search());
   };
-  // If symmetry turns out to be invalid, the search restarts without it, and would repeat its prints and writes.
+  // If symmetry proves invalid, the search restarts without it. Do not risk that if prints or writes would repeat.
   const mayTry = options.symmetry === "trusted" || !useOf(searchedIn(tla.program), ["print", "write"], true);
   const isSymmetric =
     symmetry !== null && options.symmetry && !options.properties.some(({ decide }) => decide);
@@ -57,7 +57,6 @@ class OrderedSearch {
   readonly #tests: Readonly<
     Record<SafetyKind | "constraints" | "actionConstraints" | "possible", readonly Test[]>
   >;
-  /** The states found so far for the next level. */
   #found: Node[] = [];
   #hasReadOrder = false;
 
@@ -212,7 +211,7 @@ class OrderedSearch {
   #solve(solve: Solver, parent: Node | null, move: Move | null): boolean {
     const { program } = this.#tla;
     const add = (built: Frame): boolean => {
-      // Skip the second evaluation, without effects, that only locates an error.
+      // After an error, the action is evaluated again with effects off to locate the error. Add no states then.
       if (program.run.isLive)
         this.#add({ values: valuesIn(program, built), level: (parent?.level ?? 0) + 1, parent, move });
       return this.#isOver;
@@ -260,7 +259,7 @@ class OrderedSearch {
     if (isQueued && parent !== null && !this.#isOver) counts.queue++;
   }
 
-  /** Whether all `constraints` hold. Like TLC, it then evaluates the _POSSIBLE formulas of the same level. */
+  /** Whether all `constraints` hold. If they do, evaluates the _POSSIBLE formulas of the TLA+ `level`, as TLC does. */
   #allows(constraints: readonly Test[], frame: Frame, node: Node, level: number): boolean {
     const rejecting = constraints.find(
       (test) => this.#answer(test, frame, node, { question: "constraint" }) !== true,

@@ -1,4 +1,4 @@
-/** Counts how often each _POSSIBLE formula was true. As in TLC, a register holds the counts for postconditions. */
+/** Counts how often each _POSSIBLE formula was true. The counts are in a register, so postconditions can read them. */
 import type { Program } from "../program.ts";
 import { lookUp, put } from "../values/functions.ts";
 import { force } from "../values/lazy.ts";

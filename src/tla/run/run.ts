@@ -6,7 +6,6 @@
 import type { Counts } from "../../spec/model/ordered.ts";
 import type { Value } from "../values/value.ts";
 
-/** A snapshot of the statistics and registers. */
 export interface Moment {
   readonly counts: Counts;
   /** Immutable: a write replaces the whole map. */

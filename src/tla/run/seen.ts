@@ -30,7 +30,7 @@ export class Seen {
   readonly #nodes = new Map<string, Node>();
   readonly #numbers = new Map<string, number>();
   readonly #values: Value[] = [];
-  /** Maps the number of a value to the numbers of its renamings. */
+  /** Maps the id of a value to the ids of its images under each permutation of the symmetry. */
   readonly #renamed: (readonly number[])[] = [];
   readonly #renamings: readonly ((value: Value) => Value)[];
   readonly #viewOf: (node: Node) => readonly Value[];
@@ -41,7 +41,7 @@ export class Seen {
     isSymmetric: boolean,
   ) {
     this.#renamings = isSymmetric ? symmetry!.renamings() : [(value) => value];
-    // A VIEW that reads the level or a register can distinguish equal states, so it counts even without `usesView`.
+    // Even with `usesView` off, include a VIEW that reads the level or a register: it can tell equal states apart.
     const compiled = view && (usesView || factsOf(view.term).hasEffect) ? compiler.value(view.term) : null;
     this.#viewOf = (node) => [
       ...(usesView ? [] : node.values),
@@ -73,7 +73,7 @@ export class Seen {
   }
 }
 
-/** Splits a VIEW tuple into its length and items, which repeat far more often than the tuple. -1 marks a non-tuple. */
+/** Splits a VIEW tuple into its length and items, which are cheaper to intern. A non-tuple gets the length -1. */
 function partsOf(view: Value): readonly Value[] {
   return view instanceof Mapping && view.keys === null ? [view.values.length, ...view.values] : [-1, view];
 }

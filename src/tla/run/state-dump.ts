@@ -17,7 +17,7 @@ export class StateDump {
   readonly #tla: TlaModel;
   readonly #dot: Dump["dot"];
   readonly #write: Write;
-  /** The numbers of the states. A state outside the constraints is not stored, so its key is its text. */
+  /** Each state's number in the dump. A state outside the constraints has no stored Node, so its text is the key. */
   readonly #numbers = new Map<Node | string, number>();
   readonly #colours = new Map<string, number>();
   readonly #ranks: string[] = [];

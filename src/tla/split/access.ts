@@ -1,10 +1,10 @@
 /**
  * Reads and writes the variables of one engine state during one evaluation of a formula.
  *
- * An evaluation first assumes that no variable has a fallback value (layout.ts), so that a guard that fails at one part
- * depends only on that part. A non-null part proves the assumption for its variable. If the evaluation writes, or uses
- * a variable without reading any of its parts, it reads the fallback cell at the end. If the assumption was wrong, the
- * evaluation is repeated without it.
+ * The evaluation first assumes that no variable has a fallback value (layout.ts). This avoids reading the fallback
+ * cell, so a guard that fails on one part is cached under that part alone. Reading a non-null part proves the
+ * assumption for its variable. If the evaluation writes, or uses a variable without reading any of its parts, it checks
+ * the fallback cell at the end. If the assumption was wrong, the evaluation is repeated with the fallback values.
  */
 
 import { State, type StateView } from "../../spec/state/state.ts";
@@ -22,7 +22,7 @@ interface Reader {
   read(slot: number): unknown;
 }
 
-/** Returns a reader for a state. An unmodified state is read directly from its source, which is faster. */
+/** Returns a reader for a state. A state without pending writes is read directly from storage, which is faster. */
 export function readerOf(layout: Layout, state: StateView): Reader {
   if (state instanceof State && State.operationsOf(state).length === 0) {
     const source = State.sourceOfReturned(state);
@@ -53,7 +53,7 @@ export class Access implements Parts {
   declare readonly fallbacks: Fallbacks;
   /** The decoded values that were read so far, indexed by part. */
   declare readonly known: (Value | undefined)[];
-  /** The indexes of the variables that are assumed to have no fallback value. -1 stands for all variables. */
+  /** Indexes of the variables that are assumed, but not yet proven, to have no fallback value. -1 means all. */
   declare readonly supposed: number[];
 
   constructor(layout: Layout, state: Reader, isCareful: boolean) {
@@ -102,7 +102,6 @@ export class Access implements Parts {
     return value;
   }
 
-  /** Returns the step to a state in which the variables have these values. */
   stepTo(values: readonly (Assigned | undefined)[]): Step {
     const { splits, store } = this.layout;
     if (!this.supposed.includes(-1)) this.supposed.push(-1);
@@ -120,7 +119,8 @@ export class Access implements Parts {
         fallbacks[index] = store.encode(force(value));
       }
     }
-    // Under symmetry, keep redundant writes: the audit compares writes, and a renamed state may read other parts.
+    // Under symmetry, keep even the writes that change nothing. The audit compares the writes of a state and its
+    // permuted copy, and the two may have read different parts, so they would drop different writes.
     if (store.sets.length > 0) return { writes, fallbacks };
     return { writes: writes.filter((write) => this.known[write[0]] !== write[1]), fallbacks };
   }
@@ -146,7 +146,6 @@ export function assigned(
   return state;
 }
 
-/** Returns the state after a step. */
 export function taken(layout: Layout, from: State, { writes, fallbacks }: Step): State {
   if (fallbacks === null) return assigned(layout, from, writes);
   const emptied = layout.parts.flatMap(({ variable }, part) =>
@@ -155,7 +154,7 @@ export function taken(layout: Layout, from: State, { writes, fallbacks }: Step):
   return assigned(layout, from, [...writes, ...emptied]).set(layout.fallbacks!, fallbacksOf(fallbacks));
 }
 
-/** Evaluates a formula on a state, or on a step if `after` is given. `run` must not read after it has returned. */
+/** Calls `run` on the state `before`, or on the step to `after`. Nothing may use the Access after `run` returns. */
 export function accessing<T>(
   layout: Layout,
   before: StateView,
@@ -175,12 +174,12 @@ export function accessing<T>(
   }
 }
 
-/** For a step property, the search reports which slots are unchanged, and makes that part of the cache key. */
+/** Tells a step property whether a slot is unchanged. The search adds each answer to the property's cache key. */
 interface StepSource {
   isKept?(slot: number): boolean;
 }
 
-/** Returns the next state as changes to `first`, so that UNCHANGED reads nothing. Null if the changes are unknown. */
+/** Returns the next state as changes to the current one, so that UNCHANGED reads nothing. Null if they are unknown. */
 function changesFrom(first: Access, second: Access, after: StateView | null): Frame | null {
   const source = after instanceof State ? (State.sourceOfReturned(after) as StepSource) : {};
   const { splits, parts, fallbacks } = first.layout;

@@ -1,6 +1,6 @@
 /**
- * Assigns any value to a bucket, based on a few of its fields. Each bucket has a label: a function that holds its
- * members' values for those fields. The last bucket has no label and takes all remaining values.
+ * Assigns any value to a bucket, based on a few of its fields. Each bucket has a label, a record such as `[type |->
+ * "1b"]`, and takes the values whose fields match it. The last bucket has no label and takes the rest.
  */
 import { positionOf } from "../values/functions.ts";
 import { Mapping, type Value } from "../values/value.ts";
@@ -10,7 +10,7 @@ interface Branch {
   bucket: number;
 }
 
-/** Returns the value of a field, or undefined if it is absent. Keys of a different kind cause no error. */
+/** Returns the value of a field, or undefined if it is absent. Never throws, even if the keys have another type. */
 export function fieldOf(member: Mapping, field: Value): Value | undefined {
   return member.values[member.keys === null ? positionOf(member, field) : member.keys.indexOf(field)];
 }
@@ -19,7 +19,6 @@ export class Buckets {
   readonly fields: readonly Value[];
   /** One label for each bucket but the last. The values in a label are never sets or functions. */
   readonly labels: readonly Mapping[];
-  /** The numbers of all buckets, including the last. */
   readonly numbers: readonly number[];
   readonly #root: Branch = { next: new Map(), bucket: 0 };
 
@@ -36,7 +35,7 @@ export class Buckets {
     }
   }
 
-  /** Returns one value from each bucket. Renaming symmetric values only permutes this list. */
+  /** Returns one value from each bucket. Permuting symmetric model values yields the same list in another order. */
   get examples(): Value[] {
     return [...this.labels, false];
   }

@@ -5,7 +5,7 @@ import { Access, assigned, readerOf, taken } from "./access.ts";
 import type { Layout } from "./layout.ts";
 import { addWrites, type Write } from "./views.ts";
 
-/** Yields the initial states. Consecutive states mostly differ in their last variables, and share the other writes. */
+/** Yields the initial states. Each reuses the previous state's writes for the leading variables that are equal. */
 export function* initialStates(
   layout: Layout,
   blank: State,

@@ -1,10 +1,10 @@
 /**
- * Declares the parts of all variables in a Model. The symmetric values in a part's keys become its owners, so that the
- * engine permutes the part. Without symmetric values the first key is the owner, because the engine groups by owner.
+ * Declares the parts of all variables in a Model. Symmetric model values among a part's keys become its owner ids, so
+ * that symmetry reduction moves the part. Otherwise the first key is the owner, since the engine groups parts by owner.
  *
- * A value that does not have its variable's shape is a *fallback value*. All parts of the variable are then null, and
- * the whole value is stored in the fallback cell, which all split variables share. So every state has exactly one
- * encoding, whatever the shapes are.
+ * A value that does not fit its variable's shape (shape.ts) is a *fallback value*. All parts of the variable are then
+ * null, and the whole value is stored in the fallback cell, which all split variables share. So every state has exactly
+ * one encoding, whatever shapes were chosen.
  */
 import { List } from "immutable";
 import { placing } from "../../spec/call-site.ts";
@@ -28,7 +28,7 @@ export interface Part {
   readonly keys: readonly Value[];
 }
 
-/** The fallback values by variable index, with null for the other variables. Null if there is no fallback value. */
+/** The content of the fallback cell: each variable's fallback value or null, by index. Null if no variable has one. */
 export type Fallbacks = List<unknown> | null;
 
 export function fallbacksOf(values: readonly unknown[]): Fallbacks {
@@ -39,7 +39,6 @@ export class Layout {
   readonly store: Store;
   readonly parts: Part[] = [];
   readonly bySlot: ReadonlyMap<number, Part>;
-  /** How each variable is split, by variable index. */
   readonly splits: readonly Split[];
   /** The cell that holds the fallback values. Null if no variable is split. */
   readonly fallbacks: Cell<Fallbacks> | null;
@@ -62,7 +61,7 @@ export class Layout {
       : null;
   }
 
-  /** Declares the parts for the value at `keys`. `domain` is the domain of the first key, or null without keys. */
+  /** Declares the parts for the value at the path `keys`. `domain` is the variable's DOMAIN, or null at the top. */
   #split(variable: Variable, shape: Shape, keys: readonly Value[], domain: readonly Value[] | null): Split {
     if (shape.kind === "whole") return { kind: "whole", part: this.#part(variable, keys, null, domain) };
     if (shape.kind === "sorted")
@@ -86,7 +85,7 @@ export class Layout {
     domain: readonly Value[] | null,
   ): number {
     const path = [...keys, ...(label instanceof Mapping ? label.values : [])];
-    // The engine assigns a part to its last owner, so reverse the keys.
+    // The engine groups a part under its last owner id. Reverse the path, so that the outermost key comes last.
     const atoms = path.flatMap((key) => symmetricIn(key)!).reverse();
     const sets = atoms.map(({ orbit }) => this.store.sets[orbit]);
     const owners = atoms.map((atom) => this.store.idOf(atom));
@@ -124,7 +123,7 @@ export class Layout {
   }
 }
 
-/** Replaces each symmetric value in a key by the number of its set. */
+/** Replaces each symmetric model value in a key by a placeholder such as `#0`, which names only its symmetry set. */
 function anonymous(key: Value): Value {
   if (key instanceof Atom) return key.orbit < 0 ? key : new Atom(`#${key.orbit}`, true, 0);
   return key instanceof Mapping ? new Mapping(key.keys, key.values.map(anonymous)) : key;

@@ -1,6 +1,6 @@
 /**
  * Chooses how to split each variable into parts, based on its values in a sample of states. The choice only affects
- * speed, because layout.ts can store a value of any shape. A shape is invariant under renaming of symmetric values.
+ * speed, because layout.ts can store any value. Permuting symmetric model values must not change a shape.
  */
 
 import { codeOf } from "../values/code.ts";
@@ -36,7 +36,7 @@ export interface Usage {
 
 export const WHOLE: Shape = { kind: "whole" };
 
-/** The engine allows at most two owner ids for a part. */
+/** The engine indexes a state variable by at most two owner ids (`perPair`). */
 export const OWNERS_MAX = 2;
 
 /** Limits the parts of a variable, because each part costs time in every state. */
@@ -48,7 +48,7 @@ const FEW_VALUES = 10;
 /** A collection with fewer distinct members in the sample is not worth splitting. */
 const MEMBERS_MIN = 6;
 
-/** Returns the symmetric values in a key, in order; null if a renaming may change their order. */
+/** Returns the symmetric model values in a key, in order. Null if permuting them may reorder them, as in a set. */
 export function symmetricIn(key: Value): Atom[] | null {
   if (!hasSymmetric(key)) return [];
   if (key instanceof Atom) return [key];
@@ -58,12 +58,11 @@ export function symmetricIn(key: Value): Atom[] | null {
 }
 
 export class Shaper {
-  /** The domains of variables that are functions: their members are likely to be processes. */
+  /** The domains of the variables that are functions. Members of such a domain are likely to be processes. */
   readonly #domains: readonly (readonly Value[])[];
   readonly #symmetry: Symmetry | null;
   readonly #usage: Usage;
 
-  /** `samples` holds the sampled values of each variable. */
   constructor(samples: readonly (readonly Value[])[], symmetry: Symmetry | null, usage: Usage) {
     this.#symmetry = symmetry;
     this.#usage = usage;
@@ -90,7 +89,7 @@ export class Shaper {
     const needed = keys.map((key) => symmetricIn(key)?.length ?? Number.POSITIVE_INFINITY);
     if (keys.length > parts || needed.some((count) => count > owners)) return WHOLE;
     if (this.#symmetry?.preserves(new FiniteSet(keys)) === false) return WHOLE;
-    // Each field of a record gets its own shape. The values of other keys are alike, so they share a shape.
+    // Each field of a record gets its own shape. Entries under other keys, such as processes, share one shape.
     const groups = keys.map((key, at) => (isString(key) ? key : needed[at]));
     const shapes = new Map<unknown, Shape>();
     for (const group of new Set(groups)) {
@@ -117,7 +116,7 @@ export class Shaper {
     return labels.length < 2 ? WHOLE : { kind: "sorted", collection, buckets: new Buckets(fields, labels) };
   }
 
-  /** Returns the candidate fields for buckets, best first: tags, processes, and fields that quantifiers test. */
+  /** Returns the fields to bucket by, best first: tags such as `type`, processes, and fields that quantifiers test. */
   #candidates(members: readonly Mapping[]): Value[] {
     const fields = new Set(members.flatMap((one) => one.keys?.filter(isString) ?? keysOf(one)));
     const scored = [...fields].map((field) => {
@@ -141,7 +140,7 @@ export class Shaper {
       .map(({ field }) => field);
   }
 
-  /** Returns the labels of `members` and all their renamings. Stops adding renamings at PARTS_MAX labels. */
+  /** Returns the bucket labels of `members`, plus their images under symmetry until there are PARTS_MAX labels. */
   #labels(members: readonly Mapping[], fields: readonly Value[]): Mapping[] {
     const labels = new Map<string, Mapping>();
     for (const member of members) {

@@ -1,10 +1,10 @@
 /**
- * Converts values to and from the form that the engine stores. The engine needs a value's structure only to rename
- * symmetric model values. A value without them is stored as its code (values/code.ts), a string that is much faster to
- * encode. Numbers and booleans are stored unchanged.
+ * Converts values to and from the form that the engine stores. The engine needs a value's structure only to permute
+ * symmetric model values. Any value without them is stored as a compact string, its code (values/code.ts), which is
+ * much faster. Numbers and booleans are stored unchanged.
  *
- * A symmetric model value is stored as an id. A set that contains such values is a Set, and a function with such keys
- * is a Map. Any other function that contains them is a List: first its code with holes, then the values of the holes.
+ * A symmetric model value is stored as an id. A set that contains ids is a Set, and a function with ids in its keys is
+ * a Map. A function with ids only in its values is a List: its code with those values left out, then those values.
  */
 import { Map as ImmutableMap, Set as ImmutableSet, isList, isSet, List } from "immutable";
 import { type Id, type IdSet, indexOfId, isId, membersOf } from "../../spec/values/ids.ts";
@@ -14,7 +14,7 @@ import type { Names } from "../values/names.ts";
 import { setOf } from "../values/order.ts";
 import { Atom, FiniteSet, hasSymmetric, Mapping, type Value } from "../values/value.ts";
 
-/** The capacity, in characters, of each of the two generations of the cache of decoded values. */
+/** The capacity, in characters, of each generation (`#young` and `#old`) of the cache of decoded values. */
 const MEMOIZED_MAX = 2 ** 23;
 const ENTRY_SIZE = 32;
 
@@ -52,7 +52,7 @@ export class Store {
       return stored;
     }
     const text = codeOf(value);
-    // Reuse the string of the first equal value: the engine knows it, and finds it without comparing characters.
+    // Reuse the string object of an equal cached value, so that the engine's lookup need not compare characters.
     value.code = codeOf(this.#young.get(text) ?? this.#memoize(text, value));
     return value.code;
   }
@@ -94,7 +94,7 @@ export class Store {
         values.map((item) => (item === HOLE ? this.decode(stored.get(at++)) : item)),
       );
     }
-    // Use `every`, because the audit would count a loop as a read of the order. The items are sorted afterwards.
+    // Use `every`, because the symmetry audit treats iteration as order-dependent. The items are sorted afterwards.
     if (isSet(stored)) {
       const members: Value[] = [];
       stored.every((member) => members.push(this.decode(member)) > 0);

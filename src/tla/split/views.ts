@@ -23,11 +23,9 @@ interface Sorted {
   readonly kind: "sorted";
   readonly collection: Collection;
   readonly buckets: Buckets;
-  /** The part of each bucket. */
   readonly parts: readonly number[];
 }
 
-/** The parts of one state. */
 export interface Parts {
   read(part: number): Value;
 }
@@ -63,7 +61,7 @@ export function changedView(
     : undefined;
 }
 
-/** Adds the writes that turn `parts` into a value. Returns false if the value does not have the shape. */
+/** Appends the writes that store `value` in a variable's parts. Returns false if `value` does not fit `split`. */
 export function addWrites(split: Split, value: Result, parts: Parts | null, writes: Write[]): boolean {
   if (split.kind === "whole") return writes.push([split.part, force(value)]) > 0;
   if (split.kind === "keyed") {
@@ -126,7 +124,7 @@ interface Changed {
   item(at: number): Result;
 }
 
-/** Compares two proxies of the same parts by their changes. Returns null for proxies of different parts. */
+/** Whether two proxies are equal, comparing only their changes. Null unless both wrap the same stored value. */
 function equalChanges(a: Changed, b: Changed): boolean | null {
   if (a.split !== b.split || a.parts !== b.parts) return null;
   for (let at = 0; at < Math.max(a.changes.length, b.changes.length); at++)
@@ -217,7 +215,7 @@ class Contents {
     return this.changes[bucket] ?? this.parts.read(this.split.parts[bucket]);
   }
 
-  /** Changes the bucket to which a member belongs. */
+  /** Returns a copy in which `change` is applied to the bucket of `member`. */
   changed(member: Value, change: (content: Value) => Result): Contents {
     const bucket = this.split.buckets.of(member);
     return new Contents(

@@ -28,7 +28,7 @@ export interface ConfigConstant extends Name {
   readonly replacement: Name | null;
 }
 
-/** `[_]` in a configuration means the module that contains the definition. The Toolbox overrides definitions there. */
+/** `name <- [_] other` overrides `name` in whichever module defines it. Converted Toolbox models use this. */
 export const DEFINING_MODULE = "_";
 
 const SINGLE = ["SPECIFICATION", "INIT", "NEXT", "VIEW", "SYMMETRY", "ALIAS", "_PERIODIC"] as const;
@@ -46,7 +46,6 @@ export type Section = (typeof SINGLE)[number] | (typeof SEVERAL)[number];
 
 export interface Config {
   readonly constants: readonly ConfigConstant[];
-  /** The names that each section lists. */
   readonly names: Readonly<Record<Section, readonly Name[]>>;
   readonly checksDeadlock: boolean;
 }
@@ -130,7 +129,7 @@ function rightSide(cursor: Cursor, isReplaced: boolean): Omit<ConfigConstant, ke
   return { module, text: written(given), value: given, replacement: null };
 }
 
-/** Reads an item. If the item or the token after it is invalid, the error adds that expressions are not allowed. */
+/** Reads an item. On a syntax error in or right after it, adds the hint that a .cfg cannot contain expressions. */
 function withoutExpression<T>(cursor: Cursor, remedy: string, item: () => T): T {
   try {
     const read = item();
@@ -159,7 +158,7 @@ function value(cursor: Cursor): ConfigValue {
   const isNegative = cursor.peek(1).kind === "number" && cursor.take("-");
   const { kind, text } = cursor.peek();
   if (kind === "number" && Number(text) > INTEGER_MAX) throw cursor.unexpected(`at most ${INTEGER_MAX}`);
-  // A keyword counts as a model value, unless it begins a section. In that case the value is missing.
+  // A keyword such as VIEW may be a model value. But if it starts a new section, the user has omitted the value.
   const beginsSection =
     KEYWORDS.includes(text) &&
     cursor.peek(1).kind === "name" &&

@@ -1,9 +1,9 @@
-/** Finds the cause of a stack overflow. The parser reads a chain like `a + b + c` in a loop; later stages recurse. */
+/** Explains a stack overflow during loading. A long chain `a + b + ...` parses in a loop, but later stages recurse. */
 import { type Place, type TlaError, unsupported } from "../errors.ts";
 import type { SourceText } from "./lexer.ts";
 import { parseModule } from "./parser.ts";
 
-/** A syntax tree up to this depth cannot overflow the stack by itself. */
+/** If no syntax tree is deeper than this, nested definitions are blamed for the overflow instead. */
 const HARMLESS_MAX = 500;
 
 /** Returns the error for a specification that overflowed the stack while it was loaded. */

@@ -1,6 +1,6 @@
 /**
- * Parses expressions by precedence. An item of a bulleted `/\` or `\/` list ends before the first token that is not to
- * the right of its bullet.
+ * Parses expressions by operator precedence. In a bulleted `/\` or `\/` list, an item continues as long as its tokens
+ * stand to the right of its bullet.
  */
 import { type Place, TlaError } from "../errors.ts";
 import type { Binder, Operator } from "../terms/term.ts";
@@ -75,7 +75,7 @@ export class Expressions {
     return isTuple ? [{ names, isTuple, set }] : names.map((name) => ({ names: [name], isTuple, set }));
   }
 
-  /** Returns the next symbol, or "" if the token is not to the right of the innermost bullet. */
+  /** Returns the next symbol, or "" if that token ends the current list item by being at or left of its bullet. */
   #following(): string {
     return this.#in.peek().indent > this.#margin ? this.#in.symbol() : "";
   }
@@ -269,7 +269,7 @@ export class Expressions {
     return form("tuple", items, opening.place);
   }
 
-  /** Reads a subscript. After WF_ or SF_ (`isOfFairness`), the last pair of parentheses holds the action. */
+  /** Reads the subscript `v` of `[A]_v` or `WF_v(A)`. After WF_ or SF_, `(A)` is not read as arguments of `v`. */
   #subscript(isOfFairness = false): Expression {
     const { kind, place } = this.#in.peek();
     if (kind !== "name" || !isOfFairness) return this.#primary();

@@ -1,4 +1,4 @@
-/** Turns the text of a module or a configuration into tokens. Drops comments, and so PlusCal too. */
+/** Turns the text of a module or a configuration into tokens. Drops comments, including any PlusCal code in them. */
 import { type Place, TlaError } from "../errors.ts";
 import { KEYWORDS, SPELLINGS } from "./symbols.ts";
 
@@ -14,10 +14,9 @@ export interface Token {
   readonly kind: "name" | "symbol" | "number" | "decimal" | "string" | "step" | "end";
   /** The canonical spelling of a symbol, the content of a string, or the decimal digits of a number. */
   readonly text: string;
-  /** The source text of the token. */
   readonly written: string;
   readonly place: Place;
-  /** The column that aligns bulleted `/\` and `\/` lists. A tab advances to the next multiple of eight. */
+  /** The token's column for aligning bulleted `/\` and `\/` lists. A tab advances to the next multiple of eight. */
   readonly indent: number;
   /** Whether the token may begin an item of a bulleted list. `\land` and `\lor` may not. */
   readonly isBullet: boolean;

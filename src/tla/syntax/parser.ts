@@ -25,7 +25,6 @@ export function parseExpression(source: SourceText): Expression {
 
 class Parser {
   readonly imports: Name[] = [];
-  /** The names of the submodules. */
   readonly inner = new Set<string>();
   readonly #in: Cursor;
   readonly #read: Expressions;
@@ -165,7 +164,7 @@ class Parser {
     return { kind: "unsupported", construct: "ASSUME ... PROVE as a formula", place: opening.place };
   }
 
-  /** Skips a proof. Every list of steps ends with QED and its proof, so the proof ends if no step follows them. */
+  /** Skips a proof. A list of steps always ends with QED, so skip to each QED until no further step follows. */
   #skipProof(): void {
     for (;;) {
       if (this.#in.peek().kind === "step") this.#skipTo("QED");

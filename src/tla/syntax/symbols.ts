@@ -60,7 +60,6 @@ const SYNONYMS = String.raw`~ \lnot \neg ¬; [] □; <> ◇; /\ \land ∧; \/ \l
   \sqsupset ⊐; \sqsupseteq ⊒; \star ⋆; \subset ⊂; \subseteq ⊆; \supset ⊃; \supseteq ⊇; ${"\\uplus"} ⊎; || ‖; \wr ≀; ^+ ⁺;
   == ≜; <- ← ⟵; -> → ⟶; |-> ↦ ⟼; << ⟨; >> ⟩; >>_ ⟩_; :: ∷; \A \forall ∀; \E \exists ∃; \AA ∀∀; \EE ∃∃`;
 
-/** Maps every spelling of a symbol to its canonical spelling. */
 export const SPELLINGS: ReadonlyMap<string, string> = new Map(
   [...INFIX.keys(), ...PREFIX.keys(), ...POSTFIX, ...PUNCTUATION.split(" "), ...SYNONYMS.split(";")].flatMap(
     (entry) => {

@@ -1,9 +1,8 @@
 /** Finds the strongly connected components of subgraphs, by an iterative version of Tarjan's algorithm. */
 
-/** A predicate on an outgoing edge of `node`. */
 export type EdgeTest = (node: number, edge: number) => boolean;
 
-/** The index of a node that is outside the subgraph, or whose component is complete. */
+/** Marks a node in `#index` that is outside the subgraph, or whose component is already complete. */
 const DONE = 2 ** 31 - 1;
 
 export class Components {
@@ -22,8 +21,8 @@ export class Components {
   }
 
   /**
-   * Yields the components of the subgraph of `nodes` and the edges that pass the test. Each component is sorted. The
-   * caller may call this again on a component while iterating.
+   * Yields the components of the subgraph formed by `nodes` and the edges that `passes` accepts. The nodes of each
+   * component are sorted. The method is reentrant: the caller may split a component further while iterating.
    */
   *of(nodes: Int32Array, passes: EdgeTest): Generator<Int32Array> {
     const { members, ends } = this.#split(nodes, passes);

@@ -3,8 +3,8 @@
  * cell, and a state constraint on that cell excludes the successor. So, as in TLC, the successor is generated and
  * checked, and its predecessor is not a deadlock.
  *
- * TLC evaluates the state constraints in order, then the action constraints, and stops at the first false one. So a
- * later constraint may have no value in that state.
+ * TLC evaluates the state constraints in order, then the action constraints, and stops at the first false one. So an
+ * error in a constraint is ignored if an earlier constraint is false.
  */
 import { placing } from "../../spec/call-site.ts";
 import type { PredicateDefinition } from "../../spec/model/definitions.ts";
@@ -29,7 +29,7 @@ export function completeConstraints(tla: TlaModel): void {
     placing(place, () => model.constraint(name, (state) => state.get(rejectedBy) !== at));
     return tla.stepPredicate(term);
   });
-  // Every step sets the cell, because an interactive walk can continue after a rejected step.
+  // Even an accepted step writes the cell, to clear it: an interactive walk can continue after a rejected step.
   const judged = (state: State, next: State): State =>
     next.set(
       rejectedBy,
@@ -42,7 +42,7 @@ export function completeConstraints(tla: TlaModel): void {
     };
 }
 
-/** Returns the result of `test`. If it throws in a state that an earlier constraint excludes, returns true instead. */
+/** Returns the result of `test`. If `test` throws in a state that an `earlier` constraint excludes, returns true. */
 function behind(earlier: readonly PredicateDefinition[], state: StateView, test: () => boolean): boolean {
   try {
     return test();

@@ -20,7 +20,7 @@ export interface Assumed {
 export interface Claim {
   readonly formula: Formula;
   readonly place: Place;
-  /** A sentence that says which conjunct this is. Empty if the property has only one. */
+  /** A sentence that names this conjunct of the property. Empty if the property has only one conjunct. */
   readonly message: string;
 }
 
@@ -38,7 +38,8 @@ export function decider({ fairness, others }: Assumed, claims: readonly Claim[])
       best = { ...lasso, message, fair: run.whyFair(fairness) };
     }
     if (best !== null) return best;
-    // A fair behaviour exists if all fair actions belong to Next and no constraint blocks a step: take them in turns.
+    // "holds" is vacuous unless some fair behaviour exists. One must exist if all fair actions belong to Next and no
+    // constraint blocks a step, because a behaviour can then take those actions in turn.
     const hasFairRun =
       others.length === 0 &&
       fairness.every(({ enabled }) => enabled.shortcut !== undefined) &&

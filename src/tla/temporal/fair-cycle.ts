@@ -1,9 +1,9 @@
 /**
  * Finds a behaviour of a graph that satisfies a formula: a lasso in the product of the graph and the formula's tableau.
  *
- * Every cycle lies in one strongly connected component. The cycle through all edges of a component satisfies every
- * []<>p that any of its cycles does. If that cycle violates a required <>[]p, the edges without p are removed and the
- * remaining components are searched. If the <>[]p is one of several disjuncts, the other disjuncts are tried too.
+ * Every cycle lies in one strongly connected component. If any cycle of a component satisfies []<>p, so does the cycle
+ * through all its edges. If that full cycle violates a required <>[]p, the search removes the edges where p is false
+ * and recurses into the smaller components. If the <>[]p is only one disjunct, the other disjuncts are tried too.
  */
 
 import { IntList } from "../../spec/int-list.ts";
@@ -28,10 +28,10 @@ interface Region {
 }
 
 /**
- * The requirements of an acceptance condition on a component, or null if no cycle in the component can satisfy it.
- * - `visits`: the formulas []<>p that the cycle must satisfy
- * - `forced`: the formulas <>[]p that are required but false on the whole component
- * - `choice`: a false <>[]p that may satisfy the condition on a smaller component; null if the condition already holds
+ * What a cycle in a component must do to satisfy an acceptance condition. Null if no cycle there can satisfy it.
+ * `visits` lists the formulas []<>p that the cycle must satisfy. `forced` lists the required formulas <>[]p that some
+ * edge of the component violates. `choice` is one violated <>[]p to try next on a smaller component, or null if the
+ * condition already holds.
  */
 type Need = {
   readonly visits: readonly Formula[];
@@ -47,7 +47,10 @@ class CycleSearch {
   readonly #tableau: Tableau;
   readonly #product: Product;
   readonly #components: Components;
-  /** Indexed by tableau state. A behaviour never drops a condition, so all nodes of a component have the same ones. */
+  /**
+   * The acceptance conditions of each tableau state. A move never drops such a condition, so all nodes of one component
+   * have the same conditions.
+   */
   readonly #acceptanceConditions: readonly {
     readonly condition: Formula;
     readonly obligations: readonly EdgeTest[];
@@ -90,7 +93,7 @@ class CycleSearch {
     return { start: state[node], steps: before.concat(loop.filter(isChange)), loopTo: before.length };
   }
 
-  /** Checks each component of a region. `givenUp` lists the formulas <>[]p whose cycles were already searched. */
+  /** Checks each component of a region. `givenUp` lists the formulas <>[]p that were already tried there. */
   #split({ nodes, passes }: Region, givenUp: readonly Formula[]): void {
     for (const component of this.#components.of(nodes, passes))
       this.#judge({ nodes: component, passes }, givenUp);
@@ -162,7 +165,7 @@ class CycleSearch {
     return false;
   }
 
-  /** Returns the edges of a cycle through the first node, built by repeatedly going to the nearest unmet goal. */
+  /** Returns a cycle through the region's first node that has an edge for each goal, visiting the nearest goal next. */
   #loop({ nodes, passes }: Region, goals: readonly EdgeTest[]): number[] {
     const { to } = this.#product;
     this.#mark(nodes);

@@ -1,19 +1,19 @@
 /**
- * Temporal formulas in negation normal form. A formula is evaluated on a sequence of steps. An atom refers to the first
- * step or to the state before it. Every step atom has the form <<A>>_v, so it is false of a stuttering step.
+ * Temporal formulas in negation normal form. A formula is evaluated on a sequence of steps. An atom is a predicate on
+ * the first step or on the first state. A step atom has the form <<A>>_v, so it is false for a stuttering step.
  */
 import type { StateGraph, StepTest } from "../../spec/model/formulas.ts";
 
 export interface Atom {
   readonly isStep: boolean;
   readonly test: StepTest;
-  /** Set for <<A>>_v and ENABLED <<A>>_v if A consists of actions of Next. The graph's edges then decide the atom. */
+  /** Set for <<A>>_v or its ENABLED if A is made of actions of Next. The graph's edges then give the atom's value. */
   readonly shortcut?: Shortcut;
 }
 
 export interface Shortcut {
   readonly isOfAction: (instance: StateGraph["instances"][number]) => boolean;
-  /** The slots of v if v is a tuple of variables; otherwise an atom that is true if v changes. */
+  /** How to detect a change of the subscript v: its slots if v is a tuple of variables, else an atom for v' # v. */
   readonly changes: readonly number[] | Atom;
 }
 
@@ -24,7 +24,6 @@ export type Formula =
   | { readonly op: "always"; readonly body: Formula }
   | { readonly op: "eventually"; readonly body: Formula };
 
-/** WF or SF of an action. */
 export interface Fairness {
   readonly name: string;
   readonly strength: "weak" | "strong";
@@ -94,7 +93,6 @@ export function isLimit(formula: Formula): boolean {
   );
 }
 
-/** Returns the p of []<>p or <>[]p. */
 export function coreOf(formula: Formula): Formula {
   return "body" in formula ? coreOf(formula.body) : formula;
 }

@@ -8,13 +8,13 @@ import type { Atom, Formula, Shortcut } from "./formula.ts";
 /** A predicate on a step and the state in which the step begins. */
 export type Truth = (state: number, step: number) => boolean;
 
-/** A decision tree. `read` is 2 * slot for the state before the step, and 2 * slot + 1 for the state after it. */
+/** A decision tree of memoized results. `read` is 2 * slot, plus 1 if the slot is read in the state after the step. */
 type Tree = boolean | { readonly read: number; readonly next: Map<number, Tree> };
 
 /** Limits the total number of nodes in all decision trees. */
 const NODES_MAX = 400_000;
 
-/** How many true and how many false results of a shortcut are cross-checked against the atom's definition. */
+/** A shortcut's first few true results, and first few false ones, are cross-checked by evaluating the atom itself. */
 const COMPARED = 4;
 
 export class Labelling {
@@ -66,7 +66,7 @@ export class Labelling {
     };
   }
 
-  /** Evaluates an atom from the graph's edges. Any step counts as an A step if A can produce the same successor. */
+  /** Evaluates an atom about action A from the graph's edges. A step is an A step if an A edge has the same target. */
   #bySteps({ isStep, test }: Atom, { isOfAction, changes }: Shortcut): Truth {
     const { first, made, by, instances, partAt, ask } = this.#graph;
     const isOwn = instances.map(isOfAction);

@@ -1,7 +1,7 @@
 /**
- * The product of a state graph and a tableau. A node pairs a graph state with a tableau state. An edge pairs a step
- * with a move whose guard the step satisfies. Nodes are numbered by their distance from the initial nodes, not counting
- * stuttering steps.
+ * The product of a state graph and a tableau. A node pairs a graph state with a tableau state. An edge pairs a graph
+ * step with a tableau transition (a "move") whose guard the step satisfies. Nodes are numbered by their distance from
+ * the initial nodes, not counting stuttering steps.
  */
 
 import { IntList } from "../../spec/int-list.ts";
@@ -16,7 +16,10 @@ export interface Product {
   /** Indexed by node: the node and the step by which it was first reached; -1 for an initial node. */
   readonly parent: Int32Array;
   readonly reachedBy: Int32Array;
-  /** Node n has the edges `first[n]` to `first[n + 1] - 1`. A node with a transient tableau state has none. */
+  /**
+   * Node n has the edges `first[n]` to `first[n + 1] - 1`. A node whose tableau state cannot be on an accepted cycle
+   * (`Tableau.isPassing`) gets no edges.
+   */
   readonly first: Int32Array;
   /** Indexed by edge: its target node, graph step and tableau move. */
   readonly to: Int32Array;

@@ -22,7 +22,7 @@ import { safetyOf, safetyTest, stepTest } from "./safety.ts";
 import { hasEventually, Implications } from "./trivial.ts";
 import { unchangedFirst } from "./unchanged-first.ts";
 
-/** A temporary name for each part of a property, because a Model refuses duplicate names. */
+/** The temporary name under which each conjunct of a property is declared, because a Model refuses duplicate names. */
 const UNNAMED = "#part";
 
 /** Declares all properties. Returns a warning for each property that holds regardless of the actions. */
@@ -71,7 +71,7 @@ class Declaring {
       const test = stepTest(tla, safetyTest(property.term, "steps", unchangedFirst)!, steps);
       this.#add(property, {}, () => tla.model.stepProperty(UNNAMED, test));
     }
-    // List the property even if it checks nothing, because of a false constant condition or an empty set.
+    // A property may have nothing to check, such as `\A x \in {} : P`. Declare it anyway, so that the report lists it.
     if (others.length === 0 && (initial ?? states ?? steps) === null) this.#add(property, {});
     if (others.length === 0) return;
     const claims = others.map(({ term, given }) => ({
@@ -106,7 +106,7 @@ class Declaring {
       });
   }
 
-  /** Wraps `decide` to warn of missing fairness only if a counterexample stutters, as some properties need none. */
+  /** Wraps `decide` to warn that fairness is missing if the counterexample ends by stuttering forever. */
   #warningOfStuttering({ name, place }: Named, decide: Decide): Decide {
     const { slips, program } = this.#tla;
     const cause =
@@ -157,7 +157,7 @@ class Declaring {
   }
 }
 
-/** Refuses a random formula. It would draw new values, and so would not recognize the steps that the search took. */
+/** Refuses a formula with random draws. It would draw other values than the search did, and misjudge its steps. */
 function expectNoDraw(term: Term): void {
   if (!factsOf(term).draws) return;
   const { definition, place } = drawsIn([term])[0];

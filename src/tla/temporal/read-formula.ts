@@ -28,7 +28,6 @@ import { TermNumbers } from "./term-numbers.ts";
 export class FormulaReader {
   readonly #tla: TlaModel;
   #subactions: Subactions | null = null;
-  /** The term that an atom stands for. */
   readonly #meanings = new Map<Atom["test"], Term>();
   readonly #numbers = new TermNumbers();
 
@@ -106,7 +105,6 @@ export class FormulaReader {
     return connect(...args.map((one) => this.formulaOf(one)));
   }
 
-  /** Returns null unless the term is WF or SF. */
   fairnessOf({ term, given }: Case): Fairness | null {
     if (!isOperation(term, "WF") && !isOperation(term, "SF")) return null;
     const { place, operator } = term;
@@ -115,7 +113,7 @@ export class FormulaReader {
     const { shortcut } = taken;
     const enabling = enablingOf(term);
     const enabled = this.#stateAtom(enabling);
-    // Within an instance, ENABLED chooses next values for the variables of that module.
+    // In an instance, ENABLED ranges over the instance's own variables, so the spec's graph cannot decide it.
     const isOfSpec = (term.own?.length ?? 0) === 0 && sharingIn(enabling) === null;
     return {
       name:
@@ -149,7 +147,6 @@ export class FormulaReader {
     return this.#numbers.of(this.#meanings.get(test)!);
   }
 
-  /** Returns the atom for <<action>>_subscript. */
   #stepAtom(action: Term, subscript: Term): Atom {
     const { place } = action;
     const change = operation("~", [operation("UNCHANGED", [subscript], place)], place);

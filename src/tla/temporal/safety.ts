@@ -19,9 +19,9 @@ export function safetyOf(term: Term): { readonly kind: SafetyKind; readonly test
 }
 
 /**
- * Returns one predicate for all conjuncts of a kind, or null if there are none. It descends like
- * FormulaReader.conjunctsOf, but keeps the quantifiers, because under symmetry a predicate must not name a member of
- * their sets.
+ * Returns one predicate for all conjuncts of a property that are of the given `kind`, or null if there are none. Unlike
+ * FormulaReader.conjunctsOf, this does not expand `\A`: the expanded predicate would name individual model values,
+ * which breaks symmetry.
  */
 export function safetyTest(whole: Term, kind: SafetyKind, rewrite = (test: Term) => test): Term | null {
   const term = levelOf(whole) === LEVEL.temporal ? unfolded(whole) : whole;
@@ -43,8 +43,8 @@ export function safetyTest(whole: Term, kind: SafetyKind, rewrite = (test: Term)
 }
 
 /**
- * Compiles a step predicate from two equivalent forms. If `quick` has no value, evaluates `written`, which is in TLC's
- * order. This can happen when the values of the subscript before and after a step are incomparable.
+ * Compiles a step predicate from two equivalent forms: `quick` is reordered for speed, `written` is in TLC's order. If
+ * `quick` throws, as it may when the subscript's old and new values are incomparable, `written` decides.
  */
 export function stepTest(tla: TlaModel, quick: Term, written: Term): StepTest {
   const first = tla.stepPredicate(quick);

@@ -11,7 +11,7 @@ import { TermNumbers } from "./term-numbers.ts";
 export class Subactions {
   readonly #tla: TlaModel;
   readonly #numbers = new TermNumbers();
-  /** Maps the number of a term to the key of the action instance that has this term. */
+  /** Maps the term of each action instance, by its id in `#numbers`, to the instance's key, such as `Send(n1)`. */
   readonly #steps = new Map<number, string>();
 
   constructor(tla: TlaModel) {
@@ -23,7 +23,7 @@ export class Subactions {
       }
   }
 
-  /** Returns a predicate for the instances of Next that make up `action`, or null if `action` has other steps. */
+  /** Returns a test for the instances of Next whose disjunction is `action`. Null if there are no such instances. */
   instancesOf(action: Term): Shortcut["isOfAction"] | null {
     const keys = new Set<string>();
     if (!this.#collect(action, keys)) return null;

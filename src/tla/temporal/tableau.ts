@@ -1,11 +1,10 @@
 /**
  * The tableau of a formula: an automaton whose states are the formulas that the rest of a behaviour must satisfy. It is
- * built on demand. Formulas made of []<> and <>[], such as fairness, are not decomposed. They remain acceptance
- * conditions, which fair-cycle.ts checks on cycles. So the automaton does not grow with the number of fair actions.
+ * built on demand. Formulas made of []<> and <>[], such as fairness, are not expanded into states. Instead,
+ * fair-cycle.ts checks them on cycles, so the automaton does not grow with the number of fair actions.
  */
 import { and, type Formula, isLimit, isNow } from "./formula.ts";
 
-/** Limits the total number of moves in a tableau. */
 const MOVES_MAX = 100_000;
 
 export class TooLarge extends Error {}
@@ -16,11 +15,11 @@ export interface Move {
   /** Whether the guard depends only on the state before the step. */
   readonly isOfState: boolean;
   readonly to: number;
-  /** The obligations <>F that this move defers. An accepted behaviour must not defer one forever. */
+  /** The obligations <>F that this move defers to a later step. An accepted behaviour must not defer any forever. */
   readonly postponed: readonly Formula[];
 }
 
-/** One branch in the expansion of a tableau state: a partly decomposed choice of how to satisfy its formulas. */
+/** One way to satisfy the formulas of a tableau state, while those formulas are still being decomposed. */
 interface Branch {
   readonly open: Formula[];
   readonly seen: Set<Formula>;
@@ -58,7 +57,7 @@ export class Tableau {
     this.#stateOf(formula.op === "and" ? formula.of : [formula]);
   }
 
-  /** Whether a state is transient: it has an obligation that cannot recur, so accepted behaviours leave it forever. */
+  /** Whether no accepted cycle can include this state, because it has a pending <>F that is never required again. */
   isPassing(state: number): boolean {
     return this.acceptanceConditions[state].some(
       (condition) => isObligation(condition) && !this.#recurring.has(condition),

@@ -1,4 +1,4 @@
-/** Numbers terms so that copies made by substitution share a number. Terms with equal numbers are equivalent. */
+/** Gives terms ids, so that copies made by substitution share an id. Terms with the same id are equivalent. */
 import { childrenOf, type Definition, type Local, localsOf, type Term } from "../terms/term.ts";
 import { textOf } from "../values/text.ts";
 
@@ -59,7 +59,7 @@ export class TermNumbers {
     }
   }
 
-  /** Numbers a definition by its body. A recursive operator is equal only to itself. */
+  /** Returns the id of a definition, based on its body. A recursive definition gets an id that no other shares. */
   #ofDefinition(definition: Definition): number {
     if (!this.#known.has(definition)) {
       this.#known.set(definition, this.#numberOf(definition));

@@ -33,7 +33,6 @@ export class Implications {
   }
 }
 
-/** Whether a formula contains <>. */
 export function hasEventually(formula: Formula): boolean {
   if ("of" in formula) return formula.of.some(hasEventually);
   return formula.op === "eventually" || (formula.op === "always" && hasEventually(formula.body));

@@ -1,17 +1,17 @@
 /**
- * Rewrites a step predicate so that it reads fewer parts. The search knows which variables a step changes, so UNCHANGED
- * of a variable is the cheapest test. Tested first, it rules out most disjuncts of a refined action before their guards
- * read anything.
+ * Rewrites a step predicate so that it reads less of the state. The search already knows which variables a step
+ * changes, so `UNCHANGED x` costs no read. Moving such tests to the front rules out most disjuncts of a refined action
+ * before their guards read anything.
  */
 import { opened } from "../model/split.ts";
 import { LEVEL, levelOf } from "../terms/level.ts";
 import { unfolded } from "../terms/substitute.ts";
 import { childrenOf, isOperation, operation, type Term, termsIn } from "../terms/term.ts";
 
-/** The most subterms rewritten in one formula. Expanding its definitions can give exponentially many. */
+/** Limits the subterms rewritten in one formula, because expanding definitions can produce exponentially many. */
 const VISITS_MAX = 1000;
 
-/** Returns a formula equivalent to `[A]_v`. Skips a formula with an Assert, as TLC reports each Assert it reaches. */
+/** Reorders `[A]_v` for speed, unless it contains an Assert: reordering could skip an Assert that TLC reaches. */
 export function unchangedFirst(step: Term): Term {
   if (termsIn(step).some((one) => one.kind === "native" && one.native.name === "Assert")) return step;
   let visits = 0;
@@ -51,7 +51,7 @@ function keepsVariable(term: Term): boolean {
   return isOperation(term, "UNCHANGED") && unfolded(term.args[0]).kind === "variable";
 }
 
-/** Rewrites `UNCHANGED e` to first test the variables of e. If they are unchanged, so is e. */
+/** Rewrites `UNCHANGED e` to test the variables in e first, so that e is evaluated only if one of them changed. */
 function byVariables(kept: Term): Term {
   const uses = new Map(
     termsIn(kept).flatMap((one) => (one.kind === "variable" ? [[one.variable, one]] : [])),

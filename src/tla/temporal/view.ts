@@ -1,6 +1,6 @@
 /**
- * VIEW. TLC continues from the first state that it finds for each view, and drops the others. That loses nothing if the
- * view only hides variables on which nothing else depends. This file checks that condition on the spec's text.
+ * Implements VIEW. Among states with equal views, TLC explores only the first that it finds. That is sound if the view
+ * hides only variables on which nothing else depends. This file checks that condition on the spec's text.
  */
 import type { View } from "../../spec/model/front-end.ts";
 import type { TlaModel } from "../model/tla-model.ts";
@@ -12,7 +12,7 @@ import { textOf } from "../values/text.ts";
 import { variablesOf } from "./closed.ts";
 import { slotsOf } from "./slots.ts";
 
-/** Returns the variables that the view hides, or null unless there is a view and it is a tuple of variables. */
+/** Returns the variables that the VIEW omits. Returns null if there is no VIEW, or it is not a tuple of variables. */
 export function hiddenVariables({ view, variables }: Program): Variable[] | null {
   const shown = view && variablesOf(view.term);
   return shown && variables.filter((variable) => !shown.includes(variable));
@@ -23,7 +23,7 @@ export function viewOf(tla: TlaModel): View | null {
   const { view } = tla.program;
   const hidden = hiddenVariables(tla.program);
   if (view === null || hidden?.length === 0) return null;
-  // A tuple with every variable hides nothing, but an item such as TLCGet("level") may distinguish more states.
+  // A VIEW that lists every variable merges no states. It still matters if it has an item such as TLCGet("level").
   const shown = itemsOf(view.term).flatMap((item) => variablesOf(item) ?? []);
   const showsAll = tla.program.variables.every((variable) => shown.includes(variable));
   if (showsAll && !factsOf(view.term).hasEffect) return null;
@@ -87,7 +87,7 @@ function assignedBy(action: Term, hidden: readonly Variable[], reads: Variable[]
   switch (operator) {
     case "and": {
       const assigned = args.flatMap((one) => [...new Set(within(one))]);
-      // A second equation for a variable is a test, so it reads the variable.
+      // If two conjuncts both assign a variable, the second one really compares it, which counts as a read.
       reads.push(...assigned.filter((variable, at) => assigned.indexOf(variable) !== at));
       return assigned;
     }
@@ -105,7 +105,7 @@ function assignedBy(action: Term, hidden: readonly Variable[], reads: Variable[]
       const asserts = termsIn(args[1]).some(
         (one) => one.kind === "native" && one.native.name.startsWith("Assert"),
       );
-      // The right side can disable the action if it is an empty set, or stop the check if it has an Assert.
+      // The right side counts as a read if it can disable the action (`\in` an empty set) or fail an Assert.
       if (operator === "\\in" || asserts) read(args[1]);
       return [target];
     }

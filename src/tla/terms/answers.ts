@@ -38,7 +38,7 @@ export class Answers {
     if (!isOperation(term, "apply") || stringIn(this.#argsOf(term.args[0], "TLCGet")?.[0]) !== "config")
       return null;
     const field = stringIn(term.args[1]);
-    // Report one worker: any number of our workers give the same result as one, including a shortest trace.
+    // Always answer 1, because dscheck gives the same result, with a shortest trace, for any number of workers.
     if (field === "worker") return literal(1, place);
     if (field !== "mode") return null;
     this.modeAskedAt ??= place;
@@ -51,8 +51,8 @@ export class Answers {
     if (key === undefined) return null;
     const name = stringIn(key);
     const isRegister = name === null || name.startsWith("s:");
-    // The IF hides the native term. A definition with a native body would be mistaken for a library operator, which
-    // passes its own parameters through.
+    // Wrap the native term in `IF TRUE`. Otherwise a definition with this term as its body would be mistaken for a
+    // library operator, and would be called with its own arguments instead of `args`.
     const call = (native: Native, ...args: Term[]): Term =>
       operation(
         "if",
@@ -93,11 +93,11 @@ export class Answers {
     return literal(part, whole.place);
   }
 
-  /** Returns the arguments if `term` calls the unsupported library operator `name`; else null. */
+  /** Returns the arguments if `term` calls the library operator `name` and the spec does not replace it; else null. */
   #argsOf(term: Term, name: keyof typeof ARITIES): readonly Term[] | null {
     if (term.kind !== "call" || this.#replaced.includes(name)) return null;
     const { body } = term.definition;
-    // A constant that has no value yet is also "unsupported", but its remedy is empty.
+    // Test the remedy too, because a user's constant of this name is also "unsupported" until it gets its value.
     const isRefused = body.kind === "unsupported" && body.construct === name && body.remedy !== "";
     return isRefused ? term.args.slice(term.args.length - ARITIES[name]) : null;
   }

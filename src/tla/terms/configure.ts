@@ -25,7 +25,7 @@ export function configure(modules: Modules, constants: readonly ConfigConstant[]
     const scope = module === null || isAtSource ? modules.root : modules.scopes.get(module.name);
     if (scope === undefined)
       throw misconfigured(module!.place, `the specification has no module ${module!.name}`);
-    // TLC ignores a value for an unknown name, and published models contain such lines.
+    // Ignore a value for an unknown name, as TLC does, because published configurations contain such lines.
     if (value !== null && !isAtSource && scope.find(name.split("!")[0]) === undefined) continue;
     const { definition, origin } = definitionNamed(scope, constant);
     const arity = definition.parameters.length;
@@ -67,8 +67,8 @@ function withAliases(modules: Modules, one: Definition): Definition[] {
 }
 
 /**
- * Returns the definitions that `name <- [_] replacement` replaces. A definition that comes from an INSTANCE is replaced
- * in its own module. Any other definition is replaced as by `name <- replacement`.
+ * Returns the definitions that `name <- [_] replacement` replaces. If `name` comes from an INSTANCE, it is replaced
+ * inside the instantiated module. Otherwise `[_]` makes no difference.
  */
 function replacedAtSource(modules: Modules, definition: Definition, isOfInstance: boolean): Definition[] {
   const [original] = [...modules.aliases].find(([, aliases]) => aliases.includes(definition)) ?? [];
@@ -95,7 +95,6 @@ function refuseUsers(modules: Modules, replaced: string): void {
   }
 }
 
-/** Finds `Name` or `M!Name`. */
 function definitionNamed(scope: Scope, { name, place }: Name): DefinitionMeaning {
   const [first, ...others] = /\w!/.test(name) ? name.split("!") : [name];
   const meaning = scope.get({ name: first, place });

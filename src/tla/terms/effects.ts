@@ -6,7 +6,10 @@ import { childrenOf, type Term, termsIn } from "./term.ts";
 
 export type Use = OfRun["order"];
 
-/** Returns the first use of an operator with one of `effects`, or null. `isRepeated` skips constants, computed once. */
+/**
+ * Returns the first use of an operator that has one of `effects`, or null. With `isRepeated`, ignores uses inside
+ * constants, which are computed only once.
+ */
 export function useOf(
   formulas: readonly (Term | { readonly term: Term } | null)[],
   effects: readonly Effect[],

@@ -1,7 +1,7 @@
 /**
- * Marks an argument with its *giver*, the module that passes it to an operator of an instance, if the operator uses
- * ENABLED, fairness or `\cdot`. TLA+ renames the instance's variables in those constructs before it substitutes the
- * arguments. The marks therefore separate two uses of one variable; see shared-variables.ts.
+ * Marks an argument with its *giver*, the module that passes it to an operator of an instance. This matters if the
+ * operator uses ENABLED, fairness or `\cdot`: there TLA+ treats a variable in the argument as distinct from the same
+ * variable in the instance's own text. shared-variables.ts uses the marks to tell the two apart.
  */
 import { isFixed } from "./level.ts";
 import { type Definition, type Giver, type Term, termsIn } from "./term.ts";
@@ -20,8 +20,8 @@ export function bindsElsewhere(definition: Definition, giver: Giver): boolean {
 }
 
 /**
- * Marks an argument with the module that passes it, unless it is already marked. For a name, marks the term that the
- * name stands for, because substitution replaces names.
+ * Marks an argument with the module that passes it, unless it is already marked. If the argument is a LET name, its
+ * definition is marked instead, because a mark on the name would be lost in substitution.
  */
 export function marked(argument: Term, givenBy: Giver): Term {
   if (argument.givenBy !== undefined || isFixed(argument)) return argument;

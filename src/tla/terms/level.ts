@@ -8,13 +8,12 @@ export interface Facts {
   readonly level: number;
   /** The free locals, including the locals that the term uses through called definitions and through other locals. */
   readonly free: ReadonlySet<Local>;
-  /** The free parameters whose argument can raise the level of the term. */
+  /** The free parameters whose argument's level counts toward this term's level, unlike one under ENABLED. */
   readonly carried: ReadonlySet<Local>;
-  /** Whether the term contains ENABLED or `\cdot`. Both need to see the actions that parameters stand for. */
+  /** Whether the term contains ENABLED or `\cdot`. Calls must then be inlined, since an argument may be an action. */
   readonly hasEnabled: boolean;
   /** Whether the term has an effect (see Effect), so that its value must not be cached. */
   readonly hasEffect: boolean;
-  /** Whether the term draws random numbers. */
   readonly draws: boolean;
 }
 
@@ -120,7 +119,7 @@ function derive(term: Term, cache: WeakMap<Term, Facts>): Facts {
   if (term.kind === "call") {
     const { parameters } = term.definition;
     const body = ofBody(term.definition);
-    // As in TLC, a constant without parameters is computed once, whatever its effects.
+    // As in TLC, a constant without parameters is computed only once, so its uses count as having no effects.
     const isOnce = parameters.length + body.free.size === 0 && body.level === LEVEL.constant;
     if (isOnce && body.hasEffect && term.definition.body.kind !== "native") return CONSTANT;
     const args = children.map((arg, at) => (body.carried.has(parameters[at]) ? arg : levelless(arg)));

@@ -38,16 +38,15 @@ export class Modules {
   readonly assumptions: Named[] = [];
   /** Maps the name of a module to its scope in one of its instances. */
   readonly scopes = new Map<string, Scope>();
-  /** Maps the origin of a definition to its copies, one for each instance of its module. */
+  /** Maps a definition in the source text to its copies, one for each instance of its module. */
   readonly copies = new Map<object, Definition[]>();
   readonly aliases = new Map<Definition, Definition[]>();
-  /** The definitions of modules that have constants or variables. */
+  /** The definitions that belong to modules with constants or variables. */
   readonly dependent = new Set<Meaning>();
   /** The operators of built-in modules, each with the name of its module. */
   readonly builtIn = new Map<Definition, string>();
   /** The definitions that are ignored because their name was already defined, keyed by their place. */
   readonly conflicts = new Map<object, Name>();
-  /** The modules that are being read. */
   readonly open: ModuleSyntax[] = [];
   readonly root: Scope;
   readonly #resolver: Resolver;
@@ -112,7 +111,7 @@ function append<Key, Item>(lists: Map<Key, Item[]>, key: Key, item: Item): void 
   if (lists.get(key)?.push(item) === undefined) lists.set(key, [item]);
 }
 
-/** Returns a placeholder for a declared name. `defined` holds the later definition's parameters, for their arities. */
+/** Returns a placeholder for a constant or RECURSIVE name. `defined` gives the arities of its parameters, if known. */
 function undefinedYet({ name, place, arity }: Declared, defined: readonly Declared[] = []): Definition {
   const parameters = Array.from({ length: arity }, (_, at) => newLocal("_", "parameter", defined[at]?.arity));
   return { name, place, parameters, body: { kind: "unsupported", construct: name, remedy: "", place } };
@@ -129,7 +128,7 @@ class Instance implements Environment {
   readonly #substitute: ((declared: Declared) => Term) | null;
   readonly #declared = new Map<string, Meaning>();
   readonly #scopes = new Map<ModuleSyntax, Scope>();
-  /** The outer variables that are already substituted for a variable of this instance. */
+  /** The outer variables that WITH has already substituted for a variable of this instance. */
   readonly #taken = new Set<Variable>();
   readonly #parent: Giver;
   /** The scopes around the submodules that this instance has read. */
@@ -235,7 +234,7 @@ class Instance implements Environment {
     return alias;
   }
 
-  /** Declares a name only once. As in TLC, modules that are extended together share a name that they both declare. */
+  /** Returns the existing meaning of a name, or declares it. As in TLC, two extended modules may declare one name. */
   #once({ name }: Declared, declare: () => Meaning): Meaning {
     if (!this.#declared.has(name)) this.#declared.set(name, declare());
     return this.#declared.get(name)!;
@@ -271,7 +270,7 @@ class Instance implements Environment {
     return { kind: "mapped", variable, args: [{ kind: "call", definition, args: [], place }], place };
   }
 
-  /** Adds a definition to the scope. Returns the local that a LET definition became, or an empty list. */
+  /** Adds a definition to the scope. Returns a list with its Local if it is a LET without parameters, else []. */
   #define(
     unit: DefinitionSyntax,
     scope: Scope,
@@ -300,7 +299,7 @@ class Instance implements Environment {
       return [local];
     } else {
       const meaning = this.#all.meaningOf({ name, place, parameters, body }, unit, "defined");
-      // TLC may evaluate the TLA+ text of this operator, so replacing an operator that it uses would change the result.
+      // Record the operator as built in, so that configure.ts refuses it if an operator that it uses is replaced.
       if (body.kind === "native" && module !== null && !LIBRARY.get(module.name)?.isStandard)
         this.#all.builtIn.set(meaning.definition, module.name);
       scope.add(unit, { ...meaning, source: { body: unit.body, scope: inner } }, unit.isLocal);
@@ -315,7 +314,7 @@ class Instance implements Environment {
     try {
       body = this.resolver.term(unit.body, scope);
     } catch (error) {
-      // A theorem may use the modules of the proof system, which are empty here.
+      // Defer a theorem's error until it is used, because it may refer to TLAPS modules, which are empty here.
       if (kind === "assumption" || !(error instanceof TlaError)) throw error;
       body = { kind: "unsupported", construct: `the theorem ${name!.name}`, remedy: error.message, place };
     }
@@ -364,7 +363,7 @@ class Instance implements Environment {
     if (unit.name !== null) scope.add(unit.name, { kind: "instance", parameters, scope: target }, isLocal);
   }
 
-  /** An unnamed INSTANCE creates new definitions. Replacing one of them does not affect its uses inside the module. */
+  /** Copies a definition for an unnamed INSTANCE, so that replacing the copy does not affect the module's own uses. */
   #renewed(meaning: Meaning): Meaning {
     if (meaning.kind !== "definition" || meaning.role !== "defined" || !this.#all.dependent.has(meaning))
       return meaning;

@@ -19,17 +19,16 @@ import {
   type Variable,
 } from "./term.ts";
 
-/** The services that the enclosing module provides to the resolver. */
 export interface Environment {
   readonly names: Names;
   readonly answers: Answers;
   /** The mapped variables of the enclosing instance; see `own` in Term. */
   readonly own: readonly Variable[];
-  /** Inside a submodule, returns the enclosing module if the name is defined there; else null. */
+  /** In a submodule, returns the enclosing module if that module defines `name`. Otherwise returns null. */
   enclosingOf(name: string, meaning: Meaning): Giver | null;
   /** Adds the definitions of a LET to a scope. Returns the locals that were created for them. */
   defineAll(units: readonly Unit[], scope: Scope): Local[];
-  /** Returns a definition as seen from outside its instances, with the instances' `parameters` before its own. */
+  /** Returns the definition for `M(a)!Op(b)`: a copy of Op that takes the instance's `parameters` before its own. */
   alias(definition: Definition, parameters: readonly Local[]): Definition;
 }
 

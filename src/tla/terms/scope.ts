@@ -11,8 +11,8 @@ export interface DefinitionMeaning {
   /** Identifies the definition in the source. The copies in all instances of the module have the same origin. */
   readonly origin: object;
   /**
-   * A spec may redefine a `community` name, because versions of the community modules define different names. A
-   * `passed` name is re-exported by a community module; a later import may override it too.
+   * `community` marks an operator of a community module. A spec may redefine it, because versions of those modules
+   * differ. `passed` marks a name that a community module only re-exports; a later import may also override it.
    */
   readonly role: "defined" | "constant" | "standard" | "community" | "passed";
   /** The syntax of the definition, for resolving subexpression names such as `Def!2`. */
@@ -41,7 +41,7 @@ export class Scope {
   readonly exported = new Map<string, Meaning>();
   readonly modules = new Map<string, { readonly syntax: ModuleSyntax; readonly scope: Scope }>();
 
-  /** `mayHide` allows shadowing. It is set if `outer` already holds names that are defined later in the module. */
+  /** `mayHide` allows shadowing. It is needed if `outer` already holds names from further down in the module. */
   constructor(outer: Scope | null = null, mayHide = false) {
     this.#outer = outer;
     this.#mayHide = outer === null ? mayHide : mayHide || outer.#mayHide;

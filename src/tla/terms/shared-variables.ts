@@ -1,7 +1,7 @@
 /**
- * Finds the uses of ENABLED and `\cdot` in an instance that cannot be evaluated on the spec's variables. With `p <- z`,
- * our evaluation has one next value for both p and z. TLA+ has two if the instance primes p and an outside argument
- * primes z. See Lamport, Specifying Systems, section 17.8.
+ * Finds the uses of ENABLED and `\cdot` in an instance that cannot be evaluated on the spec's variables. With `WITH p
+ * <- z`, dscheck gives p and z the same next value. In TLA+ the two are independent if the instance primes p and an
+ * argument from outside primes z. See Lamport, Specifying Systems, section 17.8.
  */
 import { marked } from "./givers.ts";
 import { LEVEL, levelOf } from "./level.ts";
@@ -21,13 +21,13 @@ import {
 
 export interface Sharing {
   readonly variable: Variable;
-  /** ENABLED of the conjuncts before the variable is shared. If it is false, so is the whole ENABLED, in TLA+ too. */
+  /** ENABLED of only the conjuncts before the conflict. If it is false, the whole ENABLED is certainly false. */
   readonly weaker: Term;
 }
 
 /**
- * Returns the variable that two modules prime under an ENABLED. Returns null if there is none, so that one next value
- * for each variable is exact. Even with a shared variable, a result of TRUE is also TRUE in TLA+.
+ * Returns a variable that both an instance and an outside argument prime under this ENABLED, or null. If there is none,
+ * dscheck evaluates the ENABLED exactly. If there is one, only a result of TRUE can be trusted.
  */
 export function sharingIn(enabled: TermOf<"operator">): Sharing | null {
   if (!hasMarks(enabled)) return null;
@@ -43,7 +43,7 @@ export function sharingIn(enabled: TermOf<"operator">): Sharing | null {
   return null;
 }
 
-/** Returns a variable whose value between the two steps of `\cdot` no variable of the spec can hold, or null. */
+/** Returns an instance's variable whose value between the two steps of `\cdot` the spec cannot store, or null. */
 export function unrepresentedIn(composition: TermOf<"operator">): Variable | null {
   const { own = [], args } = composition;
   for (const one of termsIn(...args))
@@ -73,7 +73,7 @@ function conjunctsOf(term: Term, own: Giver): Term[] {
   return inner === null ? [term] : conjunctsOf(inner, own);
 }
 
-/** Unfolds a term once. Marks the arguments of a call as passed by `giver`, also inside a LAMBDA from outside. */
+/** Unfolds a term once. If it is a call, first marks the arguments as passed by `giver` (see givers.ts). */
 function unfoldedBy(term: Term, giver: Giver): Term | null {
   return unfold(term.kind === "call" ? { ...term, args: term.args.map((arg) => marked(arg, giver)) } : term);
 }
@@ -101,7 +101,7 @@ class Uses {
         this.add(child, giver, isPrimed || primes(term, at));
   }
 
-  /** Adds a recursive call. Counts every variable in the call as primed. */
+  /** Adds a recursive call. It cannot be unfolded, so every variable in it conservatively counts as primed. */
   #addRecursive({ definition, args, definedBy }: TermOf<"call">, giver: Giver): void {
     for (const arg of args) this.add(arg, giver, true);
     if (this.#entered.has(definition)) return;

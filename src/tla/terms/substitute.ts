@@ -56,7 +56,10 @@ export function expand(call: TermOf<"call">): Term {
   return made;
 }
 
-/** Returns the arguments of a call, instantiated and marked if its body has an ENABLED or a fairness condition. */
+/**
+ * Returns the arguments of a call. If the callee uses ENABLED or fairness, first replaces instance variables in them by
+ * their WITH terms (unmapped.ts), and marks them with the module that passes them (givers.ts).
+ */
 function argumentsOf({ definition, args, own }: TermOf<"call">): readonly Term[] {
   if (own === undefined || args.length === 0) return args;
   const { hasEnabled, level } = factsOf(definition.body);
@@ -71,9 +74,7 @@ function applied({ parameters, body }: Pick<Definition, "parameters" | "body">, 
 
 class Substitution {
   readonly #replacements: ReadonlyMap<Local, Term>;
-  /**
-   * The copies of definitions, each with the replacements of its captured locals. Inner substitutions share the list.
-   */
+  /** The definitions copied so far, each with the replacements it was copied under. Shared with inner scopes. */
   readonly #copies: {
     readonly of: Definition;
     readonly under: readonly unknown[];
@@ -95,7 +96,7 @@ class Substitution {
         if (by === undefined)
           return local.meaning === null ? { ...term, args: all(args) } : this.of(local.meaning);
         if (by.kind !== "lambda") return by;
-        // Build a call instead of substituting now: the arguments may use copies of definitions that are incomplete.
+        // Build a call instead of substituting now, because the arguments may use definitions still being copied.
         const definition = { name: local.name, place: by.place, parameters: by.parameters, body: by.body };
         return { kind: "call", definition, args: all(args), place: term.place };
       }

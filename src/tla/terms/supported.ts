@@ -8,7 +8,6 @@ import { childrenOf, isOperation, type Term, type TermOf, termsIn } from "./term
 
 const accepted = new WeakSet<Term>();
 
-/** Returns the error for a construct that is not supported, or null. */
 export function refusalOf(formula: Term): TlaError | null {
   try {
     expectSupported(formula);
@@ -52,8 +51,8 @@ export function expectSupported(formula: Term): void {
 }
 
 /**
- * Whether a call passes an action to an ENABLED inside a recursive operator of another instance. Recursive calls are
- * not expanded, so the ENABLED cannot see which module passed the action.
+ * Whether a call passes an action to an ENABLED inside a recursive operator of another instance. That is refused:
+ * recursive calls are not expanded, so the ENABLED cannot see which module passed the action.
  */
 function hidesAction({ definition, args, own }: TermOf<"call">): boolean {
   if (own === undefined || !args.some((arg) => levelOf(arg) === LEVEL.action)) return false;

@@ -57,7 +57,7 @@ export type Operator =
 /** `filter` is `{x \in S : body}`, `map` is `{body : x \in S}`, `function` is `[x \in S |-> body]`. */
 export type Binder = "\\A" | "\\E" | "CHOOSE" | "filter" | "map" | "function" | "\\AA" | "\\EE";
 
-/** Identifies the root module or an instance by its list of mapped variables. The lists are compared by identity. */
+/** Identifies the root module or an instance. It is that module's array of mapped variables, compared by identity. */
 export type Giver = readonly Variable[];
 
 /** `givenBy` is the module that passed the term as an argument; see givers.ts. */
@@ -80,10 +80,10 @@ export type Term = { readonly place: Place; readonly givenBy?: Giver } & (
       readonly kind: "operator";
       readonly operator: Operator;
       readonly args: readonly Term[];
-      /** For ENABLED, WF, SF and `\cdot`: the enclosing instance's mapped variables, whose next values are free. */
+      /** For ENABLED, WF, SF and `\cdot`: the enclosing instance's variables, which the operator assigns directly. */
       readonly own?: readonly Variable[];
     }
-  /** A variable of an instantiated module. Its only argument is the term that is substituted for it. */
+  /** A *mapped variable*: a variable of an instantiated module. `args[0]` is the term that WITH substitutes. */
   | { readonly kind: "mapped"; readonly variable: Variable; readonly args: readonly Term[] }
   /** An operator of a standard or community module that is computed in TypeScript. */
   | { readonly kind: "native"; readonly native: Native; readonly args: readonly Term[] }
@@ -98,7 +98,7 @@ export type Term = { readonly place: Place; readonly givenBy?: Giver } & (
   | { readonly kind: "let"; readonly local: Local; readonly body: Term }
   /** An operator as an argument. */
   | { readonly kind: "lambda"; readonly parameters: readonly Local[]; readonly body: Term }
-  /** `[base EXCEPT !path = body]`, in which `old` is `@`. Several changes are nested. */
+  /** `[base EXCEPT !path = body]`; the local `old` stands for `@`. An EXCEPT with several changes is nested terms. */
   | {
       readonly kind: "except";
       readonly base: Term;
@@ -136,7 +136,7 @@ export function newLocal(name: string, role: "bound" | "parameter", arity = 0): 
   return { name, role, arity, meaning: null };
 }
 
-/** Returns a term that refers to a local. Wraps an operator in a lambda, like every operator that is an argument. */
+/** Returns a term that refers to a local. An operator is wrapped in a lambda, as operator arguments must be. */
 export function use(local: Local, place: Place): Term {
   if (local.arity === 0) return { kind: "local", local, args: [], place };
   return lambda(local.arity, (args) => ({ kind: "local", local, args, place }), place);
@@ -167,7 +167,6 @@ export function childrenOf(term: Term): readonly Term[] {
   }
 }
 
-/** Returns the locals that a term introduces. */
 export function localsOf(term: Term): readonly Local[] {
   switch (term.kind) {
     case "binder":

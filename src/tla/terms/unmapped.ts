@@ -1,11 +1,11 @@
 /**
- * Replaces the mapped variables in an argument by the terms that are substituted for them. An ENABLED in an instance
- * chooses next values only for the variables in its own text. An argument from outside is already instantiated, even if
- * it is a definition of the same instance.
+ * In an argument, replaces each variable of an instance by the term that WITH substitutes for it. This is needed
+ * because an ENABLED in an instance assigns only the variables in its own text. It must not assign those in an argument
+ * from outside, even if that argument is a definition of the same instance.
  */
 import { childrenOf, type Term, type Variable } from "./term.ts";
 
-/** `kept` lists the mapped variables of the module that passes the argument. For `unfold`, see substitute.ts. */
+/** `kept` lists the mapped variables to leave in place: those of the module that passes the argument. */
 export function unmapped(
   argument: Term,
   kept: readonly Variable[],

@@ -1,6 +1,6 @@
 /**
- * Converts a Toolbox `.launch` file to a module and a configuration. Their parts are in the order in which the Toolbox
- * writes MC.tla and MC.cfg, because that determines TLC's order of strings and model values. TLC's run options in the
+ * Converts a Toolbox `.launch` file to a module and a configuration. Both are written in the same order as the
+ * Toolbox's MC.tla and MC.cfg, because TLC sorts strings and model values by first occurrence. TLC's run options in the
  * file are ignored.
  */
 import { TlaError } from "../errors.ts";
@@ -25,7 +25,7 @@ const BEHAVIOURS = new Map(
   }),
 );
 
-/** The first key is misspelled in the Toolbox. */
+/** The Toolbox's attribute key for each .cfg section. "Contraint" is the Toolbox's own misspelling. */
 const SETTINGS = {
   CONSTRAINT: "modelParameterContraint",
   ACTION_CONSTRAINT: "modelParameterActionConstraint",
@@ -35,7 +35,6 @@ const SETTINGS = {
 };
 const CHECKED = { INVARIANT: "modelCorrectnessInvariants", PROPERTY: "modelCorrectnessProperties" };
 
-/** Converts a `.launch` file. `root` is the name of the module that is checked. */
 export function modelOfLaunch(launch: SourceText, root: string): { module: SourceText; config: SourceText } {
   const attributes = attributesOf(launch);
   const all = (key: string): Entry[] => attributes.get(key)?.filter(({ text }) => text.trim() !== "") ?? [];

@@ -1,7 +1,7 @@
 /**
  * Random numbers that every thread can reproduce. Each evaluation of a formula has its own stream, determined by the
- * seed, the formula, its arguments and the whole state. So to the cache, the audit and a replay, a random formula is a
- * function of the state like any other.
+ * seed, the formula, its arguments and the whole state. A random formula is therefore a pure function of the state, so
+ * it can be cached, audited and replayed.
  */
 
 type Words = [number, number, number, number];
@@ -52,7 +52,6 @@ class Stream {
 
 let current: Stream | null = null;
 
-/** How many numbers this thread has drawn. */
 export let drawCount = 0;
 
 function within<T>(stream: Stream, run: () => T): T {
@@ -71,8 +70,8 @@ export function drawing<T>(key: () => string, run: () => T): T {
 
 /**
  * Wraps a lazily called function so that its random draws depend only on its argument, not on when or how often it is
- * called. If `draws` is false, the stream must stay untouched: the function may belong to a constant, which only the
- * first evaluation in a thread computes.
+ * called. If `draws` is false, the current stream is not forked. A fork inside a constant would happen only in a
+ * thread's first evaluation, so that evaluation would draw differently from later ones.
  */
 export function settled<A, T>(
   draws: boolean | undefined,

@@ -130,7 +130,7 @@ export function merge(f: Result, g: Result): Result {
   return added.reduce<Result>((all, [key, value]) => put(all, key, value), f);
 }
 
-/** A DefinedFunction clears its memoized values when it has this many. */
+/** A DefinedFunction empties its cache of computed values when the cache reaches this size. */
 const MEMOIZED_MAX = 2 ** 18;
 
 /** A function that computes its values on demand, because it is recursive or its domain may be large. */

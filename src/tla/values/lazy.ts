@@ -11,7 +11,6 @@ import { Atom, FiniteSet, Mapping, type Value } from "./value.ts";
 export type Result = Value | LazySet | LazyFunction;
 
 export abstract class Lazy {
-  /** Computes and returns the explicit value. */
   abstract force(): Value;
 
   /** Returns whether this value equals `other`, or null if that cannot be decided without forcing both. */
@@ -19,7 +18,7 @@ export abstract class Lazy {
     return null;
   }
 
-  /** Whether this is a proxy for parts of a stored state. A proxy has the same value whenever it is forced. */
+  /** Whether this is a proxy for a split variable (split/views.ts). Forcing it later gives the same value. */
   get isView(): boolean {
     return false;
   }
@@ -28,7 +27,7 @@ export abstract class Lazy {
 export abstract class LazySet extends Lazy {
   declare written: FiniteSet | null;
   declare readsOrder: boolean;
-  /** Whether the set is a constant, so that values may refer to it without keeping a state alive. */
+  /** Whether the set is a constant. Other values may then keep a reference to it, as it refers to no state. */
   declare isLasting: boolean;
 
   constructor() {
@@ -40,7 +39,6 @@ export abstract class LazySet extends Lazy {
 
   abstract has(member: Result): boolean;
 
-  /** Whether the members can be listed. */
   abstract get isListable(): boolean;
 
   protected abstract list(): FiniteSet;
@@ -56,8 +54,8 @@ export abstract class LazySet extends Lazy {
   }
 
   /**
-   * Returns a subset that may omit irrelevant members. `mayMatter` gets some fields that a group of members have in
-   * common, as a function, and returns false if the group can be omitted.
+   * Returns a subset that may omit irrelevant members. `mayMatter` is called with a record of the fields that a bucket
+   * of members has in common, and returns false if the bucket can be omitted.
    */
   sifted(_mayMatter: (known: Mapping) => boolean): Result {
     return this;
@@ -102,8 +100,8 @@ export abstract class LazyFunction extends Lazy {
 }
 
 /**
- * Computes a value for a cache, and sets `cache.readsOrder` if the computation read the order of symmetric values. Each
- * later use of the cache must report that read to the audit again.
+ * Calls `compute` for a value that will be cached. Sets `cache.readsOrder` if the result depended on the order of
+ * symmetric values, so that each later cache hit can report that dependence to the symmetry audit.
  */
 export function noting<T>(cache: { readsOrder: boolean }, compute: () => T): T {
   const wasRead = takeOrderRead();

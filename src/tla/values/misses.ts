@@ -7,7 +7,6 @@ export function missed(place: Place): void {
   if (misses?.includes(place) === false) misses.push(place);
 }
 
-/** Calls `run(given)`, and adds the places of its misses to `into`. */
 export function collectingMisses<Given, T>(into: Place[], run: (given: Given) => T, given: Given): T {
   const outer = misses;
   misses = into;
@@ -18,7 +17,7 @@ export function collectingMisses<Given, T>(into: Place[], run: (given: Given) =>
   }
 }
 
-/** Holds the misses in constants and Init, which a thread evaluates only once, possibly before the search begins. */
+/** Stores the misses from constants and Init until a listener exists. A thread evaluates those formulas only once. */
 export class LastingMisses {
   readonly #places = new Set<Place>();
   #listener: ((place: Place) => void) | null = null;
@@ -33,7 +32,6 @@ export class LastingMisses {
     return result;
   }
 
-  /** Passes all misses so far, and all later ones, to `next`. */
   forwardTo(next: (place: Place) => void): void {
     this.#listener = next;
     for (const place of this.#places) next(place);

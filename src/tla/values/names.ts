@@ -6,7 +6,7 @@
 import { textOf } from "./text.ts";
 import { Atom, type Value } from "./value.ts";
 
-/** The rank of all strings that are computed. */
+/** The rank, in TLC's order, given to every string that is computed rather than written in the spec. */
 export const COMPUTED = 2 ** 29;
 
 const OF_SANY =

@@ -1,6 +1,6 @@
 /**
- * Refuses results that depend on an *open* order, one in which we cannot reproduce TLC. TLC orders computed strings by
- * when its search first creates them, and it does not sort a kSubset.
+ * Refuses results that depend on an *open* order: an order that TLC uses but dscheck cannot reproduce. There are two
+ * cases. TLC sorts computed strings by when its search first creates them, and it does not sort a kSubset.
  */
 
 import { BeyondLimits } from "../errors.ts";
@@ -13,7 +13,7 @@ import { Atom, FiniteSet, keysOf, Mapping, tupleOf, type Value } from "./value.t
 
 type Pair = readonly [Atom, Atom];
 
-/** Returns two strings whose unknown order may decide the order of the distinct values `a` and `b`, or null. */
+/** Returns two strings whose order in TLC is unknown and may decide which of `a` and `b` comes first, or null. */
 function openBetween(a: Value, b: Value): Pair | null {
   if (a instanceof Atom && b instanceof Atom)
     return ((a.rank === COMPUTED && b.rank === COMPUTED) || a.isUnplaced || b.isUnplaced) &&
@@ -53,7 +53,7 @@ function isKSubset(set: Result): boolean {
   return UNSORTED.get(asSet(set)) === "kSubset";
 }
 
-/** Whether TLC lists two members of a kSubset in the reverse of our order. TLC compares their last elements first. */
+/** Whether TLC lists `later` before `earlier` in a kSubset. There TLC compares subsets by their last elements first. */
 function areExchanged(earlier: Value, later: Value): boolean {
   return compare(tupleOf(members(earlier).toReversed()), tupleOf(members(later).toReversed())) > 0;
 }
@@ -75,7 +75,7 @@ export function expectOrder(construct: string, names: Names, set: Result, isHarm
   refuseOrder(construct, pair);
 }
 
-/** Whether `expectFirst` can refuse a choice from this set. */
+/** Whether TLC may order the members of `set` differently, so that a choice from it needs `expectFirst`. */
 export function mayBeOpen(names: Names, set: Result): boolean {
   return names.hasOpenOrder || isKSubset(set);
 }

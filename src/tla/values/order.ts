@@ -1,6 +1,6 @@
 /**
- * TLC's order of values, and equality. TLA+ does not say whether 1 equals "a", so comparing them is an error, as in
- * TLC. A model value can be compared with any value, unless it is typed: its name begins with a letter and `_`.
+ * Compares values in TLC's order. TLA+ does not say whether 1 equals "a", so comparing them is an error, as in TLC. A
+ * model value can be compared with any value. The exception is a typed model value, which has a name such as `a_1`.
  */
 import { fail } from "../errors.ts";
 import { brief, textOf } from "./text.ts";
@@ -42,7 +42,7 @@ function compareAll(some: readonly Value[], others: readonly Value[]): number {
 
 let isTolerant = false;
 
-/** Calls `run` with incomparable values ordered by their text. For printing: a split set may hold such values. */
+/** Calls `run` with incomparable values ordered by their text, so that a set that mixes them can still be printed. */
 export function tolerantly<T>(run: () => T): T {
   isTolerant = true;
   try {

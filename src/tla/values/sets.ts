@@ -5,7 +5,7 @@ import { expected, force, isSet, LazySet, noting, type Result } from "./lazy.ts"
 import { compare, isUntyped, search, setOf } from "./order.ts";
 import { Atom, FiniteSet, type Value } from "./value.ts";
 
-/** The largest set that is listed. A larger set would exhaust the memory of a thread. */
+/** The most members that a set may have to be listed. Listing a larger set would exhaust a thread's memory. */
 const LISTED_MAX = 10_000_000;
 
 let listedMax = LISTED_MAX;
@@ -56,7 +56,7 @@ export class DescribedSet extends LazySet {
 export class Interval extends LazySet {
   declare readonly low: number;
   declare readonly high: number;
-  /** Whether the interval comes from `..`. TLC prints such a set in that form. */
+  /** Whether the spec wrote the interval as `a..b`. If so, ToString prints it in that form, as TLC does. */
   declare readonly isWritten: boolean;
 
   constructor(low: number, high: number, isWritten = false) {
@@ -87,7 +87,7 @@ export class Interval extends LazySet {
   }
 }
 
-/** Tests membership for a value of the wrong kind: returns false for an untyped model value, and otherwise throws. */
+/** Handles `found \in S` if S holds values of another type. Returns false for an untyped model value; else throws. */
 export function noMember(kind: string, found: Result): false {
   return isUntyped(found) ? false : expected(kind, found);
 }
@@ -114,7 +114,7 @@ function isAmong(member: Result, sorted: readonly Value[]): boolean {
   if (!(member instanceof Atom) || length === 0 || length > SCANNED_MAX)
     return search(sorted, force(member)) >= 0;
   for (let at = 0; at < length; at++) if (sorted[at] === member) return true;
-  // The search cannot find the member, but it throws if the member is incomparable with the others.
+  // The member is absent. Call `search` anyway if its type differs, because incomparable values must throw.
   return !member.isLike(sorted[length - 1]) && search(sorted, member) >= 0;
 }
 
@@ -137,7 +137,7 @@ export function isSubset(some: Result, all: Result): boolean {
   if (some instanceof Interval && all instanceof Interval)
     return some.size === 0 || (all.has(some.low) && all.has(some.high));
   if (!(all instanceof LazySet) || all.isView) return members(some).every((member) => isIn(member, all));
-  // Cache the result in each member: a type invariant tests mostly the same members in every state.
+  // Cache a positive result in `member.within`, because a type invariant tests the same members in most states.
   if (all.readsOrder) noteOrderRead();
   for (const member of members(some)) {
     if (typeof member !== "object" || member instanceof Atom) {
@@ -155,7 +155,7 @@ export function union(a: Result, b: Result): Result {
   return changed(a, b, true) ?? changed(b, a, true) ?? unionOf([a, b], (member) => isInEither(member, a, b));
 }
 
-/** TLC tests an explicit operand first, so `-1 \in [id : S] \cup {-1}` is true although -1 is not a record. */
+/** Tests `member \in a \cup b`. Ignores an error in `a` if `b` is an explicit set with the member, as TLC does. */
 function isInEither(member: Result, a: Result, b: Result): boolean {
   try {
     if (isIn(member, a)) return true;
@@ -191,7 +191,7 @@ function merged(a: readonly Value[], b: readonly Value[]): FiniteSet {
 
 type Unsorted = "union" | "kSubset";
 
-/** The sets that TLC may iterate in a different order: a lazy union (only in a fold) and a kSubset (always). */
+/** The sets that TLC may iterate in another order than dscheck. For a lazy union, that affects only folds. */
 export const UNSORTED = new WeakMap<FiniteSet | LazySet, Unsorted>();
 
 export function unsorted(set: FiniteSet | LazySet, kind: Unsorted | undefined): Result {

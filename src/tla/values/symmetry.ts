@@ -8,15 +8,18 @@ import { Atom, FiniteSet, hasSymmetric, isModelValue, keysOf, Mapping, type Valu
 
 type Permutation = ReadonlyMap<Atom, Atom>;
 
-/** The largest permutation group that is enumerated to check that it contains all renamings. */
+/** `generatesAll` enumerates at most this many permutations to verify that SYMMETRY generates the full group. */
 const LISTED_MAX = 100_000;
 
 export class Symmetry {
   readonly orbits: readonly (readonly Atom[])[];
-  /** The transpositions of adjacent model values. They generate all renamings. */
+  /** The swaps of adjacent model values in each symmetry set. Together they generate all permutations. */
   readonly #swaps: readonly Permutation[];
 
-  /** Marks the model values as symmetric. Returns null unless `given` generates all permutations of each orbit. */
+  /**
+   * Builds the symmetry, and marks its model values as symmetric. Returns null unless the permutations in `given`
+   * generate every permutation of each set of model values.
+   */
   static of(given: Value, place: Place): Symmetry | null {
     const permutations = (given instanceof FiniteSet ? given.members : [false]).map((one) => {
       const isPermutation =
@@ -53,7 +56,6 @@ export class Symmetry {
     return hasSymmetric(value) ? this.#swaps.map((swap) => renamed(value, swap)) : [];
   }
 
-  /** Returns a function for each renaming. */
   renamings(): ((value: Value) => Value)[] {
     const all = this.orbits.reduce<(readonly [Atom, Atom])[][]>(
       (some, orbit) =>
@@ -67,7 +69,7 @@ export class Symmetry {
       .map((by) => (value) => (hasSymmetric(value) ? renamed(value, by) : value));
   }
 
-  /** Whether the list of values is closed under renaming. */
+  /** Whether permuting the symmetric model values in any of `values` always gives another one of `values`. */
   preservesAll(values: readonly Value[]): boolean {
     const texts = new Set(values.map(textOf));
     return values.every((value) => this.neighbours(value).every((other) => texts.has(textOf(other))));

@@ -12,7 +12,7 @@ export class Atom {
   readonly rank: number;
   /** Caches `codeOf`. */
   code: string | undefined;
-  /** The character code of a typed model value's type letter, as in `a_1`; else 0. */
+  /** For a typed model value such as `a_1`, the character code of its first letter. Otherwise 0. */
   readonly type: number;
   /** The index of the symmetry set that contains this model value, or -1. */
   orbit = -1;
@@ -37,7 +37,7 @@ export class FiniteSet {
   declare readonly members: readonly Value[];
   /** Caches `codeOf`. */
   declare code: string | undefined;
-  /** A constant set that is known to contain this value. A cache for `isSubset`. */
+  /** Caches a result of `isSubset`: a constant set that has this value as a member, or null. */
   declare within: object | null;
 
   constructor(members: readonly Value[]) {
@@ -54,7 +54,7 @@ export class Mapping {
   declare readonly values: readonly Value[];
   /** Caches `codeOf`. */
   declare code: string | undefined;
-  /** A constant set that is known to contain this value. A cache for `isSubset`. */
+  /** Caches a result of `isSubset`: a constant set that has this value as a member, or null. */
   declare within: object | null;
 
   constructor(keys: readonly Value[] | null, values: readonly Value[]) {

@@ -6,7 +6,7 @@ import type { MessageCopy } from "../../report/messages.ts";
 import type { TraceStep } from "../../walk/trace.ts";
 import type { Failure } from "../source.ts";
 
-/** The number of chain steps to show, not counting faults. About this many rows fit on a screen. */
+/** The number of steps of the causal chain to show, not counting faults. About this many rows fit on a screen. */
 const CHAIN_MAX = 12;
 
 /** Maps each step of the chain to its distance from the failure. Empty if the failure has no known causes. */
@@ -33,7 +33,7 @@ export function chainOf(
   return distances;
 }
 
-/** Returns the chain steps to show first: all faults, and the steps closest to the failure. Later steps win ties. */
+/** Returns the chain's faults and its CHAIN_MAX steps nearest to the failure. Of equally near steps, later ones win. */
 export function mostRelevant(
   steps: readonly TraceStep[],
   chain: ReadonlyMap<number, number>,

@@ -15,10 +15,13 @@ import { scrollFor, windowOf } from "./window.ts";
 /** Width limits of the text column. It grows to fit the longest action, if the lanes leave enough room. */
 const TEXT_MIN = 230;
 const TEXT_MAX = 420;
-/** Limits of the distance between lanes. The minimum fits most message names; spare room goes to action names first. */
+/**
+ * Limits of the distance between lanes, in pixels. LANE_MIN fits most message names. Spare width goes to the text
+ * column first.
+ */
 const LANE_MIN = 92;
 const LANE_MAX = 230;
-/** Below this width, or with too many lanes, the text moves above the lanes and the lanes may be closer together. */
+/** Below this width, or with too many lanes, each row's text moves above the lanes and NARROW_LANE_MIN applies. */
 const NARROW = 600;
 const NARROW_LANE_MIN = 62;
 /** The width before an action's name: a step number of up to three digits, and the icons. */
@@ -60,7 +63,7 @@ export function DiagramPanel({ ui }: { readonly ui: UiState }) {
     const room = element.clientHeight - head;
     const wanted = scrollFor(row, element.scrollTop, room, look.height, rowCount);
     if (wanted !== element.scrollTop) element.scrollTop = wanted;
-    // If the whole page scrolls, keep the selected row visible. On load, stay at the top of the page.
+    // Scroll the page to the selected row too, but only when the selection changes, so that it opens at the top.
     if (last.current !== null && last.current !== position)
       scrollIntoWindow(element.getBoundingClientRect().top + head + row * look.height - wanted, look.height);
     last.current = position;
@@ -167,7 +170,7 @@ function shownText({ chain, mostRelevant }: Diagram): string {
     : "Shown are the nearest causes of the failure, and each fault on the way to it.";
 }
 
-/** Returns the rendered width of the text with the most characters. Measuring every text would be slow. */
+/** Estimates the width of the widest text by measuring only the longest one. Measuring all would be slow. */
 function widthOf(texts: readonly string[]): number {
   const longest = texts.reduce((one, other) => (other.length > one.length ? other : one), "");
   const context = document.createElement("canvas").getContext("2d");
@@ -176,7 +179,7 @@ function widthOf(texts: readonly string[]): number {
   return context.measureText(longest).width;
 }
 
-/** Rounds the scroll position down, to redraw only every few rows. The extra rows of `windowOf` cover the gap. */
+/** Rounds the scroll position down, so that a redraw happens only every few rows. `windowOf` draws spare rows. */
 function coarse(scrollTop: number, rowHeight: number): number {
   return Math.floor(scrollTop / (COARSE_ROWS * rowHeight)) * COARSE_ROWS * rowHeight;
 }
@@ -252,7 +255,7 @@ function Row({ ui, at, row, textWidth, height }: RowProps) {
   );
 }
 
-/** Splits an action's name before its last word. Only the head may be truncated: names often differ in the tail. */
+/** Splits an action's name before its last word. That word is never truncated, as similar names often differ there. */
 function nameParts(name: string): readonly [head: string, tail: string] {
   const at = name.search(/(?<=[a-z0-9])[A-Z][a-z0-9]*$/);
   return at < 0 ? [name, ""] : [name.slice(0, at), name.slice(at)];

@@ -24,12 +24,11 @@ export interface StepMark {
 
 export interface Diagram {
   readonly lanes: readonly Lane[];
-  /** One mark for each step of the trace. */
   readonly marks: readonly StepMark[];
   readonly copies: readonly MessageCopy[];
   /** One label for each element of `copies`. */
   readonly labels: readonly MessageLabel[];
-  /** The ids of the copies that arrived after a message sent later on the same link. */
+  /** The ids of the messages that were overtaken: a message sent later on the same link arrived first. */
   readonly overtaken: ReadonlySet<number>;
   readonly roles: Roles | null;
   /** The causal chain of the failure, and its steps to show first (chain.ts). Empty if the causes are unknown. */
@@ -117,7 +116,7 @@ function namesIn(value: Itf): string[] {
   return Object.values(value).flatMap((part) => namesIn(part as Itf));
 }
 
-/** Returns the owners whose part of a variable changed in a step. Network variables do not count. */
+/** Returns the nodes whose entry in some per-node variable changed in a step. Ignores network variables. */
 function changedOwners(before: TraceStep, after: TraceStep, networks: readonly string[]): string[] {
   return Object.entries(after.state).flatMap(([name, value]) => {
     const old = before.state[name];
@@ -156,7 +155,7 @@ function overtakenOf(copies: readonly MessageCopy[]): Set<number> {
 export interface Filter {
   /** The lanes to hide. A step is hidden too if it involves only hidden lanes. */
   readonly hiddenLanes: ReadonlySet<string>;
-  /** Shows only the main steps of the causal chain or, if that is unknown, the steps marked `relevant`. */
+  /** Shows only the main steps of the causal chain. If the chain is unknown, shows the steps marked `relevant`. */
   readonly causeOnly: boolean;
 }
 
@@ -173,7 +172,7 @@ export function shownSteps(steps: readonly TraceStep[], diagram: Diagram, filter
   });
 }
 
-/** Returns the row of a trace position. A hidden position gets the half-integer between its neighbouring rows. */
+/** Returns the row of a step's position. For a hidden step, returns a value between two rows, such as 2.5. */
 export function rowOf(shown: readonly number[], position: number): number {
   let [low, high] = [0, shown.length];
   while (low < high) {

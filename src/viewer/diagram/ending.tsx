@@ -11,7 +11,7 @@ interface EndingProps {
   readonly middle: number;
 }
 
-/** The x coordinates of the line's vertical part, and of its tip next to the step number. */
+/** The x coordinates of the loop arrow: UP for its vertical part, and TIP for its tip beside the step number. */
 const UP = 9;
 const TIP = 21;
 const CORNER = 7;

@@ -10,14 +10,14 @@ import type { Failure, Subject } from "../source.ts";
 
 export interface Lane {
   readonly name: string;
-  /** `variable` is a variable without an owner. `outside` is for all other actors, such as the network. */
+  /** A `variable` lane shows a variable that belongs to no node. The `outside` lane takes all remaining steps. */
   readonly kind: "node" | "variable" | "outside";
 }
 
 /** The maximum number of variable lanes. More would leave too little room for the nodes. */
 const VARIABLES_MAX = 4;
 
-/** Returns the nodes: the owners of networks (or else of per-node variables), and all senders and receivers. */
+/** Returns the nodes: all senders and receivers, plus the ids that index networks, or else per-node variables. */
 export function nodesOf({ declared }: Subject, copies: readonly MessageCopy[]): string[] {
   const { idSets, variables } = declared;
   const ownersOf = (roles: readonly string[]): string[] =>
@@ -30,9 +30,9 @@ export function nodesOf({ declared }: Subject, copies: readonly MessageCopy[]): 
 }
 
 /**
- * Returns the ownerless variables that get a lane: those that changed and mattered to the failure. If there are too
- * many, prefers those that the failure read, then the latest causes. If the causes are unknown, takes cells that
- * changed.
+ * Returns the shared variables that get a lane: those that changed and mattered to the failure. If there are too many,
+ * variables that the failure read come first, then those of the latest causes. If the causes are unknown, any cell that
+ * changed qualifies.
  */
 export function sharedVariables(
   steps: readonly TraceStep[],

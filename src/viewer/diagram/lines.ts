@@ -1,8 +1,7 @@
 /**
- * Lays out the lines of messages. A line runs down a track beside the sender's lane, then crosses to the receiver in
- * the row of the receiving step. That row has only the receiver's mark, so no line crosses a mark. Messages in flight
- * at the same time get different tracks, so lines do not overlap. A broadcast has one line with a branch for each
- * receiver.
+ * Lays out the lines of messages. A line runs down a vertical *track* beside the sender's lane, then crosses to the
+ * receiver in the row of the receiving step. That row has only the receiver's mark, so no line crosses a mark. Messages
+ * in flight at the same time get different tracks. A broadcast is one line with a branch for each receiver.
  */
 import type { MessageCopy } from "../../report/messages.ts";
 import type { TraceStep } from "../../walk/trace.ts";
@@ -18,7 +17,7 @@ export interface Branch {
   /** The lane and the row in which the branch ends. */
   readonly to: number;
   readonly row: number;
-  /** An index, from 0, that separates branches which would otherwise overlap in the row. */
+  /** The vertical position of the branch within its row, from 0. Branches that would overlap get different values. */
   readonly place: number;
 }
 
@@ -26,7 +25,7 @@ export interface Line {
   /** The sender's lane, and the side of that lane on which the line runs. */
   readonly from: number;
   readonly side: Side;
-  /** Track 0 is closest to the lane. */
+  /** Which of the parallel vertical tracks beside the lane the line uses. Track 0 is closest to the lane. */
   readonly track: number;
   /** The first and the last row. `start` lies between two rows if the sending step is hidden. */
   readonly start: number;
@@ -108,7 +107,7 @@ function giveTracks(lines: readonly Draft[]): void {
   }
 }
 
-/** Assigns different places to branches that overlap in a row. The received message gets the middle place, 0. */
+/** Gives branches that overlap in a row different vertical positions. A received message gets 0, the middle. */
 function givePlaces(lines: readonly Draft[]): void {
   const byRow = new Map<number, { from: number; to: number; place: number }[]>();
   const all = lines.flatMap(({ from, branches }) => branches.map((branch) => ({ from, branch })));
@@ -123,7 +122,6 @@ function givePlaces(lines: readonly Draft[]): void {
   }
 }
 
-/** Returns the number of tracks in use on one side of a lane. */
 export function trackCount(lines: readonly Line[], lane: number, side: Side): number {
   return lines.reduce(
     (most, line) => (line.from === lane && line.side === side ? Math.max(most, line.track + 1) : most),

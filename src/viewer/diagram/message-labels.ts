@@ -17,12 +17,10 @@ export interface MessageLabel {
   readonly detail: string;
 }
 
-/** The maximum number of fields in a label. */
 const FIELDS_MAX = 2;
 const TYPE_MAX = 28;
 const VALUE_MAX = 12;
 
-/** Returns one label for each copy. */
 export function messageLabels(copies: readonly MessageCopy[], networks: readonly string[]): MessageLabel[] {
   const byType = new Map<string, ItfFields[]>();
   const typed = copies.map(({ network, message }) => {

@@ -167,10 +167,10 @@ interface MessageLineProps {
   readonly selected: boolean;
 }
 
-/** Room for the mark of the receiver, with its ring, and the head of the line. */
+/** The pixels between a line's end and the receiver's lane, for the arrowhead and the receiver's mark and ring. */
 const HEAD_ROOM = 17;
 const CORNER = 7;
-/** A line leaves this far below the centre of the sender's mark, to stay clear of incoming lines. */
+/** A line starts this many pixels below the centre of the sender's mark, so that it avoids incoming lines. */
 const SHOULDER = 7;
 
 function MessageLine({ line, branch, places, selected }: MessageLineProps) {

@@ -12,11 +12,11 @@ export interface Places {
   readonly rowHeight: number;
 }
 
-/** The height of a row and the y offset of its mark. Narrow rows are taller: their text is above the lanes. */
+/** A row's height, and the y offset of its mark. In the narrow layout, rows are taller to fit text above the lanes. */
 export const ROW = { height: 44, middle: 22 };
 export const NARROW_ROW = { height: 62, middle: 41 };
 
-/** The distance from a lane to its first track. It clears the ring around a selected mark. */
+/** The pixels from a lane to its first message track. This leaves room for the ring around a selected mark. */
 const FIRST_TRACK = 17;
 const TRACK = 7;
 

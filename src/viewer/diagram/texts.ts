@@ -1,7 +1,6 @@
 /**
  * Places the labels between the lanes. Each label goes above or below the line of its row, and overlaps no mark or
- * other label. A label that does not fit is truncated or omitted; the row and the details panel have the same
- * information.
+ * other label. A label that does not fit is truncated or omitted, which is safe because the details panel repeats it.
  */
 import { type Diagram, rowOf, type StepMark } from "./diagram.ts";
 import type { Lane } from "./lanes.ts";
@@ -33,11 +32,11 @@ export interface Value {
 /** Returns the rendered width of a text, in pixels. */
 export type Measure = (text: string) => number;
 
-/** In pixels: the width of one character of a value, and the clearance on each side of a mark and of a bare lane. */
+/** CHARACTER is the width of one character. The others are the pixels kept free beside a mark and beside a lane. */
 const CHARACTER = 7;
 const MARK_ROOM = 15;
 const LANE_ROOM = 6;
-/** The distance from a lane to the label of an undelivered message. It clears the message's ring. */
+/** The pixels from a lane to the label of an undelivered message. This leaves room for the ring that ends its line. */
 const WAITING_ROOM = 20;
 const BETWEEN = 8;
 /** How far other labels may push a label from its lane, in pixels. */
@@ -59,7 +58,6 @@ export function valueWidth(text: string, gap: number): number {
   return Math.min(gap - 6, Math.max(22, text.length * CHARACTER + 12));
 }
 
-/** Truncates a value to fit its box. */
 export function valueText(text: string, gap: number): string {
   const length = Math.floor((valueWidth(text, gap) - 10) / CHARACTER);
   return text.length <= length ? text : `${text.slice(0, length - 1)}…`;
@@ -150,7 +148,7 @@ class Row {
       this.#taken.push({ level, from: x - room, to: x + room });
   }
 
-  /** Places a label at the first `wanted` spot where it fits whole, or else truncated at the first usable spot. */
+  /** Places a label at the first `wanted` spot where it fits. If it fits nowhere, truncates it for the first spot. */
   put(info: TextInfo, label: MessageLabel, lane: number, wanted: readonly (readonly [Level, Side])[]): void {
     const widthOf = (text: string): number => this.#measure(info.note === "" ? text : `${text} ${info.note}`);
     const spots = wanted
@@ -186,7 +184,7 @@ class Row {
   }
 }
 
-/** Shortens a label to `length` characters, cutting the type before the detail. Null if too little would remain. */
+/** Shortens a label to `length` characters, cutting the message type first. Null if too little would remain. */
 function textOf({ type, detail }: MessageLabel, length: number): string | null {
   const whole = [type, detail].filter((part) => part !== "").join(" ");
   if (whole.length <= length) return whole;

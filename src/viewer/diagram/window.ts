@@ -10,7 +10,7 @@ export interface RowWindow {
 const EXTRA = 6;
 
 export function windowOf(scrollTop: number, height: number, rowHeight: number, count: number): RowWindow {
-  // When the list shrinks, the browser scrolls back but reports the new position only later.
+  // Clamp `scrollTop`, because it is briefly out of date after the list shrinks.
   const top = Math.min(scrollTop, Math.max(0, count * rowHeight - height));
   const first = Math.max(0, Math.floor(top / rowHeight) - EXTRA);
   const end = Math.min(count, Math.ceil((top + height) / rowHeight) + EXTRA);

@@ -13,7 +13,7 @@ import { KEYS, listenToKeys } from "./keys.ts";
 
 /** Renders the viewer into `root`; call it once per page. A live page passes a `Panel` to show above the details. */
 export function start(source: TraceSource, root: HTMLElement, Panel?: Panel): void {
-  // A live source manages the URL itself (`LiveCommands.link`), and opens at the last step.
+  // A live page manages its URL itself (see live.ts), and always opens at the last step.
   const isLive = source.commands !== null;
   const ui = createUiState(
     source,

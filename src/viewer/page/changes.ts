@@ -53,7 +53,7 @@ export function differencesOf(before: ItfState | null, after: ItfState): Differe
   );
 }
 
-/** Returns the children of a node. A leaf has none, and neither has a value whose kind changed. */
+/** Returns the children of a tree node. There are none for a leaf, or if the value's type changed in the step. */
 export function childrenOf({ path, before, after, mark }: Difference): Difference[] {
   const value = after ?? before;
   if (value === undefined || typeof value !== "object" || value === null) return [];
@@ -163,7 +163,10 @@ function members(path: string, before: readonly Itf[], after: readonly Itf[]): D
   ];
 }
 
-/** Compares two lists. A removal and an insertion at one place count as a change. Indexes refer to `after`. */
+/**
+ * Compares two lists item by item. A removal and an insertion at the same position count as one changed item. Items are
+ * labelled with their index in `after`, or with their old index if they were removed.
+ */
 function aligned(path: string, before: readonly Itf[], after: readonly Itf[]): Difference[] {
   const made: Difference[] = [];
   const add = (at: number, old: Itf | undefined, now: Itf | undefined): void => {

@@ -243,7 +243,7 @@ function unbroken(action: string): string {
   return action.replaceAll("->", "-\u2060>");
 }
 
-/** Lists the steps that were enabled instead of this step and, at either end of the trace, the steps enabled next. */
+/** Lists the alternatives to the selected step. In the first and last state, also lists the possible next steps. */
 function EnabledPanel({ ui }: { readonly ui: UiState }) {
   const step = ui.step.value;
   const before = ui.before.value;

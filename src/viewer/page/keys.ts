@@ -101,7 +101,7 @@ export function listenToKeys(ui: UiState): void {
   });
 }
 
-/** Whether the focused element needs the key. Fields take all keys; sliders and scroll areas take arrows and such. */
+/** Whether to leave a key to the focused element. Text fields get all keys; sliders and panels get navigation keys. */
 function belongsToFocus({ target, key }: KeyboardEvent): boolean {
   if (!(target instanceof HTMLElement)) return false;
   if (target instanceof HTMLInputElement && target.type === "checkbox") return false;

@@ -83,7 +83,7 @@ function Branch({ one, text, changedOnly, depth }: BranchProps) {
     return <Leaf one={one} text={text} />;
   const rest = children.filter((child) => !changedOnly || child.mark !== "same");
   const found = inside ? rest.filter((child) => matches(child, text)) : rest;
-  // A collapsed branch shows its whole value on one line, which keeps unchanged owners and items short.
+  // A collapsed branch shows its whole value on one line, so that unchanged values take little room.
   return (
     <details
       class={`branch ${one.mark}`}
