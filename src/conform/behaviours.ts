@@ -10,7 +10,7 @@ import { applyAll, type Step } from "./steps.ts";
 export interface Link {
   readonly previous: Link | null;
   readonly step: Step;
-  /** The log line that the step explains. For an unseen step, the next line. */
+  /** The log line that the step explains. For an unseen step, which has no line of its own, the next line. */
   readonly line: Line;
   readonly isUnseen: boolean;
 }
@@ -23,7 +23,7 @@ export interface Path {
 
 export interface Behaviour extends Path {
   readonly parts: Parts;
-  /** For each machine, the number of its lines that the behaviour explains. */
+  /** For each machine: how many of its log lines the behaviour has explained. */
   readonly positions: readonly number[];
   readonly unseenCount: number;
   /** The first violated property, with the path up to the violation; null if there is none. */
@@ -57,12 +57,12 @@ export function byPlausibility(one: Behaviour, other: Behaviour): number {
   return Number(one.broken !== null) - Number(other.broken !== null) || one.unseenCount - other.unseenCount;
 }
 
-/** Merges behaviours with the same future: equal states and positions, and both or neither violate a property. */
+/** A set that merges behaviours which agree in state, log positions, and whether a property was violated. */
 export class BehaviourSet {
   readonly all: Behaviour[] = [];
   readonly #codec: Codec;
   readonly #slots: readonly number[];
-  /** Indexes of behaviours by hash. Filled only from the second behaviour on, because most log lines leave just one. */
+  /** Maps a hash to indexes into `all`. Built only when a second behaviour is added, as most sets hold just one. */
   readonly #buckets = new Map<number, number[]>();
 
   constructor(codec: Codec, slots: readonly number[]) {

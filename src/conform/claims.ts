@@ -13,14 +13,14 @@ import { checkPattern, fits, MapError } from "./pattern.ts";
 export type AnyMap = LogMap<unknown, unknown>;
 type Fields = Readonly<Record<string, unknown>>;
 
-/** A pattern that a log line gives for one part of the state. */
+/** A pattern that a log line gives for the value in one slot of the state. */
 export interface ShownPart {
   readonly kind: StateVariable;
   readonly slot: number;
   readonly pattern: unknown;
 }
 
-/** The meaning of a log line according to one rule of the map. */
+/** What a log line says about a step or a state, according to one rule of the log map. */
 export interface Claim {
   /** Null if the line only shows a state. The patterns for that state are then in `before`. */
   readonly action: ActionDefinition | null;
@@ -34,7 +34,7 @@ export interface Claim {
   readonly after: readonly ShownPart[];
 }
 
-/** A line of a log that the map does not ignore. */
+/** A log line, other than one that the log map says to ignore. */
 export interface Line {
   readonly file: string;
   /** The line number in the file, from 1. Empty and ignored lines count. */
@@ -42,7 +42,7 @@ export interface Line {
   readonly text: string;
   readonly kind: string;
   readonly time: number | null;
-  /** At least one of the claims must be true. */
+  /** One claim for each rule of the line's event. The line matches if at least one claim is true. */
   readonly claims: readonly Claim[];
 }
 
@@ -72,7 +72,7 @@ export class EventReader {
   readonly logged: readonly ActionDefinition[];
   readonly #model: Model;
   readonly #map: AnyMap;
-  /** The rules for each kind of event. An ignored kind has an empty list. */
+  /** The rules for each event kind. The list is empty for events that the log map ignores. */
   readonly #rules = new Map<string, readonly Rule[]>();
 
   constructor(model: Model, map: AnyMap) {
@@ -224,7 +224,7 @@ function instancesFor(
     if (!Object.hasOwn(argument, name)) continue;
     const pattern = argument[name];
     const fitting = values.filter((value) => fits(pattern, value));
-    // If the sender is not a node of the network, the message's `from` does not identify its link.
+    // Do not filter links by `from` here: a sender that is not a node of the network does not identify a link.
     if (receive !== null && name === "from" && (fitting.length === 0 || typeof pattern === "function"))
       continue;
     if (fitting.length === 0 && typeof pattern !== "function" && values.length > 0 && values.every(isId))

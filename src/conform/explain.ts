@@ -28,11 +28,11 @@ import { alone, type Call, type Steps } from "./steps.ts";
 /** Access to the spec's source text. */
 export interface Source {
   readonly place: (location: SourceLocation | null) => Place | null;
-  /** Calls the function and returns the conditions that the spec evaluated meanwhile, in order. */
+  /** Calls `body`, and returns the boolean conditions of the spec's source that were evaluated in it, in order. */
   readonly conditionsOf: (body: () => void) => Condition[];
 }
 
-/** The verdict does not depend on these limits; they keep the explanation quick and short. */
+/** Limits that keep the explanation quick and short. They do not affect the verdict. */
 const BEHAVIOURS_MAX = 2000;
 const MEMBERS_MAX = 30;
 const CONDITIONS_MAX = 3;
@@ -50,7 +50,7 @@ export class Explainer {
     this.#source = source;
   }
 
-  /** Returns a mismatch for the next line of each machine, with the behaviour that came closest to the line. */
+  /** For each machine, explains why its next line does not match, using the behaviour that came closest to matching. */
   mismatches(
     stuck: readonly Behaviour[],
     log: Log,
@@ -196,11 +196,11 @@ export class Explainer {
   }
 }
 
-/** Ranks how likely it is that a machine is merely waiting for another stuck machine. 0 is least likely. */
+/** Scores how likely a machine is only waiting for another stuck machine, rather than at fault. 0 is least likely. */
 function waits({ cause, claim, differences }: Attempt): number {
   if (cause !== "message") return Number(cause === "guard");
   if (differences.length === 0) return Number.MAX_SAFE_INTEGER;
-  // Waiting does not help on a FIFO channel: a later message cannot change its head.
+  // On a FIFO channel the machine is not just waiting, because no later message can replace the wrong head.
   return claim.action!.receive!.network.role === "channel" ? 0 : 1 + differences.length;
 }
 
@@ -213,7 +213,7 @@ function valueAt(parts: Parts, { slot, field, path = [] }: SlotField): unknown {
   return field !== null && isFielded(part) ? fieldOf(part, field) : valueAtPath(part, path);
 }
 
-/** Returns the slots that block a step without being read by it: its link, or the target of a refused operation. */
+/** Returns slots that block a step although it did not read them: its link, or the slot of a failed operation. */
 function slotsBehind({ cause, claim, refused }: Attempt): SlotField[] {
   if (refused !== undefined) return [{ slot: refused.slot, field: null }];
   return cause === "message" ? claim.instances.map(({ slot }) => ({ slot, field: null })) : [];

@@ -1,7 +1,7 @@
 /**
- * Handles the messages that `m.ignore` matches. A check removes them from the network, but the real system still
- * delivers them, and a log may show that it mishandles one. So here they stay in the network: actions can receive them
- * and properties see them, but they are hidden from all other reads and block no operation.
+ * Handles the messages that `m.ignore` matches. Model checking drops them, but the real system still delivers them, and
+ * a log may show that it mishandles one. So here they stay in the network. Actions can receive them and properties see
+ * them, but they are hidden from all other reads and block no operation.
  */
 
 import { ignores } from "../engine/evaluation/evaluate-spec.ts";
@@ -28,7 +28,7 @@ export class IgnoredMessages {
     };
   }
 
-  /** Returns one removal for each ignored message at the head of a queue. Each removal exposes the next message. */
+  /** Returns a `remove` operation for each ignored message at the front of a channel, in queue order. */
   skips(slot: number, part: unknown, partAt: PartAt): Operation[] {
     const link = this.#links.get(slot);
     if (link?.network.role !== "channel") return [];

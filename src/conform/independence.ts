@@ -27,7 +27,7 @@ export const UNSEEN_MACHINE = -1;
 
 type Access = "read" | "write" | "send" | "take" | "add";
 
-/** For each access, the access by another machine that commutes with it. Steps only add to histories and budgets. */
+/** The access by another machine that each access commutes with. "add" is any change of a history or budget. */
 const COMMUTES_WITH: Readonly<Record<Access, Access | null>> = {
   read: "read",
   write: null,
@@ -36,10 +36,10 @@ const COMMUTES_WITH: Readonly<Record<Access, Access | null>> = {
   add: "add",
 };
 
-/** Sends commute with receives only on these networks. Others drop a duplicate unless the first copy was received. */
+/** Networks on which sends commute with receives. The others drop a duplicate only while the first copy is queued. */
 const COUNTING_NETWORKS: readonly unknown[] = ["bag", "fifo", "sent-bag", "sent-set"];
 
-/** A line that went first, and the messages on a link that it could receive at that time. */
+/** A log line that was ordered before other machines' lines, and the messages on a link that matched it then. */
 interface Choice {
   readonly line: Line;
   readonly claim: Claim;
@@ -51,7 +51,7 @@ export class Independence implements Watcher {
   /** For each slot and kind of access: the machines that have made that access. */
   readonly #accesses = new Map<number, Map<Access, Set<number>>>();
   readonly #contested = new Set<number>();
-  /** Lines that could also receive a message that is sent later. */
+  /** Lines that also match a message that is sent later, so they must not be ordered first. */
   readonly #ambiguous = new Set<Line>();
   #sent = new Map<number, unknown[]>();
   #choices: Choice[] = [];
@@ -65,14 +65,14 @@ export class Independence implements Watcher {
     this.#touchesContested = false;
   }
 
-  /** Whether a matching line, tried since the last `begin`, may go before the lines of all other machines. */
+  /** Whether `line`, which has just matched, can be ordered before all other machines' lines without trying others. */
   goesFirst(line: Line, parts: Parts): boolean {
     if (this.#touchesContested || this.#ambiguous.has(line)) return false;
     for (const claim of line.claims)
       for (const instance of claim.instances) {
         const { receive } = instance.action;
         if (receive === null) break;
-        // Later messages queue behind the head.
+        // On a non-empty channel, a later send cannot change which message the line receives.
         if (receive.network.role === "channel" && !(parts[instance.slot] as Channel).isEmpty()) continue;
         const offered = messagesFor(instance, (at) => parts[at]).filter((one) => fits(claim.argument, one));
         this.#choices.push({ line, claim, instance, offered });

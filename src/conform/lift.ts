@@ -1,8 +1,8 @@
-/** Lifts the limits that exist only to keep a search finite. A real system may, say, hold any number of elections. */
+/** Lifts the limits that exist only to keep a search finite, since a real system can hold any number of elections. */
 import type { Model } from "../spec/model/model.ts";
 import { State } from "../spec/state/state.ts";
 
-/** An evaluation that tests bounds this often is assumed to be in a loop that only a bound would end. */
+/** After this many tests of a bound in one evaluation, assume a loop that only the lifted bound would have ended. */
 const QUESTIONS_MAX = 1_000_000;
 
 /**

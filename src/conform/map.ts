@@ -61,7 +61,7 @@ interface StepRule<S, Event> {
   readonly after?: (event: Event) => ShownState<S>;
 }
 
-/** An event that is not a step, and only shows a part of the state. */
+/** An event that is not a step, and only reports some values of the state. */
 interface StateRule<S, Event> {
   readonly state: (event: Event) => ShownState<S>;
 }

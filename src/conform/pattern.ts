@@ -32,7 +32,7 @@ export interface Difference {
 
 const NESTING_MAX = 200;
 
-/** Throws for an invalid pattern. `undefined` means that the line lacks a field, so it must not match everything. */
+/** Throws for an invalid pattern. That includes `undefined`, which usually means that the log line lacks a field. */
 export function checkPattern(pattern: unknown, path: string, depth = 0): void {
   if (depth > NESTING_MAX)
     throw new MapError(
@@ -130,10 +130,10 @@ export function patternToItf(pattern: unknown): Itf {
 
 const word = (text: string): Itf => ({ "#unserializable": text });
 
-/** Stands for a missing value: a key that a Map lacks, or a field that this member of a union lacks. */
+/** Stands for a missing value: a key that a Map lacks, or a field that a value object lacks. */
 const ABSENT = Symbol("absent");
 
-/** Pairs patterns with a Map's values. An object must list all keys, so a lost key is noticed; `has` may list some. */
+/** Pairs each key's pattern with the Map's value. The pattern must list all keys, unless it uses `has` or `size`. */
 function mapPatterns(
   pattern: object,
   map: ImmutableMap<unknown, unknown>,
@@ -203,7 +203,7 @@ function sizeOf(value: unknown): number {
   return isCollection(value) ? value.count() : itemsOf(value).length;
 }
 
-/** Whether each pattern matches a different item. Patterns may overlap, so this searches for augmenting paths. */
+/** Whether each pattern can be given its own matching item. This is bipartite matching by augmenting paths. */
 function canPair(patterns: readonly unknown[], items: readonly unknown[]): boolean {
   const patternOf = new Map<number, unknown>();
   const place = (pattern: unknown, tried: Set<number>): boolean =>

@@ -21,7 +21,7 @@ export interface Failure {
 interface Question {
   readonly property: PropertyDefinition;
   readonly bound: Record<string, unknown>;
-  /** The reads of the last evaluation that returned true, each with the part that it read. Null until then. */
+  /** The reads of the last evaluation that returned true, each with the slot's value then. Null before the first. */
   held: { readonly read: Read; part: unknown }[] | null;
 }
 
@@ -82,7 +82,7 @@ function stillHolds({ held }: Question, before: PartAt, after: PartAt): boolean 
     const part = (side === 0 ? before : after)(slot);
     if (part === one.part) continue;
     if (field === null || !isFielded(part) || !isFielded(one.part)) return false;
-    // Records from the same factory have the same shape, and computing the shape's text is slow.
+    // Compare constructors first: equal constructors imply equal shapes, and computing a shape's text is slow.
     const factory: unknown = (part as object).constructor;
     const isAlike =
       field === SHAPE && typeof factory === "function" && factory === (one.part as object).constructor;

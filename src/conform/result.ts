@@ -15,7 +15,7 @@ export interface Condition {
   readonly location: Place;
 }
 
-/** A step and its log line. An unseen step gets the line that follows it. */
+/** A step and its log line. An unseen step has no line of its own, so it gets the next line. */
 export interface StepAt extends LogPlace {
   readonly action: string;
   readonly unseen: boolean;
@@ -46,12 +46,12 @@ export interface Mismatch extends LogPlace {
   /** The source location of the guard, assertion, action or variable. */
   readonly location: Place | null;
   readonly differences: readonly WrongValue[];
-  /** The last conditions that the closest step evaluated. `reads` has the values that it read. */
+  /** `conditions`: the last conditions that the closest step evaluated. `reads`: the values that this step read. */
   readonly conditions: readonly Condition[];
   readonly reads: readonly SpecValue[];
-  /** The unseen steps that were assumed just before the line. */
+  /** The steps without a log line that were assumed to happen just before this line. */
   readonly assumed: readonly string[];
-  /** The enabled steps, those of the line's nodes first. A computed range is represented by one member. */
+  /** The enabled steps, starting with those of the line's nodes. Only one value of a computed range is listed. */
   readonly enabled: readonly string[];
 }
 
@@ -72,10 +72,10 @@ export interface LogResult {
   readonly exitCode: number;
   /** The number of lines that a behaviour of the spec explains. Lines that the map ignores do not count. */
   readonly lines: number;
-  /** The number of states in the frontier after those lines. */
+  /** The number of spec states that are consistent with the explained lines. */
   readonly frontier: number;
   readonly widest: { readonly states: number; readonly at: LogPlace | null };
-  /** One mismatch for each stuck machine, the likeliest culprit first. With `stopped` they are only suspected. */
+  /** One mismatch per stuck machine, the likeliest culprit first. If the verdict is "stopped", they are unproven. */
   readonly mismatches: readonly Mismatch[];
   readonly violation: BrokenProperty | null;
   /** The number of steps of each action in the behaviour that explains the lines. */

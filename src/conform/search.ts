@@ -43,7 +43,7 @@ export interface Problem {
   readonly statesMax: number | null;
   /** Called before work on a line. May throw a Stop. */
   readonly onLine: (line: Line) => void;
-  /** Called as soon as a violation is certain, and again after each further line. */
+  /** Called as soon as a violation is certain, and again after each later log line. */
   readonly onBroken: (soFar: Ending) => void;
 }
 
@@ -57,16 +57,16 @@ export class Stop extends Error {
 }
 
 export interface Ending {
-  /** Set if a limit ended the search. The other fields then describe the farthest pass, and prove no mismatch. */
+  /** Set if a limit ended the search. The other fields then describe the best pass so far, and prove no mismatch. */
   readonly stoppedBy: Stop["by"] | null;
   readonly lineCount: number;
   /** The behaviours that explain the first `lineCount` lines, the most plausible first. */
   readonly frontier: readonly Behaviour[];
-  /** If the next line cannot be explained: the behaviours that tried it, also after unseen steps. Otherwise empty. */
+  /** The behaviours that failed to explain the next line, including those extended by unseen steps; empty if none. */
   readonly stuck: readonly Behaviour[];
   /** Whether the limit `unseenMax` may have cut off a behaviour. */
   readonly isCut: boolean;
-  /** A violation found in the line orders that were tried. Another order may avoid it. */
+  /** A violation found in the interleavings that were tried. It is uncertain, as another one may avoid it. */
   readonly suspected?: Behaviour["broken"];
   readonly widest: { readonly states: number; readonly line: Line | null };
 }
@@ -74,10 +74,10 @@ export interface Ending {
 interface Effort {
   /** The maximum number of behaviours in the frontier. */
   readonly width: number;
-  /** Unseen steps stop at `enough` states if the line is already explained, and at `hopeless` states otherwise. */
+  /** Limits on states reached by unseen steps: `enough` once the line is explained, `hopeless` while it is not. */
   readonly enough: number;
   readonly hopeless: number;
-  /** The interleavings to try: the first that matches, all that may differ (independence.ts), or all. */
+  /** Which interleavings of the machines' lines to try: the first that matches, the non-equivalent ones, or all. */
   readonly orders: "one" | "different" | "all";
 }
 
@@ -89,7 +89,7 @@ const EFFORTS: readonly Effort[] = [
   { width: ALL, enough: ALL, hopeless: ALL, orders: "all" },
 ];
 
-/** By default a pass may visit STATES_MAX states plus STATES_PER_LINE per line, and at most STATES_MAX for one line. */
+/** Default limits on states: STATES_MAX + STATES_PER_LINE * lines for a whole pass, and STATES_MAX for one line. */
 const STATES_MAX = 200_000;
 const STATES_PER_LINE = 100;
 
@@ -106,7 +106,7 @@ export function search(problem: Problem): Ending {
   return farthest!;
 }
 
-/** Repeats a pass until none of its assumptions is refuted. `isProof` says whether the ending is the final result. */
+/** Repeats a pass until it finds no new budget reads or interference. `isProof`: the ending is the final verdict. */
 function settledPass(problem: Problem, effort: Effort): { ending: Ending; isProof: boolean } {
   const independence = effort.orders === "different" ? new Independence() : null;
   for (;;) {
@@ -135,7 +135,7 @@ class Pass {
   isExact = true;
   /** Whether all lines are explained. */
   hasEnded = false;
-  /** The first error that the spec threw. It ends its behaviour, and is reported unless another explains the log. */
+  /** The first error that the spec threw. It is reported only if no other behaviour explains the log. */
   thrown: { readonly error: EvaluationError; readonly line: Line } | null = null;
   readonly #independence: Independence | null;
   readonly #problem: Problem;
@@ -146,7 +146,7 @@ class Pass {
   #lineCount = 0;
   #stateCount = 0;
   #isCut = false;
-  /** Whether an error has ended a behaviour that had no violation. In that case no violation is certain. */
+  /** Whether an error ended a behaviour that had no violation. It might have conformed, so no violation is certain. */
   #hasLostClean = false;
   #widest: Ending["widest"];
 
@@ -168,7 +168,7 @@ class Pass {
     this.#widest = { states: this.#frontier.length, line: null };
   }
 
-  /** Whether the spec read a budget that this pass ignored when it compared states. */
+  /** Whether the spec has read a budget that this pass leaves out of state comparisons. If so, the pass is unsound. */
   get missesBudget(): boolean {
     return this.#problem.steps.budgetsRead.size > this.#budgetCount;
   }
@@ -207,7 +207,7 @@ class Pass {
       this.hasEnded = log.heads(best.positions).length === 0;
       if (this.hasEnded) return [];
       const { tried, next } = this.#advance();
-      // A skipped order might spread the same unseen steps over more lines, and so stay within `unseenMax`.
+      // The pass is inexact: a skipped interleaving might need fewer unseen steps in a row, and so fit `unseenMax`.
       if (this.#isCut && this.#independence !== null) {
         this.isExact = false;
         return [];
@@ -318,7 +318,7 @@ class Pass {
     return seen.all.slice(from);
   }
 
-  /** Extends a behaviour by a move, which is unseen if `positions` is unchanged. Returns null if a property throws. */
+  /** Extends a behaviour by a move (an unseen step if `positions` is unchanged). Returns null if a property throws. */
   #extended(
     behaviour: Behaviour,
     { step, parts }: Move,

@@ -1,6 +1,6 @@
 /**
- * Computes the states in which a log may begin. In a check, the order that `arrange` gives represents all orders, but a
- * log names real nodes. So the initial states are taken under every permutation of the arranged scalarsets.
+ * Computes the states in which a log may begin. Model checking lets the one order that `arrange` gives stand for all
+ * orders, but a log names real nodes. So this file applies every permutation of the arranged scalarsets.
  */
 import { SpecError } from "../spec/errors.ts";
 import { type IdSet, membersOf } from "../spec/values/ids.ts";

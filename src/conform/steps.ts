@@ -30,7 +30,7 @@ import { checkWritten } from "./written-values.ts";
 export interface Call {
   readonly instance: Instance;
   readonly argument: unknown;
-  /** Operations that remove the ignored messages queued ahead of the received message. */
+  /** Operations that remove the ignored messages that are queued ahead of the received message. */
   readonly skips?: readonly Operation[];
 }
 
@@ -47,7 +47,7 @@ export interface Move {
 
 export interface CallResult {
   readonly moves: readonly (Move & { readonly step: Step })[];
-  /** An operation that was not possible and so disabled an outcome, or null. */
+  /** An operation that disabled an outcome because it was not possible; null if there was none. */
   readonly refused: Operation | null;
   readonly assertion: AssertionFailure | null;
 }
@@ -65,7 +65,7 @@ export interface Watcher {
 export type Guard = <T>(call: () => T) => T | undefined;
 
 export class Steps {
-  /** The budgets that the spec has read with `s.left`. Other budgets are ignored when states are compared. */
+  /** The budgets that the spec has read with `s.left`. Only these budgets count when states are compared. */
   readonly budgetsRead = new Set<StateVariable>();
   readonly #codec: Codec;
   readonly #ignored: IgnoredMessages;
@@ -136,7 +136,7 @@ export class Steps {
       .flatMap((call) => guard(() => this.evaluate(call, parts).moves) ?? []);
   }
 
-  /** Returns the calls whose message or computed arguments match `pattern`. Takes at most `membersMax` per range. */
+  /** Returns the calls whose message or arguments match `pattern`, using at most `membersMax` values of each range. */
   calls(instances: readonly Instance[], parts: Parts, pattern: unknown = {}, membersMax = Infinity): Call[] {
     const calls: Call[] = [];
     const reader = this.reader(parts);
@@ -165,7 +165,7 @@ export class Steps {
     const calls: Call[] = messagesFor(instance, () => link).map((argument) => ({ instance, argument }));
     const skips = this.#ignored.skips(slot, link, this.reader(parts));
     for (let count = 1; count <= skips.length; count++) {
-      // Skipping messages depends on the queue beyond its head, so it counts as a read.
+      // Skipping ignored messages looks past the head of the queue, so report a read of the whole link.
       this.#watcher?.reads(slot);
       for (const argument of messagesFor(instance, () => (link as Channel).skip(count)))
         calls.push({ instance, argument, skips: skips.slice(0, count) });
@@ -208,7 +208,7 @@ export function applyAll(operations: readonly Operation[], parts: unknown[]): Op
   return null;
 }
 
-/** Returns an action instance that is restricted to the arguments of this call. */
+/** Returns a copy of the call's instance whose computed parameters are fixed to the call's arguments. */
 export function alone({ instance, argument }: Call): Instance {
   if (instance.action.computed.length === 0) return instance;
   return { ...instance, action: { ...instance.action, computed: [] }, bound: argument as Instance["bound"] };
@@ -254,7 +254,7 @@ export function sentBy({ operations }: Step): Bag {
   return new Bag(operations.filter(({ code }) => SENDING.has(code)).map(({ operand }) => operand));
 }
 
-/** Returns the value to match a pattern against. For a mailbox, that is the bag of deliverable messages. */
+/** Returns the slot's value for matching against a pattern. A mailbox becomes a bag of its deliverable messages. */
 export function shownValue({ kind, slot }: ShownPart, parts: Parts): unknown {
   if (kind.role !== "mailbox") return parts[slot];
   return new Bag([...(parts[slot] as Mailbox)].flatMap(([message, copies]) => Array(copies).fill(message)));

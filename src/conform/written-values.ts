@@ -13,7 +13,7 @@ const SIZE_MAX = 32;
 
 const accepted = new WeakSet<object>();
 
-/** Throws the same error as a check if an operation wrote an invalid value. `parts` is the state after the step. */
+/** Throws, as model checking would, if an operation wrote an invalid value. `parts` is the state after the step. */
 export function checkWritten(
   codec: Codec,
   action: string,

@@ -1,7 +1,7 @@
 /**
- * Hashes stored states by content, to choose states independently of which worker stored them. The hash is a sum over
- * all slots, so it does not depend on the layout. Nearby states share most words and inner pairs, whose sums are
- * cached.
+ * Hashes stored states by content, so that a sample of states does not depend on which worker stored them. The hash is
+ * a sum over all slots, so it does not depend on the bit layout of a state. Partial sums are cached, because nearby
+ * states share most of their words and inner pairs.
  */
 import type { Engine } from "./engine.ts";
 import { PartHashes } from "./parts/part-hashes.ts";
@@ -10,7 +10,7 @@ import type { StateTable } from "./state-table.ts";
 
 const SLOT_BITS = 16;
 
-/** A cache entry holds a position in the state's tree plus 1, the value at that position, and its sum. */
+/** Words per cache entry: (position in the state's tree + 1, value at that position, sum of its slot hashes). */
 const SLOT_WORDS = 3;
 
 export class ContentHashes {
@@ -28,7 +28,7 @@ export class ContentHashes {
     return this.#of(state) >>> 0;
   }
 
-  /** Returns the stored states from `first` to before `end` whose hashes are below `limit`. */
+  /** Returns the stored states with ids in [first, end) whose hashes are below `limit`. */
   below(limit: number, first: number, end: number): number[] {
     const found: number[] = [];
     for (let state = first; state < end; state++)
@@ -42,7 +42,7 @@ export class ContentHashes {
     return avalanche((left + this.#sumOf(rootRight, roots.pairs[2 * state + 1])) | 0);
   }
 
-  /** Returns the sum over the slots under a position of the state's tree, which is a word or an inner pair. */
+  /** Sums the hashes of all slots below one node of a state's tree. The node is a packed word or an inner pair. */
   #sumOf(position: number, value: number): number {
     const cache = this.#cache;
     const slot =

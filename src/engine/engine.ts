@@ -42,8 +42,8 @@ export class Engine {
   readonly wholeReads: WholeReads;
   readonly space: StateSpace;
   /**
-   * The offset of the findings in `memory.tables`; then the first word there, and the first decision tree root, that
-   * the engine leaves free for its callers.
+   * `findingsAt`: the offset of the findings in `memory.tables`. `spareTables`: the first offset there that is free for
+   * the engine's callers. `spareRoot`: the first decision tree root that is free for them.
    */
   readonly findingsAt: number;
   readonly spareTables: number;
@@ -131,7 +131,10 @@ export class Engine {
     this.tree.reset();
   }
 
-  /** Clears cached effects if checks have made new reads, as their masks of checks are stale. Serial section only. */
+  /**
+   * Clears the transition caches if a property read new slots: cached lists of properties to recheck are then stale.
+   * Runs in the serial section.
+   */
   forgetOutdated(): void {
     const { control } = this.memory;
     if (control[CONTROL.readsGrew] === 0) return;
@@ -153,7 +156,7 @@ export class Engine {
     const { length } = this.model.actions;
     this.transitions.onSpecError = (action, error) => specErrors.note(2 * action, error);
     this.checks.onSpecError = ({ ordinal }, error) => specErrors.note(2 * (length + ordinal), error);
-    // A model with `m.ignore` has no split variables, so the `onReads` hooks are free.
+    // IgnoreWatch may take the `onReads` hooks: only split variables use them, and `m.ignore` rules out splitting.
     if (this.model.ignores.length > 0) this.#ignoreWatch = new IgnoreWatch(this, specErrors, this.#selected);
   }
 

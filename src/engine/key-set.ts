@@ -28,7 +28,7 @@ export class KeySet {
     return this.#words[(hash & this.#mask) * this.#length];
   }
 
-  /** Returns the position of a key, or of the free place for it. 0 marks a free place, so word 0 is stored plus 1. */
+  /** Returns the position of a key, or of the free slot for it. A key's first word is stored + 1, as 0 means free. */
   #find(keys: Int32Array, from: number, hash: number): number {
     const words = this.#words;
     const length = this.#length;

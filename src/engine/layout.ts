@@ -16,13 +16,13 @@ const FIRST_BITS = 6;
 
 export interface Layout {
   readonly wordCount: number;
-  /** These three are indexed by slot. */
+  /** By slot: the word that holds its part id, and the shift and mask within that word. */
   readonly wordOf: Int32Array;
   readonly shiftOf: Int32Array;
   readonly maskOf: Int32Array;
 }
 
-/** Returns the index of a slot's bit width. A network's links between different nodes have a width of their own. */
+/** Returns the index of a slot's width in `bits`. A network has two widths: for self-links and for other links. */
 export function bitsAt(variable: StateVariable, slot: number): number {
   if (variable.rules === null) return 2 * variable.ordinal;
   const [from, to] = variable.ownersAt(slot);
@@ -37,7 +37,7 @@ export function bitsCount(model: Model): number {
 export function initialBits(model: Model): number[] {
   return model.variables.flatMap((variable) => {
     if (variable.rules !== null) return [0, 0];
-    // A TLA+ model has many slots, most of them with few values.
+    // Start with narrow slots, because a TLA+ model has many slots and most of them take few values.
     if (model.frontEnd !== null) return [2, 0];
     return [isSmallBudget(variable) ? Math.ceil(Math.log2(Math.max(2, variable.limit + 1))) : FIRST_BITS, 0];
   });
@@ -51,12 +51,12 @@ function isSmallBudget({ role, limit }: StateVariable): boolean {
 /** A bit width is too narrow when more than this share of its ids is in use. */
 const FULL = 0.9;
 
-/** The most spare bits that a width gets, as long as they add no word to the state. */
+/** A variable gets at most this many bits more than it needs, and only if the state does not grow by a word. */
 const SPARE_MAX = 3;
 
 /**
- * Updates `bits` if a width is too narrow, and returns whether it did. Each variable gets the bits that it needs. Spare
- * bits then go to the variables with the most parts, unless they add a word. `used` flags the widths in use.
+ * Recomputes `bits` if any variable's ids have outgrown their width, and returns whether it did. Each variable first
+ * gets the bits that it needs. Bits left over in the words go to the variables with the most distinct values.
  */
 export function growBits(
   model: Model,
@@ -70,7 +70,7 @@ export function growBits(
   const isNarrow = (at: number): boolean =>
     (used[at] !== 0 && before[at] === 0) || countAt(at) > 2 ** before[at] * FULL;
   if (!bits.some((_, at) => isNarrow(at) && before[at] < WORD_BITS)) return false;
-  // Earlier spare bits may be needed elsewhere now, so start again from the minimum.
+  // Start again from the minimum widths, because one variable's spare bits may now be needed by another.
   for (let at = 0; at < bits.length; at++) {
     const needed = Math.max(used[at] === 0 ? 0 : 1, bitsNeeded(countAt(at)));
     bits[at] = isKnown(at)
@@ -110,7 +110,7 @@ export function layoutFor(model: Model, bits: Int32Array): Layout {
   const place = (unit: readonly number[], firstWord = 0): void => {
     const size = unit.reduce((sum, slot) => sum + widths[slot], 0);
     if (size > WORD_BITS) {
-      // Give the unit words of its own, so that states that differ in other nodes share them.
+      // The slots span several words. Use new words, so that these words stay equal when only other nodes change.
       const own = used.length;
       for (const slot of unit) place([slot], own);
       return;

@@ -1,6 +1,6 @@
 /**
- * Like `items.map`, for arrays that every evaluation creates. The built-in method returns another kind of array once V8
- * has optimized its caller, which deoptimizes every function that was compiled for the first kind.
+ * Like `items.map`, for hot code. The built-in `map` returns arrays of a different V8 elements kind once its caller is
+ * optimized, and that deoptimizes every function that was compiled for the earlier elements kind.
  */
 export function mapped<T, Made>(items: readonly T[], make: (item: T) => Made): Made[] {
   const made: Made[] = [];

@@ -28,11 +28,11 @@ export interface Pass extends LoopEvents {
   /** Set if the pass only stores successors. Recently stored successors then get no representative. */
   readonly skipsKnown?: true;
   /**
-   * Whether to expand a state; the default is true. `isKnown`: the state was accepted before in a deferred batch, or
-   * comes from `next`. An accepted state gets the index `parentCount` in the batch.
+   * Whether to expand a state; the default is true. `isKnown` is true if the pass has already accepted the state, in a
+   * batch that was deferred or by returning it from `next`. An accepted state gets index `parentCount` in the batch.
    */
   readonly wants?: (state: number, isKnown: boolean) => boolean;
-  /** Returns a further state to expand, one that is outside the range or was skipped earlier; -1 for none. */
+  /** Returns an extra state to expand once the range is used up, such as one skipped earlier; -1 if there is none. */
   readonly next?: () => number;
   /** Called when a constraint excludes a successor or throws. `found`: the FOUND bits. */
   readonly onExcluded: (check: Check, found: number) => void;
@@ -206,7 +206,7 @@ export class StateSpace implements Batch {
         if (other < 0) break;
         this.#prepare(~other, pass);
       }
-      // Return only with an empty batch: processing a batch may give the pass further states to expand.
+      // Do not return while the batch has parents, because processing them may make `pass.next` return more states.
       if (taken === 0 && this.parentCount === 0) return;
       if (!this.#expandBlock(pass, first, taken < BLOCK_SIZE)) continue;
       for (const state of again) this.deferred.push(state);
@@ -261,7 +261,7 @@ export class StateSpace implements Batch {
     return Atomics.load(control, CONTROL.pause) !== 0;
   }
 
-  /** Processes the batch, or defers its states if they need another layout or larger tables. */
+  /** Processes the batch, or defers its states if they need a wider bit layout or larger tables. */
   #flush(pass: Pass): void {
     if (this.parentCount > 0) {
       if (this.#isPossible(pass)) pass.work();
@@ -275,7 +275,7 @@ export class StateSpace implements Batch {
     this.#loop.clear();
   }
 
-  /** Whether the batch fits the layout and the tables. */
+  /** Computes the batch's representatives. Returns whether they fit the bit layout and the tables. */
   #isPossible(pass: Pass): boolean {
     if (this.#transitions.overflow) return false;
     this.#noteOutside(pass);
@@ -284,7 +284,7 @@ export class StateSpace implements Batch {
     return false;
   }
 
-  /** Finds the successors that a constraint excludes. */
+  /** Sets `outside` for each successor that a constraint excludes. */
   #noteOutside(pass: Pass): void {
     const bits = this.#checks.bitsOf("constraint");
     this.outside.fill(0, 0, this.count);
@@ -312,7 +312,7 @@ export class StateSpace implements Batch {
       if (from[at] !== to[at]) this.changed[at >>> 5] |= 1 << (at & 31);
   }
 
-  /** Whether step `k` changes the state. A changed state may still have the same representative. */
+  /** Whether successor `k` differs from its parent, before symmetry reduction. */
   isChange(k: number): boolean {
     const { wordCount, valueCount } = this.table;
     const before = this.parentOf[k] * valueCount;

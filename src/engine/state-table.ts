@@ -13,7 +13,7 @@ export class StateTable {
   readonly roots: PairTable;
   readonly inner: PairTable;
 
-  // The layout as of the last barrier. A state's "values" are its words, followed by the ids of its inner pairs.
+  // The bit layout as of the last barrier. A state's "values" are its packed words, then the ids of its inner pairs.
   wordCount = 0;
   valueCount = 0;
   wordOf: Int32Array = new Int32Array(0);
@@ -22,7 +22,7 @@ export class StateTable {
   /** All slots sorted by word, and the index in `byWord` at which each word starts. */
   byWord: Int32Array = new Int32Array(0);
   wordStart: Int32Array = new Int32Array(0);
-  /** The positions of the two values that each inner pair joins, and of the two that the root pair joins. */
+  /** Indexes into a state's values: the two children of each inner pair, and the two children of the root pair. */
   left: Int32Array = new Int32Array(0);
   right: Int32Array = new Int32Array(0);
   rootLeft = 0;
@@ -39,7 +39,7 @@ export class StateTable {
     this.inner = new PairTable(memory.inner, memory.innerIndex, headerOf(memory, "inner"));
   }
 
-  /** Reloads the layout and the tables after a barrier. */
+  /** Reloads the bit layout of states and the table sizes after a barrier. */
   refresh(): void {
     const { layout } = this.#transitions;
     this.wordCount = layout.wordCount;
@@ -77,7 +77,7 @@ export class StateTable {
     return this.roots.pairs[2 * state] !== -1;
   }
 
-  /** Writes the values of a stored state from `base` on. */
+  /** Writes a stored state's packed words and inner pair ids to `values`, from `base` on. */
   decode(state: number, values: Int32Array, base: number): void {
     const roots = this.roots.pairs;
     const inner = this.inner.pairs;
@@ -155,14 +155,14 @@ export class StateTable {
     return this.roots.find(left, right, hashPair(left, right));
   }
 
-  /** Returns a reader for copies of the tables under the current layout. It is used while the layout changes. */
+  /** Returns a function that decodes states from copies of the pair tables, even after the bit layout has changed. */
   reader(states: Int32Array, innerPairs: Int32Array): (state: number, ids: Int32Array) => void {
     return readerOf(this, states, innerPairs);
   }
 
   /**
-   * Indexes the pairs that a checkpoint has put into the tables, and re-encodes them if `layout` is not the current
-   * layout. Returns false if they do not fit. Runs in the serial section.
+   * Builds the indexes for the pairs that were loaded from a checkpoint. Re-encodes the states first if the
+   * checkpoint's `layout` differs from the current one. Returns false if they do not fit. Runs in the serial section.
    */
   restore(
     layout: Layout,
@@ -184,7 +184,6 @@ export class StateTable {
     );
   }
 
-  /** Re-encodes all states from `layout` to the current layout. */
   #rewriteAll(layout: Layout, innerPairs: number, rootPairs: number, slots: number): boolean {
     const { roots, inner } = this;
     const read = readerOf(layout, roots.pairs.slice(0, 2 * rootPairs), inner.pairs.slice(0, 2 * innerPairs));

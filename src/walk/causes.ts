@@ -36,14 +36,14 @@ export interface FailedPath {
   readonly failure: Failure;
 }
 
-/** A piece of a state: a part, a field of a part, or a message on a link. */
+/** A piece of a state: a slot's value, one field of that value, or a message on a link. */
 interface Item {
   readonly slot: number;
   readonly field: string | null;
   readonly message?: unknown;
 }
 
-/** Says that a function behaves differently in a modified state. For `missing`, see Cause. */
+/** Signals that a function behaves differently in a modified state. `missing` is as in `Cause.missing`. */
 interface Difference {
   readonly missing: Effect | null;
 }
@@ -52,7 +52,7 @@ type Differs = (parts: Parts) => Difference | null;
 /** Longer paths are not analysed: finding the writer of each value would scan too many states. */
 const STEPS_MAX = 1_000;
 
-/** Returns the causes of the failure, ordered by the step that they affected, latest first. Empty beyond STEPS_MAX. */
+/** Returns the causes of the failure, those of later steps first. Returns none if the path exceeds STEPS_MAX. */
 export function causesOf(stepper: Stepper, path: FailedPath): Cause[] {
   return path.steps.length > STEPS_MAX ? [] : new Causes(stepper, path).find();
 }
@@ -136,7 +136,7 @@ class Causes {
     this.#examine(recorder.reads, step - 1, differs, step);
   }
 
-  /** Records which `reads` of a state mattered to step `by` (null: the failure), by resetting one read at a time. */
+  /** Finds which `reads` mattered to step `by` (null: the failure), by undoing the last write to each in turn. */
   #examine(reads: readonly Read[], state: number, differs: Differs, by: number | null): void {
     const parts = this.#states[state];
     const found: (Difference & { readonly item: Item; readonly writer: number })[] = [];
@@ -192,7 +192,7 @@ class Causes {
       const [one, other] = [valueAt(a, slot, field), valueAt(b, slot, field)];
       return one === other || isEqual(this.#stepper, one, other);
     }
-    // Other steps change the link too, so test only whether the message is on it.
+    // For a message, test only whether it is on the link in `a`, because other steps change the link too.
     const link = a[slot] as Mailbox | Channel;
     return isList(link) ? link.includes(message) : link.has(message);
   }

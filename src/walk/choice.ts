@@ -29,7 +29,7 @@ export function initialChoice(stepper: Stepper, parts: Parts): StepChoice | null
   return keys.length <= 1 ? null : { of: keys.length, arguments: null, place: placeIn(keys, stepper, parts) };
 }
 
-/** Returns how to pick `made` among the steps with its text, or null if all of them lead to the same state. */
+/** Returns how to select `made` among the steps with the same text; null if they all lead to the same state. */
 export function stepChoice(
   stepper: Stepper,
   made: Pick<Successor, "from" | "instance" | "argument" | "text" | "parts">,
@@ -61,7 +61,7 @@ function placeIn(keys: readonly string[], stepper: Stepper, parts: Parts): numbe
 
 type Arguments = Readonly<Record<string, Itf>>;
 
-/** Returns a pattern that tells `given` from the other arguments, a single field if possible. Null if all match. */
+/** Returns a pattern, of one field if possible, that matches `given` but not the rest of `all`; null if all match. */
 function distinguishingPattern(given: Arguments, all: readonly Arguments[]): Arguments | null {
   const others = all.filter((one) => !matches(given, one));
   if (others.length === 0) return null;

@@ -20,7 +20,7 @@ export interface Failure {
   readonly name: string;
   /** The values of the parameters, such as `(n1, n2)`; empty if there are none. */
   readonly instance: string;
-  /** Set if a constraint or a property's premise threw. */
+  /** Set if the error was thrown by a constraint, or by a property's `premise` function. */
   readonly question?: "constraint" | "premise";
   /** The message of the thrown error; empty if nothing was thrown. */
   readonly message: string;
@@ -35,7 +35,7 @@ export interface Path {
   readonly actions: readonly string[];
 }
 
-/** Returns the checks for the end of a path. Reachability, premises and constraints fail only by throwing. */
+/** Returns the predicates to evaluate at a path's end. Goals, premises and constraints can only fail by throwing. */
 function questionsOf(stepper: Stepper, { states, actions }: Path): Question[] {
   const { model } = stepper;
   const last = actions.at(-1);
@@ -57,7 +57,7 @@ function questionsOf(stepper: Stepper, { states, actions }: Path): Question[] {
   return [...asked, ...model.constraints.map((of): Question => ({ kind: "constraint", of }))];
 }
 
-/** Returns the checks that are false or throw at the end of a path, each with its first failing parameter values. */
+/** Returns the predicates that fail or throw at the end of a path, each with its first failing parameter values. */
 export function failedProperties(stepper: Stepper, path: Path): Failure[] {
   const found: Failure[] = [];
   for (const question of questionsOf(stepper, path)) {
@@ -66,7 +66,7 @@ export function failedProperties(stepper: Stepper, path: Path): Failure[] {
     const asked = bindingsOf(question).map((bound) => ({ bound, ...evaluate(question, bound, path) }));
     const wrong = [
       ...(kind === "other" ? [] : asked.filter(({ answer }) => answer === false).slice(0, 1)),
-      // These checks need only one true binding. If there is one, errors for other bindings are ignored.
+      // A goal or premise needs only one true binding. If it has one, errors for its other bindings are ignored.
       ...(kind === "other" && asked.some(({ answer }) => answer === true)
         ? []
         : asked.filter(({ answer }) => answer instanceof Error).slice(0, 1)),
@@ -168,13 +168,13 @@ export function readValues(
       return { what: shown.what, side: when, value: shown.value, writtenAt };
     });
   if (frontEnd === null) return values;
-  // A TLA+ variable may be split over several parts. Report it once, with the latest write to any part.
+  // A TLA+ variable may be split over several slots. Report it once, with the latest write to any of them.
   const keyOf = ({ what, side }: ReadValue): string => `${side} ${what}`;
   const byWriter = values.toSorted((a, b) => a.writtenAt - b.writtenAt);
   return [...new Map([...values, ...byWriter].map((one) => [keyOf(one), one])).values()];
 }
 
-/** Returns the name and value of a part or field as traces show them. A TLA+ spec always shows the whole part. */
+/** Returns the name and value of a slot or field as traces show them. For TLA+ specs, `field` is ignored. */
 export function shownAt(
   stepper: Stepper,
   parts: Parts,
@@ -190,7 +190,7 @@ export function shownAt(
   );
 }
 
-/** Returns the part in a slot, or one field of that part. */
+/** Returns the value in a slot, or one field of that value. */
 export function valueAt(parts: Parts, slot: number, field: string | null): unknown {
   const part = parts[slot];
   return field !== null && isFielded(part) ? fieldOf(part, field) : part;

@@ -23,7 +23,7 @@ export interface Walk {
   readonly statesMax: number;
 }
 
-/** Switches `m.ignore` off for each network whose ignored messages matter in the first states. Ignores spec errors. */
+/** Runs a short search, and switches `m.ignore` off wherever dropping messages is unsound. Ignores spec errors. */
 export function withNeededMessages(model: Model, walk: Walk): Model {
   model.switchIgnoreOff(offForTemporal(model, walk.properties));
   while (model.ignores.length > 0) {
@@ -87,7 +87,7 @@ function* actionReasons({ model, instances }: Stepper, parts: Parts): Generator<
   }
 }
 
-/** Yields the reasons found by evaluating a check. Returns whether the check is true for all parameter values. */
+/** Evaluates a predicate and yields any reasons to switch `m.ignore` off. Returns whether it always held. */
 function* asked(
   model: Model,
   question: Question,

@@ -18,7 +18,7 @@ export interface LassoTrace {
     readonly argument: unknown;
     readonly fault: boolean;
   }[];
-  /** The index of the state that equals the last state. It is the last index if the behaviour stutters forever. */
+  /** The index of the state that the last state loops back to; the last index if the behaviour stutters forever. */
   readonly loopTo: number;
 }
 
@@ -47,7 +47,7 @@ export function endingOf(
 
 type Predicate = (parts: Parts) => boolean;
 
-/** Returns the first state in which the premise of `leadsTo` is true and from which on the goal is never true. */
+/** For `leadsTo`: returns the index of the first state where the premise is true and the goal is never true again. */
 function dueIn({ states }: LassoTrace, goal: Predicate, premise: Predicate): number {
   const done = states.findLastIndex(goal);
   return states.findIndex((parts, at) => at > done && premise(parts));
@@ -74,7 +74,7 @@ function isViolated(
   }
 }
 
-/** Returns how the loop treats each fairness condition. An action that only a bound blocks counts as enabled. */
+/** Returns how the loop satisfies each fairness condition. An action blocked only by a bound counts as enabled. */
 function processesOf(stepper: Stepper, { states, steps, loopTo }: LassoTrace): FairProcess[] {
   const known = new Map<string, Pick<FairProcess, "name" | "strength">>();
   const fairness = new Map<string, FairnessDefinition>(
@@ -123,13 +123,13 @@ function processesOf(stepper: Stepper, { states, steps, loopTo }: LassoTrace): F
     const impossibleAt = strength === "weak" && without >= 0 ? loopTo + without : null;
     return [{ name, strength, takenAt: taken, impossibleAt: taken === null ? impossibleAt : null }];
   });
-  // If the behaviour stutters forever, no fair action is enabled, so there is no need to list them.
+  // A behaviour that stutters forever has every fair action disabled, so listing them would add nothing.
   return isLoop ? [...seen, ...neverPossible(stepper, able, loopTo)] : seen;
 }
 
 /**
- * Returns the fair actions that are enabled in no state of the loop. An action with some enabled instances is listed by
- * its other instances, unless it takes messages or computed values: those instances cannot be enumerated.
+ * Returns the fair actions that are enabled in no state of the loop. If only some instances of an action are never
+ * enabled, lists those instances, unless they depend on messages or computed ranges and so cannot be enumerated.
  */
 function neverPossible(stepper: Stepper, able: ReadonlySet<Instance>, loopTo: number): FairProcess[] {
   const never = (name: string, strength: FairProcess["strength"]): FairProcess => ({

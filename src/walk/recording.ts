@@ -8,7 +8,7 @@ export class Recording {
   /** The names of the network variables. */
   readonly networks: readonly string[];
   readonly differences: StepDifference[] = [];
-  /** The differences reported so far. A trace of whole states would repeat each one in every later state. */
+  /** The differences reported so far, so that one that persists is not reported again for every later state. */
   readonly #noted = new Set<string>();
 
   constructor({ model }: Stepper, stepsOnly: boolean) {
@@ -17,8 +17,8 @@ export class Recording {
   }
 
   /**
-   * Returns the first candidate with the fewest differences, and every candidate with the same differences. Adds these
-   * differences to `differences`. `compare` returns null to exclude a candidate.
+   * Returns the candidates that are closest to the recording: the first with the fewest differences, and all with
+   * identical differences. Appends those differences to `differences`. `compare` returns null to exclude a candidate.
    */
   nearest<T>(step: number, candidates: readonly T[], compare: (one: T) => ValueDifference[] | null): T[] {
     const all = candidates.map(compare);

@@ -23,20 +23,20 @@ export interface ScenarioStep {
   readonly arguments?: Readonly<Record<string, Itf>>;
   /** The position, from 1, among the distinct next states that still match. */
   readonly choice?: number;
-  /** Compares a step with a recorded trace's step. `networks` has the names of the network variables. */
+  /** Compares a candidate step with the recorded step. `networks` lists the names of the network variables. */
   readonly differences?: (
     before: ItfState,
     after: ItfState,
     networks: readonly string[],
   ) => ValueDifference[];
-  /** Replaces `arguments` under `stepsOnly`: compares them with the recorded ones. Returns null to reject the step. */
+  /** With `stepsOnly`, used instead of `arguments` to compare arguments with the recording. Null rejects the step. */
   readonly argumentDifferences?: (given: Readonly<Record<string, Itf>>) => ValueDifference[] | null;
 }
 
 /** The expected outcome of a scenario. */
 export interface Claim {
   readonly outcome: (typeof CLAIMS)[number];
-  /** The name of the property or action. Null matches any name, and is used for outcomes that have none. */
+  /** The name of the property or action. Null matches any name; it is also null for "holds" and "deadlock". */
   readonly name: string | null;
   /** The claim as the user wrote it. */
   readonly text: string;
@@ -67,7 +67,7 @@ export interface ScenarioRun {
   readonly findings: readonly Failure[];
   /** Reachability properties that are true at the end. */
   readonly reached: readonly string[];
-  /** The steps whose state violates a constraint of the spec. A check would not expand these states. */
+  /** The steps that lead to a state that violates a constraint. A search would not expand such a state. */
   readonly outside: readonly { readonly step: number; readonly constraint: string }[];
   /** The values that differ from the recording. Empty without `stepsOnly`. */
   readonly differences: readonly StepDifference[];
@@ -247,7 +247,7 @@ function successorFor(
   });
 }
 
-/** Returns the candidates that match the recording. If none does, returns the closest (`stepsOnly`) or throws. */
+/** Returns the candidates that match the recording. If none does, throws or, with `stepsOnly`, returns the closest. */
 function asRecorded<T>(
   recording: Recording,
   step: number,

@@ -112,7 +112,7 @@ export function movedBy({ does }: Transport, message: TraceMessage): StepMessage
   return does === "loss" ? { ...NO_MESSAGES, lost: [message] } : { ...NO_MESSAGES, doubled: [message] };
 }
 
-/** Returns the message lists for a protocol step. `taken`: the messages that the step removed from networks. */
+/** Returns the message lists for a step of the protocol. `taken` lists the messages that it removed from networks. */
 export function messagesMoved(
   sent: readonly TraceMessage[],
   received: TraceMessage | null,
@@ -125,7 +125,7 @@ export function messagesMoved(
     if (at >= 0) discarded.splice(at, 1);
     return at >= 0;
   };
-  // The received message does not count as discarded, whether the delivery or the action removed it.
+  // Remove the received message from `discarded`, whether the delivery or the action took it off the network.
   if (received !== null) isTaken(received);
   // A message that its receiver ignores at once never enters the network, so it is not listed.
   const left = sent.filter((message) => !isTaken(message));

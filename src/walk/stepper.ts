@@ -35,7 +35,7 @@ import { cached } from "./cached.ts";
 import { actionText, boundText, messageToItf, stateToItf } from "./step-text.ts";
 import type { ItfState, TraceMessage } from "./trace.ts";
 
-/** A decoded state: the value of the part in each slot. */
+/** A decoded state: the value in each slot. */
 export type Parts = readonly unknown[];
 
 export interface Successor {
@@ -43,7 +43,7 @@ export interface Successor {
   readonly instance: Instance;
   /** The action's arguments by name, or the message of a delivery. */
   readonly argument: unknown;
-  /** Such as `Timeout(n1)`. Not unique: outcomes of one action, or messages between the same nodes, share a text. */
+  /** The step as text, such as `Timeout(n1)`. Not unique: an action's outcomes, or messages on one link, share it. */
   readonly text: string;
   readonly fault: FaultKind | null;
   readonly operations: readonly Operation[];
@@ -67,7 +67,7 @@ export interface Expansion {
   readonly errors: readonly StepError[];
   /** Whether some step was blocked only by a bound or a budget. */
   readonly cut: boolean;
-  /** The blocked steps. A bound that is hit while a range is computed has no known arguments. */
+  /** The steps that a bound or budget blocked. Omits bounds hit in a parameter range, as the arguments are unknown. */
   readonly refused: readonly Refused[];
 }
 
@@ -86,7 +86,6 @@ export interface PropertyInstance {
   readonly error: string | null;
 }
 
-/** The default filter, which selects every property. */
 const ALL = (_: PropertyDefinition): boolean => true;
 
 export class Stepper {
@@ -99,9 +98,8 @@ export class Stepper {
   readonly #bound = new Map<PropertyDefinition, ReturnType<typeof productOf>>();
 
   /**
-   * `isPlain` is for the cross-check: `model` comes from a second copy of the spec, reads are not tracked, and
-   * successors are not canonicalized or prepared for a trace. With `keepsIgnored`, ignored messages stay in the
-   * network.
+   * The cross-check sets `isPlain`: then `model` is a second copy of the spec, reads are not tracked, and successors
+   * are not normalized or prepared for a trace. With `keepsIgnored`, ignored messages stay in the network.
    */
   constructor(
     model: Model,
@@ -221,7 +219,6 @@ export class Stepper {
     return { successors, errors, cut, refused };
   }
 
-  /** Returns the state variable that a slot belongs to. */
   variableAt(slot: number): StateVariable {
     return this.#variableAt[slot];
   }
@@ -354,7 +351,7 @@ export class Stepper {
     return { parts: made, ignored };
   }
 
-  /** Returns the canonical form of a part that an operation wrote. `by` names the writer in error messages. */
+  /** Encodes and decodes a written value, which validates and normalizes it. `by` names the writer in errors. */
   #stored(part: unknown, { kind, slot, code }: Operation, by: string): unknown {
     const from = (): string => (code === "record" ? kind.eventNames.result : `${by}: ${kind.describe(slot)}`);
     return storing(from, null, () => this.#canonical(part));

@@ -11,7 +11,6 @@ export interface Place {
   readonly column: number;
 }
 
-/** A value in ITF's encoding. */
 export type Itf = null | boolean | number | string | readonly Itf[] | { readonly [field: string]: Itf };
 
 /** The value of each variable. A variable with owners is a `#map` from the owner (or a `#tup` of owners) to a value. */
@@ -50,13 +49,13 @@ export interface TraceStep {
   readonly enabled: readonly string[];
   /** Whether this step was the last to write some value that the failed property read. */
   readonly relevant: boolean;
-  /** Distinguishes this step from other steps with the same text; null if the text is unambiguous. */
+  /** Identifies this step among the steps with the same text; null if the text is unambiguous. */
   readonly choice: StepChoice | null;
 }
 
 /** Selects one of several distinct next states that have the same step text, or one of several initial states. */
 export interface StepChoice {
-  /** The number of these states. */
+  /** The number of candidate states. */
   readonly of: number;
   /** A pattern for the arguments that narrows down the states; null if the arguments do not distinguish them. */
   readonly arguments: Readonly<Record<string, Itf>> | null;
@@ -84,7 +83,7 @@ export interface Cause {
   readonly after: Itf;
   /** The later step that depended on the change; null if the failure itself did. */
   readonly by: number | null;
-  /** A needed effect that step `by` would lack without the change; null if the step would not be enabled at all. */
+  /** The effect that step `by` would lose without this change; null if that step would not be enabled at all. */
   readonly missing: Effect | null;
 }
 
@@ -95,7 +94,7 @@ export type Effect = { readonly message: TraceMessage } | { readonly what: strin
 export interface Ending {
   /** The step whose state equals the last state of the trace. */
   readonly loopTo: number;
-  /** For `leadsTo`: the step at which the premise is true and from which on the goal is never true. */
+  /** For `leadsTo`: the step where the premise is true and after which the goal is never reached. */
   readonly dueAt?: number;
   /** Shows that the loop is fair: says for each fairness condition how the loop satisfies it. */
   readonly fair: readonly FairProcess[];
@@ -106,7 +105,7 @@ export interface FairProcess {
   /** An instance such as `Timeout(n1)`, or the names of the actions. */
   readonly name: string;
   readonly strength: "weak" | "strong";
-  /** The step of the loop that takes the action. If null, `impossibleAt` is a loop state in which it is disabled. */
+  /** `takenAt`: the loop step that takes the action. If null, `impossibleAt` is a loop state where it is disabled. */
   readonly takenAt: number | null;
   readonly impossibleAt: number | null;
   /** Set if the action is disabled in every state of the loop, which also satisfies strong fairness. */
@@ -128,7 +127,7 @@ export interface Violation {
   readonly kind: ViolationKind;
   /** The name of the property, the name of the action that threw or failed an assertion, or "deadlock". */
   readonly property: string;
-  /** Set if the error came from a constraint (`property` is then its name) or from the property's premise. */
+  /** Set if the error was thrown by a constraint (named by `property`) or by the property's `premise` function. */
   readonly question?: "constraint" | "premise";
   /** The parameter values for which the property failed, such as `(n1, n2)`; empty if it has no parameters. */
   readonly instance: string;
@@ -140,13 +139,13 @@ export interface Violation {
   readonly location: Place | null;
   /** Set if the violated TLA+ formula constrains only initial states. `kind` is then `invariant`. */
   readonly isInitial?: true;
-  /** Set by the ordered search for a temporal TLA+ formula that TLC reports with the exit code of an invariant. */
+  /** Set by the ordered search if TLC would report this temporal formula's violation with an invariant's exit code. */
   readonly isSafety?: true;
   /** For a temporal property: the loop at the end of the trace. */
   readonly ending?: Ending;
   /** The earlier changes that led to the failure. Absent if they are unknown, as for a deadlock. */
   readonly causes?: readonly Cause[];
-  /** Set where a limit or an interrupt ended the search for causes. */
+  /** Set if a limit or an interrupt ended the search for `causes` early. */
   readonly isCutShort?: true;
 }
 

@@ -1,5 +1,3 @@
-/** Runs functions of a spec on a state that need not be reachable, while a search goes on. */
-
 import { CapacityError } from "../parts/capacity-error.ts";
 import { supposing } from "./evaluate-spec.ts";
 

@@ -1,4 +1,4 @@
-/** The frame around each call in evaluate-spec.ts. It catches errors and tracks dependence on order and identity. */
+/** Wraps each call of a spec function: catches errors, and detects dependence on iteration order or object identity. */
 import { callSite } from "../../spec/call-site.ts";
 import {
   RuleError,
@@ -49,7 +49,7 @@ export function readsOrder(): boolean {
 let callCount = 0;
 let traversingCallCount = 0;
 
-/** Calls `body`. `isFreeOfOrder`: `body` called spec functions, and none of them iterated over a Set or Map. */
+/** Calls `body`. `isFreeOfOrder` is true if it called spec functions and none of them iterated over a Set or Map. */
 export function watchingOrder<T>(body: () => T): { readonly made: T; readonly isFreeOfOrder: boolean } {
   const [calls, traversingCalls] = [callCount, traversingCallCount];
   const made = body();
@@ -107,7 +107,7 @@ export function evaluate<T>(
   const made = unambiguous({
     attempt(copies) {
       const one = attempt(copies);
-      // An order read counts even if its attempt is dropped, as the attempt on shared objects may be.
+      // If any attempt depended on iteration order, report it, even if that attempt's result is dropped.
       readsOrder ||= hasReadOrder;
       return one;
     },
@@ -120,7 +120,7 @@ export function evaluate<T>(
   return made;
 }
 
-/** Like `evaluate`, for a function that returns a value or an answer. */
+/** Like `evaluate`, for a spec function that returns a plain value or a boolean instead of states. */
 export function evaluateValue<T>(
   kind: FunctionKind,
   name: string,

@@ -13,12 +13,12 @@ import { Memo } from "../store/memo.ts";
 import { headerOf, type SharedMemory } from "../store/memory.ts";
 
 /**
- * Added to a read that the result does not depend on, but the audit's proof of symmetry does. If such a read finds a
- * new id, the audit must run again; see guard/audit/audit.ts.
+ * Added to the number of a read that only the audit's symmetry proof made; the memoized result does not depend on it.
+ * If such a read finds a new id, the audit must run again; see guard/audit/audit.ts.
  */
 export const BEYOND = 2 ** 30;
 
-/** Header: words used, the number of resets, and 1 if the trees need resizing. */
+/** Header offsets. `top` is the number of words used, and `version` counts the resets. */
 const HEADER = { top: 0, version: 1, needsResizing: 2 } as const;
 
 /** Words of a node: its content, its first child, and the label of the edge that leads to the node. */
@@ -56,7 +56,7 @@ export class DecisionTree {
     this.#header[HEADER.top] = DecisionTree.rootWords(this.#rootCount);
     this.#header[HEADER.version]++;
     this.#edges.reset(2 ** 14);
-    // This worker may continue in the serial section, and its allocated chunk is no longer valid.
+    // The reset invalidated this worker's chunk, and the worker may allocate again before the serial section ends.
     this.refresh();
   }
 
@@ -91,7 +91,7 @@ export class DecisionTree {
   }
 
   at(node: number): number {
-    // A plain load suffices: `put` and `#cut` write the word after its target, which is read through the word.
+    // No atomic load is needed: `put` and `#cut` store this word only after the data that it points to is written.
     return this.words[node * NODE_WORDS];
   }
 
@@ -118,18 +118,19 @@ export class DecisionTree {
     const made = at / NODE_WORDS;
     words[at] = words[at + FIRST_CHILD] = 0;
     words[at + NUMBER] = number;
-    // Pairs with the same exchange in other workers: a node gets one first edge, which the memo never duplicates.
+    // Only one worker's edge becomes the node's first edge. Other labels go into the memo, so no edge is stored twice.
     const first = Atomics.compareExchange(words, node * NODE_WORDS + FIRST_CHILD, 0, made);
     if (first === 0) return made;
     if (words[first * NODE_WORDS + NUMBER] === number) return first;
     this.#edges.put(node, number, [made]);
-    // Another worker may have been faster, or there may be no room for the edge.
+    // Look the edge up again, because another worker may have added it first, or the memo may have been full.
     return this.next(node, number);
   }
 
   /**
-   * Memoizes the result `end` (negative) under `reads` (positive) and the ids that they found. Returns the stored
-   * result, possibly another worker's, or 0 if memory is full. Throws a NotDeterministicError if the path conflicts.
+   * Adds the path of `reads` (positive numbers) to a tree, with the result `end` (negative) as its leaf. `foundBy`
+   * gives the id that a read found. Returns the stored result, possibly another worker's, or 0 if memory is full.
+   * Throws a NotDeterministicError if the path contradicts the tree.
    */
   memoize(root: number, reads: readonly number[], foundBy: (read: number) => number, end: number): number {
     let node = root;
@@ -149,7 +150,7 @@ export class DecisionTree {
     return said === 0 ? end : said;
   }
 
-  /** Memoizes an answer as `memoize` does. Returns false if it contradicts an earlier path or answer. */
+  /** Like `memoize`, but returns false instead of throwing if the path or the result contradicts the tree. */
   memoizeAnswer(
     root: number,
     reads: readonly number[],
@@ -165,7 +166,7 @@ export class DecisionTree {
     }
   }
 
-  /** Makes a node a leaf. Only the audit read beyond it, so the result does not depend on those reads. */
+  /** Replaces a node by the leaf `end`. This is safe because only the audit made the reads at and below the node. */
   #cut(node: number, end: number): number {
     // Pairs with the load in `at`: the row that `end` refers to is complete.
     Atomics.store(this.words, node * NODE_WORDS, end);

@@ -22,7 +22,7 @@ export interface ActionOutcome {
   readonly argument: unknown;
 }
 
-/** The outcomes of an evaluation and their source state, which can still be read. */
+/** The outcomes of an evaluation, and the state that it started from. That state is still open for reading. */
 export interface Made {
   readonly source: ObservedSource;
   readonly outcomes: readonly ActionOutcome[];
@@ -62,8 +62,8 @@ function placeThrownAway({ source }: Made): SourceLocation | null {
 }
 
 /**
- * Returns a call that sets a variable to an `undefined` that is not written in the source, such as the result of a
- * function without `return`; or null. A variable whose initial value is `undefined` is exempt.
+ * Finds a call that sets a variable to `undefined` by accident, as with a missing `return`; null if there is none. It
+ * is no accident if the spec's text says `undefined` at the call, or if the variable starts as `undefined`.
  */
 function placeUndefined(
   { outcomes }: Made,

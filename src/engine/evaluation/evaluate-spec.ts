@@ -37,14 +37,14 @@ import type { Instance } from "./instances.ts";
 import { ObservedSource, type PartAt, type PartSource, type Recorder } from "./observe.ts";
 import { asAnswer, forced, isSeveral } from "./returned.ts";
 
-/** A function of the spec that returns true or false. */
+/** A predicate of the spec: a property, a property's `premise` function, a constraint, or a test for final states. */
 export type Question =
   | { readonly kind: PropertyKind | "premise"; readonly of: PropertyDefinition }
   | { readonly kind: "constraint" | "final"; readonly of: PredicateDefinition };
 
 const dropMade = ({ source }: Made): void => source.drop();
 
-/** Calls a function for plain-evaluations.ts. Returns null if it threw or may depend on the order of ids. */
+/** Calls a function on the fast path of plain-evaluations.ts. Null if it threw or may depend on the order of ids. */
 export function plainly<T>(kind: FunctionKind, name: string, body: () => T): T | null {
   const made = call(kind, name, [], body);
   return made instanceof Thrown || (readsOrder() && kind !== "initial") ? null : made;
@@ -132,7 +132,7 @@ export function evaluateAction(
   return { outcomes, boundsHit, bounded, isRangeBounded, error, argument, readsOrder, missesMessage };
 }
 
-/** Whether a delivery acts differently if its message stays in the network. */
+/** Whether a receiving action would have other outcomes if the received message were left in the network. */
 function needsMessage(instance: Instance, message: unknown, parts: PartSource): boolean {
   const { action } = instance;
   const keeping = { ...instance, action: { ...action, receive: { ...action.receive!, keep: true } } };
@@ -222,8 +222,8 @@ function performOnce(
 }
 
 /**
- * Returns the static bindings of an instance, extended with each combination of members of its computed ranges. The
- * instance of a bucket ranges over only one `entry` of that bucket.
+ * Returns the arguments to call an instance with: its static bindings plus each combination of values from its
+ * state-dependent ranges. If the instance belongs to a bucket of a split collection, its range is just `entry`.
  */
 function computedBindings(
   { action, bound }: Instance,
@@ -253,7 +253,7 @@ function stateFor({ action, slot }: Instance, message: unknown, source: Observed
   return State.after(source, { slot, kind: receive.network, code: "remove", operand: message });
 }
 
-/** Evaluates spec functions on a state that may be unreachable, where an error proves nothing. Null on error. */
+/** Runs `body`, which evaluates the spec on a possibly unreachable state. Errors prove nothing there: returns null. */
 export function supposing<T>(body: () => T): T | null {
   try {
     return body();
@@ -264,7 +264,7 @@ export function supposing<T>(body: () => T): T | null {
   }
 }
 
-/** Evaluates an action's range on placeholder parts. Returns null if it throws or hits a bound. */
+/** Evaluates a parameter range of an action on a made-up state. Returns null if it throws or hits a bound. */
 export function supposedRange<T>(action: string, partAt: PartAt, range: (state: State) => T): T | null {
   const source = new ObservedSource(partAt, null, false);
   const made = supposing(() => call("action", action, [source], () => range(new State(source))));
@@ -314,12 +314,12 @@ function throwInitial(error: Error): never {
   throw new EvaluationError("action", `initial state: ${error.message}`, error);
 }
 
-/** Returns the error for a refused operation in an initial state. In an action, a refusal only disables the step. */
+/** Returns the error for an operation that is not possible in an initial state. In an action it would be a guard. */
 export function refusedInitially({ kind, slot, code }: Operation): RuleError {
   return new RuleError(`initial state: ${kind.describe(slot)} refuses ${code}`);
 }
 
-/** Evaluates a question on a state, or a step property on a step. Returns the answer or the thrown error. */
+/** Evaluates a predicate on a state, or a step property on a step. Returns its result or the error that it threw. */
 export function ask(
   question: Question,
   bound: Record<string, unknown>,
@@ -356,7 +356,7 @@ function answerOf(
   }
 }
 
-/** Evaluates a user's query, not a spec function, on the StateView that a property gets. Errors are thrown. */
+/** Evaluates a user's own query on a state, with the same read access as a property. Errors are thrown. */
 export function look<T>(parts: PartSource, question: (state: StateView) => T): T {
   const source = new ObservedSource(parts, null, true);
   try {
@@ -368,7 +368,7 @@ export function look<T>(parts: PartSource, question: (state: StateView) => T): T
   }
 }
 
-/** Whether any of the rules makes a node ignore a message. `slot`: the slot of the node's variable. */
+/** Whether any `m.ignore` rule says that the receiver ignores `message`. `slot` holds the receiver's variable. */
 export function ignores(
   rules: readonly IgnoreDefinition[],
   message: unknown,

@@ -7,14 +7,14 @@ import { mapped } from "../mapped.ts";
 import type { DecisionTree } from "./decision-tree.ts";
 
 /**
- * Word offsets in the row of an evaluation. `outcomes` is a count, and `error` is 1 if the action threw. `knownAt` is
- * the group version, plus 1, whose key is known to cover the reads. The reads are followed by the outcomes: each has 1
- * if it is a fault, the number of its steps, and pairs (slot, code).
+ * Word offsets in the row of a memoized evaluation. `outcomes` is a count, and `error` is 1 if the action threw.
+ * `knownAt` is 1 + the version of the action groups at which the group's key was found to cover these reads. The
+ * outcomes follow the reads. Each is a fault flag, a count, and that many (slot, code) pairs.
  */
 export const ROW = { outcomes: 0, boundsHit: 1, error: 2, knownAt: 3, readCount: 4, reads: 5 } as const;
 
 export class EvaluationTree {
-  /** The array that the position last returned refers to: shared memory, or a buffer with one unmemoized row. */
+  /** The array that holds the row returned last: shared memory or, for an unmemoized row, a private buffer. */
   rows: Int32Array;
   readonly #tree: DecisionTree;
   readonly #firstRoot: number;
@@ -36,8 +36,8 @@ export class EvaluationTree {
   }
 
   /**
-   * Returns the position of an instance's memoized evaluation for a message (-1 for none) in the state `ids`, or 0 if
-   * there is none. `idAt` resolves the reads that are not whole slots.
+   * Returns the position in `rows` of the memoized evaluation of an instance in the state `ids`, or 0 if there is none.
+   * `message` is -1 if the action receives none. `idAt` returns the id that a read of a single field finds.
    */
   find(
     instance: number,

@@ -13,9 +13,9 @@ export interface Instance {
   readonly bound: Readonly<Record<string, unknown>>;
   /** The slot of a delivery's mailbox or channel, or of the bucket that the instance ranges over; else -1. */
   readonly slot: number;
-  /** The state variable and the owners of the bucket in `slot`. */
+  /** Identifies the bucket in `slot`: the ordinal of its state variable, followed by the ids of its owners. */
   readonly bucket?: List<unknown>;
-  /** The instance's ordinal in the declared model, which has no instances for buckets. */
+  /** The ordinal that the instance has without splitting. Instances that differ only in their bucket share it. */
   readonly declared: number;
 }
 
@@ -46,7 +46,7 @@ export function instancesOf(actions: readonly ActionDefinition[]): Instance[] {
   return instances;
 }
 
-/** Returns the messages to evaluate an instance for. If its action receives none, returns [null]: one evaluation. */
+/** Returns the messages that an instance can receive. Returns [null] if it receives none, so it is evaluated once. */
 export function messagesFor({ action, slot }: Instance, partAt: PartAt): unknown[] {
   if (action.receive === null) return [null];
   const { network, type, delivered } = action.receive;
@@ -60,7 +60,7 @@ export function messagesFor({ action, slot }: Instance, partAt: PartAt): unknown
   return type === null ? messages : messages.filter((m) => (m as { type?: unknown }).type === type);
 }
 
-/** Makes a parameter encodable. A range may contain subsets of ids, arrays and plain objects, but a state may not. */
+/** Converts a parameter to a value that can be encoded: subsets of ids, arrays and plain objects cannot be. */
 export function boundValue(bound: unknown, ofArray: (items: unknown[]) => unknown = List): unknown {
   if (bound instanceof Unordered) {
     const items = Unordered.itemsOf(bound).map((item) => boundValue(item, ofArray));

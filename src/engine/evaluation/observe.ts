@@ -14,7 +14,7 @@ import { type RecordType, recordTypeOf } from "../../spec/values/record-types.ts
 import { isValueObject } from "../../spec/values/value.ts";
 import { type FieldReader, proxyOf, RecordProxy } from "./record-proxy.ts";
 
-/** A pseudo-field for a value's record type or field names. It is read before any field, since shapes can vary. */
+/** A pseudo-field for a value's shape (record type or field names). It is read first, since the shape can vary. */
 export const SHAPE = "\u0000shape";
 
 /** A read of a slot in the state before (0) or after (1) a step. `field` is null for the whole part. */
@@ -55,13 +55,13 @@ export type PartAt = (slot: number) => unknown;
 /** The parts of a state, for a function whose reads are observed. */
 export interface ObservedParts {
   readonly value: (slot: number) => unknown;
-  /** Returns a part's record type, or null if it is no record. If this is omitted, only whole parts are observed. */
+  /** Returns a part's record type, or null if it is no record. Without this function, reads are not field-level. */
   readonly recordType?: (slot: number) => RecordType | null;
   /** Returns one field of a part without decoding the others. */
   readonly field?: (slot: number, field: string) => unknown;
   /** Called with each proxy that the function is given. */
   readonly noteProxy?: (proxy: object, slot: number) => void;
-  /** Set if variables are split. Their parts start at slot `firstPart`. `proxy` returns undefined if unsplit. */
+  /** Set if the model splits variables, into slots from `firstPart` on. `proxy` gives undefined for an unsplit slot. */
   readonly split?: {
     readonly proxy: (slot: number, source: ObservedSource) => unknown;
     readonly firstPart: number;
@@ -171,13 +171,13 @@ export class ObservedSource implements Source, FieldReader {
   }
 
   close(): void {
-    // A record that was handed out but never read may have been compared by identity, so count it as read whole.
+    // If the function got a record's proxy but read no field, it may have compared identities. Record a whole read.
     const end = this.#parts.split?.firstPart ?? Number.POSITIVE_INFINITY;
     for (const slot of this.#unread) if (slot < end) this.#recorder?.note(this.#side, slot, null);
     this.#open = false;
   }
 
-  /** Closes the source of an attempt whose result is not used. */
+  /** Closes the state without recording further reads, because the result of the evaluation is discarded. */
   drop(): void {
     this.#open = false;
   }
@@ -201,8 +201,8 @@ export class ObservedSource implements Source, FieldReader {
   }
 
   /**
-   * Returns the changed fields if `value` is an update of the record in a slot; else null. The function need not have
-   * read the other fields, so the caller must take them from the current state.
+   * If `value` was derived from the record in `slot` by setting fields, returns those fields; else null. The caller
+   * must take the other fields from the current state, because the function may not have read them.
    */
   changesOf(value: unknown, slot: number): ReadonlyMap<string, unknown> | null {
     const proxy = proxyOf(value);

@@ -17,7 +17,7 @@ import type { Read } from "./observe.ts";
 /** Size limit of a worker's cache of value ids, counted as the characters of each value plus 32. */
 const CACHED_SIZE_MAX = 2 ** 24;
 
-/** The parts of one state. Each slot that is read is recorded once, as `first + step * slot`. */
+/** Gives a compiled function access to one state. Records each slot's first read as `first + step * slot`. */
 class PlainSource implements Source {
   isProperty = false;
   discarded = null;
@@ -26,14 +26,14 @@ class PlainSource implements Source {
   received = null;
   looksForReceived = false;
   readonly #parts: PartStore;
-  /** By slot: the list of reads in which it was last recorded. */
+  /** By slot: the `#reads` array that the slot was last added to. This keeps duplicates out of that array. */
   readonly #notedIn: (readonly number[] | null)[];
   readonly #first: number;
   readonly #step: number;
   #ids: Int32Array = new Int32Array(0);
   /**
-   * Set for the second state of a step: whether the step leaves a slot unchanged. This does not count as a read,
-   * because answers are memoized under the set of changed slots.
+   * Set only for the state after a step. Returns whether the step left a slot unchanged. A call is not recorded as a
+   * read, because the memo key of a step property already includes the set of changed slots.
    */
   isKept: ((slot: number) => boolean) | undefined;
   #reads: number[] = [];
@@ -73,7 +73,7 @@ export class PlainEvaluations {
   readonly #ofAction: PlainSource;
   readonly #before: PlainSource;
   readonly #after: PlainSource;
-  /** By kind: a cache of the ids of values. */
+  /** By part kind: a cache from value to part id. */
   #ids: Map<unknown, number>[] = [];
   #cachedSize = 0;
 
@@ -88,7 +88,7 @@ export class PlainEvaluations {
     this.#after = new PlainSource(parts, 2, 2);
   }
 
-  /** Returns the steps of each outcome (see CompiledOutcome), or null if abandoned. Adds the slots read to `reads`. */
+  /** Returns each outcome's writes (see CompiledOutcome), or null to take the normal path. Adds to `reads`. */
   action({ action, bound }: Instance, ids: Int32Array, reads: number[]): number[][] | null {
     if (!this.isOn) return null;
     const state = this.#ofAction.stateOf(ids, reads);
@@ -96,7 +96,7 @@ export class PlainEvaluations {
     return made?.map((next) => this.#stepsTo(next)) ?? null;
   }
 
-  /** Returns the answer, or null if abandoned. Adds the reads, numbered as in the decision trees of checks. */
+  /** Evaluates a predicate, or returns null to take the normal path. Adds to `reads`, in the numbering of Checks. */
   answer(
     question: Question,
     bound: Record<string, unknown>,
@@ -113,7 +113,7 @@ export class PlainEvaluations {
     );
   }
 
-  /** Returns an initializer's states, or null if abandoned. Only one state at a time is held as values. */
+  /** Returns an initializer's states as part ids, interning them one at a time; null to take the normal path. */
   initialized(ids: Int32Array, make: (state: State) => Outcome): Int32Array[] | null {
     return plainly("initial", INITIAL_PREDICATE, () =>
       Array.from(statesIn(make(this.#ofAction.stateOf(ids, []))), (state) => {

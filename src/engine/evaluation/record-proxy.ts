@@ -31,7 +31,7 @@ type Target = new (proxy: RecordProxy) => { readonly proxy: RecordProxy };
 
 const targets = new WeakMap<RecordType, Target>();
 
-/** The key under which a record exposes its RecordProxy. A WeakMap of all proxies would slow garbage collection. */
+/** The key that gives a proxied record's RecordProxy. A WeakMap is not used, as it would slow garbage collection. */
 const PROXY = Symbol("the view behind a record");
 
 function targetOf(type: RecordType): Target {
@@ -67,7 +67,7 @@ export class RecordProxy implements ProxyHandler<object> {
   readonly changed: ReadonlyMap<string, unknown>;
   /** The object that the spec is given. */
   readonly record: object;
-  /** The `record` from which this proxy was derived by an update. */
+  /** If this proxy is the result of an update such as `set`: the proxied record that was updated. */
   readonly parent: object | undefined;
 
   constructor(
@@ -172,8 +172,8 @@ export class RecordProxy implements ProxyHandler<object> {
   }
 
   /**
-   * Throws for an unknown field, and for an `undefined` that is not written in the source. Immutable.js would ignore
-   * the first and use the default value for the second, so a function that forgets `return` would empty a log.
+   * Throws if the field is unknown, because Immutable.js would ignore it. Also throws if `value` is an accidental
+   * `undefined`, because Immutable.js would reset the field to its default: a missing `return` could empty a log.
    */
   #known(field: string, value: unknown): string {
     const { sample, name, fields } = this.type;
@@ -186,7 +186,7 @@ export class RecordProxy implements ProxyHandler<object> {
     throw new RuleError(`sets the field ${field}, which a ${name} does not have${didYouMean(field, fields)}`);
   }
 
-  /** Throws for a field that no record type has. It would read as `undefined` and make every comparison false. */
+  /** Throws if no record type has a field `name`. Otherwise such a typo would silently read as `undefined`. */
   #expectNoSlip(name: string): void {
     const { sample, name: type, fields } = this.type;
     // Immutable.js reads `size` and `length` to find out whether it is given a collection.
@@ -211,7 +211,7 @@ export class RecordProxy implements ProxyHandler<object> {
     const [first] = path;
     const { sample } = this.type;
     const isField = typeof first === "string" && sample.has(first);
-    // Use a record with default values in all other fields, so that only one field is read.
+    // Apply the method to a default record that holds just this field, so that no other field is read.
     const record = isField ? sample.set(first, this.#field(first)) : this.#whole();
     const made = (record as unknown as Record<string, (...all: unknown[]) => AnyRecord>)[method](
       path,

@@ -7,8 +7,8 @@ import type { Model } from "../../spec/model/model.ts";
 import type { NamedWords } from "../store/savepoint.ts";
 
 /**
- * Flags per action. `ran`: it was called. `hadOutcome`: it returned a state, though that may have been refused.
- * `wrote`: it returned a changed state. `missed`: see `missesMessage` in evaluate-spec.ts.
+ * Flags per action. `ran`: the action was called. `hadOutcome`: it returned a state, even if an operation then blocked
+ * the step. `wrote`: it returned a changed state. `missed`: see `missesMessage` in evaluate-spec.ts.
  */
 const KNOWN = { ran: 1, hadOutcome: 2, wrote: 4, missed: 8 } as const;
 /** Words per action: the KNOWN flags, and a mask of the bounds that it hit and the budgets that it spent. */
@@ -41,7 +41,7 @@ export class RefusedActions {
     return [{ name: "action was refused by", at: this.#at, length: this.#length }];
   }
 
-  /** `steps`: the steps of each outcome. `limits`: the bounds hit and the budgets spent, as bits. */
+  /** Records one evaluation. `steps`: each outcome's writes. `limits`: the bounds hit and budgets spent, as bits. */
   note(action: number, steps: readonly ArrayLike<number>[], limits: number, missesMessage: boolean): void {
     const at = this.#at + WORDS * action;
     const known =

@@ -1,4 +1,3 @@
-/** Checks the values that functions of a spec return. */
 import { RuleError } from "../../spec/errors.ts";
 import { type Outcome, State } from "../../spec/state/state.ts";
 import { Unordered } from "../../spec/values/unordered.ts";

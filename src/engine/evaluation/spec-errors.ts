@@ -19,7 +19,7 @@ export class SpecErrors {
     this.#control = control;
   }
 
-  /** `place`: twice the function's index among all functions, plus 1 to sort after that function's other errors. */
+  /** Keeps the error with the lowest `place`: 2 * the index of its spec function, or 1 more to sort it later. */
   note(place: number, error: RuleError): void {
     const { first } = this;
     if (

@@ -23,16 +23,16 @@ export const VALUES_MAX = 2_000;
 
 export interface SpecWarning {
   readonly kind: "field" | "unreceived" | "unsent" | "outside" | "mailbox";
-  /** A state variable; for `outside`, a variable of the module; for `unsent` and `mailbox`, an action. */
+  /** The name of a state variable. For "outside" it names a module variable, for "unsent" and "mailbox" an action. */
   readonly name: string;
-  /** A sentence without its full stop. */
+  /** The text of the warning, without a final full stop. */
   readonly message: string;
   readonly location: SourceLocation | null;
 }
 
 /**
- * `valuesOf`: the values of a variable or the messages of a network; null if there are too many. `isRead`: whether an
- * action read a network. `missesMessage`: whether an action looked there for its own message.
+ * Returns the warnings about a model. `valuesOf` gives a variable's values or a network's messages, or null if there
+ * are too many. `isRead` says whether any action read a network. `missesMessage`: see ActionResult.
  */
 export function specWarningsIn(
   model: Model,
@@ -90,10 +90,10 @@ function missedFields(
   });
 }
 
-/** The value objects that have the same fields at one path, such as `server.log[]`. */
+/** A set of field names that value objects were seen with, at one path such as `server.log[]`. */
 interface Shape {
   readonly fields: readonly string[];
-  /** By field: the strings and booleans that it held. Two shapes that differ in such a tag are both intended. */
+  /** By field: the strings and booleans seen in it. Shapes with disjoint tags are taken to be deliberate variants. */
   readonly tags: ReadonlyMap<string, Set<unknown>>;
 }
 
@@ -142,7 +142,7 @@ function noteShapes(place: string, value: unknown, shapesAt: Map<string, Map<str
     for (const item of value as unknown as Iterable<unknown>) noteShapes(`${place}[]`, item, shapesAt);
 }
 
-/** Returns a warning about two shapes at one path, and the word to find in the spec's source; or null. */
+/** Returns a warning if two shapes differ as if by mistake, else null. `word` locates the mistake in the spec. */
 function slipBetween(one: Shape, other: Shape): { readonly message: string; readonly word: string } | null {
   const common = one.fields.filter((field) => other.fields.includes(field));
   const areTwo = common.some((field) => {

@@ -17,20 +17,20 @@ import { proxyOf } from "../evaluation/record-proxy.ts";
 import { Copies } from "./copies.ts";
 import { haveSameContent, isCompound } from "./same.ts";
 
-/** An evaluation is refused if it needs more attempts, or if one attempt has more ambiguous comparisons. */
+/** Limits on the attempts per evaluation, and on the ambiguous comparisons per attempt. Exceeding one is an error. */
 const ATTEMPTS_MAX = 1024;
 const CHOICES_MAX = 200;
 
-/** An ambiguous comparison: the answer that the attempt gives, and an Error that holds the call stack. */
+/** The answer that an attempt gives to one ambiguous `===`, and an Error that holds the comparison's call stack. */
 interface Choice {
   readonly answer: boolean;
   readonly stack: Error;
 }
 
 export class Attempt {
-  /** Null in the first attempt. */
+  /** The copies of the state's values that this attempt runs on. Null in the first attempt, which uses no copies. */
   readonly copies: Copies | null;
-  /** Set by the first attempt if its result may depend on identity. */
+  /** Set if the first attempt may depend on object identity. Its stack trace shows where. */
   cause: Error | null = null;
   /** Whether the attempt has compared equal values, and whether any such pair were two different objects. */
   hasCompared = false;
@@ -45,7 +45,7 @@ export class Attempt {
     this.choices = choices;
   }
 
-  /** False if a comparison of the previous attempt did not recur, because the spec has cached its answer. */
+  /** False if this attempt skipped a comparison that the previous attempt made, as when the spec caches an answer. */
   get hasUsedAll(): boolean {
     return this.#used === this.choices.length;
   }
@@ -74,12 +74,12 @@ export function currentAttempt(): Attempt | null {
   return current;
 }
 
-/** Asks for the evaluation to be repeated on copies, where identity does not depend on the engine. */
+/** Asks for the evaluation to be repeated on copies of the values, since the engine shares equal objects. */
 function requireCopies(): void {
   if (current !== null && current.copies === null) current.cause ??= new Error();
 }
 
-// Whether Immutable's `update` adds a key depends on an identity comparison inside the library.
+// Immutable's `update` compares by identity to decide whether to add a key, so it needs copies too.
 watchEqualDefaults(requireCopies);
 
 /** Whether an object is an immutable value without identity. A collection inside `withMutations` is not. */
@@ -106,7 +106,7 @@ export function identical(a: unknown, b: unknown, isMoot?: () => boolean): boole
   return true;
 }
 
-/** Whether `value` is an update of the proxy `original`. A proxy belongs to one slot, so no copies are needed. */
+/** Whether `value` was derived from the record proxy `original`. This needs no copies: each slot has its own proxy. */
 function isUpdatedProxy(value: object, original: object): boolean {
   for (let proxy = proxyOf(value); proxy !== undefined; proxy = proxyOf(proxy.parent))
     if (proxy.record === original) return true;
@@ -121,7 +121,7 @@ export interface Evaluation<T> {
   readonly drop: (result: T) => void;
   /** False if the state cannot be copied, because its variables are split. */
   readonly canCopy: boolean;
-  /** Builds the error that refuses the function. */
+  /** Builds the spec error for a function whose result depends on object identity. */
   readonly refusal: (message: string, stack: Error) => Error;
 }
 
@@ -157,7 +157,7 @@ export function unambiguous<T>({ attempt, agree, drop, canCopy, refusal }: Evalu
   }
 }
 
-/** Builds an `Evaluation.refusal`. `name`: the function as messages name it. */
+/** Builds the error for `Evaluation.refusal`. `name` describes the spec function, as in "action Fill:". */
 export function refusalOf(name: string, culprit: string, message: string, stack: Error): RuleError {
   return new RuleError(`${name} ${message}`, culprit, callSite(stack));
 }

@@ -26,7 +26,7 @@ import { haveSameContent, isCompound, storedKeys } from "./same.ts";
 
 type Entry = [key: unknown, item: unknown];
 
-/** Returns a deep copy. Where `earlier` has the same content at the same path, the copy reuses that object. */
+/** Returns a deep copy of `value`, but reuses each object of `earlier` that has the same path and content. */
 export function copyOf(value: unknown, earlier?: unknown): unknown {
   if (!isCompound(value) || isUncertain(value)) return value;
   if (earlier !== undefined && haveSameContent(value, earlier)) return earlier;
@@ -51,7 +51,7 @@ export function copyOf(value: unknown, earlier?: unknown): unknown {
   return isStack(value) ? Stack(items) : List(items);
 }
 
-/** Returns the entries in iteration order. It uses `every`, which does not count as a read of the order. */
+/** Returns the entries in iteration order. Uses `every`, which is not flagged as a dependence on iteration order. */
 function entriesOf(collection: object): Entry[] {
   const entries: Entry[] = [];
   if (isCollection(collection)) collection.every((item, key) => entries.push([key, item]) > 0);
@@ -68,12 +68,12 @@ function memberOf(container: unknown, key: unknown): unknown {
 }
 
 export class Copies {
-  /** The slot of each whole part that the function was given, and of each proxy of such a part. */
+  /** Maps each copied slot value, and each proxy of such a value, to its slot. */
   readonly #locations = new Map<unknown, number>();
-  /** By slot: returns the earlier copy whose unchanged members the next copy shares. */
+  /** By slot: a function that returns the slot's previous copy. The next copy reuses its unchanged members. */
   readonly #earlier = new Map<number, (part: unknown) => unknown>();
 
-  /** Returns a copy of a message received from the link in a slot. The link's copy will hold the same object. */
+  /** Copies a message received from the link in `slot`. A later copy of that link will contain this same object. */
   message(message: unknown, slot: number): unknown {
     const copy = copyOf(message);
     this.#earlier.set(slot, (link) => (isList(link) ? List([copy]) : ImmutableMap([[copy, 1]])));
@@ -81,8 +81,8 @@ export class Copies {
   }
 
   /**
-   * Returns a state with copied values. The two states of a step share each value that is equal at the same path.
-   * Fields are observed if `given` observes them, or if `byFields` is set.
+   * Returns a state with copied values. If it is called for both states of a step, unchanged values share one copy. The
+   * result supports reads of single fields if `given` does, or if `byFields` is set.
    */
   parts(given: PartAt | ObservedParts, byFields: boolean): ObservedParts {
     const parts = typeof given !== "function" ? given : byFields ? partsOf(given) : { value: given };
@@ -106,7 +106,7 @@ export class Copies {
     return { value, recordType, noteProxy, field: (slot, field) => fieldOf(value(slot), field) };
   }
 
-  /** Whether two values are known to be one: they come from the same place, or one is an update of the other. */
+  /** Whether two equal values count as identical: they come from the same place, or one is an update of the other. */
   areOne(a: object, b: object): boolean {
     return this.#isUpdateOf(a, b) || this.#isUpdateOf(b, a);
   }

@@ -1,8 +1,8 @@
-/** Exempts the look-ups of the engine from guard/patches/mistaken-keys.ts. */
+/** Lets the engine's own look-ups bypass the guard against equal keys of different types (patches/mistaken-keys.ts). */
 
 let isAllowed = false;
 
-/** Calls a function that compares the types of what it finds by itself. */
+/** Runs `call` with the guard off. `call` must itself compare the types of the keys that it finds. */
 export function allowingMistakenKeys<T>(call: () => T): T {
   const outer = isAllowed;
   isAllowed = true;

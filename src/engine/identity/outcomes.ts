@@ -4,7 +4,7 @@ import type { Made } from "../evaluation/error-places.ts";
 import type { ObservedSource } from "../evaluation/observe.ts";
 import { haveSameContent } from "./same.ts";
 
-/** Whether two attempts give the same successors in every state that agrees on their reads and this function's. */
+/** Whether two attempts give the same successors. May read more of the state; those reads are recorded too. */
 export function haveSameOutcomes(one: Made, other: Made): boolean {
   const [bounds, otherBounds] = [one, other].map(({ source }) => new Set(source.boundsHit));
   if (bounds.size !== otherBounds.size || ![...bounds].every((bound) => otherBounds.has(bound))) return false;

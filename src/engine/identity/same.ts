@@ -1,6 +1,6 @@
 /**
- * Equality by content: two values are the same if they have the same encoding. Unlike Immutable's `is`, this separates
- * record types, and a List from a Stack. It reads fields only up to the first difference, and reads no set order.
+ * Equality by content: two values are the same if they have the same encoding. Unlike Immutable's `is`, it tells record
+ * types apart, and a List from a Stack. It stops at the first difference, and never depends on set order.
  */
 import {
   type Collection,
@@ -102,7 +102,7 @@ function compareCollections(a: AnyCollection, b: AnyCollection, areSame: Equalit
   );
 }
 
-/** Returns a Map from any key of a Map, or member of a Set, to the equal object that the collection holds. */
+/** Maps each key (or Set member) to itself, so that an equal key finds the very object that the collection holds. */
 export function storedKeys(collection: AnyCollection): ImmutableMap<unknown, unknown> {
   return ImmutableMap<unknown, unknown>().withMutations((keys) => {
     collection.every((_, key) => keys.set(key, key) === keys);

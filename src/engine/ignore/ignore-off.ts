@@ -1,8 +1,8 @@
 /**
- * The reasons why a check must keep the messages that `m.ignore` would drop; see spec/state/ignoring.ts.
+ * Finds reasons to switch off the `m.ignore` reduction, which drops ignored messages; see spec/state/ignoring.ts.
  *
  * Observed reads are enough to decide this. If a function reads neither the network nor its fault budgets in any state
- * of the reduced search, it gives the same result in every state that differs only in these.
+ * of the reduced search, then it gives the same result whatever the network and those budgets hold.
  */
 
 import { RuleError } from "../../spec/errors.ts";
@@ -27,14 +27,14 @@ export function reducedNetworks({ ignores }: Model): StateVariable[] {
   return [...new Set(ignores.map(({ network }) => network))];
 }
 
-/** Dropping messages changes which actions stay enabled and which are taken, and so which behaviours are fair. */
+/** Switches `m.ignore` off for a temporal property, because dropping messages changes which behaviours are fair. */
 export function offForTemporal(model: Model, selected: readonly string[] | null): IgnoreOff[] {
   const temporal = model.checkedProperties(selected).find(({ kind }) => isTemporal(kind));
   if (temporal === undefined) return [];
   return off(reducedNetworks(model), `${temporal.name} is a temporal property`);
 }
 
-/** `listed`: the networks whose messages the function listed, ignored messages included. */
+/** Switches `m.ignore` off if a predicate listed a network's messages (`listed`) or read one of its fault budgets. */
 export function offForQuestion(
   model: Model,
   question: Question,
@@ -48,12 +48,15 @@ export function offForQuestion(
     : offForBudgets(model, reader, reads);
 }
 
-/** Only budget reads count: if an action reads the network, the audit checks that ignored messages add no step. */
+/**
+ * Switches `m.ignore` off if an action reads a fault budget. An action may read the network, because the audit checks
+ * that ignored messages give it no extra step.
+ */
 export function offForAction(model: Model, { name }: ActionDefinition, reads: readonly Read[]): IgnoreOff[] {
   return offForBudgets(model, `action ${name}`, reads);
 }
 
-/** A dropped message is neither lost nor duplicated, so the reduced search spends less of the fault budgets. */
+/** Fault budgets must not be read: dropped messages are never lost or duplicated, so `m.ignore` changes the budgets. */
 function offForBudgets(model: Model, reader: string, reads: readonly Read[]): IgnoreOff[] {
   for (const network of reducedNetworks(model))
     for (const budget of network.faultBudgets)
@@ -62,7 +65,7 @@ function offForBudgets(model: Model, reader: string, reads: readonly Read[]): Ig
   return [];
 }
 
-/** Returns the reasons for a comparison of behaviours that observes the named variables. */
+/** Switches `m.ignore` off for each network that is among the observed `variables`, or whose fault budget is. */
 export function offForObserved(model: Model, variables: readonly string[]): IgnoreOff[] {
   const networks = reducedNetworks(model).filter((network) =>
     [network, ...network.faultBudgets].some(({ name }) => variables.includes(name)),
@@ -76,7 +79,7 @@ export function handlesMessages(action: ActionDefinition, network: StateVariable
   return action.receive?.network === network || action.transport?.network === network;
 }
 
-/** The property fails on stuttering steps, and a step of the action may change only ignored messages. */
+/** Switches `m.ignore` off because `property` fails on stuttering, and `action` may touch only ignored messages. */
 export function offForStep(network: StateVariable, property: string, action: string): IgnoreOff[] {
   return off(
     [network],
@@ -84,7 +87,7 @@ export function offForStep(network: StateVariable, property: string, action: str
   );
 }
 
-/** A state without successors might have successors if an ignored message stayed in the network. */
+/** Switches `m.ignore` off because a deadlocked state might have successors if an ignored message were kept. */
 export function offForDeadlock(network: StateVariable): IgnoreOff[] {
   return off([network], "a deadlock may depend on an ignored message that no action takes");
 }

@@ -21,10 +21,10 @@ import {
 } from "./ignore-off.ts";
 import type { IgnoredMessages } from "./ignored.ts";
 
-/** Tags a note that an action may change only the links of a network. The audit's notes use the tags above it. */
+/** The first word of a note that says "this action changes this network". The audit's notes use higher tags. */
 const CHANGES_LINKS = -5;
 
-/** Sorts before all spec errors, because the restarted search finds those again. */
+/** The sort position of a reason to restart. It precedes all spec errors, which the restarted search finds again. */
 const PLACE = -2;
 
 interface Watched {
@@ -53,7 +53,7 @@ export class IgnoreWatch {
     };
   }
 
-  /** Records the networks that an action changes without spending a budget. It may change only ignored messages. */
+  /** Notes the networks that an action changes without spending a budget, as it may touch only ignored messages. */
   #noteLinks(action: number, { outcomes }: ActionEvaluation): void {
     const { model, parts, ignored } = this.#engine;
     for (const { steps } of outcomes) {
@@ -71,8 +71,8 @@ export class IgnoreWatch {
   }
 
   /**
-   * The reduced search omits steps that change only ignored messages. A step property that fails on stuttering steps
-   * would fail on these too, so this switches `m.ignore` off. Runs in the serial section, after a level.
+   * Switches `m.ignore` off if a step property fails on stuttering steps. Such a property would also fail on steps that
+   * change only ignored messages, which the reduced search omits. Runs in the serial section, after a level.
    */
   checkSteps(): void {
     const { model, parts, checks } = this.#engine;

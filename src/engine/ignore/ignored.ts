@@ -24,10 +24,9 @@ import { withRoomFor } from "../parts/words.ts";
 import type { SharedMemory } from "../store/memory.ts";
 import type { NamedWords } from "../store/savepoint.ts";
 
-/** The leaves of the decision tree. */
 const ANSWER = { ignored: -1, kept: -2 } as const;
 
-/** The `m.ignore` declarations of one network. `by`: the receivers' variable that their tests read. */
+/** The `m.ignore` declarations of one network. `by` is the per-node variable that holds a receiver's state. */
 interface Rule {
   readonly network: StateVariable;
   readonly by: StateVariable;
@@ -35,17 +34,17 @@ interface Rule {
   readonly root: number;
   /** Offset in `memory.tables` of the mask of all fields that the tests have read. */
   readonly readsAt: number;
-  /** By receiver part: the operation on its links, plus 1. Valid while the mask of read fields equals `stamp`. */
+  /** Maps the id of a receiver's value to 1 + the id of its "drop ignored" operation. `stamp`: the read mask used. */
   operations: Int32Array;
   stamp: number;
 }
 
-/** One evaluation of the spec's test whether a message is ignored. */
+/** One evaluation of an `m.ignore` predicate, for one message and one receiver. */
 export interface Asked {
-  /** The message's own link. The audit computes the message's signatures for this link, and the search reuses them. */
+  /** The slot of the message's link. The audit computes symmetry signatures for this slot; the search reuses them. */
   readonly link: number;
   readonly message: number;
-  /** The part of the receiver's variable. */
+  /** The id of the receiver's value. */
   readonly receiver: number;
   readonly isIgnored: boolean;
   /** Reads are recorded at the variable's first slot, whichever node the receiver is. */
@@ -53,11 +52,11 @@ export interface Asked {
 }
 
 export class IgnoredMessages {
-  /** By slot of a link: the slot of its receiver's variable; -1 if the link ignores nothing. */
+  /** By slot of a link: the slot of its receiver's variable; -1 if `m.ignore` does not apply to the link. */
   readonly receiverAt: Int32Array;
   /** By slot: the links that may hold ignored messages after the slot has changed. */
   readonly linksAt: readonly (readonly number[])[];
-  /** The audit's hook, called for every new answer; see ActionEvaluations.onEvaluation. */
+  /** The audit's hook, called for each new evaluation of a predicate; see ActionEvaluations.onEvaluation. */
   onAsked: ((asked: Asked) => readonly Read[]) | null = null;
   readonly #parts: PartStore;
   readonly #tree: DecisionTree;
@@ -111,7 +110,7 @@ export class IgnoredMessages {
     return [{ name: "ignoring reads fields", at: Math.min(...places), length: places.size }];
   }
 
-  /** Returns the operation that removes a link's ignored messages. `receiver`: the part of the receiver's variable. */
+  /** Returns the operation that removes a link's ignored messages. `receiver` is the id of the receiver's value. */
   operationFor(link: number, receiver: number): number {
     const rule = this.#ruleAt[link]!;
     const read = this.#memory.tables[rule.readsAt];
@@ -126,7 +125,7 @@ export class IgnoredMessages {
   #operationOf(rule: Rule, receiver: number): number {
     rule.operations = withRoomFor(rule.operations, receiver);
     const { stamp, by, network } = rule;
-    // Intern a projection even for the whole part: a part id could collide with the id of another projection.
+    // Intern a projection even if all fields are read, because a plain part id could equal some projection's id.
     const projection = this.#parts.internProjection(by.ordinal, receiver, positionsIn(stamp));
     const operation = this.#parts.internOperationWords(network.firstSlot, IGNORE, projection);
     rule.operations[receiver] = operation + 1;
@@ -134,8 +133,8 @@ export class IgnoredMessages {
   }
 
   /**
-   * Returns a link without its ignored messages. Call `operationFor` only afterwards: the tests evaluated here may read
-   * more fields, which changes the operation that the result is memoized under.
+   * Returns the id of a link's content without its ignored messages. Call `operationFor` after this, not before: the
+   * predicates evaluated here may read new fields, and the operation id depends on the fields read.
    */
   without(link: number, part: number, receiver: number): number {
     if (part === EMPTY_LINK) return part;
@@ -151,12 +150,12 @@ export class IgnoredMessages {
       if (this.receiverAt[link] >= 0) ids[link] = this.without(link, ids[link], ids[this.receiverAt[link]]);
   }
 
-  /** Returns the mask of the receiver's fields that tests have read. It is negative if they read the whole part. */
+  /** Returns the mask of the receiver's fields that `m.ignore` predicates have read; negative for the whole value. */
   positionsAsked(link: number): number {
     return this.#memory.tables[this.#ruleAt[link]!.readsAt];
   }
 
-  /** Whether a message on a link is ignored. `receiver`: the part of the receiver's variable. */
+  /** Whether the receiver ignores a message on a link. `receiver` is the id of the receiver's value. */
   isIgnored(link: number, message: number, receiver: number): boolean {
     const rule = this.#ruleAt[link]!;
     const tree = this.#tree;
@@ -170,7 +169,7 @@ export class IgnoredMessages {
     return this.#ask(link, message, receiver);
   }
 
-  /** Returns the id that a tree node's read finds. A node holds a field position plus 2, or 1 for the whole part. */
+  /** Returns the id that the read `what` finds in the receiver. `what` is a field position + 2, or 1 for all fields. */
   #found({ by }: Rule, what: number, receiver: number): number {
     const read = what & (BEYOND - 1);
     return read === 1 ? receiver : this.#parts.member(by.ordinal, receiver, read - 2);
@@ -197,14 +196,14 @@ export class IgnoredMessages {
     );
   }
 
-  /** Evaluates the test again, for the audit, on collections that were filled in reverse order. */
+  /** Evaluates the `m.ignore` predicate for the audit, on collections that were filled in reverse order. */
   askAgain(link: number, message: number, receiver: number): boolean {
     const { by, network, definitions } = this.#ruleAt[link]!;
     const given = this.#parts.messageReversed(network.ordinal, message);
     return ignores(definitions, given, by.firstSlot, () => this.#parts.valueReversed(by.ordinal, receiver));
   }
 
-  /** Evaluates the test without memoization, and records its reads in `recorder`. */
+  /** Evaluates the `m.ignore` predicate without memoization, and records its reads in `recorder`. */
   askOther(link: number, message: number, receiver: number, recorder: Recorder): boolean {
     const { by, network, definitions } = this.#ruleAt[link]!;
     const parts = this.#parts;
@@ -215,7 +214,6 @@ export class IgnoredMessages {
   }
 }
 
-/** A link whose messages may be ignored. */
 export interface IgnoringLink {
   readonly slot: number;
   readonly network: StateVariable;

@@ -16,7 +16,7 @@ export interface Batch {
   readonly parentCount: number;
   readonly parents: Int32Array;
   readonly parentValues: Int32Array;
-  /** The number of successors, their packed words, and the values (see StateTable) of their representatives. */
+  /** `count` successors: their packed `words`, and their representatives' `values` (words and inner pair ids). */
   readonly count: number;
   readonly words: Int32Array;
   readonly values: Int32Array;
@@ -24,7 +24,7 @@ export interface Batch {
   readonly parentOf: Int32Array;
   /** By successor: the flags of its effect, which hold the action and whether it is a fault. */
   readonly flags: Int32Array;
-  /** By successor: the checks that its step affects, as bits. */
+  /** By successor: a bit mask of the properties and constraints that must be evaluated again after its step. */
   readonly concerned: Int32Array;
   /** By successor: 1 if a constraint excludes it. */
   readonly outside: Uint8Array;
@@ -46,21 +46,21 @@ export interface OpenBatch extends Batch {
   parentCount: number;
   count: number;
   boundsHit: number;
-  /** The room for successors, and the room that is needed. If more is needed, a larger loop replaces this loop. */
+  /** `capacity`: room for successors. If `capacityWanted` exceeds it, a larger loop is created after the barrier. */
   readonly capacity: number;
   capacityWanted: number;
   /** The signatures of all scalarset members in each successor; see canonicalizer.ts. */
   readonly sums: Int32Array;
-  /** The successors whose representatives are looked up: all except the recently stored successors. */
+  /** Indexes of the successors that need a look-up in the state table, because they were not stored recently. */
   readonly fresh: Int32Array;
   freshCount: number;
-  /** The layout, by slot. */
+  /** The bit layout of a state, by slot. */
   readonly wordOf: Int32Array;
   readonly shiftOf: Int32Array;
   readonly maskOf: Int32Array;
 }
 
-/** The arrays are sized for the widest layout, one word per slot, so a new layout never replaces them. */
+/** Allocates a batch for the widest bit layout, one word per slot, so that a new layout needs no new arrays. */
 export function createBatch(
   slotCount: number,
   nameCount: number,
@@ -99,7 +99,7 @@ export function createBatch(
   };
 }
 
-/** Returns an array whose address V8 can compile in. Without its own buffer, a small array moves with the heap. */
+/** Returns an array with its own buffer, so that it never moves and V8 can compile its address in as a constant. */
 export function fixedWords(length: number): Int32Array {
   return new Int32Array(new ArrayBuffer(4 * length));
 }

@@ -4,21 +4,21 @@ import type { StateTable } from "../state-table.ts";
 import type { Canonicalizer } from "../symmetry/canonicalizer.ts";
 import { BLOCK_SIZE, fixedWords, type OpenBatch } from "./batch.ts";
 
-/** A cache holds signature sums for 2^SIGNED_BITS state words. Reading the arena costs a cache line per part. */
+/** Log2 of the slots in the cache of signature sums by state word. A hit saves one cache miss for each part in it. */
 const SIGNED_BITS = 13;
 
-/** A cache slot holds the word's position in the state plus 1, then the word, then the sums. */
+/** Offset of the sums in a cache slot. They follow the key: the word's position in the state + 1, and the word. */
 const SLOT_SUMS = 2;
 
 export interface Block {
-  /** The part ids, state after state; and a subarray of `ids` for each state. */
+  /** `ids` holds the part ids of all states in the block, one state after another. `idsOf[n]` is state n's subarray. */
   readonly ids: Int32Array;
   readonly idsOf: readonly Int32Array[];
-  /** The signatures of all scalarset members, state after state. */
+  /** For each state in the block: the symmetry signature of each scalarset member. */
   readonly sums: Int32Array;
   /** Loads `size` parents of the batch, from index `first` on. */
   readonly load: (first: number, size: number) => void;
-  /** Clears the cache of signatures. Call it when the layout has changed. */
+  /** Clears the cache of signatures. Call it when the bit layout of states has changed. */
   readonly forget: () => void;
 }
 

@@ -27,16 +27,16 @@ const CACHE_LINE_WORDS = 16;
 
 export interface Entries {
   /**
-   * Two words for each state and each group that may be enabled in it. On a hit: the positions of the entry and of its
-   * first effect. On a miss: ~ordinal of the group, and the hash of its key.
+   * Two words for each state and each action group that may be enabled in it. If the group's transition is cached, they
+   * are the positions of that entry and of its first effect. If not, they are ~group.ordinal and the key's hash.
    */
   readonly found: Int32Array;
-  /** The words of state `n` begin at `n * stride` and end before `ends[n]`. */
+  /** State `n` uses the words of `found` from `n * stride` up to `ends[n]`. */
   readonly stride: number;
   readonly ends: Int32Array;
   /** Fills `found` for the `size` states of the block, which starts at parent index `first`. */
   readonly find: (first: number, size: number) => void;
-  /** Called after a barrier, once the batch has the new layout. */
+  /** Call it after a barrier, once the batch has the new bit layout. */
   readonly refresh: () => void;
 }
 
@@ -57,7 +57,7 @@ export function createEntries(
     ends: fixedWords(BLOCK_SIZE),
     /** By state: which of the current 32 groups are disabled, as bits. */
     disabled: fixedWords(BLOCK_SIZE),
-    /** The states to look up for the current group, their offsets in `parentValues`, and their recent entries. */
+    /** `chosen`: states to look up for this group. `bases`: their offsets in `parentValues`. `entries`: cache hits. */
     chosen: fixedWords(BLOCK_SIZE + 1),
     bases: fixedWords(BLOCK_SIZE + 1),
     entries: fixedWords(BLOCK_SIZE),
@@ -88,7 +88,7 @@ export function createEntries(
     }
   }
 
-  /** Lists the states in which a group may be enabled, and returns their number. An empty link disables its groups. */
+  /** Lists in `chosen` the states where a group may be enabled, and counts them. An empty link disables the group. */
   function choose(link: number, bit: number, first: number, size: number): number {
     const { chosen, bases, disabled } = own;
     const { ids } = block;
@@ -104,14 +104,14 @@ export function createEntries(
     return count;
   }
 
-  /** Resolves the chosen states that hit the cache of recent entries. Returns how many states remain. */
+  /** Looks up the chosen states in the cache of recent entries. Leaves the misses in `chosen` and counts them. */
   function takeRecent(group: ActionGroup, count: number): number {
     const { effects, chosen, bases, entries, found, ends, readAhead } = own;
     const effectsAt = ENTRY_KEY + group.key.length;
     findRecent(group.ordinal, count);
     let left = 0;
     let ahead = 0;
-    // To avoid a branch, the loop writes to both lists. An entry above 0 extends `found`, and -1 extends `chosen`.
+    // Branch-free: write to both lists, then advance `found` if the entry is above 0, or `chosen` if it is -1 (a miss).
     for (let c = 0; c < count; c++) {
       const n = chosen[c];
       const entry = entries[c];
@@ -182,11 +182,11 @@ export function createEntries(
         ends[n] = end + 2;
       } else if (effects[entry + ENTRY_DISABLED_BY] !== 0) transitions.noteEmpty(group, entry, idsOf[n]);
     }
-    // The hit rate decides how finely a group is keyed.
+    // Count the hits, because ActionGroups gives a group a finer cache key if its hit rate is low.
     group.lookups += hits;
   }
 
-  /** Returns the position of the entry for chosen state `c`, or 0. */
+  /** Returns the position of the cached transition for the state `chosen[c]`, or 0 if there is none. */
   function probe(ordinal: number, length: number, c: number, mask: number): number {
     const { effects, effectIndex, keys, hashes } = own;
     for (let at = hashes[c] & mask; ; at = (at + 1) & mask) {

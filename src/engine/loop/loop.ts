@@ -27,7 +27,7 @@ export interface Loop {
   readonly batch: OpenBatch;
   readonly representatives: Representatives;
   readonly stored: Stored;
-  /** Reloads the layout and starts an empty batch. Called after a barrier. */
+  /** Reloads the bit layout of states and starts an empty batch. Called after a barrier. */
   refresh(): void;
   clear(): void;
   /** Expands at most one block of parents, from index `first` on. Stops early if it sets `Transitions.overflow`. */

@@ -8,17 +8,16 @@ import { fixedWords, type OpenBatch } from "./batch.ts";
 
 const SLOT_BITS = 12;
 
-/** A group that reads more words of a state is not cached. */
+/** An action group bypasses this cache if it reads more than this many words of a state. */
 const KEY_WORDS = 3;
 
 /** A cache slot holds a group's tag, the three key words, and the entry's position (0 if it has no effects). */
 const SLOT_WORDS = 5;
 
 export interface RecentEntries {
-  /** Called after a barrier, once the batch has the new layout. */
   readonly refresh: (groups: readonly ActionGroup[]) => void;
   readonly isCached: (ordinal: number) => boolean;
-  /** Writes a group's entry for each of the first `count` states in `bases` to `entries`; -1 for a miss. */
+  /** Looks up a group for the first `count` states in `bases`. Writes the results to `entries`, with -1 for a miss. */
   readonly find: (ordinal: number, count: number) => void;
   /** Caches the entry of a group for the state whose words begin at `base`. */
   readonly keep: (ordinal: number, base: number, entry: number) => void;
@@ -38,7 +37,7 @@ export function createRecentEntries(
   let lastTag = 0;
 
   function refresh(groups: readonly ActionGroup[]): void {
-    // A new layout always comes with a new array of groups.
+    // Comparing the arrays also detects a new bit layout, because that always creates a new array of groups.
     if (groups !== described) for (const group of groups) tags[group.ordinal] = Number(describe(group));
     described = groups;
     if (lastTag > 2 ** 30) {
@@ -54,7 +53,7 @@ export function createRecentEntries(
     const { wordOf, shiftOf, maskOf } = batch;
     const read = new Map<number, number>();
     for (const place of key) {
-      // The head of a channel is keyed by the whole channel.
+      // A key element for a channel's head is slot + slotCount. Use the bits of the whole channel for it.
       const at = place % wordOf.length;
       if (maskOf[at] !== 0) read.set(wordOf[at], (read.get(wordOf[at]) ?? 0) | (maskOf[at] << shiftOf[at]));
     }

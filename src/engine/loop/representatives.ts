@@ -2,8 +2,8 @@
  * Stage 4 of the loop: computes the representative of each successor. It skips recently stored successors, since most
  * duplicates recur soon. The other successors are "fresh".
  *
- * Invariant: the representative of each state in the recent table is stored, or belongs to a fresh successor of this
- * batch. So only a successor that stays fresh enters a representative, and a deferred batch empties the table.
+ * Invariant: for each state in the `recent` table, its representative is stored or is about to be stored by this batch.
+ * So only fresh successors add their representatives to the table, and deferring a batch empties the table.
  */
 
 import type { StateTable } from "../state-table.ts";
@@ -15,7 +15,7 @@ import { fixedCopy, fixedWords, type OpenBatch } from "./batch.ts";
 const RECENT_BITS = 13;
 const RECENT_WORDS = 2 ** 17;
 
-/** Permutations are tabulated by rank if their number times the slot count is at most this. */
+/** Slot mappings are kept for all permutations only if (permutations * slots) is at most this. */
 const RANKED_PLACES_MAX = 2 ** 22;
 
 /** Returned in place of a rank if two scalarset members have the same signature. */
@@ -23,8 +23,8 @@ const TIED = -1;
 
 export interface Representatives {
   /**
-   * Computes the representatives; with `skipsRecent`, only for successors that were not stored recently. Returns false
-   * if a representative does not fit the layout, or if the search must end.
+   * Computes the successors' representatives. With `skipsRecent`, it skips successors that were stored recently.
+   * Returns false if a representative does not fit the bit layout, or if the search must end.
    */
   readonly make: (skipsRecent: boolean, pass: { readonly isOver: () => boolean }) => boolean;
   /** Empties the table of recent states. */
@@ -42,20 +42,19 @@ export function createRepresentatives(
   const { namelessUpTo, renamed } = canonicalizer;
   const slotCount = kindAt.length;
   const isRanked = renamingCount * slotCount <= RANKED_PLACES_MAX;
-  /** By rank. */
   const permutations = new Array<CachedPermutation | null>(isRanked ? renamingCount : 0).fill(null);
   const own = {
     /** By scalarset member: one past the last member of its set. */
     setEnd: fixedCopy(names.setOf.map((set) => names.starts[set] + names.sizes[set])),
-    /** By rank and slot: the slot whose part the permutation moves there. */
+    /** By permutation rank and target slot: the source slot whose value moves to the target. */
     sources: fixedWords(permutations.length * slotCount),
     /** The successors that `renameAll` still has to permute. */
     waiting: fixedWords(batch.capacity),
-    /** By index in `fresh`: the offset of its slot in `recent`. One more word receives prefetched data. */
+    /** For each successor in `fresh`: the offset of its slot in `recent`. One extra word keeps the prefetch alive. */
     places: fixedWords(batch.capacity + 1),
     unpacked: fixedWords(slotCount),
     representative: fixedWords(slotCount),
-    /** A slot holds a generation and the last state that hashed there. Only the current generation is valid. */
+    /** A hash table of recent states. A slot holds a generation and a state; older generations count as empty. */
     recent: fixedWords(Math.max(RECENT_WORDS, 2 * (slotCount + 3))),
   };
   const slots = { shift: 0, generation: 0, wordCount: 0 };
@@ -88,7 +87,7 @@ export function createRepresentatives(
     places[count] = ahead;
   }
 
-  /** Writes a state to its slot in `recent`. Returns 0 if it was there, else 1, without an unpredictable branch. */
+  /** Writes a state to its slot in `recent`. Returns 0 if the state was already there, else 1. Branch-free. */
   function enter(of: Int32Array, base: number, slot: number): number {
     const { recent } = own;
     const { wordCount, generation } = slots;
@@ -128,7 +127,7 @@ export function createRepresentatives(
     return true;
   }
 
-  /** Lists the successors that are not in the recent table before renaming, and returns their number. */
+  /** Fills `fresh` with the successors that, before renaming, are not in `recent`. Returns their count. */
   function listFresh(skipsRecent: boolean): number {
     const { words, outside, fresh } = batch;
     const { wordCount } = table;
@@ -145,7 +144,7 @@ export function createRepresentatives(
     return count;
   }
 
-  /** Removes the successors with a recent representative from `fresh`, and returns how many remain. */
+  /** Removes from `fresh` the successors whose representatives are in `recent`. Returns how many remain. */
   function keepFresh(count: number): number {
     const { values, ranks, outside, fresh } = batch;
     const { valueCount } = table;
@@ -155,7 +154,7 @@ export function createRepresentatives(
     for (let f = 0; f < count; f++) {
       const k = fresh[f];
       fresh[remaining] = k;
-      // A successor that is its own representative was entered by `listFresh`, and would match itself.
+      // Keep a successor that is its own representative: `listFresh` just put it in `recent`, so a hit means nothing.
       remaining +=
         ranks[k] === 0 || outside[k] === 1 || !isRenamed(k)
           ? 1
@@ -209,7 +208,7 @@ export function createRepresentatives(
     return table.pack(representative, values, k * table.valueCount);
   }
 
-  /** Writes slot `to` of each waiting successor's representative. Returns false if an id does not fit the layout. */
+  /** Fills slot `to` in the representatives of all `waiting` successors. Returns false if an id needs more bits. */
   function renameAll(to: number, count: number): boolean {
     const { words, values, ranks, wordOf, shiftOf, maskOf } = batch;
     const { waiting, sources } = own;

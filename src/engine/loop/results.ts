@@ -8,7 +8,7 @@ import { fixedWords } from "./batch.ts";
 
 const SLOT_BITS = 14;
 
-/** A cache slot starts with the operation plus 1, and the part. */
+/** Words of the key at the start of a cache slot: the operation id + 1, and the id of the part it is applied to. */
 const KEY_WORDS = 2;
 
 export interface Results {
@@ -40,7 +40,7 @@ export function createResults(transitions: Transitions, ignored: IgnoredMessages
     return true;
   }
 
-  /** Puts a new result into a cache slot without a key, because it may be memoized under a different operation. */
+  /** Uses a cache slot to return a new result, but leaves the key empty: the memo may use another operation id. */
   function lend(slot: number, values: Int32Array): void {
     words[slot] = 0;
     words.set(values, slot + KEY_WORDS);

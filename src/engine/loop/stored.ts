@@ -9,9 +9,9 @@ const MISSING = -1;
 export interface Stored {
   /** Reserves room for all successors of the batch until `store`. Returns false if a table must grow first. */
   readonly reserve: () => boolean;
-  /** Stores the representatives of the fresh successors within the constraints. Returns how many are new. */
+  /** Stores the representatives in `batch.fresh`, except those that a constraint excludes. Returns how many are new. */
   readonly store: () => number;
-  /** Fills `batch.targets`. All successors must be fresh. A successor outside the constraints gets -1. */
+  /** Fills `batch.targets`, with -1 where a constraint excludes. `batch.fresh` must list all successors. */
   readonly lookUp: () => void;
 }
 
@@ -78,7 +78,7 @@ export function createStored(batch: OpenBatch, table: StateTable): Stored {
     }
   }
 
-  /** Interns inner pair `n` of all fresh representatives or, if `stores` is false, only looks it up. */
+  /** Finds the id of inner pair `n` for each fresh representative. Inserts missing pairs only if `stores` is true. */
   function pairWords(n: number, stores: boolean): void {
     const { values, parentValues, parentOf, fresh } = batch;
     const { innerPairs, innerIndex, hashes, bases } = own;
@@ -109,7 +109,7 @@ export function createStored(batch: OpenBatch, table: StateTable): Stored {
       const found = findPair(innerPairs, innerIndex, mask, a, b, hash);
       if (found >= 0) values[at + place] = found;
       else if (stores) values[at + place] = inner.insertAt(~found, a, b, hash);
-      // Words have 31 bits, so only the id of a pair can equal MISSING.
+      // A packed word is never negative, so MISSING here always means that a child pair was not found.
       else values[at + place] = a === MISSING || b === MISSING ? MISSING : inner.find(a, b, hash);
     }
   }
@@ -143,8 +143,8 @@ export function createStored(batch: OpenBatch, table: StateTable): Stored {
 }
 
 /**
- * Returns the id of a pair, or ~position of the index slot from which the table must continue with `Atomics`. Plain
- * loads suffice: an index slot is written once, after its pair, and the pair is read through the slot.
+ * Fast look-up of a pair. Returns its id, or ~slot to say where PairTable must continue probing with atomics. No
+ * atomics are needed here: an index slot is written once, after its pair, and the pair is reached through the slot.
  */
 function findPair(
   pairs: Int32Array,

@@ -28,10 +28,10 @@ import type { Block } from "./block.ts";
 import type { Entries } from "./entries.ts";
 import type { Results } from "./results.ts";
 
-/** Returned in place of a 31-bit mask of checks if there is no successor. */
+/** Returned instead of a bit mask of properties to recheck if the step is disabled. */
 const DISABLED = -1;
 
-/** Flags for effects that a state has but the batch omits: an action threw, or a step stutters. */
+/** Flags for a state's steps that add no successor to the batch: the action threw, or the step stutters. */
 const MET_ERROR = 1;
 const MET_STUTTERING = 2;
 
@@ -81,11 +81,11 @@ export function createSuccessors(
     receiverAt: fixedCopy(ignored.receiverAt),
     /** By action: the index, plus 1, of the last parent in which it was enabled. */
     enabledAt: fixedWords(batch.enabled.length),
-    /** The budgets that have refused an operation in `operate` for the current parent, as bits. */
+    /** A bit mask of the budgets that were too low for some step of the current parent, as found by `operate`. */
     short: 0,
   };
 
-  // This is one function, because a call for each effect would cost as much as applying it.
+  // Keep this as one function: a call for each effect would cost as much as applying the effect.
   function expand(firstSlot: number, size: number, events: LoopEvents): void {
     const { words, parentValues, sums, parentOf, flags: flagsOf, concerned: checksOf } = batch;
     const { generated, enabled } = batch;
@@ -168,7 +168,7 @@ export function createSuccessors(
     transitions.overflow = true;
   }
 
-  /** Computes a missing entry, which may be valid only until the next call. Returns false on overflow. */
+  /** Computes a transition that was not cached. It may be valid only until the next call. Returns false on overflow. */
   function compute(next: number, n: number): boolean {
     const { found } = entries;
     const group = groups.all[~found[next]];
@@ -180,7 +180,7 @@ export function createSuccessors(
     return true;
   }
 
-  /** Returns the budget's bit if it refuses the operation, else 0. Refusals are common, and need no successor. */
+  /** Returns the budget's bit if too little of it is left, else 0. Testing this first saves building a successor. */
   function refusalOf(pending: number, n: number): number {
     const { effects, bitOfBudget } = own;
     const { ids } = block;
@@ -191,7 +191,7 @@ export function createSuccessors(
     return result < NOT_POSSIBLE ? bitOfBudget[-2 - result] : 0;
   }
 
-  /** Applies operations to the successor whose words begin at `base`. Returns the affected checks, or DISABLED. */
+  /** Applies operations to the successor at `base`. Returns the mask of properties to recheck, or DISABLED. */
   function operate(first: number, end: number, base: number, ownSums: number): number {
     const { effects, isBudget, bitOfBudget } = own;
     const { words: resultWords } = results;
@@ -199,7 +199,7 @@ export function createSuccessors(
     for (let next = first; next < end; next += 2) {
       const slot = effects[next];
       const operation = effects[next + 1];
-      // Budgets come first and are all applied, so that the set of exhausted budgets does not depend on grouping.
+      // Even for a disabled step, try all budgets (they come first), so that those reported do not depend on grouping.
       if (concerned === DISABLED && (isBudget[slot] === 0 || transitions.overflow)) break;
       if (operation === DROP_IGNORED) {
         concerned |= dropIgnored(slot, base, ownSums);
@@ -222,7 +222,7 @@ export function createSuccessors(
     return (words[base + wordOf[slot]] >> shiftOf[slot]) & maskOf[slot];
   }
 
-  /** Writes the result at `at` into a successor. Returns the affected checks, or DISABLED on overflow. */
+  /** Writes an operation's result into a successor. Returns the mask of properties to recheck; DISABLED on overflow. */
   function put(slot: number, at: number, base: number, ownSums: number): number {
     const { words, sums, wordOf, shiftOf, maskOf } = batch;
     const { words: resultWords } = results;
@@ -243,7 +243,7 @@ export function createSuccessors(
     return DISABLED;
   }
 
-  /** Removes ignored messages from the links that a slot affects. Returns checks as `put` does. */
+  /** Removes ignored messages from the links that a change of `slot` affects. The result is as for `put`. */
   function dropIgnored(slot: number, base: number, ownSums: number): number {
     const { receiverAt } = own;
     const { words: resultWords } = results;

@@ -49,7 +49,7 @@ const TAG = {
   orderedId: 17,
 } as const;
 
-/** Returns the number to write for a model value: its position, its renamed position, or its colour. */
+/** Returns the number that encodes a model value: its index, its index after renaming, or its symmetry colour. */
 export type Naming = (setOrdinal: number, index: number) => number;
 
 const utf8 = new TextEncoder();
@@ -128,7 +128,7 @@ export class Codec {
 
   readonly #isOfCopy: boolean;
 
-  /** `isOfCopy`: decode records with the record types of the second copy of the spec, for the cross-check. */
+  /** With `isOfCopy`, decodes records with the types of the spec's second copy, which the cross-check loads. */
   constructor(sets: readonly IdSet[], isOfCopy = false) {
     this.#isOfCopy = isOfCopy;
     this.#sets = sets;
@@ -137,7 +137,7 @@ export class Codec {
 
   /** Returns the canonical bytes of a value. Throws a ValueError with the path of any unsupported value in it. */
   encode(value: unknown, naming: Naming | null = null): Uint8Array {
-    // Writing a proxy reads its content, and that read may call `encode` again for a key.
+    // This call can be nested: encoding a proxy reads its content, and that read may call `encode` for a key.
     if (this.#isWriting) return new Codec(this.#sets).encode(value, naming);
     this.#length = 0;
     this.#nesting = 0;
@@ -151,7 +151,7 @@ export class Codec {
     return this.#bytes.slice(0, this.#length);
   }
 
-  /** `reversed`: fill unordered collections in the opposite order. */
+  /** With `reversed`, inserts the members of unordered collections in the opposite order. */
   decode(bytes: Uint8Array, reversed = false): unknown {
     return new Reader(bytes, this.#sets, reversed, this.#isOfCopy).read();
   }

@@ -11,7 +11,7 @@ import { ROW } from "./part-table.ts";
 import type { PartValues } from "./part-values.ts";
 import { sortPairs } from "./words.ts";
 
-/** Number of message hashes in each of the two generations of a worker's cache. */
+/** Capacity of each of the two generations of the `#hashes` cache, in messages. */
 const HASHES_MAX = 2 ** 17;
 
 /** An operation returns a part id, NOT_POSSIBLE, or `refusedBy(ordinal)` if a budget has too little left. */
@@ -45,7 +45,6 @@ export const SEND_ONCE = CODES.indexOf("sendOnce");
 
 export class Operations {
   readonly #parts: PartValues;
-  /** Caches Immutable's hash of each message. */
   readonly #hashes = new PartCache<number>(HASHES_MAX);
 
   constructor(parts: PartValues) {
@@ -63,7 +62,7 @@ export class Operations {
     return this.#parts.internOperationWords(slot, CODES.indexOf(code), id);
   }
 
-  /** Returns the id of the operation that sets the `changed` fields of any record with the shape of `part`. */
+  /** Returns the id of an operation that sets the `changed` fields. It fits any record of the same shape as `part`. */
   internChange(slot: number, part: number, changed: ReadonlyMap<string, unknown>): number {
     const stored = this.#parts.kinds[this.#parts.kindAt[slot]];
     const members = this.#parts.kinds[stored.members];
@@ -81,7 +80,7 @@ export class Operations {
     return { slot: arena[start], code: arena[start + 1], operand: arena[start + 2] };
   }
 
-  /** Decodes an operation for a trace. If the operand is a message, it is returned as a value. */
+  /** Decodes an operation for a trace. A message operand is returned as its value, not as its id. */
   describe(operation: number): { code: (typeof CODES)[number]; kind: number; operand: unknown } {
     const { slot, code, operand } = this.wordsOf(operation);
     const kind = this.#parts.kindAt[slot];
@@ -105,7 +104,7 @@ export class Operations {
     return code === "remove" || code === "sendOnce";
   }
 
-  /** Returns the positions of the fields that an operation replaces, as bits; -1 for any other kind of change. */
+  /** Returns a bit mask of the record fields that an operation replaces; -1 if it is not a change of fields. */
   positionsChanged(operation: number): number {
     const { code, operand: changes } = this.wordsOf(operation);
     if (code !== CHANGE) return -1;
@@ -115,7 +114,7 @@ export class Operations {
     return bits;
   }
 
-  /** Returns the message that a `remove` operation takes from a network; -1 for other operations. */
+  /** Returns the id of the message that a `remove` operation takes from a network; -1 for other operations. */
   messageTaken(operation: number): number {
     const { code, operand: message } = this.wordsOf(operation);
     return code === REMOVE ? message : -1;
@@ -137,13 +136,13 @@ export class Operations {
     return found;
   }
 
-  /** Returns the kind and the id of the event that an operation appends to a history. */
+  /** Returns the event that an operation appends to a history, as [part kind, part id]. */
   appended(operation: number): readonly [number, number] {
     const { slot, operand: event } = this.wordsOf(operation);
     return [this.#parts.eventKind[this.#parts.kindAt[slot]], event];
   }
 
-  /** Hashes the operation code of an outcome's step and the fields that it changes, but not the values. */
+  /** Hashes how a write changes its slot: the operation code and the changed fields, but not the new values. */
   hashOfWrite(step: number): number {
     if (step < 0) return ASSIGN;
     const { code, operand } = this.wordsOf(step);
@@ -154,8 +153,8 @@ export class Operations {
   }
 
   /**
-   * Returns the part after an operation, NOT_POSSIBLE, or `refusedBy(budget)`. With `reversed`, a history's `append`
-   * gets collections that were filled in the opposite order, for the audit.
+   * Applies an operation to a part. Returns the id of the new part, NOT_POSSIBLE, or `refusedBy(budget)`. The audit
+   * sets `reversed`, so that a history's `append` gets collections that were filled in the opposite order.
    */
   apply(operation: number, part: number, reversed = false): number {
     const words = this.wordsOf(operation);
@@ -232,7 +231,7 @@ export class Operations {
     if (code === "clear") words.length = 0;
     else if (code === "remove") {
       const at = words.indexOf(message);
-      // Immutable.js would remove an earlier message instead, if it considers the two equal.
+      // Immutable.js removes the first message that it considers equal, so no earlier message may be equal.
       if (at !== 0) this.#refuseMistakes(stored, at === -1 ? words : words.slice(0, at), 1, code, message);
       if (at === -1) return NOT_POSSIBLE;
       words.splice(at, 1);

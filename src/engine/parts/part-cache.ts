@@ -1,7 +1,7 @@
 /**
- * A worker's cache of values derived from parts, by kind and id. It is bounded by size, not by count, because one value
- * can be as large as a million others. When the young generation is full, it replaces the old generation. A value in
- * constant use is therefore recomputed now and then, which is cheaper than tracking every use.
+ * A worker's cache of values derived from parts, keyed by part kind and id. It limits the total size, not the count,
+ * because one value can be as large as a million others. When the young generation is full, it replaces the old one. So
+ * even a value in constant use is recomputed now and then, which is cheaper than tracking every use.
  */
 export class PartCache<T> {
   readonly #sizeMax: number;

@@ -7,7 +7,7 @@ import { SEND_ONCE } from "./operations.ts";
 import type { Form, StoredKind } from "./part-kinds.ts";
 import { type PartTable, ROW, UNUSED } from "./part-table.ts";
 
-/** A kind of parts in a checkpoint. `contentAt`: the offset of the content in a part's row. */
+/** Describes one part kind (see part-kinds.ts) in a checkpoint. `contentAt`: where the content starts in a row. */
 export interface PersistedKind {
   readonly kind: number;
   readonly form: Form | "note";
@@ -15,13 +15,13 @@ export interface PersistedKind {
   readonly contentAt: number;
 }
 
-/** The kinds in a checkpoint, in the order of `persistedKinds`, and the names of the operation codes. */
+/** A checkpoint's list of operation names and of part kinds. The kinds are in the order of `persistedKinds`. */
 export interface CheckpointParts {
   readonly operations: readonly string[];
   readonly kinds: readonly (Pick<PersistedKind, "kind" | "form" | "members"> & { readonly count: number })[];
 }
 
-/** Number of restored values of each kind that are encoded again, to test that the encoding has not changed. */
+/** On restore, this many values of each part kind are encoded again, to detect a change of the encoding. */
 const ENCODED_AGAIN = 1000;
 
 /** Size in words of the buffer that `contentsIn` yields. */
@@ -33,7 +33,7 @@ function wordsOf(form: PersistedKind["form"], length: number): number {
   return form === "value" ? (length + 3) >>> 2 : length;
 }
 
-/** Returns the kinds that a checkpoint holds. Each kind comes after the kind of its members. */
+/** Returns the part kinds that a checkpoint holds, ordered so that members come before the parts containing them. */
 export function persistedKinds(parts: PartTable): PersistedKind[] {
   const depthOf = ({ members }: StoredKind): number => (members < 0 ? 0 : 1 + depthOf(parts.kinds[members]));
   return parts.kinds
@@ -77,8 +77,8 @@ export function* contentsIn(
 }
 
 /**
- * Stores the parts of a checkpoint under their old ids. Runs in the serial section, in place of `reset`. `next` returns
- * the next words of `contentsIn`, valid until its next call. Throws a CapacityError if memory is full.
+ * Restores the parts of a checkpoint under their old ids. Runs in the serial section, in place of `reset`. `next` reads
+ * `count` more words as written by `contentsIn`, and may reuse its buffer. Throws a CapacityError if memory is full.
  */
 export function restoreParts(
   parts: PartTable,
@@ -100,7 +100,7 @@ export function restoreParts(
       }
       const words = next(wordsOf(form, length));
       if (form === "operation") {
-        // Only `sendOnce` operations are restored, for `messagesSentOnce`. The search recreates the others.
+        // Restore only `sendOnce` operations, because `messagesSentOnce` lists them. The search recreates the rest.
         if (words[1] === sendOnce) parts.internOperationWords(words[0], SEND_ONCE, words[2]);
         continue;
       }

@@ -1,4 +1,4 @@
-/** Hashes of parts by content, each computed once. They are the same in every process, whatever ids the parts have there. */
+/** Caches the content hashes of parts. Unlike a part id, a content hash is the same in every process. */
 import type { PartStore } from "./part-store.ts";
 
 export class PartHashes {

@@ -1,15 +1,17 @@
 /**
- * The kinds of parts. A kind is a space of ids: every state variable is a kind, under its own ordinal. Further kinds
- * hold the values of fields, the messages of networks, the events of histories, operations and notes.
+ * A part is an interned value, and a part kind is a separate space of part ids. Each state variable has a kind with the
+ * variable's ordinal. Other kinds hold field values, messages, history events, operations and checkpoint notes.
  */
 import type { Model } from "../../spec/model/model.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 import type { RecordType } from "../../spec/values/record-types.ts";
 
 /**
- * How the content of a part is stored. `value`: encoded bytes. `fields`: the ids of a shape and of its fields.
- * `unordered`: pairs (message, count). `ordered`: messages in order. `operation`: slot, code and operand. `changes`:
- * pairs (position of a field, value).
+ * How the content of a part is stored:
+ *
+ * `value` is encoded bytes. `fields` is a shape id followed by the ids of the fields. `unordered` is a list of
+ * (message, count) pairs. `ordered` is a queue of messages. `operation` is a (slot, code, operand) triple. `changes` is
+ * a list of (field position, value) pairs.
  */
 export type Form = "value" | "fields" | "unordered" | "ordered" | "operation" | "changes";
 
@@ -26,16 +28,16 @@ interface KindForm {
   readonly declared: StateVariable | null;
   /** The kind of the part's members (fields or messages); -1 if the part has no members. */
   readonly members: number;
-  /** Signature lists per part: one for each slot that can hold it. A message names its link, so it needs one list. */
+  /** Lists of symmetry signatures per part: one per slot that can hold it, or 1 for a message, which names its link. */
   readonly signatureLists: number;
 }
 
 export interface StoredKind extends KindForm {
   readonly ordinal: number;
-  /** Caches the ids of objects that this worker decoded, which a spec cannot mutate, and of small primitives. */
+  /** Caches from value to part id, for small primitives and for the immutable objects that this worker decoded. */
   readonly objects: WeakMap<object, number>;
   readonly primitives: Map<unknown, number>;
-  /** By id: the offset of the content in the arena; 0 if not cached yet. */
+  /** By part id: the offset of the part's content in the arena; 0 if not cached yet. */
   starts: Int32Array;
   /** By shape id. */
   readonly shapes: (Shape | undefined)[];
@@ -49,7 +51,7 @@ export function kindsOf(model: Model, hasSymmetry: boolean) {
   const eventKind = new Int32Array(model.variables.length).fill(-1);
   const others: KindForm[] = [];
   const add = (kind: KindForm): number => model.variables.length + others.push(kind) - 1;
-  // Variables with the same owners share one kind for their field values. Each bucket variable has its own kind.
+  // Variables with the same owners share one part kind for their field values. Bucket variables share with none.
   const valueKinds = new Map<string, number>();
   const valuesFor = ({ owners, slotCount, isBucket, ordinal: own }: StateVariable): number => {
     const key = isBucket ? `bucket ${own}` : owners.map(({ ordinal }) => ordinal).join();

@@ -1,4 +1,4 @@
-/** The top layer over the part table: renamings and signatures of parts. A "name" here is a scalarset member. */
+/** Adds symmetry to the part table: renamings and signatures. In this file, a "name" is a scalarset member. */
 import type { Model } from "../../spec/model/model.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 import { fieldOfKey, keyOfField } from "../split/key-reads.ts";
@@ -37,11 +37,11 @@ export class PartStore extends PartValues {
     if (arena[row + ROW.names] === 0) return id;
     if (this.denseOrder > 0 && stored.signatureLists > 0) {
       const at = row + ROW.signatures + stored.signatureLists * (1 + this.listWords) + permutation.rank;
-      // Pairs with the store below: the row of the renamed part is complete.
+      // Pairs with the store below, so the row of the renamed part is complete when its id is visible.
       const known = Atomics.load(arena, at);
       if (known !== 0) return known - 1;
       const renamed = this.#renamed(stored, id, permutation);
-      // Every worker writes the same word here.
+      // This race is harmless, because every worker computes the same id.
       Atomics.store(arena, at, renamed + 1);
       return renamed;
     }
@@ -57,13 +57,13 @@ export class PartStore extends PartValues {
     return this.rename(this.kinds[this.kindAt[link]].members, message, permutation);
   }
 
-  /** Renames the field of a read. Only the key of a bucket can contain scalarset members. */
+  /** Renames the field that a function read. Only a bucket's fields change, since they stand for collection keys. */
   renameField(kind: number, field: string | null, permutation: Permutation): string | null {
     const key = this.isBucket(kind) ? keyOfField(field) : -1;
     return key < 0 ? field : fieldOfKey(this.rename(this.keyKindOf(kind), key, permutation));
   }
 
-  /** Interns every renaming of every value of a kind. `swaps` must generate all permutations. */
+  /** Interns every renaming of every value of a part kind. `swaps` must generate all permutations. */
   closeValues(kind: number, swaps: readonly Permutation[]): void {
     // The loop also visits the values that it adds.
     for (let id = 0; id < this.countOf(kind); id++) for (const swap of swaps) this.rename(kind, id, swap);
@@ -125,8 +125,8 @@ export class PartStore extends PartValues {
   }
 
   /**
-   * Returns the arena offset of a part's signatures, one for each scalarset member. The members that own `slot` are
-   * distinguished from the others. Renaming a state permutes the signatures but does not change their values.
+   * Returns the arena offset of a part's signatures: for each scalarset member, a hash of how it occurs in the part,
+   * and of whether it owns `slot`. Renaming a state permutes the signatures but does not change their values.
    */
   signaturesAt(kind: number, id: number, slot: number): number {
     const stored = this.kinds[kind];
@@ -145,7 +145,7 @@ export class PartStore extends PartValues {
 
   #fillSignatures(stored: StoredKind, id: number, slot: number, signatures: number): void {
     const { arena } = this.memory;
-    // A budget adds 0 to every signature, so the canonicalizer can skip it.
+    // Leave a budget's signatures at 0, so that the canonicalizer can skip budgets.
     if (stored.declared?.role === "budget") return;
     if (stored.form === "value") {
       this.signValue(stored.ordinal, id, slot, null, (name, signature) => {
@@ -182,8 +182,9 @@ export class PartStore extends PartValues {
   }
 
   /**
-   * Computes each scalarset member's signature from its occurrences in a value. The other members are anonymous or,
-   * during refinement, identified by `colours`, which must be invariant under renaming.
+   * Calls `put` with a signature for each scalarset member: a hash of where that member occurs in the value. The hash
+   * treats all other members as alike or, if `colours` is given, tells them apart by colour. The colours must be
+   * invariant under renaming.
    */
   signValue(
     kind: number,
@@ -224,10 +225,10 @@ export class PartStore extends PartValues {
     }
   }
 
-  /** Adds a part's signatures under a colouring to `sums`. Only the rare refinement of ties needs this. */
+  /** Adds a part's signatures to `sums`, telling scalarset members apart by `colours`. Needed only for rare ties. */
   signColoured(kind: number, id: number, slot: number, colours: Int32Array, sums: Int32Array): void {
     const stored = this.kinds[kind];
-    // A part without scalarset members describes only its owner, and the unrefined signatures already cover it.
+    // Colours add nothing if the part contains no scalarset member and has at most one owner.
     if (this.namesOf(kind, id) === 0 && this.#declared[this.kindAt[slot]].owners.length < 2) return;
     if (stored.form === "value") {
       this.signValue(kind, id, slot, colours, (name, signature) => {

@@ -23,16 +23,16 @@ import { kindsOf, type StoredKind } from "./part-kinds.ts";
 import { Probe } from "./probe.ts";
 import { avalanche, equalWords, hashWords, withRoomFor } from "./words.ts";
 
-/** Header: arena words used, index slots, index entries, and the end of the last overflow table in use (or 0). */
+/** Header offsets. `top`: arena words used. `spilled`: the end of the last overflow table in use, or 0. */
 const HEADER = { top: 0, slots: 1, entries: 2, spilled: 3 } as const;
 
 /** Word offsets in a part's row. The signatures are followed by the renamings, then by the content. */
 export const ROW = { kind: 0, id: 1, hashLow: 2, hashHigh: 3, length: 4, names: 5, signatures: 6 } as const;
 
-/** As a kind, marks a row that lost the race to another worker. As a length in a checkpoint, marks an unused id. */
+/** In ROW.kind, marks a row that another worker inserted first. As a length in a checkpoint, marks an unused id. */
 export const UNUSED = -1;
 
-/** If there are at most this many permutations, a part's row caches its renamings. Otherwise a shared memo does. */
+/** With up to this many permutations, renamings are cached in each part's row. With more, in a shared memo. */
 const DENSE_ORDER_MAX = 24;
 
 const WHOLE_PART = -1;
@@ -40,14 +40,14 @@ const WHOLE_PART = -1;
 export class PartTable {
   readonly codec: Codec;
   readonly names: ScalarsetMembers;
-  /** By slot: the ordinal of its state variable, which is also its kind. */
+  /** By slot: the part kind of its values, which equals the ordinal of the slot's state variable. */
   readonly kindAt: Int32Array;
   readonly memory: SharedMemory;
   readonly kinds: readonly StoredKind[];
   readonly operationKind: number;
   readonly changesKind: number;
   readonly notesKind: number;
-  /** By kind of a history: the kind of its events. */
+  /** Maps the part kind of a history variable to the part kind of its events. */
   readonly eventKind: Int32Array;
   protected readonly denseOrder: number;
   protected readonly renames: Memo;
@@ -93,7 +93,7 @@ export class PartTable {
     partCounts.fill(0);
   }
 
-  /** Returns an upper bound on the number of kinds, for reserving memory. */
+  /** Returns an upper bound on the number of part kinds, for reserving memory. */
   static kindCount(model: Model): number {
     return 3 * model.variables.length + 3;
   }
@@ -182,7 +182,7 @@ export class PartTable {
     return this.kinds[kind].declared?.isBucket === true;
   }
 
-  /** Returns the kind of the keys and values that a kind of buckets holds. */
+  /** Given the part kind of a bucket variable, returns the part kind of the keys and values in its buckets. */
   keyKindOf(buckets: number): number {
     return this.kinds[this.kinds[buckets].members].members;
   }
@@ -220,8 +220,8 @@ export class PartTable {
   }
 
   /**
-   * Returns an id for the members of a part at `positions`, or for the whole part if `positions` is null. Two ids are
-   * equal only if the kind, the positions and the members there are all equal.
+   * Returns an id for the projection of a part onto the members at `positions` (null: the whole part). Two projections
+   * get the same id only if they have the same part kind, the same positions and the same members.
    */
   internProjection(kind: number, id: number, positions: readonly number[] | null): number {
     const count = positions === null ? 1 : positions.length;
@@ -232,11 +232,11 @@ export class PartTable {
       words[2 * n + 1] = positions === null ? WHOLE_PART : positions[n];
       words[2 * n + 2] = positions === null ? id : this.member(kind, id, positions[n]);
     }
-    // The length is odd, so the content cannot collide with the pairs of a field change, which share this kind.
+    // Field changes are stored in the same part kind. They have even lengths, so this odd length cannot collide.
     return this.#internContent(this.kinds[this.changesKind], 2 * count + 1);
   }
 
-  /** Saves some words in the table, so that they are part of a checkpoint. */
+  /** Interns `words` as a "note", so that checkpoints include them. */
   saveNote(words: readonly number[]): void {
     this.internWords(this.kinds[this.notesKind], words);
   }
@@ -256,7 +256,7 @@ export class PartTable {
     return this.#store(stored, hashWords(words, 3), 3, 3, 0, 0, 0);
   }
 
-  /** Interns words that are not the members of a value, so the part gets no content hash. */
+  /** Interns raw words. They do not represent a value of the spec, so the part gets no content hash. */
   internWords(stored: StoredKind, words: readonly number[]): number {
     this.#reserveContent(words.length + 1);
     for (let at = 0; at < words.length; at++) this.#contentWords[at] = words[at];
@@ -295,8 +295,8 @@ export class PartTable {
   }
 
   /**
-   * Returns the id of the collection in #contentWords if it is in the first index slot for its hash; else -1. A plain
-   * load suffices: a row is written before its index slot, and is read through that slot.
+   * Fast path: probes one index slot for the collection in #contentWords. Returns its id, or -1 on a miss. No atomic
+   * load is needed, because a row is written before its index slot and is reached only through that slot.
    */
   #peek(stored: StoredKind, hash: number, length: number): number {
     const { arena, partIndex } = this.memory;
@@ -353,7 +353,7 @@ export class PartTable {
     );
   }
 
-  /** Returns the id of the content in #contentWords, and stores it if it is new. `names` -2: compute the mask. */
+  /** Interns the content in #contentWords and returns its id. `names`: its scalarset mask, or -2 to compute it. */
   #store(
     stored: StoredKind,
     hash: number,

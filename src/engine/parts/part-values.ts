@@ -11,21 +11,21 @@ import type { Shape, StoredKind } from "./part-kinds.ts";
 import { PartTable, ROW } from "./part-table.ts";
 import { sortPairs } from "./words.ts";
 
-/** Content bytes in each of the two generations of the value cache. Decoded objects take about 4 times as much. */
+/** Size of each of the two generations of the value cache, in encoded bytes. Decoded, they take about 4 times more. */
 const DECODED_BYTES_MAX = 2 ** 24;
-/** The same limit for the cache of `valueReversed`. */
+/** Size of each of the two generations of the cache of `valueReversed`, in encoded bytes. */
 const REVERSED_BYTES_MAX = 2 ** 20;
 
 /** Estimated overhead of a cached value, in bytes. */
 const VALUE_BYTES = 64;
 
-/** Number of small primitives whose ids a worker caches for each kind. */
+/** Number of small primitives whose ids a worker caches for each part kind. */
 const PRIMITIVES_MAX = 10_000;
 
 /** The id of a link without messages. */
 export const EMPTY_LINK = 0;
 
-/** The shape of a value without fields. Its only member is the value itself. */
+/** The shape of a value that is not a record or value object. Its part has one member: the value itself. */
 const WHOLE = "whole";
 
 export class PartValues extends PartTable {
@@ -59,7 +59,7 @@ export class PartValues extends PartTable {
     return this.internCollection(stored, stored.form === "unordered" ? sortPairs(words) : words);
   }
 
-  /** Only objects decoded by this worker are cached by identity, because other objects may be mutable. */
+  /** Returns a value's cached id. Of objects, only those that this worker decoded are cached: others may be mutable. */
   #knownId(stored: StoredKind, value: unknown): number | undefined {
     return typeof value === "object" && value !== null
       ? stored.objects.get(value)
@@ -90,7 +90,7 @@ export class PartValues extends PartTable {
     } else words.push(this.#internValue(members, WHOLE), this.#internValue(members, value));
   }
 
-  /** Interns a shape among the field values, as a List of the record type's name (or null) and the field names. */
+  /** Returns the id of a shape. It is interned like a field value, as a List: type name (or null), then field names. */
   #shapeId(members: StoredKind, type: RecordType | null, fields: readonly string[]): number {
     const key = type ?? fields;
     let id = members.shapeIds.get(key);
@@ -128,7 +128,7 @@ export class PartValues extends PartTable {
     return this.#shapeOf(stored, this.member(stored.ordinal, id, 0));
   }
 
-  /** Returns a state for an observed evaluation. Reading one field does not decode the rest of its record. */
+  /** Gives a spec function access to the state `ids`. Reading one field does not decode the rest of its record. */
   observed(ids: Int32Array, reversed = false): ObservedParts {
     const { kindAt } = this;
     const found = (kind: number, id: number): unknown =>
@@ -179,7 +179,7 @@ export class PartValues extends PartTable {
     return VALUE_BYTES + (form === "value" ? length : 4 * length);
   }
 
-  /** Like `value`, but fills unordered collections in reverse order, for the audit. Equal parts are one object. */
+  /** Like `value`, but fills unordered collections in reverse order, for the audit. The result is cached by id. */
   valueReversed(kind: number, id: number): unknown {
     const known = this.#reversed.get(kind, id);
     if (known !== undefined) return known;
@@ -227,7 +227,6 @@ export class PartValues extends PartTable {
     return ImmutableMap(entries.map(({ entry }) => entry));
   }
 
-  /** Returns the canonical encoding of a part of any kind. */
   bytesOf(kind: number, id: number): Uint8Array {
     const stored = this.kinds[kind];
     if (stored.form !== "value") return this.codec.encode(this.value(kind, id));
@@ -244,7 +243,7 @@ export class PartValues extends PartTable {
     return count > max ? null : Array.from({ length: count }, (_, id) => this.value(of, id));
   }
 
-  /** Returns the head of a channel, or the messages in a mailbox. `delivered`: include those with count 0. */
+  /** Returns the ids of a channel's first message or of a mailbox's messages. `delivered` includes count 0. */
   messagesIn(kind: number, id: number, delivered: boolean): number[] {
     const stored = this.kinds[kind];
     const row = this.rowOf(kind, id);
@@ -299,7 +298,7 @@ export class PartValues extends PartTable {
     return this.kinds[this.kindAt[link]].members;
   }
 
-  /** Returns the result of `found`, preceded by its kind. */
+  /** Returns [part kind, id] of the part in a slot or, if `field` is not null, of that field's value. */
   foundWithKind(ids: Int32Array, slot: number, field: string | null): readonly [number, number] {
     const kind = this.kindAt[slot];
     return [field === null ? kind : this.kinds[kind].members, this.found(ids, slot, field)];

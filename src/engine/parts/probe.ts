@@ -2,8 +2,8 @@ import { CapacityError } from "./capacity-error.ts";
 import { avalanche } from "./words.ts";
 
 /**
- * Index slots probed in one table before the probe moves to the next overflow table. Index slots are never emptied
- * between barriers, so all workers agree on when to move.
+ * The number of index slots to probe in one table before moving to the next overflow table. All workers move on for the
+ * same hashes, because an index slot is never emptied between barriers.
  */
 const PROBES_MAX = 64;
 

@@ -2,7 +2,7 @@
 import type { PartTable } from "./part-table.ts";
 import { withRoomFor } from "./words.ts";
 
-/** The bit of a field mask that stands for the whole part, and for the fields that have no bit of their own. */
+/** In a field mask, this bit means "the whole part". Fields at position 31 or higher also map to it. */
 export const WHOLE = 31;
 
 /** Returns the mask of the field at a position; a negative position stands for the whole part. */
@@ -23,7 +23,7 @@ export class Projection {
   readonly positions: readonly number[] | null;
   readonly #parts: PartTable;
   readonly #kind: number;
-  /** This worker's cache, by part: the id of its projection + 1, or 0 if not computed yet. */
+  /** This worker's cache, by part id: the id of the part's projection + 1, or 0 if not computed yet. */
   #numbers: Int32Array = new Int32Array(1024);
 
   constructor(parts: PartTable, kind: number, positions: readonly number[] | null) {

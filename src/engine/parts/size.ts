@@ -8,8 +8,8 @@ import type { Model } from "../../spec/model/model.ts";
 const INSTANCES_MAX = 2 ** 20;
 
 /**
- * Limit on action instances times slots: the engine records which instance reads which slot, in half a byte each. A
- * network has a slot for each link, and a receiving action has an instance for each link.
+ * Limit on (action instances * slots), because the engine keeps half a byte per pair to record who reads which slot.
+ * Networks make both factors large: each link adds a slot, and an instance of every receiving action.
  */
 const READS_MAX = 2 ** 30;
 

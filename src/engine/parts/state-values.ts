@@ -36,7 +36,7 @@ export class StateValues {
     this.#splits = splits;
   }
 
-  /** Returns a state for a function whose reads are observed. */
+  /** Gives a spec function access to the state `ids`. Split variables are presented as proxies that record reads. */
   observed(ids: Int32Array, isReversed = false): ObservedParts {
     const parts = this.#parts.observed(ids, isReversed);
     if (!this.isSplit) return parts;
@@ -50,7 +50,7 @@ export class StateValues {
     return { ...parts, split: { proxy, firstPart: this.declared.slotCount } };
   }
 
-  /** Returns a state as whole values, by the slots of the declared model. */
+  /** Returns a reader of the state `ids` by slot of the declared model. It reassembles split variables. */
   whole(ids: Int32Array, isReversed = false): PartAt {
     const reader = new StateReader(this.#parts, ids, isReversed, null);
     const joined = new Map<number, unknown>();
@@ -60,7 +60,7 @@ export class StateValues {
       if (!joined.has(slot)) {
         const { codec } = this.#parts;
         const value = split.joined(reader);
-        // Re-decode for the audit, as in an unsplit search, where equal members are separate objects.
+        // The audit needs equal members to be separate objects, as they are without splitting, so decode a copy.
         joined.set(slot, isReversed ? codec.decode(codec.encode(value), true) : value);
       }
       return joined.get(slot);
@@ -95,7 +95,7 @@ export class StateValues {
       ids[write.slot] = parts.intern(write.kind.ordinal, write.operand);
   }
 
-  /** Returns the writes that store a value of a split variable. Throws a SplitWanted if it does not fit the plan. */
+  /** Returns the writes that store a split variable's value. Throws SplitWanted if the value cannot be split so. */
   #writes(slot: number, value: unknown, reader: PartReader | null): Write[] {
     const writes: Write[] = [];
     try {
@@ -130,8 +130,8 @@ export class StateValues {
   }
 
   /**
-   * Throws if buckets distinguish two keys that Immutable.js considers equal; see equal-messages.ts. It covers every
-   * key that was stored or looked up, because each has an id. Runs in the serial section.
+   * Throws if a split collection has used two different keys that Immutable.js considers equal; see equal-messages.ts.
+   * Covers all keys ever stored or looked up, because both intern the key. Runs in the serial section.
    */
   expectDistinctKeys(): void {
     const parts = this.#parts;
@@ -150,7 +150,7 @@ export class StateValues {
   }
 }
 
-/** By the slots of a collection: the entries that were read last, and the ids of their buckets. */
+/** Caches the last result of `entries` for each split collection (keyed by its slots), with the bucket ids it read. */
 const lastEntries = new WeakMap<
   readonly number[],
   { readonly parts: PartStore; readonly buckets: string; readonly entries: readonly Entry[] }
@@ -192,7 +192,7 @@ class StateReader implements PartReader {
     try {
       return this.#parts.intern(this.#parts.keyKindOf(kind), key);
     } catch (error) {
-      // A spec function is running. It must neither catch this error nor be blamed for it.
+      // A RuleError gets past any `try` in the running spec function, and is not reported as thrown by it.
       throw error instanceof CapacityError ? new RuleError(`finds ${error.message}`) : error;
     }
   }

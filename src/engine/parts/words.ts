@@ -20,7 +20,7 @@ export function equalWords(a: Int32Array, from: number, b: Int32Array, count: nu
   return true;
 }
 
-/** Returns `words` if it has the position `at`, else a longer copy. */
+/** Returns `words` if `at` is a valid index into it, else a copy that is long enough. */
 export function withRoomFor(words: Int32Array, at: number): Int32Array {
   if (at < words.length) return words;
   const larger = new Int32Array(2 ** Math.ceil(Math.log2(at + 2)));

@@ -12,18 +12,18 @@ import type { Projection } from "../parts/projection.ts";
 import type { Check, CheckInstance, CheckMember } from "./check.ts";
 import type { Checks } from "./checks.ts";
 
-/** A cache of the values for which a set of check instances, the members, is known to hold. */
+/** For a set of property instances (the "members"): caches the state values for which all of them are known to hold. */
 export interface Memoized {
   /** Whether the members are closed under renaming. Then they hold in a state if they hold in its representative. */
   readonly isClosed: boolean;
-  /** The slots that the members read, and the projection that they read in each slot. */
+  /** The slots that the members read and, for each of these slots, the fields that they read. */
   readonly slots: Int32Array;
   readonly projections: readonly Projection[];
-  /** The projected values (for a step: before, then after) for which all members hold and no goal is reached. */
+  /** The values read (for a step: before, then after) for which all members hold and no reachability goal is met. */
   readonly known: KeySet;
 }
 
-/** The members of a group that belong to one check. `memoized` is null if a look-up would save nothing. */
+/** A group's instances of one property. `memoized` is their own cache; null if that would save nothing. */
 interface GroupedCheck {
   readonly check: Check;
   readonly instances: readonly CheckInstance[];
@@ -32,17 +32,17 @@ interface GroupedCheck {
 
 export interface CheckGroup extends Memoized {
   readonly checks: readonly GroupedCheck[];
-  /** The bits of `checks`. */
+  /** The union of the `bit` masks of all `checks`. */
   readonly bits: number;
-  /** The ordinals of the actions whose steps the members exempt; null if there are none. */
+  /** The ordinals of the actions to which the group's step properties do not apply; null if there are none. */
   readonly except: ReadonlySet<number> | null;
-  /** The number of the last successor that looked up this group. */
+  /** The serial number of the last successor that looked up this group, so that it does so only once. */
   seen: number;
   /** The bits of a packed state that the group reads, or null; see search/bfs/recent-answers.ts. */
   packed: Int32Array | null;
 }
 
-/** The groups that read the same projection of a slot, and the bits of their checks. */
+/** The groups that read the same fields of one slot. `bits` is the union of their `bits`. */
 interface Readers {
   readonly projection: Projection;
   bits: number;
@@ -58,18 +58,18 @@ export class CheckGroups {
   readersAt: readonly (readonly Readers[])[] = [];
   readonly #checks: Checks;
   readonly #isOfSteps: boolean;
-  /** Keyed by members, slots and fields. A cache stays valid while these stay the same. */
+  /** The caches, keyed by their instances, slots and fields. A cache survives regrouping if its key is unchanged. */
   #memoized = new Map<string, Memoized>();
   #stamp: number | null = null;
   #active = -1;
 
-  /** `isOfSteps`: group the step properties, evaluated on steps. Otherwise group the checks of single states. */
+  /** With `isOfSteps`, groups the properties that are evaluated on steps; otherwise those evaluated on states. */
   constructor(checks: Checks, isOfSteps: boolean) {
     this.#checks = checks;
     this.#isOfSteps = isOfSteps;
   }
 
-  /** Whether the groups' keys cover every read so far. Only then may the caller add to their caches. */
+  /** Whether no property has read a new slot or field since `refresh`. Only then may the caller add to the caches. */
   get isCurrent(): boolean {
     return this.#stamp !== null && this.#stamp === this.#checks.reads.readsStamp;
   }

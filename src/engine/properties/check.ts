@@ -1,4 +1,4 @@
-/** A check is a function of the spec that the search evaluates: a property, a premise, a constraint or a final test. */
+/** A "check" is any predicate of the spec that the search evaluates, such as a property or a constraint. */
 import type { PropertyDefinition } from "../../spec/model/definitions.ts";
 import type { Question } from "../evaluation/evaluate-spec.ts";
 import type { RenamedInstances } from "../symmetry/renamings.ts";
@@ -24,9 +24,9 @@ export interface Check {
   readonly question: Question;
   readonly instances: readonly CheckInstance[];
   readonly renamed: RenamedInstances<CheckInstance>;
-  /** The ordinals of the actions whose steps the check exempts. */
+  /** The ordinals of the actions to whose steps this step property does not apply. */
   readonly except: ReadonlySet<number>;
-  /** False once the check is decided: it was violated or reached, or it is a premise that was true. */
+  /** False once the search need not evaluate it: it was violated or, for a goal or premise, seen to be true. */
   active: boolean;
 }
 

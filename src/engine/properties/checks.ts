@@ -23,10 +23,9 @@ export type CheckAnswer = true | false | Error;
 /** The result bits of `evaluate`. */
 export const FOUND = { false: 1, error: 2 } as const;
 
-/** The leaves of a decision tree. */
 const ANSWER = { true: -1, false: -2, error: -3 } as const;
 
-/** Stands for the error of a memoized evaluation. To get the real error, evaluate again. */
+/** A placeholder for the error of a memoized evaluation that threw. To get the real error, evaluate again. */
 const THREW = new Error("a remembered evaluation threw");
 
 export interface CheckEvaluation {
@@ -42,7 +41,7 @@ export class Checks {
   readonly all: Check[] = [];
   readonly reads: ReadSets;
   readonly plain: PlainEvaluations | null;
-  /** The audit's hook; see ActionEvaluations.onEvaluation. The states are reused: copy them to keep them. */
+  /** The audit's hook; see ActionEvaluations.onEvaluation. It must copy any state array that it wants to keep. */
   onEvaluation: ((evaluation: CheckEvaluation) => readonly Read[]) | null = null;
   /** Called for every observed evaluation, with the `reads` and `listed` of its Recorder. */
   onReads: ((check: Check, reads: readonly Read[], listed: readonly StateVariable[]) => void) | null = null;
@@ -55,7 +54,7 @@ export class Checks {
   readonly #memory: SharedMemory;
   readonly #slotWords: number;
   readonly #tree: DecisionTree;
-  /** Caches the decoded read for each number that a tree node holds. */
+  /** Caches the results of `#decoded`, by encoded read. */
   readonly #nodeReads: (NodeRead | undefined)[] = [];
 
   static tableWords(model: Model): number {
@@ -139,10 +138,10 @@ export class Checks {
     return this.#parts.kindAt.length;
   }
 
-  /** The step properties that no step may skip, as bits. A state adds its bits before it is expanded. */
+  /** A mask of the step properties to evaluate on every step. A state's bits are set before the state is expanded. */
   get irreflexiveBits(): number {
     if (this.plain === null) return this.reads.irreflexiveBits;
-    // Decided checks are included, because marking evaluates them.
+    // Include inactive checks too, because the marking of paths to a violation still evaluates them.
     return this.all.reduce((bits, check) => (this.#knowsChanges(check) ? bits | check.bit : bits), 0);
   }
 
@@ -156,7 +155,7 @@ export class Checks {
 
   /**
    * Evaluates a check in a state, or on a step if `before` differs from `after`. Returns FOUND bits, or 0 if all
-   * instances hold. Unless `changed` is null, skips the instances that never read a slot in that bitmap.
+   * instances hold. If the bitmap `changed` is given, skips each instance that has never read one of those slots.
    */
   evaluate(check: Check, before: Int32Array, after: Int32Array, changed: Int32Array | null): number {
     let found = 0;
@@ -206,14 +205,14 @@ export class Checks {
   }
 
   /**
-   * Whether a check is given the set of changed slots, so that it need not read the others to compare them. Its reads
-   * then do not show which steps affect it, so it is evaluated on every step and belongs to no group.
+   * Whether the check is a TLA+ step property, which is told which slots changed instead of reading them. Its reads
+   * therefore do not show which steps affect it, so it is evaluated on every step and belongs to no CheckGroup.
    */
   #knowsChanges({ kind }: Check): boolean {
     return kind === "step" && this.plain !== null;
   }
 
-  /** Returns the root for a step, or 0 if memory is full. With #knowsChanges, each set of changed slots has a root. */
+  /** Returns an instance's tree root, or 0 if memory is full. With #knowsChanges, it depends on the changed slots. */
   #rootOf(check: Check, { root }: CheckInstance, before: Int32Array, after: Int32Array): number {
     if (!this.#knowsChanges(check)) return root;
     let node = root;
@@ -257,7 +256,7 @@ export class Checks {
     const beyond = this.onEvaluation?.({ check, instance, before, after, answer, reads }) ?? [];
     const numberOf = (read: Read): number => this.#whatOf(read, read.side === 0 ? before : after);
     const audited = mapped(beyond, (read) => BEYOND + numberOf(read));
-    // The reads of an abandoned plain evaluation come first, because they determine that it is abandoned.
+    // If the fast path gave up, its reads still come first in the path, because they decide that it gives up.
     return [answer, [...path, ...mapped(reads, numberOf), ...audited]];
   }
 
@@ -277,7 +276,7 @@ export class Checks {
     );
   }
 
-  /** Encodes a read for a tree node. If the number would be too large, the whole part stands in for the field. */
+  /** Encodes a read as a number for a tree node. If that is too large, encodes a read of the whole part instead. */
   #whatOf({ slot, side, field }: Read, ids: Int32Array): number {
     const position = this.#parts.positionOf(this.#parts.kindAt[slot], ids[slot], field);
     const what = 1 + side + 2 * (slot + this.#parts.kindAt.length * (position + 1));
@@ -318,8 +317,8 @@ export class Checks {
   }
 
   /**
-   * Calls a check for the audit, on whole values whose unordered collections are filled in reverse order. Equal parts
-   * are then one object, which is never the case for proxies.
+   * Evaluates a check for the audit, on plain values whose unordered collections are filled in reverse order. Equal
+   * parts are then the same object, whereas their proxies in a normal evaluation never are.
    */
   answerUnobserved(
     check: Check,

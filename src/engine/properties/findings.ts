@@ -15,7 +15,7 @@ import { Checks, FOUND } from "./checks.ts";
 
 export { STOP };
 
-/** `vacuous`: the first half of `leadsTo` was never true. */
+/** "vacuous" means that the left side of a `leadsTo` was never true. */
 export type TemporalDecision = "holds" | "vacuous" | "violated" | "undecided";
 const DECISIONS: readonly (TemporalDecision | null)[] = [null, "holds", "vacuous", "violated", "undecided"];
 
@@ -39,7 +39,7 @@ export class Findings {
   readonly #errorAt: number;
   readonly #actionErrorAt: number;
   readonly #deadlockAt: number;
-  /** Two words per check: a temporal verdict as an index into DECISIONS, and its `refusedBy` bits. */
+  /** Offset of two words per check: a temporal verdict as an index into DECISIONS, and its `refusedBy` bits. */
   readonly #temporalAt: number;
   /** A flag for each likely mistake that the TLA+ front end can warn about. */
   readonly slips: Int32Array;
@@ -79,7 +79,7 @@ export class Findings {
   #note(at: number): void {
     const { tables, control } = this.#memory;
     if (tables[at] !== 0) return;
-    // All workers expand the same level, so each of them would store the same number.
+    // This race is harmless: all workers expand the same level, so they all store the same number.
     Atomics.store(tables, at, control[CONTROL.depth] + 2);
   }
 
@@ -91,7 +91,7 @@ export class Findings {
     this.#note(this.#actionErrorAt + action);
   }
 
-  /** `refusedBy`: the bounds without which the property would be violated, as bits. */
+  /** Records a temporal verdict. `refusedBy` is a mask of the bounds without which the property would be violated. */
   noteDecision(check: Check, decision: TemporalDecision, refusedBy: number): void {
     const { tables } = this.#memory;
     tables[this.#temporalAt + 2 * check.ordinal] = DECISIONS.indexOf(decision);
@@ -114,11 +114,11 @@ export class Findings {
     control[CONTROL.interrupt] = STOP.capacity;
   }
 
-  /** Checks a state that is new or outside the constraints. */
+  /** Evaluates a check on a new state, or on a state that a constraint excludes, and records the result. */
   checkState(check: Check, ids: Int32Array, changed: Int32Array | null): void {
     if (check.kind === "invariant" || check.kind === "step") {
       const found = this.#checks.evaluate(check, ids, ids, changed);
-      // A step property is evaluated on a stuttering step, to learn its reads there and whether it fails.
+      // A step property is tried on (s, s) only to record its reads and to learn whether it fails on stuttering.
       if (check.kind === "invariant") this.#noteFound(check, found);
       else if (found !== 0) this.#checks.reads.noteIrreflexive(check);
     } else if (isTemporal(check.property?.kind ?? "")) {
@@ -152,7 +152,7 @@ export class Findings {
       }
       if (found === 0) continue;
       isFine = false;
-      // A step property that fails on a stuttering step is no violation; see `checkState`.
+      // Failing on a stuttering step is no violation. It only means that no step may skip this property.
       if (check.kind === "step" && before === after) this.#checks.reads.noteIrreflexive(check);
       else this.#noteFound(check, found);
     }
@@ -173,7 +173,7 @@ export class Findings {
     return inside;
   }
 
-  /** Evaluates a step property; all its instances if `changed` is null. Stuttering steps are not checked. */
+  /** Evaluates a step property on a non-stuttering step. If `changed` is null, no instance is skipped. */
   checkStep(
     check: Check,
     action: number,
@@ -214,8 +214,8 @@ export class Findings {
   }
 
   /**
-   * Stops evaluating checks that were decided at lesser depths. Findings of the current depth do not count, so a worker
-   * that joins within a level stops the same checks as the others.
+   * Deactivates the checks that were decided in earlier levels. Findings of the current level are left out, so that a
+   * worker that joins in the middle of a level deactivates the same checks as the other workers.
    */
   retire(): void {
     const { tables, control } = this.#memory;
@@ -230,7 +230,7 @@ export class Findings {
   violations(): Finding[] {
     const { tables } = this.#memory;
     const found: Finding[] = [];
-    // A check fails in a successor of the expanded state. A deadlock or an action error is in that state itself.
+    // A property fails in a successor, so its trace is one step longer than that of a deadlock or action error.
     const add = (at: number, kind: Finding["kind"], name: string, check: Check | null, action = -1): void => {
       const levelDepth = tables[at] - 2;
       const length = check === null ? levelDepth : levelDepth + 1;

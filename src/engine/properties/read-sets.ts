@@ -35,10 +35,10 @@ export class ReadSets {
   readonly #memory: SharedMemory;
   readonly #kindCount: number;
   readonly #slotWords: number;
-  /** Offset of `irreflexiveBits`. One flag word for each check follows. */
+  /** Offset in `memory.tables` of `irreflexiveBits`. It is followed by one flag word for each check. */
   readonly #irreflexiveAt: number;
   readonly #fieldsAt: number;
-  /** By state variable: the checks that read whole parts, that read anything, and that read each field. */
+  /** Masks of checks, by state variable: those that read its whole value, any of it, and each of its fields. */
   readonly #wholeMasks: Int32Array;
   readonly #allMasks: Int32Array;
   readonly #fieldMasks: { position: number; mask: number }[][] = [];
@@ -84,7 +84,7 @@ export class ReadSets {
     tables[this.#irreflexiveAt] = this.irreflexive.reduce((bits, { bit }) => bits | bit, 0);
   }
 
-  /** Returns the checks, as bits, whose answers may differ when a part changes from `before` to `after`. */
+  /** Returns a mask of the checks whose result may differ when a variable changes from part `before` to `after`. */
   maskOfChange(kind: number, before: number, after: number): number {
     if (before === after) return 0;
     if (this.#masksStamp !== this.#memory.control[CONTROL.readsNoted]) this.#refreshMasks();
@@ -93,7 +93,7 @@ export class ReadSets {
     const all = this.#allMasks[kind];
     if (mask === all) return mask;
     const parts = this.#parts;
-    // The fields of parts with different shapes cannot be compared.
+    // Member 0 is the shape. If it changed, field positions do not correspond, so every reader is affected.
     if (parts.member(kind, before, 0) !== parts.member(kind, after, 0)) return all;
     for (const { position, mask: readers } of this.#fieldMasks[kind])
       if (
@@ -134,7 +134,7 @@ export class ReadSets {
     return (stamp & NOTING_MAX) === 0 ? stamp : null;
   }
 
-  /** Returns the slots that an instance has ever read, in any renaming. */
+  /** Returns the slots that a property instance has ever read, including the slots implied by symmetry. */
   slotsOf({ slotsAt }: CheckInstance): number[] {
     const { tables } = this.#memory;
     const slots: number[] = [];
@@ -191,7 +191,7 @@ export class ReadSets {
     }
   }
 
-  /** Records a read of a slot under all renamings, because a state is checked first and renamed for storing. */
+  /** Records a read of a slot and all its symmetric images, because a state is renamed after it has been checked. */
   #noteSlot(check: Check, instance: CheckInstance, slot: number): void {
     const { tables } = this.#memory;
     const left = [{ instance, slot }];
@@ -207,8 +207,8 @@ export class ReadSets {
   }
 
   /**
-   * Calls `note`, which sets bits in the read sets, and changes the stamp before and after the call. Another worker
-   * that sees a new bit records nothing itself, so it must not also see the stamp from before that bit.
+   * Calls `note`, which sets bits in the read sets, and changes the stamp before and after. The change before is needed
+   * because another worker that sees a new bit skips recording it, and must then not see the old stamp.
    */
   #noting(note: () => void): void {
     const { control } = this.#memory;

@@ -1,7 +1,7 @@
 /**
- * Chooses the bucket of a collection's member from the node ids or node names in it, as a network chooses a link.
- * Symmetry reduction relies on a renamed member landing in the bucket of the renamed ids. Any such choice is exact;
- * this choice keeps the messages for one node together.
+ * Chooses the bucket for a member of a split collection, from the node ids or node names that the member contains.
+ * Symmetry reduction requires that renaming a member moves it to the bucket of the renamed ids. Any rule with that
+ * property is correct; this rule keeps the messages for one node together.
  */
 import { isCollection, isIndexed, isRecord } from "immutable";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
@@ -25,9 +25,9 @@ export function isName(value: unknown): value is Name {
 }
 
 export interface Buckets {
-  /** A member goes to the first variable for whose owners it has ids. The last variable has no owners. */
+  /** The bucket variables. A member uses the first for which it has an id of each owner set. The last has no owners. */
   readonly variables: readonly StateVariable[];
-  /** The node names, and one variable for each pair (receiver, sender). These take precedence over `variables`. */
+  /** `named` has a bucket variable for each (receiver, sender) pair of `names`. It is tried before `variables`. */
   readonly names: readonly Name[];
   readonly named: readonly StateVariable[];
 }
@@ -38,7 +38,7 @@ function fieldsOf(key: unknown): [string, unknown][] {
   return Object.entries(fields).sort(([a], [b]) => rankOf(a) - rankOf(b) || (a < b ? -1 : 1));
 }
 
-/** Returns the ids among a key's items or fields. If no field is an id, looks one level deeper, as in a header. */
+/** Returns the ids among a key's items or fields. If no field is an id, searches nested records such as a header. */
 export function idsIn(key: unknown): Id[] {
   if (isId(key)) return [key];
   if (isCollection(key) && isIndexed(key)) return key.toArray().filter(isId);
@@ -69,7 +69,7 @@ export function bucketOf(
   const ids = idsIn(key);
   for (const kind of variables) {
     const left = [...ids];
-    // The receiver is the last owner, as for a link.
+    // Match the owners from last to first, because the first id is the receiver, which is a link's last owner.
     const owners: Id[] = [];
     for (const { name } of kind.owners.toReversed()) {
       const at = left.findIndex(({ set }) => set === name);

@@ -9,7 +9,7 @@ import { type PartReader, PlanMismatch, type Split, type Write } from "./split.t
 const VALUE_OBJECT: object = Object.getPrototypeOf(valueObject({}));
 
 export class ByField implements Split {
-  /** Null for a value object. */
+  /** The record type; null for a value object. */
   readonly #type: RecordType | null;
   readonly #fields: ReadonlyMap<string, Split>;
   /** The PartReader behind each proxy of the record. */

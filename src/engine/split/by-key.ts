@@ -4,7 +4,7 @@ import type { StateVariable } from "../../spec/state/state-variable.ts";
 import { changesOf, collectionProxy, type SplitCollection } from "./collection-proxy.ts";
 import { type Entry, isPlainMap, type PartReader, PlanMismatch, type Write } from "./split.ts";
 
-/** The value of the part for a key that the Map does not have. */
+/** The value stored in a key's slot while the Map does not contain that key. */
 const ABSENT = "\u0000absent";
 
 export interface Slot {

@@ -12,7 +12,7 @@ export class ByMember implements SplitCollection {
   readonly variables: readonly StateVariable[];
   readonly #buckets: Buckets;
   readonly #slots: readonly number[];
-  /** Caches the last joined collection, because many evaluations in one state iterate over all of it. */
+  /** The last result of `joined`, cached because many evaluations in one state iterate over the whole collection. */
   #last: { readonly entries: readonly Entry[]; readonly joined: unknown } | null = null;
 
   constructor(isMap: boolean, buckets: Buckets) {

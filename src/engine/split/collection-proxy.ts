@@ -44,7 +44,6 @@ interface CollectionProxy {
 class Content {
   readonly split: SplitCollection;
   readonly reader: PartReader;
-  /** Oldest first. */
   readonly changes: readonly KeyChange[];
   #whole: AnyMap | AnySet | null = null;
 
@@ -85,7 +84,7 @@ const put = (key: unknown, value: unknown): KeyChange => ({ key, entry: { key, v
 const added = (key: unknown): KeyChange => put(key, null);
 const removed = (key: unknown): KeyChange => ({ key, entry: null });
 
-/** Returns the members of an argument of `union` or `subtract`. `every` reads no order; see order-reads.ts. */
+/** Lists the members of an argument of `union` or `subtract`. Uses `every`, which order-reads.ts does not flag. */
 function membersOf(given: unknown): unknown[] {
   const members: unknown[] = [];
   (isSet(given) ? given : Collection.Set(given as Iterable<unknown>)).every((one) => members.push(one) > 0);
@@ -98,7 +97,10 @@ type Method = (content: Content, given: readonly unknown[]) => unknown;
 const areObjects = (given: readonly unknown[]): boolean =>
   given.every((one) => typeof one === "object" && one !== null);
 
-/** Immutable's `subtract` queries its argument per member, which exhausts an iterator; a Range takes "1" for 1. */
+/**
+ * Whether subtracting `given` equals removing its listed members. Not so for an iterator, which Immutable's `subtract`
+ * uses up by querying it repeatedly, nor for a Range, which treats "1" as 1.
+ */
 const isListed = (given: unknown): boolean =>
   Array.isArray(given) ||
   given instanceof Unordered ||
@@ -136,7 +138,7 @@ const MAP_METHODS: Readonly<Record<string, Method>> = {
 
 const keySeq: Method = ({ split, changes }) => (changes.length === 0 ? keysOf(split) : undefined);
 
-/** `field`: the private field in which Immutable.js keeps the content of such a collection. */
+/** Builds a proxy's prototype on top of Immutable's. `field` is the private field that holds the content there. */
 function prototypeFor(library: object, field: string, methods: Readonly<Record<string, Method>>): object {
   const all = Object.entries({ ...methods, keySeq });
   return Object.create(library, {

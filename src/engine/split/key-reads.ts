@@ -1,6 +1,6 @@
 /**
- * Encodes reads of a bucket's size, or of one key, as reads of pseudo-fields. Their positions have no bit in a field
- * mask, so a mask counts them as reads of the whole part.
+ * Encodes a read of a bucket's size, or of one key in it, as a read of a pseudo-field. Pseudo-fields have positions
+ * from 32 on, which do not fit a 32-bit field mask, so a mask treats them as reads of the whole bucket.
  */
 const KEY = "\u0000key ";
 
@@ -8,10 +8,10 @@ const KEY = "\u0000key ";
 export const SIZE = "\u0000size";
 export const SIZE_POSITION = 32;
 
-/** The position of the key with id 0. */
+/** The pseudo-field of the key with id k has position KEY_POSITION + k. */
 export const KEY_POSITION = 33;
 
-/** The position of the key among the members of an entry. Position 0 is the entry's shape. */
+/** The position of the `key` field in a stored {key, value} entry. Position 0 holds the entry's shape. */
 export const KEY_OF_ENTRY = 1;
 
 export function fieldOfKey(key: number): string {

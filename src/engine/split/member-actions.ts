@@ -14,12 +14,12 @@ import { unchanged } from "./collection-proxy.ts";
 import { keysOwner, selecting } from "./selection.ts";
 import type { Entry, PartReader, Split } from "./split.ts";
 
-/** If one instance per bucket and binding would exceed this limit, the action iterates over the whole collection. */
+/** Limit on (buckets * bindings) of an action. Above it, the action iterates over the whole collection instead. */
 const INSTANCES_MAX = 20_000;
 
 /**
- * Returns the action with `members` if its only computed range is a whole collection; else the action itself. A
- * filtered range does not qualify, because the filter could carry state from one member to the next.
+ * If an action's only state-dependent range is a whole split collection, returns a copy that is evaluated per member.
+ * Otherwise returns the action. A filtered range is excluded, as the filter could keep state between members.
  */
 export function forEachMember(
   action: ActionDefinition,
@@ -48,13 +48,13 @@ export function forEachMember(
   };
 }
 
-/** Returns the collection whose keys a range has returned, or null. */
+/** Returns the split collection if `range` is exactly its keys (or, for a Set, its members); else null. */
 function keysIn(range: unknown): object | null {
   const set = keysOwner(range) === undefined ? unchanged(range) : null;
   return keysOwner(range) ?? (set?.isMap === false ? set : null);
 }
 
-/** Returns the collection that a range returns without reading the state, and so in every state; or null. */
+/** Returns the split collection that `range` yields in every state; null if there is none or `range` reads a value. */
 function collectionOf(
   action: string,
   range: (state: State) => unknown,

@@ -34,16 +34,16 @@ export type Plans = Readonly<Record<number, Plan>>;
 
 export const UNSPLIT: Plan = { by: "nothing" };
 
-/** Limit on the slots of each state variable that a split adds. */
+/** A state variable that is added by splitting has at most this many slots. */
 const PARTS_MAX = 100;
 
-/** Limit on node names. Each pair of names needs its own state variable, which costs more than a slot. */
+/** The most node names to make buckets for. The limit is low because each pair of names adds a state variable. */
 const NAMES_MAX = 7;
 
 /** A Set with at most this many possible ids, numbers or strings stays whole. A larger Set gets one bucket. */
 const SIMPLE_MEMBERS_MAX = 8;
 
-/** Returns the plan that fits all these values, whatever their order. */
+/** Returns a splitting plan that fits all the sample `values`. Their order does not affect the result. */
 export function planFor(values: readonly unknown[], sets: readonly IdSet[]): Plan {
   if (values.every(isPlainMap)) return planForMaps(values, sets);
   if (values.every(isPlainSet)) return planForSets(values, sets);
@@ -81,7 +81,7 @@ function planForSets(all: readonly ImmutableSet<unknown>[], sets: readonly IdSet
   };
 }
 
-/** Returns the owners of each bucket variable: the id sets of each key's first two ids, and [] as a fallback. */
+/** Returns the owner sets of each bucket variable to create: the sets of a key's first two ids, and [] for the rest. */
 function bucketsFor(keys: readonly unknown[], sets: readonly IdSet[]): number[][] {
   const found = new Map<string, number[]>([["", []]]);
   for (const key of keys) {
@@ -95,7 +95,7 @@ function bucketsFor(keys: readonly unknown[], sets: readonly IdSet[]): number[][
   return [...found.values()].sort((a, b) => b.length - a.length || (a.join() < b.join() ? -1 : 1));
 }
 
-/** Returns the node names by which the keys are addressed, unless there are none or too many. */
+/** Returns the senders and receivers that the keys name by number or string; {} if there are none or too many. */
 function namesFor(keys: readonly unknown[]): { readonly names?: Name[] } {
   const names = [...new Set(keys.flatMap((key) => namesIn(key) ?? []))];
   // Sort by JSON, because 1 and "1" are different names.

@@ -1,6 +1,6 @@
 /**
  * Lets the range `s.get(bag).keySeq()` be evaluated for one key, without reading the others. During `selecting`,
- * `keySeq` of a proxy returns a placeholder. The range may return it; any other use ends the split search.
+ * `keySeq` of a proxy returns a placeholder. The range may only return it; any other use throws a RuleError.
  */
 import { RuleError } from "../../spec/errors.ts";
 

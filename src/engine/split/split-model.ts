@@ -23,7 +23,7 @@ export interface Splitting {
   readonly splits: ReadonlyMap<number, Split>;
 }
 
-/** Each state variable costs memory and time. A collection gets no buckets for names if they would exceed this. */
+/** Limit on state variables, which cost memory and time. Buckets for node names are not added beyond it. */
 const KINDS_MAX = 128;
 
 const splittings = new WeakMap<Model, Splitting>();
@@ -71,7 +71,7 @@ class AddedParts {
     this.#sets = idSets;
   }
 
-  /** Adds the slots for a value inside the variable `of`. `name`: the path to that value. */
+  /** Adds the slots that store one value inside the variable `of`. `name` is the path to that value. */
   splitOf(of: StateVariable, name: string, plan: Plan): Split {
     switch (plan.by) {
       case "nothing":

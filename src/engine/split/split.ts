@@ -16,7 +16,7 @@ export interface PartReader {
   /** Returns the entry of a key in a bucket, or null. */
   entry(slot: number, key: unknown): Entry | null;
   size(slot: number): number;
-  /** Returns all entries of some buckets, sorted by encoding. Equal buckets may return the same array. */
+  /** Returns all entries of the buckets in `slots`, sorted by encoding. The array may be cached and shared. */
   entries(slots: readonly number[]): readonly Entry[];
   /** Throws if the evaluation has ended. */
   assertOpen(): void;

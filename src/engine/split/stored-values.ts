@@ -3,7 +3,7 @@ import type { StateVariable } from "../../spec/state/state-variable.ts";
 import type { StateValues } from "../parts/state-values.ts";
 import type { StateTable } from "../state-table.ts";
 
-/** Returns null if there are more than `valuesMax` values. `parts`: the state variables that the split added. */
+/** Returns the distinct values of `variable`, which is split into `parts`; null if there are over `valuesMax`. */
 export function storedValuesOf(
   { table, values }: { readonly table: StateTable; readonly values: StateValues },
   variable: StateVariable,

@@ -1,15 +1,15 @@
 /**
- * Counts each function's evaluations that read a whole split collection. They repeat for every new value of the
- * collection, so the report names a function that has many. No verdict depends on the counts.
+ * Counts each function's evaluations that read a whole split collection. Such an evaluation is repeated for every new
+ * value of the collection, so the report names functions with high counts. No verdict depends on the counts.
  */
 import type { Model } from "../../spec/model/model.ts";
 import type { Read } from "../evaluation/observe.ts";
 import type { PartStore } from "../parts/part-store.ts";
 
-/** Words per function: the count, and the state variable of the first bucket that its last evaluation read whole. */
+/** Words per spec function: its count, and the ordinal of the bucket variable that it most recently read whole. */
 const WORDS = 2;
 
-/** A function that often reads all members of a variable. */
+/** A spec function that often reads all members of a split collection. */
 export interface WholeReader {
   readonly name: string;
   readonly variable: string;
@@ -37,12 +37,12 @@ export class WholeReads {
     const parts = this.#parts;
     const read = reads.find(({ slot, field }) => field === null && parts.isBucket(parts.kindAt[slot]));
     if (read === undefined) return;
-    // Pairs with the same addition in other workers. The words are read after the search has ended.
+    // All workers add to this counter. It is read only after the search has ended.
     Atomics.add(this.#words, WORDS * of, 1);
     this.#words[WORDS * of + 1] = parts.kindAt[read.slot];
   }
 
-  /** Returns the functions with at least `evaluationsMin` whole reads. A property and its premise share a name. */
+  /** Returns the functions with at least `evaluationsMin` whole reads. Functions that share a name are listed once. */
   readers(evaluationsMin: number): WholeReader[] {
     const found = new Map<string, WholeReader>();
     this.#names.forEach((name, of) => {

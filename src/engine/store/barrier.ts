@@ -36,13 +36,13 @@ export class Barrier {
   meet(serial: () => void): void {
     const control = this.#control;
     const round = Atomics.load(control, CONTROL.round);
-    // Pairs with the same addition by the other workers: the last to arrive sees all that they wrote before.
+    // Every worker does this atomic add, so the last one to arrive sees all earlier writes of the others.
     if (Atomics.add(control, CONTROL.arrived, 1) === this.size - 1) {
       try {
         serial();
       } finally {
         Atomics.store(control, CONTROL.arrived, 0);
-        // Pairs with the loads and waits below, and in `join`: those workers see all that the serial section wrote.
+        // Pairs with the loads of `round` below and in `join`, so waiting workers see the serial section's writes.
         Atomics.add(control, CONTROL.round, 1);
         Atomics.notify(control, CONTROL.round);
       }

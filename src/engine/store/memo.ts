@@ -23,7 +23,6 @@ export class Memo {
   readonly words: Int32Array;
   readonly stride: number;
   readonly #header: Int32Array;
-  /** The number of slots minus 1. */
   mask = 0;
 
   constructor(words: Int32Array, stride: number, header: Int32Array) {
@@ -32,7 +31,7 @@ export class Memo {
     this.#header = header;
   }
 
-  /** Empties the table. Runs in the serial section. */
+  /** Empties the table and resizes it to `slots`. Runs in the serial section. */
   reset(slots: number): void {
     this.words.fill(0, 0, Math.max(slots, this.#header[HEADER.slots]) * this.stride);
     this.#header[HEADER.slots] = slots;
@@ -49,7 +48,7 @@ export class Memo {
     this.mask = this.#header[HEADER.slots] - 1;
   }
 
-  /** Whether the workers should meet to make room. */
+  /** Whether the table is so full that the workers should stop at a barrier and call `makeRoom`. */
   get needsResizing(): boolean {
     return this.#header[HEADER.needsResizing] === 1;
   }

@@ -20,7 +20,7 @@ export const CONTROL = {
   levelNext: 6,
   depth: 7,
   phase: 8,
-  /** Incremented when the layout of states, or the grouping of transitions, changes. */
+  /** Incremented when the bit layout of states, or the grouping of transitions, changes. */
   layoutVersion: 24,
   groupVersion: 25,
   groupsGrew: 27,
@@ -40,10 +40,10 @@ export const CONTROL = {
   returnedSame: 71,
   /** The table that is full, if that ends the search; see FULL in engine/stop.ts. */
   full: 59,
-  /** 1 after the exploration. `stoppedBy` then says why it ended early, and `interrupt` applies to later phases. */
+  /** `explored` is 1 once exploration is over. `stoppedBy` keeps its stop reason, so `interrupt` can be reused. */
   explored: 60,
   stoppedBy: 61,
-  /** 1 while tables grow or state files are in use. Both may take long, so the watch waits longer. */
+  /** 1 while tables grow or state files are in use. Both can be slow, so the watchdog allows more time. */
   makingRoom: 62,
   /** Barrier: how many late workers have asked to join, how many were admitted, and the round when they start. */
   joining: 63,
@@ -56,8 +56,8 @@ const RANGE_WORDS = 8;
 export const CONTROL_WORDS = RANGES_AT + 8 * RANGE_WORDS;
 
 /**
- * Hands out range number `range` of the control region: turns offsets within the range into indexes of the region.
- * Each folder of src/search claims its own range in its control.ts; a test checks that no two words overlap.
+ * Maps named offsets within the `range`-th block of control words to indexes into `memory.control`. Each folder of
+ * src/search claims its own block in its control.ts; a test checks that no two words overlap.
  */
 export function controlRange<Words extends Record<string, number>>(
   range: number,
@@ -125,19 +125,19 @@ export interface SharedMemory {
   readonly treeEdges: Int32Array;
   readonly operations: Int32Array;
   readonly renames: Int32Array;
-  /** A byte for each state: 1 + the fewest faults on a shortest path to the violation; 0 if it is on no such path. */
+  /** By state: 1 + the fewest faults on a shortest path through it to the violation; 0 if it is on no such path. */
   readonly marks: Uint8Array;
   /** The liveness data of each state; see search/liveness/nodes.ts. Small if the model has no temporal property. */
   readonly nodes: Int32Array;
-  /** Small tables of the model: the slots that actions and properties read, the bit widths of variables, flags. */
+  /** Small per-model tables: read sets of actions and properties, bit widths of variables, and flags. */
   readonly tables: Int32Array;
   /** For each depth: the first state id of the level, and the number of its states. */
   readonly levels: Int32Array;
-  /** See savepoint.ts. */
+  /** The in-memory savepoint; see savepoint.ts. */
   readonly saved: Int32Array;
   /** The list of state files, as doubles; see search/disk/state-files.ts. */
   readonly files: Int32Array;
-  /** For each worker: the offset of each partition among the states that the worker has grouped for a state file. */
+  /** For each worker: where each partition starts in the states that the worker is about to write to a state file. */
   readonly groupStarts: Int32Array;
   /** Hashes of the evaluations that the audit has counted; see guard/audit/audit-plan.ts. */
   readonly audited: Int32Array;
@@ -150,7 +150,7 @@ const LEVELS_MAX = 2 ** 20;
 /** Each worker has this many words at the start of `effects`, for transitions that are not cached. */
 export const SCRATCH_WORDS = 2 ** 18;
 export const AUDITED_SLOTS = 2 ** 20;
-/** Room for the states that one worker defers: at most a batch and the ids that the worker has claimed. */
+/** Capacity of one worker's list of deferred states. A worker defers at most one batch plus its claimed ids. */
 export const DEFERRED_WORDS = 2048;
 /** Room in a savepoint for the deferred states of all workers. It suffices unless there are very many workers. */
 const DEFERRED_MAX = 2 ** 16;
@@ -161,7 +161,7 @@ function words(bytes: number): Int32Array {
   return new Int32Array(new SharedArrayBuffer(Math.max(4096, Math.floor(bytes / 4) * 4)));
 }
 
-/** Returns the words that a savepoint needs for its header and its copies; see savepoint.ts. */
+/** Returns the size in words of an in-memory savepoint without its deferred states; see savepoint.ts. */
 export function copiedWords(memory: Omit<SharedMemory, "audited" | "deferred" | "saved">): number {
   const { statsStride, headers, partCounts, tables, files } = memory;
   const copies = headers.length + partCounts.length + tables.length + files.length;
@@ -176,7 +176,7 @@ function powerOfTwoBelow(bytes: number): number {
   return 2 ** Math.floor(Math.log2(bytes));
 }
 
-/** The model's needs for shared memory, beyond those of every search. */
+/** The sizes of shared memory that depend on the model. */
 export interface MemoryNeeds {
   readonly statsPerWorker: number;
   readonly stateVariables: number;
@@ -225,7 +225,7 @@ export function reserveMemory(
     partChunks: words(stateVariables * PART_CHUNKS_MAX * 4),
     effects: words(part(shares.effects, 4 * GIB) + workers * SCRATCH_WORDS * 4),
     effectIndex: words(powerOfTwoBelow(part(shares.others, 1 * GIB))),
-    // DecisionTree empties the region at 90 %, so the roots get twice their size.
+    // DecisionTree clears the region when it is 90 % full. Double the roots' room, so that they alone never fill it.
     tree: words(part(shares.others, 2 * GIB) + 2 * rootWords * 4),
     treeEdges: words(powerOfTwoBelow(part(shares.others, 1 * GIB))),
     operations: words(powerOfTwoBelow(part(shares.results, 2 * GIB))),
@@ -245,7 +245,7 @@ export function reserveMemory(
   };
 }
 
-/** SharedMemory in the form that is sent to a thread. A cloned typed array over more than 4 GiB loses its length. */
+/** SharedMemory as raw buffers for sending to a thread, because cloning breaks typed arrays over 4 GiB. */
 export type MemoryBuffers = {
   readonly [K in keyof SharedMemory]: SharedMemory[K] extends number ? number : SharedArrayBuffer;
 };

@@ -24,10 +24,10 @@ const SLOTS_SHRUNK = 2 ** 20;
 /** Used and reserved slots together may take at most this share of the index. */
 const RESERVED_MAX = 0.9;
 
-/** A search on disk empties a table at this share of its capacity. */
+/** A search on disk empties a table when this fraction of its capacity is used. */
 const ROOM = 0.9;
 
-/** A rebuild of the index prefetches the slots of this many pairs at once. */
+/** When the index is rebuilt, index slots are prefetched for this many pairs at a time. */
 const INDEXED_TOGETHER = 256;
 
 export function hashPair(left: number, right: number): number {
@@ -51,9 +51,8 @@ export class PairTable {
   mask = 0;
   #next = 0;
   #end = 0;
-  /** How many ids a worker takes at once. */
   chunk = 1;
-  /** Set when the index should grow: the caller asks for a pause at the end of its batch. */
+  /** Set when the index should grow. The caller then asks for a barrier at the end of its batch. */
   wantsGrowth = false;
   /** Whether the last insertion added a new pair. */
   inserted = false;
@@ -73,17 +72,16 @@ export class PairTable {
     this.#header[HEADER.wanted] = 0;
   }
 
-  /** Returns the number of pairs according to a copy of a table's header. */
   static countIn(header: Int32Array): number {
     return header[HEADER.count];
   }
 
-  /** Returns the pairs that a copy of a table's header covers. */
+  /** Returns the pairs that were stored when `header`, a copy of a table's header, was taken. */
   static storedIn(pairs: Int32Array, header: Int32Array): Int32Array {
     return beginningOf(pairs, 2 * PairTable.countIn(header));
   }
 
-  /** Replaces `reset` if `count` pairs are already in place. Returns false if their index does not fit. */
+  /** Starts a table whose first `count` pairs are already in `pairs`. Returns false if their index does not fit. */
   restore(count: number, slots: number): boolean {
     this.reset(slots);
     this.#header[HEADER.count] = count;
@@ -153,7 +151,7 @@ export class PairTable {
     const header = this.#header;
     // A worker claims ids in chunks, and may use only part of its last chunk.
     const taken = more + this.chunk;
-    // Pairs with the same addition in other workers: if two together ask for too much, one of them sees both requests.
+    // The add is atomic, so if two workers together ask for too much, the later one sees both requests.
     const held = Atomics.add(header, HEADER.reserved, taken) + taken;
     const fits = Atomics.load(header, HEADER.count) + held < this.mask * RESERVED_MAX;
     if (fits || !this.#canGrow()) return true;
@@ -177,7 +175,7 @@ export class PairTable {
     return this.insertAt(hash & this.mask, left, right, hash);
   }
 
-  /** As `insert`, but probes from slot `first`. The caller has seen that the slots before it have other tags. */
+  /** Like `insert`, but starts probing at slot `first`. The caller has ruled out the earlier slots by their tags. */
   insertAt(first: number, left: number, right: number, hash: number): number {
     const { index, pairs, mask } = this;
     const tag = hash & ~mask;
@@ -254,8 +252,8 @@ export class PairTable {
   }
 
   /**
-   * As `grow(0)`, but the workers build the larger index: each calls `clearShare` and, after a barrier, `indexShare`.
-   * No pair can be looked up before the barrier after that.
+   * Like `grow(0)`, but leaves the rebuild of the index to all workers. Each calls `clearShare`, waits at a barrier,
+   * calls `indexShare`, and waits at a second barrier. No pair can be looked up until then.
    */
   planGrowth(): { readonly fits: boolean; readonly mustReindex: boolean } {
     const slots = this.#slotsFor(0);
@@ -307,7 +305,7 @@ export class PairTable {
       if (pairs[2 * (first + n)] === -1) continue;
       const slot = (hashes[n] & ~mask) | (first + n + 1);
       let at = hashes[n] & mask;
-      // Pairs with the same swap in other workers, so each slot is taken once. All pairs differ, so none are compared.
+      // The swap ensures that only one worker takes a slot. No pairs are compared, because all of them are distinct.
       while (index[at] !== 0 || (!isAlone && Atomics.compareExchange(index, at, 0, slot) !== 0))
         at = (at + 1) & mask;
       if (isAlone) index[at] = slot;

@@ -11,8 +11,8 @@
 import { CONTROL_WORDS, copiedWords, DEFERRED_WORDS, HEADER_WORDS, type SharedMemory } from "./memory.ts";
 
 /**
- * `taken` is incremented before and after the copies are made, and `rewritten` before and after all states are
- * re-encoded, so an odd value means "in progress". For `isAtStart` and `deferred` see Saved; for `isDropped`, `drop`.
+ * Header offsets. `taken` and `rewritten` are sequence locks: odd while a savepoint is being taken, or while all states
+ * are being re-encoded. `isAtStart` and `deferred` are described in Saved, and `isDropped` at `drop`.
  */
 const HEADER = { taken: 0, rewritten: 1, isAtStart: 2, deferred: 3, isDropped: 4 } as const;
 
@@ -23,7 +23,7 @@ export interface NamedWords {
   readonly length: number;
 }
 
-/** The copies of the words that change in place. */
+/** The content of a savepoint: copies of the shared memory that the search changes in place. */
 export interface Saved {
   readonly control: Int32Array;
   readonly headers: Int32Array;
@@ -31,18 +31,18 @@ export interface Saved {
   readonly tables: Int32Array;
   /** The list of state files of a search on disk. */
   readonly files: Int32Array;
-  /** The sum over all workers. */
+  /** The counters of STATS, summed over all workers. */
   readonly stats: Float64Array;
-  /** States of the level that are not expanded yet, in addition to those from `levelNext` on. */
+  /** Ids of states that workers claimed but did not expand. The states from `levelNext` on are unexpanded too. */
   readonly deferred: Int32Array;
-  /** Whether no state of the level had been expanded. */
+  /** Whether the savepoint was taken before any state of the current level was expanded. */
   readonly isAtStart: boolean;
 }
 
 export class Savepoint {
   readonly #memory: SharedMemory;
   readonly #words: Int32Array;
-  /** The end of the copies, where the ids of deferred states begin. */
+  /** The offset in `#words` at which the ids of deferred states begin. */
   readonly #copiedEnd: number;
 
   constructor(memory: SharedMemory) {
@@ -56,7 +56,7 @@ export class Savepoint {
     return Atomics.load(this.#words, HEADER.taken);
   }
 
-  // The workers call the following methods; all except `noteDeferred` only in the serial section.
+  // The methods below are for workers. All except `noteDeferred` must run in the serial section.
 
   /** Records the states that a worker has deferred. Call it before each barrier. */
   noteDeferred(worker: number, states: readonly number[]): void {
@@ -66,7 +66,6 @@ export class Savepoint {
     if (fits) this.#memory.deferred.set(states, at + 1);
   }
 
-  /** Takes a savepoint at the start of a level. */
   takeAtStart(): void {
     this.#take([]);
   }
@@ -124,7 +123,7 @@ export class Savepoint {
           to.set(words, (words.byteOffset - from.byteOffset) / words.BYTES_PER_ELEMENT);
         }
       });
-    // Pairs with the load in `isValid`: states that were read before this point are invalid.
+    // Pairs with the load in `isValid`, which from now on rejects states that were read before the rewrite ended.
     Atomics.add(this.#words, HEADER.rewritten, 1);
   }
 
@@ -137,7 +136,7 @@ export class Savepoint {
     });
   }
 
-  /** Changes the savepoint. Pairs with the loads in `read`, which discards a copy made during the change. */
+  /** Runs `fill`, which changes the savepoint, inside a sequence lock, so that `read` can discard a torn copy. */
   #write(fill: () => void): void {
     Atomics.add(this.#words, HEADER.taken, 1);
     fill();
@@ -146,7 +145,7 @@ export class Savepoint {
 
   // The thread that writes checkpoints calls the following methods.
 
-  /** Returns a copy of the savepoint that no worker changes; null if there is none, or if it is being changed. */
+  /** Returns a private copy of the savepoint; null if there is no savepoint, or if a worker is changing it. */
   read(): Int32Array | null {
     const { version } = this;
     if (version === 0 || version % 2 === 1) return null;
@@ -155,7 +154,7 @@ export class Savepoint {
     return this.version === version && words[HEADER.rewritten] % 2 === 0 ? words : null;
   }
 
-  /** Whether `words`, which `read` returned, are the last savepoint. */
+  /** Whether the savepoint is unchanged since `read` returned `words`. */
   isLast(words: Int32Array): boolean {
     return this.version === words[HEADER.taken];
   }

@@ -17,7 +17,7 @@ import { TieBreaker } from "./tie-breaker.ts";
 /** Limit on the total length of the `slots` arrays of the permutations that a worker caches. */
 const PERMUTED_PLACES_MAX = 2 ** 22;
 
-/** A kind has a full table of renamings up to PLACES_MAX words. Parts beyond that share a direct-mapped cache. */
+/** Limit in words on each variable's table in `renamed`. Renamings of higher part ids go to a direct-mapped cache. */
 const PLACES_MAX = 2 ** 23;
 const CACHE_SLOTS = 2 ** 18;
 
@@ -41,11 +41,11 @@ export class Canonicalizer {
   readonly #to: Int32Array;
   readonly #permutations = new Map<number, CachedPermutation>();
   readonly #swaps: (CachedPermutation | undefined)[] = [];
-  /** By kind, at `part * order + rank`: the renamed part plus 1, or 0 if it is not computed yet. */
+  /** By state variable, at `part * order + rank`: the id of the renamed part + 1, or 0 if it is not computed yet. */
   readonly renamed: Int32Array[];
   /** A direct-mapped cache of renamings for the parts that do not fit into `renamed`. */
   #cache: Int32Array = new Int32Array(0);
-  /** By slot: part ids up to this value contain no scalarset member. It covers all budgets and the empty link. */
+  /** By slot: part ids up to this one need no renaming, as they contain no scalarset member (budgets, empty links). */
   readonly namelessUpTo: Int32Array;
   /** For the benchmark: the states that needed tie breaking, and the total number of orders tried. */
   tiesSeen = 0;
@@ -74,7 +74,7 @@ export class Canonicalizer {
     sums.fill(0, at, at + nameCount);
     for (let slot = 0; slot < ids.length; slot++) {
       const id = ids[slot];
-      // A budget or an empty link does not distinguish any members.
+      // Skip budgets and empty links, because they do not tell scalarset members apart.
       if (id <= this.namelessUpTo[slot]) continue;
       const signatures = this.signaturesAt(slot, id);
       for (let name = 0; name < nameCount; name++)
@@ -82,7 +82,6 @@ export class Canonicalizer {
     }
   }
 
-  /** Returns the arena offset of a part's signatures. */
   signaturesAt(slot: number, id: number): number {
     return this.#parts.signaturesAt(this.#parts.kindAt[slot], id, slot);
   }
@@ -171,7 +170,6 @@ export class Canonicalizer {
     return this.#permutations.get(rank) ?? this.withSlots({ rank, to: to.slice() });
   }
 
-  /** Returns a permutation together with its mapping of slots. */
   withSlots(permutation: Permutation): CachedPermutation {
     const known = this.#permutations.get(permutation.rank);
     if (known !== undefined) return known;
@@ -305,7 +303,7 @@ export class Canonicalizer {
     );
   }
 
-  /** Returns the scalarset members in sorted order, grouped into classes of equal signature. */
+  /** Returns the scalarset members in sorted order, in groups of members with equal signatures. */
   #tied(sums: Int32Array, at: number): number[][] {
     const order = this.#order;
     const classes: number[][] = [];

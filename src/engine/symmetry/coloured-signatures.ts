@@ -1,4 +1,4 @@
-/** A worker's cache of the signatures of parts under a colouring. Tie breaking needs the same ones many times. */
+/** A worker's cache of part signatures by colouring of the scalarset members. Tie breaking recomputes them often. */
 import type { PartStore } from "../parts/part-store.ts";
 
 /** The cache is emptied when it holds more than this many numbers. */

@@ -12,14 +12,14 @@ export interface Permutation {
   readonly to: Int32Array;
 }
 
-/** The limit on the order of the group: ranks must fit a memo key. */
+/** Limit on the number of permutations, because a permutation's rank must fit in one word of a memo key. */
 const ORDER_MAX = 2 ** 31;
 
 export class ScalarsetMembers {
   /** The permuted scalarsets: those with more than one member, if symmetry is on. */
   readonly sets: readonly IdSet[];
   readonly nameCount: number;
-  /** By ordinal of an id set: the number of its first member; -1 if the set is not permuted. */
+  /** By ordinal of an id set: the index of its first member among all permuted members; -1 if it is not permuted. */
   readonly firstName: Int32Array;
   /** By member: the index of its set in `sets`, and its position in that set. */
   readonly setOf: Int32Array;
@@ -58,13 +58,13 @@ export class ScalarsetMembers {
     this.order = order;
   }
 
-  /** Returns the number of a member of a permuted set. */
+  /** Returns the index of a scalarset member among the members of all permuted sets. */
   nameOf(id: Id): number {
     const set = this.sets.findIndex(({ name }) => name === id.set);
     return this.starts[set] + indexOfId(id);
   }
 
-  /** Returns the Lehmer rank of a permutation, set after set in mixed radix. */
+  /** Returns a permutation's rank: the Lehmer codes of its sets, combined into one mixed-radix number. */
   rank(to: Int32Array): number {
     let rank = 0;
     const { starts, sizes } = this;
@@ -97,7 +97,6 @@ export class ScalarsetMembers {
     return { rank, to };
   }
 
-  /** Returns the permutation that swaps two members of one set. */
   swap(a: number, b: number): Permutation {
     const to = this.positionOf.slice();
     to[a] = this.positionOf[b];

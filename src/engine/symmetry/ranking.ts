@@ -8,18 +8,18 @@
  */
 import type { ScalarsetMembers } from "./permutation.ts";
 
-/** The bits of its hash that a variable, or a link, adds to a signature. */
+/** Masks for the hash that a variable or a link adds to a signature. Links get fewer bits, so they weigh less. */
 export const VARIABLE_MASK = 2 ** 19 - 1;
 export const LINK_MASK = 2 ** 11 - 1;
 
-/** The left shift of a rank, indexed by the number of fields that distinguish members. */
+/** How far a member's rank is shifted left in its signature, by the number of fields that tell members apart. */
 const SHIFTS = [0, 21, 23, 25, 27];
 
-/** Ranks the scalarset members in one part, by the fields that hold several members and distinguish them. */
+/** Orders the scalarset members in one record, by the fields that contain several members and tell them apart. */
 export class Ranking {
   readonly #names: ScalarsetMembers;
   readonly #owners: readonly number[];
-  /** For each distinguishing field: the signatures of all members in it. */
+  /** For each field that tells scalarset members apart: the signature of every member in that field. */
   readonly #fields: Int32Array[] = [];
 
   constructor(names: ScalarsetMembers, owners: readonly number[]) {
@@ -27,7 +27,7 @@ export class Ranking {
     this.#owners = owners;
   }
 
-  /** `held`: the members in the field, as bits. Their signatures are in `arena` from `at` on. */
+  /** Keeps a field if it tells members apart. `held`: a mask of its members. `arena[at..]`: their signatures. */
   addField(held: number, arena: Int32Array, at: number): void {
     if ((held & (held - 1)) === 0) return;
     const row = arena.subarray(at, at + this.#names.nameCount);
@@ -43,7 +43,7 @@ export class Ranking {
     return rank << SHIFTS[Math.min(fields.length, SHIFTS.length - 1)];
   }
 
-  /** Counts the members of the same set, owners excluded, that `fields` sort before the member `name`. */
+  /** Counts the members of `name`'s scalarset that sort before it by their signatures in `fields`. Skips owners. */
   #countBefore(name: number, fields: readonly Int32Array[]): number {
     const { nameCount, setOf } = this.#names;
     let count = 0;

@@ -29,7 +29,7 @@ export class Renaming implements Permutation {
   }
 }
 
-/** Returns all swaps of two members. `nearest`: only swaps of neighbours, which suffice to generate the group. */
+/** Returns all swaps of two scalarset members or, with `nearest`, of adjacent ones, which still generate the group. */
 export function swapsOf(model: Model, names: ScalarsetMembers, nearest: boolean): Renaming[] {
   const swaps: Renaming[] = [];
   names.sets.forEach((set, s) => {
@@ -75,10 +75,10 @@ export class RenamedInstances<Instance extends Bound> {
   readonly #name: string;
   readonly #instances: readonly Instance[];
   readonly #parts: PartStore;
-  /** By rank of the permutation and ordinal of the instance; null if there is no such instance. */
+  /** Caches the results of `of`, by permutation rank and then by instance ordinal. */
   readonly #known = new Map<number, Map<number, Instance | null>>();
   readonly #byBinding = new Map<unknown, Map<string, Instance>>();
-  /** The functions that occur in ranges. A key identifies a function by its index here. */
+  /** The functions that occur as parameter values. They cannot be encoded, so `#keyOf` uses their index here. */
   readonly #functions: unknown[] = [];
 
   constructor(name: string, instances: readonly Instance[], parts: PartStore) {
@@ -120,7 +120,7 @@ export class RenamedInstances<Instance extends Bound> {
     return byBinding.get(this.#keyOf(instance, ofArray, permutation));
   }
 
-  /** Returns a unique key for the bindings. It uses encodings, as Immutable.js equates some different values. */
+  /** Returns a unique string for an instance's parameters. Immutable's equality would confuse some distinct values. */
   #keyOf(
     { bound, bucket }: Bound,
     ofArray: typeof List | typeof ImmutableSet,
@@ -147,7 +147,7 @@ export class RenamedInstances<Instance extends Bound> {
   }
 }
 
-/** Returns a string with one character per byte. It is built in chunks, because a call takes limited arguments. */
+/** Returns a string with one character per byte. Works in chunks, because a call's argument count is limited. */
 function textOf(bytes: Uint8Array): string {
   let text = "";
   for (let at = 0; at < bytes.length; at += 4096)

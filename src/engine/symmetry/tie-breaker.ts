@@ -36,16 +36,19 @@ export class TieBreaker {
   readonly #state: TiedState;
   readonly #compare: (a: Int32Array, b: Int32Array) => number;
   readonly #nameCount: number;
-  /** By member: its "kind", the first member that it is interchangeable with. A class never splits a kind. */
+  /**
+   * Maps each scalarset member to its "kind": the first member that it can be swapped with without changing the state.
+   * Refinement never separates members of the same kind.
+   */
   readonly #kindOf: Int32Array;
   /** Keyed by the part ids of the leaf's state. */
   readonly #leaves = new Map<string, Leaf>();
-  /** The automorphisms found so far, as maps from kind to kind. */
+  /** The automorphisms found so far. Each is a permutation of the values of `#kindOf`. */
   readonly #automorphisms: Int32Array[] = [];
   #least: Int32Array | null = null;
-  /** The order that gives the representative. If several do, the first found, which depends only on the state. */
+  /** The first order of members that was found to give the representative. It depends only on the state. */
   order: Int32Array = new Int32Array(0);
-  /** The largest possible number of classes. Until the kinds are known, it is the number of members. */
+  /** The number of distinct values in `#kindOf`, at which refinement can stop. Initially the number of members. */
   #kindCount: number;
   leafCount = 0;
   /** Pairs of orders that give the same state. Mapping one order to the other is an automorphism. */
@@ -60,7 +63,7 @@ export class TieBreaker {
     this.#kindCount = nameCount;
   }
 
-  /** Returns the representative. `classes` must cover all members, in an order that is invariant under renaming. */
+  /** Returns the representative. `classes` partitions the members; its order must be invariant under renaming. */
   representative(classes: readonly Class[]): Int32Array {
     const refined = this.#refined(classes);
     for (const members of refined)
@@ -74,7 +77,7 @@ export class TieBreaker {
     return this.#least!;
   }
 
-  /** Splits classes by their members' signatures until no class splits any more. */
+  /** Splits each group of tied members by their signatures, and repeats until no group splits. */
   #refined(classes: readonly Class[]): readonly Class[] {
     const colours = new Int32Array(this.#nameCount);
     const sums = new Int32Array(this.#nameCount);
@@ -92,7 +95,7 @@ export class TieBreaker {
     return known;
   }
 
-  /** Visits the leaves below a node. `path`: the kinds singled out so far. Returns the depth to jump back to. */
+  /** Visits the leaves below a node. `path`: the members singled out so far. Returns the depth to jump back to. */
   #visit(classes: readonly Class[], path: readonly number[]): number {
     const at = classes.findIndex((members) =>
       members.some((name) => this.#kindOf[name] !== this.#kindOf[members[0]]),
@@ -112,7 +115,7 @@ export class TieBreaker {
     return NOWHERE;
   }
 
-  /** Whether automorphisms that fix every kind on the path map `kind` to a kind that was already tried. */
+  /** Whether the branch `kind` is redundant: known automorphisms that fix `path` map it to a branch already `tried`. */
   #isCovered(kind: number, tried: readonly number[], path: readonly number[]): boolean {
     const renamings = this.#automorphisms.filter((to) => path.every((fixed) => to[fixed] === fixed));
     const orbit = new Set([kind]);
@@ -139,12 +142,12 @@ export class TieBreaker {
       to[this.#kindOf[twin.order[n]]] = this.#kindOf[name];
     });
     this.#automorphisms.push(to);
-    // Jump back to where the paths diverge: the automorphism maps the finished branch there to the current branch.
+    // Jump back to where the two paths diverge. By the automorphism, the rest of this branch repeats the twin's branch.
     return leaf.path.findIndex((kind, n) => kind !== twin.path[n]);
   }
 }
 
-/** Splits a class by the signatures of its members, in the order of the signatures. */
+/** Splits tied members into groups of equal signature, sorted by signature. */
 function split(members: Class, signatures: Int32Array): Class[] {
   const sorted = members.toSorted((a, b) => signatures[a] - signatures[b]);
   const classes: number[][] = [];

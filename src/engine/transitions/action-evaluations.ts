@@ -24,17 +24,17 @@ import { StateValues } from "../parts/state-values.ts";
 import { CONTROL, type SharedMemory } from "../store/memory.ts";
 import { ActionGroups } from "./action-groups.ts";
 
-/** Limit per outcome. An effect counts its operations in 16 bits, and each may be followed by a DROP_IGNORED. */
+/** Limit on an outcome's operations. The count must fit 16 bits even if each operation adds a DROP_IGNORED. */
 const OPERATIONS_MAX = 0x7fff;
 
-/** Number of message types in each of the two generations of a worker's cache. */
+/** Capacity of each of the two generations of the `#types` cache, in messages. */
 const TYPES_MAX = 2 ** 17;
 
 /** The message list of an action that receives no message. */
 const NO_MESSAGE: readonly number[] = [-1];
 
 export interface CompiledOutcome {
-  /** Pairs (slot, code). The code is an operation id, or -1 - id for the assignment of a part. */
+  /** The outcome's writes, as pairs (slot, code). The code is an operation id, or -1 - id to assign the part `id`. */
   readonly steps: Int32Array;
   readonly fault: FaultKind | null;
   /** The argument of the action: its bindings by name, or the message. */
@@ -48,8 +48,8 @@ export interface ActionEvaluation extends Omit<ActionResult<CompiledOutcome>, "b
 }
 
 /**
- * How an action gets its state: with records observed by field, the same with unordered collections filled in reverse
- * order, or as whole values filled in reverse order. The audit compares the three results.
+ * How a state is presented to an action. "observed" uses proxies that record reads. "reversed" also fills unordered
+ * collections in reverse order. "whole, reversed" reverses them too but uses no proxies. The audit compares all three.
  */
 export type ObservedValues = "observed" | "reversed" | "whole, reversed";
 
@@ -68,8 +68,8 @@ export class ActionEvaluations {
   /** By slot: 1 for a budget. */
   readonly isBudget: Uint8Array;
   /**
-   * The audit's hook, called for every new evaluation. It returns further reads to memoize the evaluation under: the
-   * reads that the action makes in renamed states, mapped back to this state.
+   * The audit's hook, called for every new evaluation. The audit reruns the action on renamed states and returns the
+   * reads made there, mapped back to this state. These reads become part of the evaluation's memo key.
    */
   onEvaluation:
     | ((
@@ -89,7 +89,6 @@ export class ActionEvaluations {
   protected readonly memory: SharedMemory;
   readonly #slotCount: number;
   readonly #idAt = (at: number, ids: Int32Array): number => this.idAt(at, ids);
-  /** Caches the `type` field of each message. */
   readonly #types = new PartCache<string>(TYPES_MAX);
   // Caches the last result of #messagesAt: the instances of a group ask for the same mailbox in turn.
   #asked: { slot: number; part: number; delivered: boolean; messages: readonly number[] } = {
@@ -99,7 +98,7 @@ export class ActionEvaluations {
     messages: [],
   };
 
-  /** `groupsAt`: the position in `memory.tables` of the words of ActionGroups; those of RefusedActions follow. */
+  /** `groupsAt`: the offset in `memory.tables` where ActionGroups keeps its data, followed by RefusedActions. */
   constructor(model: Model, parts: PartStore, trees: EvaluationTree, memory: SharedMemory, groupsAt: number) {
     this.model = model;
     this.parts = parts;
@@ -124,8 +123,8 @@ export class ActionEvaluations {
   }
 
   /**
-   * Returns the id that read number `at` finds in a state. With n slots, the numbers below n are whole parts, the next
-   * n are heads of channels, and each further n are one field position. The audit's reads have BEYOND added.
+   * Returns the id that the encoded read `at` finds in a state. With n slots, `at` is slot + k * n. k = 0 reads the
+   * whole part, k = 1 the head of a channel, and k >= 2 the field at position k - 2. The audit's reads add BEYOND.
    */
   idAt(at: number, ids: Int32Array): number {
     const count = this.#slotCount;
@@ -142,7 +141,7 @@ export class ActionEvaluations {
   #numberOf({ slot, field }: Read, ids: Int32Array): number {
     const position = this.parts.positionOf(this.parts.kindAt[slot], ids[slot], field);
     const at = slot + (position + 2) * this.#slotCount;
-    // Numbers from BEYOND on are reserved. A read of the whole part is a safe substitute for a read of a field.
+    // Numbers from BEYOND on are reserved. If `at` is that large, record a read of the whole part, which is safe.
     return position < 0 || at >= BEYOND - 1 ? slot : at;
   }
 
@@ -165,7 +164,7 @@ export class ActionEvaluations {
     return messages;
   }
 
-  /** Returns the instances that can receive a message from a link, except the network's loss and duplication. */
+  /** Returns the action instances that can receive a message from a link, leaving out loss and duplication faults. */
   receiversOf(link: number, message: number): readonly Instance[] {
     const kind = this.parts.kindAt[link];
     return this.instances.filter(({ slot, action: { receive, transport } }) => {
@@ -289,11 +288,11 @@ export class ActionEvaluations {
     );
     let boundsHit = 0;
     for (const bound of evaluation.boundsHit) boundsHit |= this.boundBit(bound.name);
-    // The result of several events may depend on their order and on the variable's old value, so count it as read.
+    // Events appended in set order may give an order-dependent result for some old values only, so record a read.
     if (evaluation.readsOrder)
       for (const { steps } of evaluation.outcomes)
         for (const slot of this.recordedOften(steps)) recorder.note(0, slot, null);
-    // Spreading `evaluation` would take a tenth of the time of the whole call.
+    // List the fields explicitly, because spreading `evaluation` would take a tenth of the whole call's time.
     const { outcomes, bounded, isRangeBounded, error, argument, readsOrder, missesMessage } = evaluation;
     const { reads } = recorder;
     return {
@@ -309,7 +308,7 @@ export class ActionEvaluations {
     };
   }
 
-  /** Returns the slots in which an outcome records several different events. */
+  /** Returns the slots of the histories to which an outcome appends several different events. */
   recordedOften(steps: Int32Array): Set<number> {
     const first = new Map<number, number>();
     const often = new Set<number>();
@@ -338,7 +337,7 @@ export class ActionEvaluations {
     // The flag is read only after the search has ended.
     if (all.length === 0 && action.receive === null)
       Atomics.store(this.memory.control, CONTROL.returnedSame, 1);
-    // Unsplit, these changes would be one assignment. The RuleError leaves the decision to an unsplit search.
+    // Without splitting, these changes would be one assignment. A RuleError makes the search retry without splitting.
     if (operations.length > OPERATIONS_MAX && this.values.isSplit)
       throw new RuleError(
         `action ${action.name} changes more than ${OPERATIONS_MAX} members in one step`,
@@ -369,8 +368,8 @@ export class ActionEvaluations {
 }
 
 /**
- * Drops the operations that a later assignment to the same slot overwrites. This is required: an assigned record is
- * stored as its changes to the record in the state, not to an intermediate value.
+ * Drops the operations that a later assignment to the same slot overwrites. This is needed for correctness: assigning a
+ * record stores only its changes relative to the original state, so earlier operations would show through.
  */
 function withoutOverwritten(operations: readonly Operation[]): readonly Operation[] {
   const assigned = new Set<number>();

@@ -18,26 +18,26 @@ import { CONTROL, type SharedMemory } from "../store/memory.ts";
 import type { NamedWords } from "../store/savepoint.ts";
 import { DisabledGroups } from "./disabled-groups.ts";
 
-/** A group whose hit rate over a trial of look-ups is below the minimum is no longer cached. */
+/** An action group is no longer cached if its hit rate over TRIAL_LOOKUPS look-ups is below HIT_RATE_MIN. */
 const TRIAL_LOOKUPS = 20_000;
 const HIT_RATE_MIN = 0.1;
 
-/** During a trial, `noteMiss` tests the miss rate once per this many misses. */
+/** Before TRIAL_LOOKUPS is reached, `noteMiss` tests a group's miss rate once per this many misses. */
 const MISSES_PER_LOOK = 1024;
 
 /** Above this miss rate, a group is keyed by the fields that it reads instead of whole parts. */
 const MISS_RATE_MAX = 0.05;
 
-/** Above this miss rate, a group keyed by fields is split: its key multiplies the fields that each instance reads. */
+/** Above this miss rate, a group keyed by fields is split up, because each instance alone has far fewer keys. */
 const MISS_RATE_TOGETHER_MAX = 0.2;
 
 /**
- * Field reads are recorded separately for parts owned by an instance's first parameter, its second, a later one, or
- * none. For example, Restart(i) reads much of server i, but of the other servers only whether they lead.
+ * An instance has 4 masks of read fields per variable, chosen by the node that owns the slot: its first parameter, its
+ * second, a later one, or none. For example, Restart(i) reads much of server i but only the role of the others.
  */
 const PLACES = 4;
 
-/** How an instance is keyed: in a group by parts, in a group by fields, alone by fields, or grouped by its reads. */
+/** How an instance is cached: in a group keyed by whole parts or by fields, alone, or in a group with equal reads. */
 const KEYED = { byParts: 0, byFields: 1, alone: 2, byReads: 3 } as const;
 
 export interface ActionGroup {
@@ -45,12 +45,12 @@ export interface ActionGroup {
   readonly instances: readonly Instance[];
   /** The link from which all the instances receive, or -1. The group needs no look-up while its link is empty. */
   readonly link: number;
-  /** The slots in the key. The number slot + slotCount stands for the head of a channel. */
+  /** The slots that form the group's cache key. The number slot + slotCount stands for the head of a channel. */
   readonly key: Int32Array;
-  /** By position in the key: the projection of the part, or null for the whole part. */
+  /** For each slot in `key`: the projection onto the fields that are read, or null to use the whole part. */
   readonly projections: readonly (Projection | null)[];
-  // The next two are sparse, because there can be as many groups as slots and each group reads few slots.
-  /** By slot: the mask of the fields in the key; -1 for a whole part. By slot + slotCount: nonzero for a head. */
+  // `known` and `whole` are not arrays, because there can be as many groups as slots and each reads only a few.
+  /** Maps each slot in the key to its field mask (-1: all fields). slot + slotCount stands for a channel's head. */
   readonly known: ReadonlyMap<number, number>;
   /** The slots whose whole part is in the key. */
   readonly whole: ReadonlySet<number>;
@@ -67,17 +67,17 @@ export class ActionGroups {
   readonly #instances: readonly Instance[];
   readonly #memory: SharedMemory;
   readonly #slotCount: number;
-  /** Words per instance: a bitmap of the slots read, a field mask for each kind and place, and a KEYED value. */
+  /** Words of notes per instance: a bitmap of the slots read, PLACES field masks per variable, and a KEYED value. */
   readonly #noteWords: number;
-  /** By slot: its last owner, if it has any. */
+  /** By slot: the node that it belongs to (for a link, the receiver); undefined for a global variable. */
   readonly #ownerAt: readonly unknown[];
   /** By instance: the values of its parameters; none for a delivery. */
   readonly #boundTo: readonly (readonly unknown[])[];
   readonly #readsAt: number;
-  /** Offset of the copy of the notes that was made at the last regrouping. */
+  /** Offset in `memory.tables` of the snapshot of the recorded reads, from which the current groups were formed. */
   readonly #publishedAt: number;
 
-  /** Returns the size of the notes and of their published copy. */
+  /** Returns the words of `memory.tables` needed for the recorded reads and for their snapshot. */
   static tableWords(model: Model): number {
     return 2 * instancesOf(model.actions).length * noteWords(model);
   }
@@ -108,7 +108,7 @@ export class ActionGroups {
     return [{ name: "action reads", at: this.#readsAt, length }];
   }
 
-  /** Publishes the current notes, so that all workers regroup. Runs in the serial section. */
+  /** Takes a snapshot of the recorded reads, from which all workers then regroup. Runs in the serial section. */
   publish(): void {
     const { control, tables } = this.#memory;
     control[CONTROL.groupsGrew] = 0;
@@ -130,7 +130,7 @@ export class ActionGroups {
     });
   }
 
-  /** Forms the groups from the published notes. Called after a barrier. */
+  /** Forms the groups from the snapshot of reads that `publish` took. Called after a barrier. */
   form(): void {
     const byNodes = new Map<string, Instance[]>();
     for (const instance of this.#instances) {
@@ -225,7 +225,7 @@ export class ActionGroups {
     return reads;
   }
 
-  /** Returns a string that names the nodes and links that an instance reads. Equal strings form a group. */
+  /** Returns a string that names the nodes and links an instance reads. Instances with equal strings form a group. */
   #nodesReadBy(instance: Instance): string {
     // Deliveries are grouped by link, because most links are empty and their groups can be skipped.
     const nodes = new Set<string>(instance.slot < 0 ? [] : [`link ${instance.slot}`]);
@@ -234,7 +234,7 @@ export class ActionGroups {
       const variable = this.#model.variables[this.#parts.kindAt[slot]];
       const owners = variable.ownersAt(slot);
       const last = owners.length - 1;
-      // All instances of one bucket stay together, even if they read different other buckets.
+      // Group by the instance's own bucket, so that reading different other buckets does not separate instances.
       if (variable.isBucket && last > 0)
         nodes.add(`link ${instance.slot < 0 ? `read ${slot}` : instance.slot}`);
       else if (last >= 0) nodes.add(`${variable.owners[last].ordinal}:${owners[last]}`);
@@ -258,8 +258,8 @@ export class ActionGroups {
   }
 
   /**
-   * Moves an instance into a node's group if it reads no node and only assigns a primitive to that node's variable. The
-   * effect then becomes a bit flip instead of an operation. `steps`: the steps of its only outcome.
+   * Handles an instance that reads no node's state and only assigns a primitive to one node's variable. Records a read
+   * of that slot, so that it joins the node's group, where the write is a fast bit flip. `steps`: its one outcome.
    */
   noteAssignment(instance: Instance, reads: readonly number[], steps: Int32Array): void {
     if (steps.length !== 2 || steps[1] >= 0 || instance.slot >= 0) return;
@@ -273,7 +273,7 @@ export class ActionGroups {
     this.#memory.control[CONTROL.groupsGrew] = 1;
   }
 
-  /** Returns the key element that a read needs: the head of a channel, or else the slot. */
+  /** Converts an encoded read to an element of a group's key: a field read becomes its slot, and others stay as is. */
   #partRead(at: number): number {
     if (at >= BEYOND) return this.#partRead(at - BEYOND);
     return at < 2 * this.#slotCount ? at : at % this.#slotCount;
@@ -306,8 +306,8 @@ export class ActionGroups {
   }
 
   /**
-   * Requests a finer key for a group from the next barrier on. Returns false if there is no finer key. Deliveries stay
-   * together, because a channel has one head and only one of them receives it.
+   * Requests a finer cache key for a group, from the next barrier on. Returns false if there is no finer key. A group
+   * that receives from one link is never split up, because only one of its instances can receive a channel's head.
    */
   #keyFinely({ instances, key, link }: ActionGroup, missed: number): boolean {
     const { tables, control } = this.#memory;
@@ -317,14 +317,14 @@ export class ActionGroups {
     const hasFields = key.some((at) => this.#fieldsReadBy(instances, at, this.#readsAt) >= 0);
     if (!hasFields && (link >= 0 || instances.every((one) => this.#readsOf(one).length >= key.length)))
       return false;
-    // Workers may race to write different values. Every keying is correct, and all read the copy made at the barrier.
+    // Workers may race to write different values. That is safe: any value is correct, and all use the same snapshot.
     for (const { ordinal } of instances)
       tables[this.#readsAt + (ordinal + 1) * this.#noteWords - 1] = hasFields ? keying + 1 : KEYED.byReads;
     control[CONTROL.groupsGrew] = 1;
     return true;
   }
 
-  /** Returns the KEYED value of an instance. `notesAt`: the offset of the current or of the published notes. */
+  /** Returns the KEYED value of an instance. `notesAt` is `#readsAt` (current) or `#publishedAt` (the snapshot). */
   #keyingOf({ ordinal }: Instance, notesAt: number): number {
     return this.#memory.tables[notesAt + (ordinal + 1) * this.#noteWords - 1];
   }
@@ -338,7 +338,7 @@ export class ActionGroups {
     return fields < 0 ? -1 : fields;
   }
 
-  /** Returns the offset, within the notes, of the mask of the fields that an instance reads in a slot. */
+  /** Returns the offset, from `#readsAt` or `#publishedAt`, of the mask of fields that an instance reads in a slot. */
   #fieldsAt(instance: Instance, slot: number): number {
     const kind = this.#parts.kindAt[slot];
     const owner = this.#ownerAt[slot];

@@ -6,12 +6,12 @@
  * its own table, and fills it from the empty cached transitions that it finds.
  */
 
-/** Limit on the words for one slot. A part with a higher id disables no group. */
+/** Limit on the length of one slot's array in `#masks`. Part ids that do not fit are not recorded. */
 const WORDS_MAX = 2 ** 18;
 
 export class DisabledGroups {
   readonly #width: number;
-  /** The groups that are disabled in every state, and the unused bits of the last word. */
+  /** A mask of the groups that are disabled in every state. The unused bits of the last word are set too. */
   readonly #always: Int32Array;
   /** By slot: for each part, a mask of the groups that it disables. */
   readonly #masks: Int32Array[];

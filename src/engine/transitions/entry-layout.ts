@@ -3,17 +3,17 @@
  * transitions.ts writes entries and the loop reads them. Offsets are constants, as V8 reloads object fields in loops.
  */
 
-// An entry: its group, the number of effects, the bounds that were hit, the slot that disables it, the key, the
-// effects. The disabling slot is stored plus 1; 0 means that no single slot does, -1 that the group is always disabled.
+// Word offsets in an entry; its effects follow the key. ENTRY_EFFECTS is their count. ENTRY_DISABLED_BY is 1 + the slot
+// whose value alone disables the group, 0 if no single slot does, or -1 if the group is always disabled.
 export const ENTRY_GROUP = 0;
 export const ENTRY_EFFECTS = 1;
 export const ENTRY_BOUNDS_HIT = 2;
 export const ENTRY_DISABLED_BY = 3;
 export const ENTRY_KEY = 4;
 
-// An effect: flags and action; the counts of changed words and of operations, 16 bits each; the affected checks; pairs
-// (word, bits to flip); pairs (slot, operation), with budgets first and DROP_IGNORED last; and, under symmetry, the
-// change of each scalarset member's signature.
+// Word offsets in an effect. COUNTS has the numbers of changed words and of operations, 16 bits each. CHECKS is a mask
+// of properties to recheck. CHANGES starts the (word, bits to flip) pairs. Then come (slot, operation) pairs, with
+// budgets first and DROP_IGNORED last. Under symmetry, a signature delta for each scalarset member ends the effect.
 export const EFFECT_FLAGS = 0;
 export const EFFECT_COUNTS = 1;
 export const EFFECT_CHECKS = 2;
@@ -24,7 +24,7 @@ export const ACTION_MASK = 0xffff;
 export const FAULT_FLAG = 1 << 16;
 /** The action threw: there is no successor, and the search has found a violation. */
 export const ERROR_FLAG = 1 << 17;
-/** There is no successor. The effect remains only to find out which of its budgets are exhausted. */
+/** The step is disabled. Its effect is kept only so that the search can tell which budgets are exhausted. */
 export const REFUSED_FLAG = 1 << 18;
 /** The first operation spends a budget, and no other operation does. */
 export const ONE_BUDGET_FLAG = 1 << 19;
@@ -32,7 +32,7 @@ export const ONE_BUDGET_FLAG = 1 << 19;
 /** A pseudo-operation that removes ignored messages from the links affected by the slot; see ignored.ts. */
 export const DROP_IGNORED = -1;
 
-/** Offsets in a memoized operation result: the new part, the affected checks, then the signature changes. */
+/** Offsets in a memoized operation result: the new part id, the mask of properties to recheck, signature deltas. */
 export const OPERATION_RESULT = 0;
 export const OPERATION_CHECKS = 1;
 export const OPERATION_DELTAS = 2;

@@ -4,7 +4,7 @@ import { headerOf, SCRATCH_WORDS, type SharedMemory } from "../store/memory.ts";
 import type { ActionGroup } from "./action-groups.ts";
 import { ENTRY_EFFECTS, ENTRY_GROUP, ENTRY_KEY, finish, mix } from "./entry-layout.ts";
 
-/** Header: words used, index slots, entries, and 1 if the table needs resizing. */
+/** Header offsets. `top` is the number of words used, and `needsResizing` is 0 or 1. */
 const HEADER = { top: 0, slots: 1, entries: 2, needsResizing: 3 } as const;
 
 /** Returned in place of a position: the entry does not fit until the next barrier has emptied the table. */
@@ -105,7 +105,7 @@ export class EntryTable {
       }
   }
 
-  /** Stores an uncached entry that is too large for scratch memory among the cached entries, without indexing it. */
+  /** Writes an uncached entry that is too large for scratch memory. It goes into the main region, but not the index. */
   #placeApart(words: readonly number[]): number {
     if (words.length > (this.#memory.effects.length - this.#arenaBase) / 2)
       throw new EvaluationError(

@@ -5,7 +5,7 @@ import type { IgnoredMessages } from "../ignore/ignored.ts";
 import { NOT_POSSIBLE } from "../parts/operations.ts";
 import type { ActionEvaluation, ActionEvaluations, CompiledOutcome } from "./action-evaluations.ts";
 
-/** Number of evaluations that a worker caches together with the arguments of their outcomes. */
+/** The `#observed` cache is emptied when it holds more evaluations than this. */
 const OBSERVED_MAX = 2 ** 16;
 
 type Limit = "nothing" | "faults" | "bounds";
@@ -16,10 +16,10 @@ export class Replay {
   /** The bits of a `boundsHit` mask that stand only for bounds, and the bits that stand only for fault budgets. */
   readonly #bitsOfBounds: number;
   readonly #bitsOfFaults: number;
-  /** The instance that `cutBy` tries first: the instance that was blocked in one state usually is in the next. */
+  /** The instance that `cutBy` tries first, because an instance blocked in one state is usually blocked in the next. */
   #lastCut = 0;
   readonly #after: Int32Array;
-  /** By the position of the evaluation's row in the decision tree. */
+  /** Caches full evaluations, including their arguments, by the position of their row in the decision tree. */
   readonly #observed = new Map<number, ActionEvaluation>();
   #observedVersion = -1;
 
@@ -36,7 +36,7 @@ export class Replay {
     this.#bitsOfFaults = bitsOf(budgets) & ~bitsOf([...model.bounds, ...others]);
   }
 
-  /** Evaluates an instance for each of its messages. This worker caches the results of memoized evaluations. */
+  /** Evaluates an instance for each message that it can receive. Reuses this worker's cached results where possible. */
   memoizedEvaluationsOf(instance: Instance, ids: Int32Array): ActionEvaluation[] {
     const version = this.#actions.trees.version;
     if (version !== this.#observedVersion || this.#observed.size > OBSERVED_MAX) this.#observed.clear();
@@ -77,7 +77,7 @@ export class Replay {
     return found;
   }
 
-  /** Returns the state after the steps of an outcome, or null if a step is disabled. */
+  /** Returns the state after an outcome's writes (see CompiledOutcome), or null if one of them is not possible. */
   applyTo(steps: Int32Array, ids: Int32Array): Int32Array | null {
     const to = ids.slice();
     for (let n = 0; n < steps.length; n += 2) {
@@ -89,14 +89,14 @@ export class Replay {
     return to;
   }
 
-  /** Returns the part after one step of an outcome (see CompiledOutcome), or a negative result of Operations.apply. */
+  /** Returns the part id after one write of an outcome; negative (see Operations.apply) if it is not possible. */
   #applyStep(code: number, part: number): number {
     return code < 0 ? -1 - code : this.#actions.parts.operations.apply(code, part);
   }
 
   /**
-   * Returns which limit keeps a state from having a successor: "bounds" for a bound or an ordinary budget, else
-   * "faults" for a fault budget, else "nothing". `boundsHit`: the limits that its expansion hit, if known.
+   * Says why a state has no successor. "bounds": a bound or a non-fault budget blocked a step. "faults": otherwise, a
+   * fault budget did. "nothing": no limit did. `boundsHit` is the mask of limits that its expansion hit, if known.
    */
   cutBy(ids: Int32Array, boundsHit = ~this.#bitsOfBounds): Limit {
     if ((boundsHit & this.#bitsOfBounds) !== 0) return "bounds";
@@ -138,7 +138,7 @@ export class Replay {
     return refused;
   }
 
-  /** Returns which budgets block an otherwise possible outcome: "faults" if any of them is a fault budget. */
+  /** Says what blocks an otherwise possible outcome: "faults" if any fault budget does, "bounds" for other budgets. */
   #budgetsShort(rows: Int32Array, start: number, end: number, ids: Int32Array): Limit {
     const { model, parts, isBudget } = this.#actions;
     const to = this.#after;

@@ -47,7 +47,6 @@ import {
 import { EntryTable, NO_ROOM } from "./entry-table.ts";
 import { Replay } from "./replay.ts";
 
-/** Special values of #onlyRead. */
 const SEVERAL_READ = -1;
 const NOTHING_READ = -2;
 
@@ -61,7 +60,7 @@ export class Transitions extends ActionEvaluations {
   readonly bits: Int32Array;
   /** Parallel to `bits`: 1 if the width is in use. */
   readonly bitsUsed: Int32Array;
-  /** The layout as words, for a thread that has not loaded the model; see `placesOf`. */
+  /** The bit layout of states, serialized for a thread that has not loaded the model; see `placesOf`. */
   readonly places: Int32Array;
   /** Set when a part id or an entry does not fit. The caller then requests a barrier and expands the state again. */
   overflow = false;
@@ -71,7 +70,7 @@ export class Transitions extends ActionEvaluations {
   onChange:
     | ((slot: number, before: number, after: number, ids: Int32Array, action: string | null) => void)
     | null = null;
-  /** The state of the last computed entry. `operate` passes it to `onChange`. */
+  /** The state for which a transition was last computed. `operate` passes it to `onChange`. */
   #lastIds: Int32Array = new Int32Array(0);
   readonly #checks: Checks;
   readonly #ignored: IgnoredMessages;
@@ -83,7 +82,7 @@ export class Transitions extends ActionEvaluations {
   #layoutVersion = -1;
   #indexMask = 0;
   #words: number[] = [];
-  /** Whether the entry under construction depends on more than its key holds. */
+  /** Whether the entry being built read something that is not in its cache key, and so must not be cached. */
   #incomplete = false;
   /** The only slot that the entry under construction has read, or SEVERAL_READ, or NOTHING_READ. */
   #onlyRead = NOTHING_READ;
@@ -148,7 +147,7 @@ export class Transitions extends ActionEvaluations {
     ];
   }
 
-  /** Requests a new layout for all workers, because the id of the part in a slot does not fit. */
+  /** Requests a wider bit layout for all workers, because a part id does not fit into the bits of `slot`. */
   noteOverflow(slot: number): void {
     const variable = this.model.variables[this.parts.kindAt[slot]];
     this.bitsUsed[bitsAt(variable, slot)] = 1;
@@ -156,7 +155,7 @@ export class Transitions extends ActionEvaluations {
   }
 
   resetOperations(): void {
-    // Large enough that the free fifth of the memo covers all workers inserting at the same moment.
+    // The memo refuses insertions when 80 % full. The other 20 % must hold one concurrent insertion per worker.
     this.operations.reset(2 ** 13);
   }
 
@@ -174,7 +173,7 @@ export class Transitions extends ActionEvaluations {
       this.#layoutVersion = control[CONTROL.layoutVersion];
       this.#groupVersion = control[CONTROL.groupVersion];
       this.layout = layoutFor(this.model, this.bits);
-      // Every worker writes the same words here.
+      // This race is harmless, because every worker computes the same layout.
       this.places.set(placesOf(this.layout));
       this.groups.form();
     }
@@ -226,7 +225,7 @@ export class Transitions extends ActionEvaluations {
     return this.#indexMask;
   }
 
-  /** If a single part makes an entry empty, lets the search skip the group in all states with that part. */
+  /** If an entry shows that one slot's value disables the group, lets the search skip the group for that value. */
   noteEmpty(group: ActionGroup, entry: number, ids: Int32Array): void {
     const by = this.effects[entry + ENTRY_DISABLED_BY];
     if (by > 0) this.groups.disabled.note(by - 1, ids[by - 1], group.ordinal);
@@ -277,7 +276,7 @@ export class Transitions extends ActionEvaluations {
     const isCacheable =
       !this.#incomplete && !group.direct && this.#groupVersion === this.memory.control[CONTROL.groupVersion];
     const entry = this.entries.add(words, hash, this.#indexMask, isCacheable);
-    // The next barrier empties the table, and then the state is expanded again.
+    // If there is no room, the next barrier empties the table, and the state is then expanded again.
     this.overflow = entry === NO_ROOM;
     return this.overflow ? 0 : entry;
   }
@@ -293,13 +292,13 @@ export class Transitions extends ActionEvaluations {
     const { rows } = this.trees;
     let at = evaluation + ROW.reads;
     const readsEnd = at + rows[evaluation + ROW.readCount];
-    // Whether an outcome is possible also depends on the parts that it changes.
+    // An outcome also depends on the slots that it writes, so no single slot that was read can disable it.
     if (rows[evaluation + ROW.outcomes] !== 0) this.#onlyRead = SEVERAL_READ;
     for (let read = at; read < readsEnd && this.#onlyRead !== SEVERAL_READ; read++)
       this.#noteOnlyRead((rows[read] & (BEYOND - 1)) % this.#slotCount);
     if (rows[evaluation + ROW.knownAt] !== this.#groupVersion + 1) {
       while (at < readsEnd && this.groups.isKnown(group, rows[at])) at++;
-      // Every worker writes the same word here.
+      // This race is harmless, because every worker writes the same version.
       if (at === readsEnd) rows[evaluation + ROW.knownAt] = this.#groupVersion + 1;
       else this.#noteIncomplete();
     }
@@ -383,7 +382,7 @@ export class Transitions extends ActionEvaluations {
     for (let name = 0; name < this.#nameCount; name++) words.push(0);
   }
 
-  /** Writes an effect that changes `ids` to #after in the slots of #changed, then applies `pending`. */
+  /** Appends an effect: bit flips that turn `ids` into #after in the #changed slots, then the `pending` operations. */
   #writeEffect(instance: Instance, flags: number, ids: Int32Array, pending: readonly number[]): void {
     const words = this.#words;
     const { layout } = this;
@@ -406,7 +405,7 @@ export class Transitions extends ActionEvaluations {
       let change = start + EFFECT_CHANGES;
       while (change < words.length && words[change] !== layout.wordOf[at]) change += 2;
       if (change === words.length) words.push(layout.wordOf[at], 0);
-      // The key has the whole part, so every state with this entry has the same bits here.
+      // XOR is valid because this slot's id is part of the key: every state that uses this entry has the same old id.
       words[change + 1] |= (ids[at] ^ to) << layout.shiftOf[at];
     }
     words[ENTRY_EFFECTS]++;
@@ -437,7 +436,7 @@ export class Transitions extends ActionEvaluations {
       sums[base + name] = (sums[base + name] + arena[to + name] - arena[from + name]) | 0;
   }
 
-  /** Applies an operation to a part and memoizes the result. Returns it in the layout of OPERATION_RESULT. */
+  /** Applies an operation to a part and memoizes the result. See OPERATION_RESULT for the returned array. */
   operate(operation: number, slot: number, part: number): Int32Array {
     const result = this.#applied(operation, slot, part);
     if (result >= 0) this.onChange?.(slot, part, result, this.#lastIds, null);
@@ -454,7 +453,7 @@ export class Transitions extends ActionEvaluations {
     return result;
   }
 
-  /** Like `operate`, for removing a link's ignored messages. `receiver`: the part of the receiver's variable. */
+  /** Like `operate`, for removing a link's ignored messages. `receiver` is the id of the receiver's value. */
   dropIgnored(link: number, part: number, receiver: number): Int32Array {
     const result = this.#ignored.without(link, part, receiver);
     const values = this.#valuesOf(link, part, result, result !== part);
