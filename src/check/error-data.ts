@@ -7,7 +7,6 @@ import { exitCodeOfError } from "./exit-code.ts";
 import { displayPath } from "./paths.ts";
 
 export interface ErrorData {
-  /** The exit code. */
   readonly code: number;
   readonly message: string;
   readonly place: Place | null;

@@ -29,7 +29,6 @@ export const EXIT = {
 /** An error in the user's input. The one-line message says what happened, where, with which value, and what to do. */
 export class UserError extends Error {
   override readonly name = "UserError";
-  /** The exit code. */
   readonly code: number;
   /** The source location that the message names, with its path formatted for display. */
   readonly place: Place | null;

@@ -32,7 +32,7 @@ export function codeOfKind(kind: ViolationKind): number {
   return CODE_OF_VIOLATION[kind];
 }
 
-/** Returns the exit code of a violation. A temporal property that throws has its own code, except in a TLA+ spec. */
+/** Returns the exit code of a violation. In a TypeScript spec, a temporal property that throws has a separate code. */
 function codeOf({ kind, property, isInitial, isSafety }: Violation, { properties }: SearchResult): number {
   if (isInitial === true) return EXIT.step;
   if (isSafety === true) return EXIT.invariant;
@@ -114,7 +114,7 @@ export interface Expectation {
 
 const IS_VERDICT: ReadonlySet<ViolationKind> = new Set(["invariant", "step", "temporal", "assertion"]);
 
-/** Returns the number of steps of the first violation that matches a value of `--expect`; null if none matches. */
+/** Returns the trace length of the first violation that matches `expect`, the text of `--expect`; null if none does. */
 export function traceLengthOf(
   expect: string,
   violations: readonly (Pick<Violation, "property"> & { readonly kind: string; readonly steps: number })[],

@@ -136,7 +136,7 @@ export const OPTIONS: Readonly<Record<string, Flag>> = {
 
 export interface Arguments {
   readonly command: Command;
-  /** The first positional argument; null if the command takes none or a list, and for --help and --version. */
+  /** The first positional argument. Null if the command takes no argument or a list, or with --help or --version. */
   readonly spec: string | null;
   /** All positional arguments after the command. */
   readonly specs: readonly string[];
@@ -210,7 +210,7 @@ function specOf(command: Command, rest: readonly string[], flags: ReadonlySet<st
   if (flags.has("help") || flags.has("version")) return null;
   if (command === "bugs" || command === "suite" || command === "conform") return null;
   const takes = command === "ci" ? 0 : 1;
-  // `diff` takes two files, or one file and --base; the command validates that itself.
+  // `diff` takes two files, or one file and --base. diff-command.ts validates the combination.
   if (command === "diff" && rest.length === 2) return rest[0];
   if (rest.length > takes && /^\w+=/.test(rest[takes]))
     throw wrongOption(
@@ -267,7 +267,7 @@ function listed(words: readonly string[]): string {
   return words.length < 2 ? words.join() : `${words.slice(0, -1).join(", ")} and ${words.at(-1)}`;
 }
 
-/** Whether the words ask for JSON. Also works on an invalid command line, so that its error is printed as JSON. */
+/** Whether the arguments ask for JSON. It does not parse them, so that even a parse error can be printed as JSON. */
 export function wantsJson(words: readonly string[]): boolean {
   return words.some(
     (word, at) => word === "--format=json" || (word === "--format" && words[at + 1] === "json"),

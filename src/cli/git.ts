@@ -21,9 +21,9 @@ export function git(
 }
 
 /**
- * Returns why git does not work in a directory, with a remedy; null if it works. Git refuses a repository that another
- * user owns (git-config, safe.directory). This happens in CI jobs that run in a container, because the checkout step
- * marks the repository as safe only for itself.
+ * Returns why git does not work in a directory, with a remedy; null if it works. One cause is that another user owns
+ * the repository (see safe.directory in git-config). That is common in CI jobs that run in a container, where the
+ * checkout step's safe.directory setting does not apply to later steps.
  */
 export function whyNoGit(directory: string): string | null {
   const { error, status, stderr } = spawnSync("git", ["rev-parse", "--git-dir"], {

@@ -132,7 +132,7 @@ const CODES_OF_CHECK: Codes = [
   [`${EXIT.system}, ${EXIT.internal}`, "the system failed, an error in dscheck"],
 ];
 
-/** A command that is not listed exits with 0 or with the codes of a check. */
+/** The exit codes that each command's help lists. Other commands exit with 0 or with the codes of `check`. */
 const EXIT_CODES: Partial<Readonly<Record<Command, Codes>>> = {
   check: CODES_OF_CHECK,
   resume: CODES_OF_CHECK,

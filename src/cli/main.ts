@@ -109,18 +109,18 @@ async function reportError(error: unknown, words: readonly string[]): Promise<nu
     const { packageVersion } = await import("../check/version.ts");
     const reported: ReportedError = { code, message, action: null };
     const document: CheckReport = errorReport(packageVersion(), reported);
-    // If standard output is not writable, the message above has already reported that.
+    // Ignore a failure to print the JSON: the error message has already gone to standard error.
     await print(jsonText(document)).catch(() => {});
   }
   return code;
 }
 
 function watchProcess(words: readonly string[]): void {
-  // Exit handlers remove temporary files, but they do not run if a signal kills the process directly.
+  // Turn signals into a normal exit, so that the exit handlers run and remove the temporary files.
   exitOnInterrupt();
-  // `print()` in terminal.ts reports write errors to its caller.
+  // Ignore the "error" event: `print()` in terminal.ts already reports write errors to its caller.
   process.stdout.on("error", () => {});
-  // The terminal may be closed. A failed progress write must not end the search before it writes its checkpoint.
+  // Ignore errors from a closed terminal, so that the search survives long enough to write its checkpoint.
   process.stderr.on("error", () => {});
   const fatal = (error: unknown): void => {
     // If reporting the error fails too, for example in an incomplete installation, exit instead of looping.

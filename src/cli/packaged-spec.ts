@@ -15,7 +15,7 @@ const OF_SPECS: ReadonlySet<string> = new Set([
   "spark",
 ]);
 
-/** Returns the absolute path of the packaged spec that `word` names; null if none, or if `word` is an existing file. */
+/** Returns the absolute path of the packaged spec named `word`; null if there is none, or `word` is a local file. */
 export function packagedSpec(word: string): string | null {
   const [, name] = /^(?:\.\/)?(?:specs\/)?((?:[\w-]+\/)?[\w-]+)(?:\.ts)?$/.exec(slashed(word)) ?? [];
   if (name === undefined || existsSync(word)) return null;

@@ -1,6 +1,6 @@
 /**
- * Helpers for a check that is stored with its expected result: in a user's configuration, in the manifest of packaged
- * specs, or with a published bug. They derive its options and command line, and compare it with a report.
+ * Helpers for a check that is stored with its expected result, such as an entry of dscheck.config.ts, a packaged spec
+ * or a published bug. They derive the check's options and command line, and compare a report with the expected result.
  */
 
 import { traceLengthOf } from "../check/exit-code.ts";

@@ -7,28 +7,28 @@ import { type Paint, paintFor, wantsColour } from "../report/text/style.ts";
 const EXIT_SIGPIPE = 128 + 13;
 
 /**
- * Prints the final text of a command, and resolves once it is flushed, so that the process may exit. Also resolves if
- * the reader is gone (`dscheck ... | head -1`), because the exit code must still reflect the result.
+ * Prints the final text of a command, and resolves once it is flushed, so that the process may exit. A closed pipe
+ * (`dscheck ... | head -1`) is not an error here, because the exit code must still reflect the result.
  */
 export async function print(text: string): Promise<void> {
   await write(text);
 }
 
-/** Prints intermediate output. Exits the process if the reader is gone. */
+/** Prints intermediate output. Exits the process if the reader of standard output has closed the pipe. */
 export async function printOn(text: string): Promise<void> {
   if (!(await write(text))) process.exit(EXIT_SIGPIPE);
 }
 
-/** Windows reports a closed pipe as EOF, and macOS a closed socket as ENOTCONN. */
+/** The error codes for a write to a closed pipe. Windows reports EOF, and macOS reports ENOTCONN for a socket. */
 const READER_GONE: ReadonlySet<unknown> = new Set(["EPIPE", "EOF", "ENOTCONN", "ERR_STREAM_DESTROYED"]);
 
-/** Resolves to false if the reader is gone. Rejects on any other write error, such as a full disk. */
+/** Resolves to false if standard output was closed by its reader. Rejects on other errors, such as a full disk. */
 function write(text: string): Promise<boolean> {
   return new Promise((done, failed) => {
     process.stdout.write(text, (error) => {
       const code = (error as NodeJS.ErrnoException | null | undefined)?.code;
       if (error === null || error === undefined) done(true);
-      // A destroyed stream means that an earlier write found the reader gone. A closed terminal gives EIO.
+      // The stream is destroyed if an earlier write already found the pipe closed. A closed terminal gives EIO.
       else if (READER_GONE.has(code)) done(false);
       else if (code === "EIO" && process.stdout.isTTY === true) done(false);
       else failed(new UserError(EXIT.system, `cannot write to standard output: ${error.message}`));
@@ -45,7 +45,7 @@ export function paint(): Paint {
   return paintFor(wantsColour(process.stdout, process.env));
 }
 
-/** Returns the text width for standard output: the terminal's, clamped to 40 to 120, or else 80. */
+/** Returns the width of the terminal, clamped to between 40 and 120 columns; 80 if the output is not a terminal. */
 export function width(): number {
   // A terminal that does not know its size reports 0.
   const columns = process.stdout.isTTY === true ? process.stdout.columns : 0;

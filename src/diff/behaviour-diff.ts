@@ -56,13 +56,13 @@ export interface DiffInput {
 
 /** The differences in the source of the two versions, even if their behaviours are equal. */
 export interface CodeChanges {
-  /** Whether anything other than comments and layout differs. This can be true while `functions` is empty. */
+  /** Whether the code differs, ignoring comments and formatting. This can be true while `functions` is empty. */
   readonly differs: boolean;
   readonly functions: readonly FunctionChange[];
 }
 
 export interface FunctionChange {
-  /** `action`, a kind of property such as `invariant`, `constraint`, `final`, `fairness`, `ignore` or `helper`. */
+  /** One of `action`, `constraint`, `final`, `fairness`, `ignore`, `helper`, or a property kind like `invariant`. */
   readonly kind: string;
   readonly name: string;
   readonly change: "added" | "removed" | "text";
@@ -96,7 +96,7 @@ export interface BoundChange {
   readonly new: Omit<BoundResult, "name"> | null;
 }
 
-/** A failure that belongs to no property: a deadlock, an assertion in an action, an action or property that threw. */
+/** A failure other than a violated property: a deadlock, a failed assertion, or an exception in the spec. */
 export interface FailureChange {
   /** For example `deadlock` or `assertion in Timeout`. */
   readonly name: string;

@@ -4,9 +4,9 @@
  * all steps come from the spec's own functions (walk/stepper.ts).
  *
  * State 0 (BEFORE) is an artificial root. Its steps lead to the initial states, so that their observed values are part
- * of the behaviour. State 1 (ENDED) is the target of an observed end. The other states are numbered and expanded in
- * breadth-first order. If the limit is reached, the states below `expandedCount` have all their steps and the rest have
- * none. As in a check, a state outside the constraint can be entered but is not expanded.
+ * of the behaviour. If the end of a behaviour is observed, it is a step to state 1 (ENDED). The other states are
+ * numbered and expanded in breadth-first order. If the limit is reached, only the states below `expandedCount` have
+ * steps. As in a check, a state outside the constraint can be entered but is not expanded.
  */
 
 import type { Parts, Stepper, Successor } from "../walk/stepper.ts";
@@ -19,7 +19,7 @@ const FIRST = 2;
 /** The label of a step that the observer does not see. */
 export const HIDDEN = 0;
 
-/** Why a state has no successor: it is final, it is a deadlock, or a bound, budget or constraint blocks every step. */
+/** Why a state has no successor. "bound" means that a bound, a budget or a constraint blocks every step. */
 export type End = "final" | "deadlock" | "bound";
 
 /** Labels initial states, steps and ends. Steps with equal labels are indistinguishable; "" hides the step. */
@@ -36,7 +36,7 @@ export interface TransitionSystem {
   readonly expandedCount: number;
   /** The steps of state s have the indexes [firstStep[s], firstStep[s + 1]). */
   readonly firstStep: Int32Array;
-  /** Indexed by step: its label, its target state, and its index among the successors (or the initial states). */
+  /** Three arrays indexed by step. `choice` is the step's index in the Stepper's successors or initial states. */
   readonly label: Int32Array;
   readonly target: Int32Array;
   readonly choice: Int32Array;
@@ -78,7 +78,7 @@ export function behavioursOf(stepper: Stepper, observer: Observer, statesMax: nu
   steps.endState();
   steps.endState();
   let next = 0;
-  // The limit is tested only between states, so that no state has just some of its steps.
+  // Test the limit only between states, so that every state is either fully expanded or not at all.
   for (; next < waiting.length && waiting.length <= statesMax; next++) {
     const state = waiting[next]!;
     waiting[next] = null;
@@ -103,7 +103,7 @@ export function behavioursOf(stepper: Stepper, observer: Observer, statesMax: nu
   };
 }
 
-/** Replays a path of step indexes from BEFORE. Returns the initial state and each later successor, up to an end. */
+/** Replays a path of step indexes from BEFORE. Returns the initial state and the successors, stopping at ENDED. */
 export function replay(
   stepper: Stepper,
   system: TransitionSystem,
@@ -154,7 +154,7 @@ class Labels {
   }
 }
 
-/** The steps, ordered by source state. Of steps with equal source, label and target, only the first is stored. */
+/** The steps, ordered by source state. A step with the same source, label and target as an earlier one is dropped. */
 class StepList {
   readonly #firstStep: number[] = [0];
   readonly #label: number[] = [];

@@ -3,8 +3,8 @@
  * cannot reveal a weakened property, because its verdict may stay the same.
  *
  * A declaration is the whole call: `m.invariant("Few", (s) => ..., { premise: ... })`. A helper is any other named
- * variable, function or class of the spec that contains no declaration. The bundle has no comments and a uniform
- * layout, so neither counts as a change.
+ * variable, function or class of the spec that contains no declaration. The bundle has no comments and is formatted
+ * uniformly, so edits to comments or formatting do not count as changes.
  */
 
 import { beforeEdits } from "../guard/lint/edits.ts";
@@ -92,7 +92,7 @@ export interface SpecCode {
   readonly texts: readonly DeclaredText[];
 }
 
-/** Compares the code. Added and removed actions and properties are omitted: the report lists them elsewhere. */
+/** Compares the code of two versions. Omits added and removed actions and properties, which are reported elsewhere. */
 export function codeChanges(before: SpecCode, after: SpecCode): CodeChanges {
   const declared = new Set<string>(["action", "invariant", "step", "reachable", ...TEMPORAL_KINDS]);
   const functions = textChanges(before.texts, after.texts).filter(
@@ -101,7 +101,7 @@ export function codeChanges(before: SpecCode, after: SpecCode): CodeChanges {
   return { differs: before.hash !== after.hash, functions };
 }
 
-/** Returns the declarations that were added, removed or edited. Those of equal kind and name count as one. */
+/** Returns the declarations that were added, removed or edited. Declarations of equal kind and name count as one. */
 function textChanges(before: readonly DeclaredText[], after: readonly DeclaredText[]): FunctionChange[] {
   const [olds, news] = [byName(before), byName(after)];
   return [...new Map([...olds, ...news]).keys()].flatMap((key): FunctionChange[] => {

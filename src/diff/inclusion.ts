@@ -1,7 +1,7 @@
 /**
- * Decides trace inclusion: whether every finite sequence of observed steps of transition system A is also one of B.
- * Termination, infinite repetition and branching are not compared, unless the observer turns an end into a step
- * (behaviours.ts).
+ * Decides trace inclusion: whether transition system B can take every finite sequence of observed steps that A can.
+ * Infinite repetition and branching are not compared. Termination is compared only if the observer turns the end of a
+ * behaviour into a step (behaviours.ts).
  *
  * The search is breadth-first over pairs (a, S): a state a of A, and the set S of all states that B can be in after the
  * same observations. It stops at an observed step of a that no state in S can take; that step completes a shortest
@@ -11,16 +11,16 @@
  * A pair (a, S) is skipped if (a, T) with a subset T of S was already explored: every difference that is reachable from
  * (a, S) is reachable from (a, T), and no later (antichains: De Wulf, Doyen, Henzinger, Raskin, CAV 2006).
  *
- * A limit may have left states unexpanded. The search does not continue from such a state of A, or from a set with such
- * a state of B, which might take any step. A difference that is found is then still real but may not be a shortest one,
- * and finding none means "undecided".
+ * A limit may have left states unexpanded, and an unexpanded state might take any step. So the search does not continue
+ * from a pair (a, S) if a or a member of S is unexpanded. A difference that is found is then still real, but may not be
+ * a shortest one. If none is found, the result is "undecided".
  */
 import { BEFORE, HIDDEN, type TransitionSystem } from "./behaviours.ts";
 
 export interface Difference {
   /** The labels of the observed steps. B can take all of them except the last. */
   readonly word: readonly number[];
-  /** A shortest path of step indexes in A that is observed as `word`. The first step leads to an initial state. */
+  /** The step indexes of a shortest path in A with the labels `word`. The first step leads to an initial state. */
   readonly path: readonly number[];
   /** The labels that B could take instead of the last label of `word`, in ascending order. */
   readonly instead: readonly number[];
@@ -39,7 +39,7 @@ export interface Inclusion {
 /** The number of pairs between two yields. */
 const PAIRS_AT_ONCE = 4096;
 
-/** Decides whether `b` includes `a`; both must have common labels. Yields regularly so that the caller can abort. */
+/** Decides whether `b` has every behaviour of `a`. Their labels must be numbered alike. Yields so callers can abort. */
 export function* inclusionInParts(
   a: TransitionSystem,
   b: TransitionSystem,
@@ -59,7 +59,7 @@ export function* inclusionInParts(
   const history = new Pairs();
   while (level.size > 0) {
     const next = new Pairs();
-    // A difference at this level is a shortest one only if no earlier level met an unexpanded state.
+    // A difference found at this level is known to be shortest only if no earlier level had an unexpanded state.
     const isShortest = !isPartial;
     for (let at = 0; at < level.size; at++) {
       const state = level.state[at];
@@ -95,12 +95,12 @@ export function* inclusionInParts(
   return { pairs, difference: null, undecided: isPartial ? "states" : null };
 }
 
-/** The sets of B may have `pairsMax` times this many members in total. */
+/** Limits memory: all sets of B's states together may have at most `pairsMax` times this many members. */
 const MEMBERS_PER_PAIR = 10;
 
 const EMPTY = -1;
 
-/** A list of pairs. Each has the index of its predecessor (-1 for none) and the label of the step from there. */
+/** A list of (state, set) pairs. Each also has its predecessor's index (or -1) and the label of the step to it. */
 class Pairs {
   readonly state: number[] = [];
   readonly set: number[] = [];
@@ -128,9 +128,9 @@ class Pairs {
   }
 }
 
-/** For each state of A, the sets that it was explored with. A superset of a recent set is not explored again. */
+/** For each state of A, the sets of B's states that it was paired with. A superset of a recent set is skipped. */
 class Antichains {
-  /** A new set is compared with at most this many earlier sets. Skipping pairs only pays if the test is cheap. */
+  /** A new set is compared with at most this many earlier sets, so that the test costs less than it saves. */
   static readonly #LOOKED_AT_MAX = 16;
   readonly #sets: StateSets;
   readonly #least = new Map<number, number[]>();
@@ -140,7 +140,7 @@ class Antichains {
     this.#sets = sets;
   }
 
-  /** Registers a pair. Returns false if an earlier pair equals or subsumes it. */
+  /** Registers a pair. Returns false if `state` was already paired with `set` or with a recent subset of it. */
   take(state: number, set: number): boolean {
     const seen = this.#seen.get(state);
     if (seen === undefined) {
@@ -273,7 +273,7 @@ class StateSets {
   }
 }
 
-/** Returns a shortest path of step indexes that is observed as `word`. Such a path must exist. */
+/** Returns a shortest path of step indexes whose observed labels are `word`. Such a path must exist. */
 function shortestPath({ firstStep, label, target }: TransitionSystem, word: readonly number[]): number[] {
   // A node encodes a state and the number of labels of `word` that were matched so far.
   const width = word.length + 1;

@@ -1,8 +1,8 @@
 /**
- * Computes the same successors as the Stepper, but memoized; on Raft this is about four times as fast. The outcomes of
- * an action are cached by the parts that it read, and the result of an operation by the part that it changes. Part
- * values are interned, so equal states are equal lists of numbers. Nothing is ever evicted, which limits this to models
- * of some 100,000 states. Single-threaded.
+ * Computes the same successors as the Stepper, but memoized; on Raft this is about four times as fast. An action's
+ * outcomes are cached by the values that it read. An operation's result is cached by the value that it changes. Values
+ * are interned, so equal states are equal lists of numbers. Nothing is ever evicted, which limits this to models of
+ * some 100,000 states. Single-threaded.
  */
 
 import { NotDeterministicError } from "../engine/evaluation/decision-tree.ts";
@@ -20,14 +20,14 @@ import type { Parts, Stepper, Successor } from "../walk/stepper.ts";
 import type { TraceMessage } from "../walk/trace.ts";
 import { FEW, ReadTree, type TreeLeaf, type TreeNode } from "./read-tree.ts";
 
-/** A state: the interned number of the part in each slot. */
+/** A state, as the interned number of the value in each slot. */
 export type Numbers = readonly number[];
 
 export interface NumberedSuccessor extends Successor {
   readonly numbers: Numbers;
 }
 
-/** The result of an action instance in every state in which it reads the same values. */
+/** The cached result of an action instance. It is valid in every state in which the action reads the same values. */
 interface Memoized {
   readonly outcomes: readonly (ActionOutcome & { readonly text: string })[];
   /** Whether a bound blocked an outcome. */
@@ -39,12 +39,12 @@ const BUDGET_SPENT = -2;
 
 export class MemoizedSteps {
   readonly #stepper: Stepper;
-  /** The interned part values by number, and the numbers by canonical encoding. */
+  /** `#values` maps an interned number to its value. `#numbers` maps a value's canonical encoding to its number. */
   readonly #values: unknown[] = [];
   readonly #numbers = new Map<string, number>();
-  /** Indexed by the ordinal of the action instance. */
+  /** The cache of each action instance, indexed by the instance's ordinal. */
   readonly #trees: readonly ReadTree<Memoized>[];
-  /** Maps the parts of a link and its receiver to the link without its ignored messages, and to those messages. */
+  /** Caches the effect of `m.ignore`, by the values of a link and its receiver: the new link and dropped messages. */
   readonly #withoutIgnored = new Map<
     string,
     { readonly number: number; readonly ignored: readonly TraceMessage[] }
@@ -163,7 +163,7 @@ export class MemoizedSteps {
     return all;
   }
 
-  /** Applies an operation to a part. Returns the number of the new part, NOT_POSSIBLE or BUDGET_SPENT. */
+  /** Applies an operation to the value `number`. Returns the new value's number, NOT_POSSIBLE or BUDGET_SPENT. */
   #applyOne(operation: Operation, number: number): number {
     let known = this.#applied.get(operation);
     if (known === undefined) {
@@ -187,7 +187,7 @@ export class MemoizedSteps {
     if (number === undefined) {
       number = this.#values.length;
       this.#numbers.set(key, number);
-      // Store the decoded value, so that the spec sees only the content and not which code built the value first.
+      // Store a decoded copy, so that the spec cannot observe how the first equal value happened to be built.
       this.#values.push(this.#stepper.codec.decode(encoded));
     }
     return number;

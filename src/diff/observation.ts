@@ -1,6 +1,6 @@
 /**
- * Labels the steps of a model for a comparison. The label of a step joins everything that is observed of it; a step
- * with an empty label is hidden. Equal values get equal labels, whatever the order of a record's fields.
+ * Labels the steps of a model for a comparison. A step's label is the text of everything that `--observe` selects in
+ * it. A step with an empty label is hidden. The order of a record's fields does not affect the label.
  */
 import { toItf } from "../engine/itf.ts";
 import { format, partPath, recordFields } from "../report/itf.ts";
@@ -130,7 +130,7 @@ class ObservedVariable {
     const changed: string[] = [];
     this.#names.forEach((name, at) => {
       const slot = this.#variable.firstSlot + at;
-      // An unchanged part is the same object.
+      // Fast path: a value that the step did not touch is still the same object.
       if (before[slot] === after[slot]) return;
       const text = this.#textAt(after, at);
       if (text !== this.#textAt(before, at)) changed.push(`${name} = ${text}`);

@@ -3,7 +3,7 @@
  * engine's own trees are in engine/evaluation/decision-tree.ts.)
  *
  * There is no flat cache key, because the next slot that a function reads depends on the values that it has read so
- * far. A node names the next read, its edges are the ids of the values found there, and a leaf holds the result. This
+ * far. A node names the slot to read next, and has one edge for each value id seen there. A leaf holds the result. This
  * is sound because the function depends only on its reads (engine/evaluation/observe.ts).
  */
 import { NotDeterministicError } from "../engine/evaluation/decision-tree.ts";
@@ -16,7 +16,7 @@ export interface TreeNode<Leaf> {
   readonly many: Map<number, TreeNode<Leaf> | TreeLeaf<Leaf>>;
 }
 
-/** The size limit of a node's array of children. An array look-up costs only a few nanoseconds. */
+/** Value ids below this limit are stored in a node's array, where a look-up costs only a few nanoseconds. */
 export const FEW = 8192;
 
 export interface TreeLeaf<Leaf> {
@@ -40,7 +40,7 @@ export class ReadTree<Leaf> {
       this.root = node;
     } else node = this.root as TreeNode<Leaf>;
     for (let n = 0; ; n++) {
-      // After equal earlier reads, a deterministic function reads the same position next.
+      // Given the same values so far, a deterministic function must read the same position next.
       if (node.at !== reads[n]) throw new NotDeterministicError();
       const id = idAt(node.at);
       if (n === reads.length - 1) {

@@ -1,4 +1,4 @@
-/** Judges the search of each mutant: whether the spec notices the mutant, and which survivors are redundant. */
+/** Judges each mutant by its search: whether the spec's properties catch it, and which survivors are redundant. */
 
 import { changedLines, leavesOut } from "./edit.ts";
 import type { TriedChange } from "./mutation-report.ts";
@@ -64,14 +64,14 @@ export function changesOf(tried: readonly Tried[]): TriedChange[] {
       outcome,
       noticedBy,
       states: outcome === "noticed" ? null : (searched?.states ?? null),
-      // If the subsuming survivor is itself subsumed, point to the head of that chain.
+      // `like` names the earlier survivor that makes this one redundant. If that is redundant too, use its `like`.
       like: other === -1 ? null : (changes[other].like ?? other),
     });
   }
   return changes;
 }
 
-/** Whether `one` is an earlier survivor that removes the text of `other`, or that has the same states and steps. */
+/** Whether `one` makes `other` redundant: it survived earlier, and removes `other`'s code or has the same graph. */
 function subsumes(one: Tried, other: Tried): boolean {
   if (one.outcome !== "survived" || one.at >= other.at) return false;
   const { source, mutant } = one.placed;

@@ -1,8 +1,8 @@
 /**
- * Finds the mutants of a source file. Each mutant replaces one expression. The operators are the usual ones of mutation
- * testing, limited to those that say something about a protocol: each drops or alters a condition, a bound, an update
- * or a constant. A subexpression is not mutated if a mutant of the whole expression reveals as much. For example, `===`
- * never becomes `!==`, because the condition is already tried as always true and always false.
+ * Finds the mutants of a source file. Each mutant replaces one expression. The mutation operators are the usual ones,
+ * limited to those that matter for a protocol: each drops or alters a condition, a bound, an update or a constant. A
+ * subexpression is not mutated if a mutant of the whole expression would reveal the same gap. For example, `===` never
+ * becomes `!==`, because the whole condition is already replaced by `true` and by `false`.
  */
 
 import { parse } from "../check/load/typescript-syntax.ts";
@@ -40,7 +40,7 @@ export function mutantsIn(source: string): Mutant[] {
   return finder.found.sort((a, b) => a.start - b.start || b.end - a.end);
 }
 
-/** Methods that return the type of their receiver, so a call can be removed. Excludes those of bounds and histories. */
+/** Methods whose calls can be removed, as they return their receiver's type. Bounds and histories are not mutated. */
 const UPDATES: ReadonlySet<string> = new Set(
   [
     "set setIn update updateIn merge mergeIn delete deleteIn remove add push union subtract intersect insert concat",
@@ -48,7 +48,7 @@ const UPDATES: ReadonlySet<string> = new Set(
   ].flatMap((names) => names.split(" ")),
 );
 
-/** Matches `next = next.record(...);`, which only feeds properties and does not affect the protocol. */
+/** Matches `next = next.record(...);`. Such a statement only writes history for properties, so it is not mutated. */
 const RECORDS = /^\w+ = \w+\.record\([^;]*;$/;
 
 const BOUNDARIES: Readonly<Record<string, string>> = { "<": "<=", "<=": "<", ">": ">=", ">=": ">" };
@@ -67,7 +67,7 @@ class Finder {
     this.#source = source;
   }
 
-  /** `isCovered`: whether mutants of the enclosing expression already try every value that `node` can have. */
+  /** Finds the mutants in `node`. `isCovered` means that mutants of the parent already try each value of `node`. */
   visit(node: Node, isCovered = false): void {
     switch (node.type) {
       case "IfStatement": {
@@ -155,7 +155,7 @@ class Finder {
 
   #add(operator: Operator, { start, end }: Node, text: string, shown?: Edit): void {
     const isStatement = start === this.#statement?.start;
-    // Skip a proper prefix of a statement, which would then begin with a parenthesis (see switched-source.ts).
+    // Skip an expression that is only the start of a statement: its switch would put a parenthesis first on the line.
     if (isStatement && end !== this.#statement!.end) return;
     this.found.push({ operator, start, end, text, isStatement, ...(shown === undefined ? {} : { shown }) });
   }
@@ -169,7 +169,7 @@ class Finder {
     if (node.operator !== "??") {
       if (!isCovered && operands.every(isBoolean)) this.#condition(node);
       for (const [at, operand] of operands.entries()) {
-        // `isLeader && s.set(...)` must still return a state, so never remove such a last operand.
+        // Keep a last operand that is not boolean: in `isLeader && s.set(...)`, it is the state that is returned.
         if (!isCovered && at > 0 && at === operands.length - 1 && !isBoolean(operand)) continue;
         const ends = operands.map((one) => this.#withParentheses(one));
         const from = at === 0 ? node.start : ends[at - 1].end;
@@ -245,7 +245,7 @@ class Finder {
     }
   }
 
-  /** Visits only `c` and `e` in `a?.b(c).d(e)`. The chain itself must stay whole, because `?.` short-circuits it. */
+  /** In an optional chain `a?.b(c).d(e)`, mutates only the arguments. Wrapping a link would break the short circuit. */
   #optional(node: Node): void {
     if (node.type === "CallExpression") {
       this.#optional(node.callee);

@@ -2,7 +2,7 @@
  * Mutation testing: changes the rules of a spec one at a time, and finds the mutants that no property notices.
  *
  * All mutants are compiled into one module, which each thread loads once. With no mutant active, that module must
- * reproduce the counts of the original spec. Only code that the rules execute with the given parameters is mutated.
+ * reproduce the counts of the original spec. Only code that the protocol runs with these parameters is mutated.
  */
 
 import { InternalError } from "../check/errors.ts";
@@ -99,7 +99,7 @@ async function unchanged(thread: Searcher, { file, states }: FinishedRun["report
   return searched;
 }
 
-/** Searches with a mutant as a normal check would. The audit is slow, so it runs only if nothing else fails. */
+/** Searches with a mutant. If that finds nothing, searches again with the audit, which is too slow to run first. */
 async function searchWith(
   mutant: number,
   thread: Searcher,

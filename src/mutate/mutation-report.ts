@@ -14,12 +14,12 @@ export interface TriedChange {
   readonly before: readonly string[];
   readonly after: readonly string[];
   readonly outcome: ChangeOutcome;
-  /** The property, `deadlock`, or the text of the error or warning that noticed the mutant; otherwise null. */
+  /** What caught the mutant: a property's name, `deadlock`, or the text of an error or warning. Null if nothing did. */
   readonly noticedBy: string | null;
   readonly states: Counts | null;
   /**
-   * For a survivor, the index of an earlier survivor that makes it redundant; otherwise null. The earlier mutant
-   * removes a larger piece of text that contains this mutant, or has the same states and steps.
+   * For a survivor, the index of an earlier survivor that makes it redundant; otherwise null. The earlier mutant either
+   * removes the code that this mutant changes, or yields the same states and steps.
    */
   readonly like: number | null;
 }

@@ -7,7 +7,6 @@ import { type Mutant, mutantsIn } from "./mutants.ts";
 import type { MutationReport } from "./mutation-report.ts";
 import { switchedSource } from "./switched-source.ts";
 
-/** A mutant with the file and the source that it applies to. */
 export interface Placed {
   readonly file: string;
   readonly source: string;

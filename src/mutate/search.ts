@@ -1,7 +1,7 @@
 /**
  * Searches a spec with one mutant at a time. This module keeps global state, so it needs a thread of its own. The
- * thread loads the spec once, with all mutants compiled in. A mutant affects only the rules of the protocol: a property
- * that calls the same helper runs the original code.
+ * thread loads the spec once, with all mutants compiled in. A mutant is active only in the protocol's rules (see
+ * RULES), so a property that calls a mutated helper still runs the original code.
  */
 
 import { type BundleFile, openBundle } from "../check/load/bundle.ts";
@@ -48,10 +48,10 @@ export interface Searched {
   readonly isComplete: boolean;
 }
 
-/** Bit flags: whether a rule of the protocol, or another function of the spec, has reached the code of a mutant. */
+/** Bit flags for what has executed a mutant's code: a rule of the protocol (see RULES), or another spec function. */
 export const EXECUTED = { byRules: 1, elsewhere: 2 } as const;
 
-/** The most memory that a search gets. It is wiped and reused for the next search. */
+/** The maximum memory for a search. The same memory is wiped and reused for each mutant. */
 const MEMORY_BYTES = 2 ** 30;
 
 let spec: LoadedFile;
@@ -68,7 +68,7 @@ const RULES: ReadonlySet<FunctionKind | undefined> = new Set(["action", "change"
 /** The stack of spec functions that are being evaluated, outermost first. */
 const running: FunctionKind[] = [];
 
-/** Loads the spec. The starting thread stops a search by writing to `controlWords`. */
+/** Loads the spec. The parent thread can stop a search by writing to `controlWords`. */
 export async function load(given: MutantSpec, controlWords: SharedArrayBuffer): Promise<void> {
   setup = given;
   control = new Int32Array(controlWords);
@@ -88,7 +88,7 @@ export async function load(given: MutantSpec, controlWords: SharedArrayBuffer): 
       const kind = running.at(-1);
       const isRule = RULES.has(kind);
       ran[mutant] |= isRule ? EXECUTED.byRules : EXECUTED.elsewhere;
-      // A receiver's rules determine the messages that it ignores, so `ignore` must run the mutant too.
+      // Activate the mutant in `m.ignore` functions too, because they must agree with the mutated actions.
       return mutant === current && (isRule || kind === "ignore");
     },
   });

@@ -25,7 +25,7 @@ export function switchedSource(source: string, mutants: readonly Mutant[], first
     let choices = "";
     for (let mutant = mutants[next]; mutant?.start === start && mutant.end === end; mutant = mutants[next])
       choices += `${SWITCH}(${first + next++}) ? (${mutant.text}) : `;
-    // Without `void`, a statement that begins with a parenthesis would continue a previous line that has no semicolon.
+    // Start a statement with `void`: a leading parenthesis would continue a previous line that has no semicolon.
     return `${isStatement ? "void " : ""}(${choices}(${written(start, end)}))`;
   };
 

@@ -2,8 +2,8 @@
  * Diffs two states down to the smallest differing values in maps, lists, records and sets, such as `server[n1].log[2]`.
  * List positions are numbered as in the spec.
  *
- * If a list loses its first item, every position changes. So text reports list the removed and added items instead.
- * JSON reports list the changes by position (`changesByPosition`), because recorded traces are compared in that form.
+ * Compared by position, a list that loses its first item changes everywhere. So text reports show the removed and added
+ * items. JSON reports still go by position (`changesByPosition`), as recorded traces are compared that way.
  */
 import type { Itf, ItfState, TraceMessage, TraceStep } from "../walk/trace.ts";
 import {
@@ -28,12 +28,12 @@ export interface ValueChange {
   readonly after: Itf | undefined;
 }
 
-/** A changed set; or a changed list, if items were inserted or removed before its end. */
+/** The members that a set gained and lost. Also used for a list if items were added or removed before its end. */
 export interface SetChange {
   readonly path: string;
   readonly added: readonly Itf[];
   readonly removed: readonly Itf[];
-  /** For a list: the positions of added items after the step, and of removed items before it. */
+  /** For a list: the indexes of the added items in the new list, and of the removed items in the old list. */
   readonly positions?: { readonly added: readonly number[]; readonly removed: readonly number[] };
 }
 
@@ -57,8 +57,8 @@ export interface ItemAt {
 }
 
 /**
- * For JSON reports, by path: the added and removed items of each list in which other items moved as a result. Removed
- * items have their position before the step, and added items their position after it.
+ * For JSON reports: the items added to and removed from each list, by the list's path. A list is included only if the
+ * change shifted other items. A removed item has its index in the old list, an added item its index in the new list.
  */
 export type ListChanges = Readonly<
   Record<string, { readonly added: readonly ItemAt[]; readonly removed: readonly ItemAt[] }>
@@ -108,7 +108,7 @@ function allChanges(
   return changes;
 }
 
-/** Returns a step's changes, except the network changes that its listed messages already explain. */
+/** Returns a step's changes. Omits network changes that follow from the messages that the step sent or received. */
 export function changesBesideMessages(
   before: ItfState,
   after: ItfState,
@@ -228,7 +228,7 @@ function compare(
 
 type Entries = readonly (readonly [Itf, Itf])[];
 
-/** Returns the entries of a map, or null. In TLA+ the empty sequence counts as a map if `other` is a map. */
+/** Returns the entries of a map, or null. In TLA+, `<<>>` is also the empty map, so it counts if `other` is a map. */
 function entriesBeside(value: Itf, other: Itf): Entries | null {
   const isEmpty = notation() !== undefined && listItems(value)?.length === 0 && mapEntries(other) !== null;
   return isEmpty ? [] : mapEntries(value);
@@ -251,8 +251,8 @@ function compareMaps(
 }
 
 /**
- * Compares lists by position, between their common prefix and suffix. If a list behaved like a queue, reports only the
- * items that left the front and joined the end.
+ * Compares two lists by position, ignoring their common prefix and suffix. If the list changed like a queue, reports
+ * only the items that left at the front and those that were added at the end.
  */
 function comparePositions(
   path: string,
@@ -280,7 +280,7 @@ function comparePositions(
     );
 }
 
-/** Compares lists as removed, added and replaced items. Compares by position if no item moved or that is shorter. */
+/** Lists removed, added and replaced items. Falls back to `comparePositions` if no item shifted, or it is shorter. */
 function compareItems(path: string, before: readonly Itf[], after: readonly Itf[], changes: Change[]): void {
   const removed: number[] = [];
   const added: number[] = [];
@@ -309,8 +309,8 @@ function compareItems(path: string, before: readonly Itf[], after: readonly Itf[
 }
 
 /**
- * Returns how many items left the front of a queue that kept at least one item; else 0. Also returns 0 if a removed and
- * an added item would share a position, so that no position is listed twice.
+ * If the list changed like a queue and kept at least one item, returns how many items left at the front; else 0. Also
+ * returns 0 if a removed and an added item would have the same index, because a report lists each index only once.
  */
 function itemsTaken(before: readonly Itf[], after: readonly Itf[]): number {
   for (let taken = 1; taken < before.length; taken++) {

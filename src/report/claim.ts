@@ -1,6 +1,6 @@
 import type { ViolationKind } from "../walk/trace.ts";
 
-/** Returns the claim that a violation's scenario makes, such as `violated:ElectionSafety`; null if there is none. */
+/** Returns the `expect` of a scenario that replays a violation, such as `violated:ElectionSafety`; null if none. */
 export function claimOf(kind: string, property: string): string | null {
   const claims: Readonly<Record<ViolationKind, string | null>> = {
     invariant: `violated:${property}`,

@@ -58,7 +58,7 @@ export function same(a: Itf, b: Itf): boolean {
   );
 }
 
-// If the table of `commonItems` would have more cells, only the common prefix and suffix are aligned.
+// The size limit of the table in `commonItems`. For longer lists, it matches only the common prefix and suffix.
 const PAIRS_MAX = 10_000;
 
 /** Returns the lengths of the common prefix and suffix of two lists. The two do not overlap. */
@@ -119,7 +119,7 @@ export function format(value: Itf): string {
   const list = listItems(value);
   if (list !== null) return `[${list.map(format).join(", ")}]`;
   const scalar = scalarText(value as ItfFields);
-  // Keep the suffix, because 5n and 5 are different values in JavaScript.
+  // Print a bigint with its `n` suffix, because 5n and 5 are different values in JavaScript.
   if (scalar !== null) return Object.hasOwn(value, "#bigint") ? `${scalar}n` : scalar;
   const fields = Object.entries(value).map(([field, member]) => `${format(field)}: ${format(member as Itf)}`);
   return `{${fields.join(", ")}}`;
@@ -167,7 +167,7 @@ export function formatMessage(message: Itf, from: string | null, to: string): st
     .join(" ");
 }
 
-/** Returns the path of one owner's part of a variable, as in a property's reads: `server[n1]`, `channel[n1->n2]`. */
+/** Returns the path of a variable's value for one node or pair of nodes: `server[n1]`, `channel[n1->n2]`. */
 export function partPath(variable: string, owner: Itf): string {
   return `${variable}[${ownerText(owner)}]`;
 }

@@ -35,20 +35,20 @@ export function afterLast(ending: Ending, last: number): string {
 /** The reason why a behaviour that stops is fair. */
 export const NOTHING_MUST_HAPPEN = "nothing that must happen can happen";
 
-/** An action with a fairness condition, and why the loop satisfies that condition. */
+/** An action with a fairness condition (`who`), and why the loop satisfies that condition. */
 export interface FairRow {
   readonly who: string;
   readonly why: string;
 }
 
-/** With more fair action instances than this, the instances of one action share a row. */
+/** If there are more fair action instances than this, the instances of each action share a row. */
 const ROWS_MAX = 8;
 /** Up to this many step numbers are listed; more are given as a range. */
 const STEPS_MAX = 4;
 
 /**
- * Returns a row for each fair action instance. Those that are enabled but never taken come first, because they explain
- * the lack of progress. Instances of one action that are never enabled share a row.
+ * Returns a row for each fair action instance. Instances that are sometimes enabled but never taken come first, because
+ * they explain the lack of progress. The instances of an action that are never enabled share a row.
  */
 export function fairRows({ fair }: Ending): FairRow[] {
   const enabled = fair.filter(({ isNeverPossible }) => isNeverPossible !== true);
@@ -117,7 +117,7 @@ function stays(named: string, kind: PropertyResult["kind"], ending: Ending, last
   }
 }
 
-/** Names the actions that are sometimes enabled but never taken, so the user can decide on strong fairness. */
+/** Names the actions that are sometimes enabled but never taken. Strong fairness for them would rule out the loop. */
 function passedOver({ fair }: Ending): string {
   const never = fair.filter((one) => !isTaken(one) && one.isNeverPossible !== true);
   const [first, ...others] = never;

@@ -49,7 +49,7 @@ export function plural(count: number, noun: string): string {
   return `${grouped(count)} ${noun}${count === 1 ? "" : "s"}`;
 }
 
-/** A non-breaking space, used after `field:` and at the arrows of changes and maps. */
+/** A non-breaking space. It keeps `field:`, `->` and `=>` on the same line as the value that follows. */
 const GLUE = "\u00a0";
 
 /** Wraps `text` after the prefix `start`, with a hanging indent of the prefix's length. */
@@ -85,7 +85,7 @@ export function hangProse(start: string, text: string, width: number): string[] 
   return [...hang(start, first, width), ...rest.flatMap((line) => hang(indent, line, width))];
 }
 
-/** Lays out a table. Each column is as wide as its widest entry of at most `limit` characters; the last wraps. */
+/** Lays out a table. A column is as wide as its widest entry, ignoring entries over `limit`. The last column wraps. */
 export function columns(
   given: readonly (readonly string[])[],
   indent: string,

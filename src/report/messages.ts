@@ -26,7 +26,7 @@ export interface MessageCopy {
   readonly discarded: boolean;
   /** The id of the original, if this copy is a duplicate or a redelivery. */
   readonly duplicateOf: number | null;
-  /** On a network that holds each message once: the id of the equal message that was already in flight. */
+  /** If the network holds a set of messages and an equal one was already in flight: that copy's id. Else null. */
   readonly mergedInto: number | null;
 }
 
@@ -68,7 +68,7 @@ interface Part {
   readonly owner: string;
   readonly from: string | null;
   readonly to: string;
-  /** The messages, with repetitions, and in order if `ordered`; null if the state does not contain the network. */
+  /** The messages in flight, with duplicates, in queue order if `ordered`. Null if the state lacks the network. */
   readonly content: readonly Itf[] | null;
   readonly ordered: boolean;
 }
@@ -77,7 +77,7 @@ type Mutable<T> = { -readonly [Field in keyof T]: T[Field] };
 
 class Copies {
   readonly all: Mutable<MessageCopy>[] = [];
-  /** The copies in flight, by network and owner: in queue order for a channel, else oldest first. */
+  /** The copies in flight, by mailbox or channel. A channel's are in queue order, and a mailbox's oldest first. */
   readonly #flying = new Map<string, Mutable<MessageCopy>[]>();
 
   begin(network: string, step: TraceStep): void {
@@ -246,7 +246,7 @@ class Copies {
   }
 }
 
-/** Returns how many copies left a mailbox, given its counts and the step's own (null for a network fault). */
+/** Returns how many copies of a message left a mailbox in a step. `counts` is null if the step is a network fault. */
 function goneOf(
   before: number,
   after: number,
@@ -262,7 +262,7 @@ function networksOf(step: TraceStep, run: MessageRun): string[] {
   return [...new Set([...run.networks, ...[...step.sent, ...step.received].map(({ network }) => network)])];
 }
 
-/** Returns the mailboxes and channels of a network. If the state lacks it, infers them from the step's messages. */
+/** Returns a network's mailboxes or channels. If the network is not in the state, infers them from the messages. */
 function partsOf(network: string, { state, sent, received }: TraceStep): Part[] {
   const value: Itf | undefined = state[network];
   const owned = value === undefined ? null : mapEntries(value);
@@ -284,7 +284,7 @@ function partsOf(network: string, { state, sent, received }: TraceStep): Part[] 
   }));
 }
 
-/** Lists the messages in flight. A channel is a list; a mailbox maps messages to counts (0: only sent earlier). */
+/** Lists the messages in flight. A channel is a list. A mailbox maps messages to counts; 0 means sent but gone. */
 function copiesIn(content: Itf): Itf[] {
   const counted = mapEntries(content);
   if (counted === null) return [...(listItems(content) ?? [])];

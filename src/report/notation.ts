@@ -1,4 +1,4 @@
-/** Selects TypeScript or TLA+ notation for values. It is thread-wide, as nearly all report functions print values. */
+/** Selects TypeScript or TLA+ notation for printing values. The setting is global, since most report code needs it. */
 
 /** TLA+ notation. A string that names a model value is printed without quotes. */
 export interface Notation {
@@ -7,7 +7,7 @@ export interface Notation {
 
 let current: Notation | undefined;
 
-/** Returns undefined for the notation of TypeScript specs. */
+/** Returns the current TLA+ notation; undefined if values are printed in TypeScript notation. */
 export function notation(): Notation | undefined {
   return current;
 }
@@ -17,7 +17,7 @@ export function useNotation(next: Notation | undefined): void {
   current = next;
 }
 
-/** Calls `print` in a run's notation. Null selects TypeScript notation, which paths in JSON reports always use. */
+/** Calls `print` with the notation of `run`. Null selects TypeScript notation, which paths in JSON reports use. */
 export function inNotation<T>(
   run: { readonly declared?: { readonly notation?: Notation } } | null,
   print: () => T,

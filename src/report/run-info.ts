@@ -49,13 +49,13 @@ export interface FaultScope {
   readonly keeps?: readonly string[];
   /** The actions that are disabled while a node is down. */
   readonly stops?: readonly string[];
-  /** The state of a node whose actions are disabled, if it is not down after a crash. */
+  /** Set if the fault disables a node's actions for a reason other than a crash. */
   readonly status?: "paused" | "damaged";
   /** The variables and fields that may revert to an older value. */
   readonly corrupts?: readonly string[];
   /** Set for a restart in a model with clocks: the restart takes no time. */
   readonly instant?: true;
-  /** Set if the model's clocks wait for busy nodes, and also do so while this fault lasts. */
+  /** Set if the model's clocks do not advance while a node is busy, even during this fault. */
   readonly waitsForBusy?: true;
   /** The largest jump of a clock, in ticks. */
   readonly jump?: number;
@@ -70,7 +70,6 @@ export interface TlaFiles {
 }
 
 export interface RunInfo {
-  /** dscheck's version. */
   readonly version: string;
   readonly spec: string;
   /** The spec's path, formatted for display. */
@@ -83,7 +82,7 @@ export interface RunInfo {
     readonly message: string;
     readonly location: Place | null;
   }[];
-  /** TLA+ only: descriptions of the operators that yield only some of their possible values; absent if none. */
+  /** TLA+ only: describes each operator for which only some possible results were explored; absent if none. */
   readonly uncovered?: readonly string[];
   /** The name of the VIEW, if one was applied. */
   readonly view?: string;
@@ -116,7 +115,7 @@ export interface RunInfo {
   } | null;
   /** The properties that each reduction depends on (`m.restsOn`); absent if the spec has no reductions. */
   readonly reductions?: readonly { readonly name: string; readonly restsOn: readonly string[] }[];
-  /** The claims of `m.assume`; left out if there are none. */
+  /** The assumptions declared with `m.assume`; absent if there are none. */
   readonly assumed?: readonly string[];
   readonly trustsSymmetry?: true;
   /** The steps that lead to the search's first state; absent if it began at the initial states. */
@@ -138,12 +137,11 @@ export function dependencyText(reductions: readonly string[]): string {
   return `the ${reductions.length === 1 ? "reduction" : "reductions"} ${listed(reductions)} ${reductions.length === 1 ? "rests" : "rest"} on it`;
 }
 
-/** Formats the claims of `m.assume` as one sentence. */
 export function assumedInWords(claims: readonly string[]): string {
   return `ASSUMED, not checked: ${claims.join("; ")}.`;
 }
 
-/** If a reduction depends on a violated property, so that no "holds" is certain, says so. Else returns null. */
+/** Returns a message if a reduction depends on a violated property, which makes every "holds" unreliable; else null. */
 export function unsoundReduction(
   { reductions = [] }: Pick<RunInfo, "reductions">,
   { properties }: Pick<SearchResult, "properties">,
@@ -176,7 +174,7 @@ export function isComplete(result: SearchResult): boolean {
 /** Whether the search explored every state within the bounds, with or without violations. */
 export function sawAll(result: SearchResult): boolean {
   const { stopped, failure, states, properties, violations } = result;
-  // A stop by "bounds" means that a temporal property is undecided, which is known only after a full search.
+  // "bounds" does not cut a search short. It is set after a full search, if bounds leave a temporal property open.
   const isUndecidable = stopped?.by === "bounds";
   return (
     isComplete(result) ||

@@ -9,7 +9,7 @@ export interface SourceRoot {
   readonly directory: string;
 }
 
-/** Returns a path relative to the repository's root. Without a root, or outside it, only normalizes the slashes. */
+/** Makes a path relative to the repository's root. If that is impossible, only converts it to forward slashes. */
 export function repositoryPath(file: string, source: SourceRoot | undefined): string {
   const path = slashed(file);
   if (source === undefined) return path;

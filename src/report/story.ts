@@ -36,7 +36,7 @@ export function storyOf(
   ]).filter((text) => text !== "");
 }
 
-/** Returns a suffix such as `, a fault (restart)`, which names the budget spent; "" if the step is no fault. */
+/** Returns a suffix such as `, a fault (restart)`, which names the budget spent; "" if the step is not a fault. */
 function faultText({ trace }: Violation, step: number, budgets: readonly string[]): string {
   if (!trace[step].fault) return "";
   const [before, after] = [trace[step - 1].state, trace[step].state];
@@ -76,7 +76,7 @@ function faultCauses({ trace }: Violation, causes: readonly Cause[]): Cause[] {
     .slice(0, FAULTS_MAX);
 }
 
-/** Orders causes by the length of their values, because a field is more specific than its record. */
+/** Sorts causes with shorter values first, so that a changed field is preferred to the record that contains it. */
 function byDetail(a: Cause, b: Cause): number {
   return format(a.after).length - format(b.after).length || (a.what < b.what ? -1 : 1);
 }
@@ -101,7 +101,7 @@ function faults(
   });
 }
 
-/** Describes a change, down to the changed part if there is only one: `server[n1].log[1] became {term: 2}`. */
+/** Describes a change, by the innermost value if only one changed: `server[n1].log[1] became {term: 2}`. */
 function changeOf({ what, before, after }: Cause): string {
   const changes = changesOf({ [what]: before }, { [what]: after });
   const [change] = changes;

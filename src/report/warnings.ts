@@ -22,7 +22,7 @@ export function warningsOf({ declared, remarks = [] }: RunInfo, result: SearchRe
     .map(({ name, message, location }): Warning => ({ kind: "slip", name, message, location }));
   const all = result.symmetryOff === undefined ? remarks : [result.symmetryOff, ...remarks];
   specWarnings.push(...all.map((remark): Warning => ({ kind: "configuration", ...remark })));
-  // The other warnings claim that something never happens, which only a complete search can show.
+  // The remaining warnings say that something never happens, so they need a complete search.
   if (!sawAll(result)) return specWarnings;
   const placeOf = (name: string, of: Declared): Place | null =>
     of.find((one) => one.name === name)?.location ?? null;
@@ -88,8 +88,8 @@ function unjudgedRuns({ bounds, properties }: SearchResult, declared: Declared):
 type Declared = readonly { readonly name: string; readonly location: Place | null }[];
 
 /**
- * For `dscheck ci`: the names that may have a warning, by kind. A warning of a listed kind for any other name is an
- * error. Warnings of unlisted kinds stay warnings.
+ * For `dscheck ci`: maps a kind of warning to the actions or properties for which it is allowed. For any other name, a
+ * warning of that kind is an error. A kind that is not in the map stays a warning.
  */
 export type AllowedWarnings = Readonly<Partial<Record<WarningKind, readonly string[]>>>;
 

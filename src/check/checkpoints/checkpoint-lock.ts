@@ -101,7 +101,7 @@ function breakStaleLock(path: string, directory: string): void {
   const gone = isGone(holder);
   if (gone === false || (gone === null && silentMs <= SILENT_MS_MAX))
     throw new UserError(EXIT.option, `${directory} is in use by ${whoHolds(holder, gone === null, path)}`);
-  // Another process may have acquired the lock since we read it. In that case, put its lock file back.
+  // Another process may have taken the lock since it was read above. If so, restore that process's lock file.
   const removed = `${path}.${randomUUID()}`;
   try {
     renameSync(path, removed);
@@ -161,7 +161,7 @@ function placeHere(): string {
 function startOf(pid: number): string | null {
   try {
     const text = readFileSync(`/proc/${pid}/stat`, "utf8");
-    // The process name may contain spaces. It is followed by the state; field 22 of the line is the start time.
+    // The process name may contain spaces, so split only the text after it. Field 22 of the line is the start time.
     const fields = text.slice(text.lastIndexOf(")") + 2).split(" ");
     return /[ZX]/.test(fields[0]) ? null : fields[19];
   } catch {

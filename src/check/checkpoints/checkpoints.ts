@@ -24,12 +24,12 @@ export interface CheckpointAbout extends SearchedSpec {
   readonly isDisk: boolean;
 }
 
-/** Returns `about` as it is stored, with the spec's path relative to `directory` so that both can be moved together. */
+/** Returns `about` for storing. The spec's path becomes relative to `directory`, so the two can be moved together. */
 export function writtenIn(directory: string, about: CheckpointAbout): CheckpointAbout {
   return { ...about, path: relative(resolve(directory), about.path).replaceAll("\\", "/") };
 }
 
-/** Returns the search that a manifest describes. Format 1 stores an absolute path, and lacks some fields. */
+/** Returns the search that a manifest describes. A manifest of format 1 has an absolute path, and lacks some fields. */
 export function aboutIn(directory: string, { about, engine }: Manifest): CheckpointAbout {
   const stored = about as CheckpointAbout;
   const { settings = "", environment = [], readers = [] }: Partial<CheckpointAbout> = stored;
@@ -56,8 +56,8 @@ export function checkpointIn(directory: string): FoundCheckpoint {
 }
 
 /**
- * Prepares the directory for a new search. Throws a UserError if it holds another checkpoint, is not writable, or the
- * search could not be resumed later. `--disk` may start a search that cannot be resumed, as it needs the space.
+ * Prepares the directory for a new search. Throws a UserError if the directory holds a checkpoint or is not writable.
+ * Also throws if the search could not be resumed later, except with `--disk`, which needs the directory for its states.
  */
 export function expectNoCheckpoint(directory: string, now: CheckpointAbout): void {
   const reader = now.isDisk ? null : readerOf(now);

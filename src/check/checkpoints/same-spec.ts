@@ -1,7 +1,7 @@
 /**
- * Decides whether a stored result or checkpoint belongs to the same spec and options. It compares source files, because
- * the bundle depends on the build of dscheck. Within one build, equal bundles also suffice, so edits to comments do not
- * count as changes.
+ * Decides whether a stored result or checkpoint belongs to the same spec and options. The source files are compared,
+ * because two builds of dscheck may bundle one spec differently. If the build is the same, equal bundles are also
+ * accepted, so an edit to a comment does not count as a change.
  */
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, extname, join, relative } from "node:path";
@@ -26,11 +26,10 @@ import { packageVersion } from "../version.ts";
 
 /** The search that a stored result or checkpoint belongs to. */
 export interface SearchedSpec {
-  /** The version of dscheck. */
   readonly version: string;
   /** The hash of this build of dscheck. */
   readonly tool: string;
-  /** See src/formats.ts. */
+  /** The value of ENGINE (src/formats.ts) in the dscheck that ran the search. */
   readonly engine: number;
   /** The absolute path of the spec's file. */
   readonly path: string;
@@ -38,13 +37,13 @@ export interface SearchedSpec {
   readonly code: string;
   /** Source files, relative to the spec's directory, with their hashes. */
   readonly files: readonly (readonly [name: string, hash: string])[];
-  /** The hash of the bundle's other inputs: the targets of imports, and `tsconfig.json`. Empty if unknown. */
+  /** The hash of the `tsconfig.json` files, and of the paths that imports resolve to. Empty if unknown. */
   readonly settings: string;
   /** The environment variables that the spec may read, with hashes of their values. */
   readonly environment: readonly (readonly [name: string, hash: string])[];
   /** The environment variables and files that the search has read. */
   readonly variablesRead?: VariablesRead;
-  /** Source files that import Node.js modules for files or the network. No hash covers the data that they read. */
+  /** Source files that import a Node.js module for file or network access. No hash covers the data that they read. */
   readonly readers: readonly string[];
   /** The command-line arguments, after the file name, that reproduce the result. */
   readonly words: readonly string[];
@@ -85,7 +84,7 @@ function nameFrom(directory: string, file: string): string {
 
 const TEXTS = [".ts", ".mts", ".cts", ".js", ".mjs", ".cjs", ".json", ".tla", ".cfg", ".launch"];
 
-/** Reads a file for hashing. Normalizes line endings, which git may change, in code and JSON but not in data files. */
+/** Reads a file for hashing. In code and JSON files, it normalizes line endings, because git may change them. */
 function contentOf(file: string): string | Uint8Array {
   return TEXTS.includes(extname(file))
     ? readFileSync(file, "utf8").replaceAll("\r\n", "\n")
@@ -119,7 +118,7 @@ function compilerSettings({ inputs }: BundleFile): string[] {
   return [...found.values()].sort();
 }
 
-/** Returns why a stored search cannot be resumed, worded to follow "the checkpoint", and a remedy; null if it can. */
+/** Returns why a checkpoint cannot be resumed, and a remedy; null if it can. The reason continues "the checkpoint". */
 export function differenceFrom(
   about: SearchedSpec,
   now: SearchedSpec,
@@ -160,7 +159,7 @@ export function changedFile(about: SearchedSpec, now: SearchedSpec): string | nu
 
 export const IMPORT_DATA = 'import the data instead (import data from "./data.json")';
 
-/** Returns a phrase "that may read files ..." if the spec may have inputs that no hash covers; else null. */
+/** If the spec may read data that no hash covers, returns a phrase for a message that says so; else null. */
 export function readerOf({ path, readers }: Pick<SearchedSpec, "path" | "readers">): string | null {
   const [first] = readers;
   if (first === undefined) return null;

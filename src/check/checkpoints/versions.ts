@@ -1,7 +1,7 @@
 /**
- * Locates the checkpoint of each version of dscheck in the directory that the user names. The first version writes to
- * the directory itself. Every other version writes to a subdirectory named after it, and only reads the rest. So
- * `resume` with the same directory works in all versions.
+ * Several versions of dscheck can share a checkpoint directory. The first version to use the directory writes its files
+ * at the top level. Each other version writes only to a subdirectory of its own, but may read the other checkpoints. So
+ * the user can give the same directory to `resume` in every version.
  */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -11,7 +11,7 @@ import { packageVersion } from "../version.ts";
 
 const OF_A_VERSION = /^dscheck-.+-engine-\d+$/;
 
-/** A checkpoint of another version. */
+/** A checkpoint that another version of dscheck wrote. */
 export interface OtherSearch {
   readonly directory: string;
   readonly version: string;
@@ -21,7 +21,7 @@ export interface OtherSearch {
   readonly isLater: boolean;
 }
 
-/** Returns the checkpoints of other versions, with the best one to resume first. */
+/** Returns the checkpoints that other versions of dscheck wrote. The first in the list is the best one to resume. */
 export function otherSearches(directory: string): OtherSearch[] {
   return [directory, ...subdirectories(directory)]
     .flatMap((place) => otherSearchIn(place) ?? [])
@@ -57,7 +57,7 @@ function subdirectories(directory: string): string[] {
   }
 }
 
-/** Reads only the fields that all formats share. Returns null if the manifest is unreadable or is this version's. */
+/** Returns null if the manifest is unreadable or from this dscheck version. Reads only fields that all formats have. */
 function otherSearchIn(directory: string): OtherSearch | null {
   let fields: { format?: unknown; engine?: number; states?: number; about?: { version?: string } } | null;
   try {

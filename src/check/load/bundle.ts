@@ -15,7 +15,7 @@ import { filesOf, type Link, linksOf, readersOf } from "./metafile.ts";
 import { type Locator, locator } from "./source-map.ts";
 import { isTla, type TlaFiles } from "./tla-files.ts";
 
-/** All live bundles by directory; null while a bundle is being built. */
+/** The bundles that are not yet disposed, by directory. The value is null while the bundle is being built. */
 const bundles = new Map<string, Bundle | null>();
 
 /** The data that another thread needs to open a bundle. */
@@ -24,7 +24,7 @@ export interface BundleFile {
   readonly file: string;
   /** The absolute paths of the source files, sorted. */
   readonly inputs: readonly string[];
-  /** The spec's own files that import a Node.js module for files or the network, or a module by a computed name. */
+  /** Files outside node_modules that import a Node.js module for file or network access, or by a computed name. */
   readonly readers: readonly string[];
   /** The imports of the spec's own files (not of packages), resolved to absolute paths. */
   readonly links: readonly Link[];
@@ -32,11 +32,10 @@ export interface BundleFile {
 
 export interface Bundle extends BundleFile, Locator {
   readonly url: string;
-  /** Removes the module's file. */
   readonly dispose: () => void;
 }
 
-/** Returns the first location in a loaded spec on an error's stack, such as `specs/raft.ts:12`; null if none. */
+/** Returns the first spec location in an error's stack trace, such as `specs/raft.ts:12`; null if there is none. */
 export function placeInSpec(thrown: unknown): string | null {
   for (const bundle of bundles.values()) {
     const place = bundle?.locateError(thrown) ?? null;
@@ -45,7 +44,7 @@ export function placeInSpec(thrown: unknown): string | null {
   return null;
 }
 
-/** Bundles a spec in either language. */
+/** Bundles a TypeScript or TLA+ spec. */
 export async function bundleSpec(path: string, files: TlaFiles): Promise<Bundle> {
   if (isTla(path)) return (await import("./tla-bundle.ts")).bundleTla(path, files);
   const [option] = Object.keys(files);
@@ -53,7 +52,7 @@ export async function bundleSpec(path: string, files: TlaFiles): Promise<Bundle>
   throw new UserError(EXIT.option, `--${option} has no effect: ${displayPath(path)} is no spec in TLA+`);
 }
 
-/** Returns the files whose change may change the bundle of a spec in either language. */
+/** Returns the files that the bundle of a TypeScript or TLA+ spec depends on. */
 export async function bundledFiles(path: string, files: TlaFiles = {}): Promise<BundledFiles> {
   if (isTla(path)) return (await import("./tla-bundle.ts")).filesOfTla(path, files);
   return compiledFiles(path);
@@ -73,14 +72,14 @@ export async function bundle(
   };
   try {
     const file = join(directory, "spec.mjs");
-    // The parser loads while esbuild works.
+    // Load the linter and its parser while esbuild compiles.
     const [metafile, { lintBundle }] = await Promise.all([
       compile(path, file, texts),
       import("./lint-bundle.ts"),
     ]);
     const inputs = filesOf(metafile);
     const text = readFileSync(file, "utf8");
-    // esbuild writes U+FFFD for invalid UTF-8. Invalid bytes in comments are harmless, and never reach the bundle.
+    // esbuild replaces invalid UTF-8 by U+FFFD. It drops comments, so invalid bytes in a comment are not refused.
     if (text.includes("\ufffd")) refuseEncoding(inputs);
     const own = inputs.filter((input) => !/[\\/]node_modules[\\/]/.test(input));
     if (sep === "/" && path.includes("\\") && !own.every((input) => texts.has(input) || existsSync(input)))

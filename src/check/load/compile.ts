@@ -16,12 +16,12 @@ import { refuseEncoding } from "./encoding.ts";
 import { filesOf } from "./metafile.ts";
 import { importCandidates } from "./spec-path.ts";
 
-// The package root, from both src/check/load and dist/check/load. Threads always import the built package.
+// This relative path reaches the package root from src/ and from dist/. Threads always import the built files in dist/.
 const PACKAGE_URL = new URL("../../..", import.meta.url);
 const ENTRY_URL = new URL("dist/index.js", PACKAGE_URL).href;
 const WRAPPED_URL = new URL("dist/spec/immutable.js", PACKAGE_URL).href;
 export const RUNTIME_URL = new URL("dist/guard/runtime/index.js", PACKAGE_URL).href;
-// The copy that the engine uses; see src/pack.js.
+// The build of Immutable.js that the engine uses; see src/pack.js.
 const IMMUTABLE_URL = import.meta.resolve("immutable/dist/immutable.es.js");
 
 /** The URLs of dscheck and Immutable.js in a bundle. They depend on the machine, and do not affect results. */
@@ -32,7 +32,7 @@ const ENTRY = "entry";
 
 const BUILD_OPTIONS = {
   entryPoints: [ENTRY],
-  // Some systems write file names in capitals. esbuild knows the lower-case extensions.
+  // esbuild knows only lower-case extensions, but some systems write file names in capitals.
   loader: { ".TS": "ts", ".MTS": "ts", ".JS": "js", ".MJS": "js" },
   bundle: true,
   metafile: true,
@@ -45,7 +45,7 @@ const BUILD_OPTIONS = {
 /** Replacement contents for source files, by path. */
 export type Texts = ReadonlyMap<string, string>;
 
-/** Writes the module and its source map. */
+/** Compiles the spec at `path` to `outfile`, with a source map beside it. */
 export async function compile(path: string, outfile: string, texts: Texts): Promise<Metafile> {
   const { build } = esbuild();
   try {
@@ -76,7 +76,7 @@ export interface BundledFiles {
   readonly complete: boolean;
 }
 
-/** Returns the files in a spec's bundle, and all files that its relative imports may name, even missing ones. */
+/** Returns the files in a spec's bundle, plus every path that a relative import could resolve to, even if missing. */
 export async function compiledFiles(path: string): Promise<BundledFiles> {
   const { build } = esbuild();
   const found = new Set([path]);
@@ -99,7 +99,7 @@ export async function compiledFiles(path: string): Promise<BundledFiles> {
     for (const file of filesOf(metafile)) found.add(file);
     return { files: [...found], complete: true };
   } catch {
-    // The error is reported when the spec is bundled to run it.
+    // Ignore the compile error here. It is reported later, when the spec is bundled for a run.
     return { files: [...found], complete: false };
   }
 }
@@ -174,7 +174,7 @@ function otherTexts(texts: Texts): Plugin {
   };
 }
 
-/** Returns a module that re-exports a packed module. Parsing the export list at its end is faster than importing it. */
+/** Returns code that re-exports the module at `url`. Parsing that module's export list is faster than importing it. */
 function reExport(url: string, without: readonly string[]): string {
   const text = readFileSync(fileURLToPath(url), "utf8");
   const list = /\{([^}]*)\}/.exec(text.slice(text.lastIndexOf("\nexport {")))![1];
@@ -183,7 +183,7 @@ function reExport(url: string, without: readonly string[]): string {
   return `export { ${kept.join(", ")} } from ${JSON.stringify(url)};`;
 }
 
-/** Converts esbuild's column (UTF-8 bytes from 0) to the one that dscheck uses (UTF-16 units from 1). */
+/** Converts a column from esbuild's form (UTF-8 bytes, counted from 0) to dscheck's (UTF-16 units, counted from 1). */
 function columnOf({ lineText, column }: Location): number {
   return Buffer.from(lineText).subarray(0, column).toString().length + 1;
 }

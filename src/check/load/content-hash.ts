@@ -26,15 +26,15 @@ export function hashOf(content: string | Uint8Array): string {
 export async function codeHash({ file }: Pick<BundleFile, "file">): Promise<string> {
   const code = await withoutBlanks(readPrinted(file).text);
   const urls = OWN_URLS.map((url) => url.replace(/[.*+?^${}()|[\]\\]/g, "\\$&"));
-  // Every second piece is a URL. Replacing it by its index in a JSON array cannot collide with any other text.
+  // The pieces at odd positions are the URLs. Each is replaced by a number, which cannot collide with a piece of code.
   const pieces = code.split(new RegExp(`(${urls.join("|")})`));
   return hashOf(JSON.stringify(pieces.map((piece, at) => (at % 2 === 0 ? piece : OWN_URLS.indexOf(piece)))));
 }
 
 /**
- * Guesses the environment variables that a spec reads, and hashes their values: if the code mentions `process`, all
- * variables whose names occur in it. The guess only lets results for different values be cached side by side.
- * `variablesRead` decides whether a result is valid.
+ * Guesses which environment variables a spec reads, and hashes their values. If the code mentions `process`, the guess
+ * is every variable whose name occurs in the code. The guess only serves to cache results for different values side by
+ * side. Whether a cached result is valid is decided by `variablesRead`.
  */
 export function environmentHashes({ file }: Pick<BundleFile, "file">): [name: string, hash: string][] {
   const words = new Set(readPrinted(file).text.match(/[A-Za-z_]\w*/g));
@@ -62,7 +62,7 @@ export function changedVariable(read: VariablesRead): string | null {
 }
 
 function variableHash(name: string): string {
-  // dscheck sets GLIBC_TUNABLES for the process that searches.
+  // Ignore GLIBC_TUNABLES, because dscheck itself sets it for the child process that searches.
   const isIgnored = (one: string): boolean => one === LAST_COMMAND || one === "GLIBC_TUNABLES";
   if (name !== ALL_NAMES) return hashOf(JSON.stringify(isIgnored(name) ? null : (process.env[name] ?? null)));
   return hashOf(
@@ -74,7 +74,7 @@ function variableHash(name: string): string {
   );
 }
 
-/** Shells set `_` to the path of the command. In code, `_` is usually just an unused variable. */
+/** This variable is ignored: shells set it to the path of the command, and `_` in code is usually an unused name. */
 const LAST_COMMAND = "_";
 
 let tool: string | null = null;

@@ -2,7 +2,7 @@
  * The data files that a TLA+ spec reads and writes. Their names are computed, so they are known only at run time.
  *
  * To read a file, a thread copies it beside the bundle and appends an entry to a log. All threads use the first entry
- * for a name. So they see the same content, and no result or checkpoint depends on a file that is not in the log.
+ * for a name, so they see the same content. The log thus lists every file that a result or checkpoint depends on.
  *
  * Only the first worker of a check writes to disk. Other threads and other commands also evaluate assumptions and
  * constants, but their writes are visible only to themselves.
@@ -24,11 +24,11 @@ import { jsonMistake } from "../../report/json-mistake.ts";
 import type { Remark } from "../../spec/model/front-end.ts";
 import type { Content, DataFiles } from "../../tla/library/native.ts";
 
-/** A log entry. `name` is the file name, prefixed by `file=` (working directory) or `beside=` (spec's directory). */
+/** A log entry. `name` is `file=PATH` (relative to the working directory) or `beside=PATH` (relative to the spec). */
 type Read = { readonly name: string; readonly hash: string; readonly copy: string };
 type Entry = Read | { readonly warning: string };
 
-/** The name prefix of a written file's log entry. Its hash matches nothing, so the check's result is never cached. */
+/** Prefixes the log entry of a written file. The entry's hash never matches, so the result is never cached. */
 const WRITTEN = "written=";
 
 const FLAGS: Readonly<Record<string, number>> = {
@@ -70,7 +70,7 @@ export function pathOfRead(name: string, spec: string): string | null {
   return file === undefined ? null : resolve(base === "file" ? "." : dirname(spec), file);
 }
 
-/** Returns the paths of the files that were read but not written (`all`), and those that have since changed on disk. */
+/** Returns the files that the spec read but did not write (`all`), and those of them that changed since (`changed`). */
 export function dataFiles(
   read: readonly (readonly [string, string])[],
   spec: string,

@@ -19,8 +19,8 @@ interface Compiled {
 }
 
 /**
- * Overwrites `file` with the text as the rules have edited it, and throws a UserError if a rule finds a mistake.
- * Returns the source files that import a module by a computed name.
+ * Lints the bundle, and overwrites `file` with the rules' edits. Throws a UserError if a rule finds a mistake. Returns
+ * the source files that import a module by a computed name.
  */
 export function lintBundle(
   { file, text, metafile, sources }: Compiled,

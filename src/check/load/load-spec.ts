@@ -25,7 +25,7 @@ export interface LoadedFile {
   readonly bundle: Bundle;
   /** Checks parameter values and fills in the defaults. */
   resolve(given: Readonly<Record<string, ParameterValue>>): Record<string, ParameterValue>;
-  /** Declares the model for resolved parameter values. */
+  /** Builds the model from parameter values that `resolve` returned. */
   instantiate(values: Readonly<Record<string, ParameterValue>>): Model;
   /** Formats a location in the bundle as a source location, such as `specs/raft.ts:123`. */
   place(location: SourceLocation | null): string | null;
@@ -72,7 +72,7 @@ async function importSpec(file: string, bundled: Bundle): Promise<Spec> {
 
 let importing: string | null = null;
 
-/** Returns the file that is being imported, or null. It explains a thread that exits at a top-level await. */
+/** Returns the file being imported, or null. If a top-level await never settles, the error message names this file. */
 export function fileBeingImported(): string | null {
   return importing;
 }
@@ -108,7 +108,7 @@ function loadedFile(file: string, bundled: Bundle, spec: Spec): LoadedFile {
       try {
         return asSpecCall("an assumption over the parameters", () => spec.resolve(given));
       } catch (error) {
-        // ParameterError and AssumptionError have exit codes of their own and say what is wrong.
+        // Keep the exit code and the message of a ParameterError or an AssumptionError.
         if (error instanceof SpecError) throw new UserError(exitCodeOfError(error), error.message);
         throw failure(file, bundled, error, "threw while its assumptions were checked");
       }
@@ -142,7 +142,7 @@ function failure(file: string, bundled: Bundle, error: unknown, when: string): E
   return new UserError(EXIT.spec, `${where}: ${what}`, place);
 }
 
-/** Returns a pointer to the API reference if the spec called a method that does not exist; else "". */
+/** If the spec called a method that does not exist, returns a hint that names the API reference; else "". */
 function hintFor(error: unknown): string {
   return error instanceof TypeError && error.message.endsWith("is not a function")
     ? `; all that a spec can use is in ${documentPath("REFERENCE.md")}`

@@ -12,7 +12,7 @@ export interface Link {
   readonly to: string;
 }
 
-/** Virtual modules are named `namespace:path`. Files are named relative to the working directory. */
+/** In the metafile, a virtual module is named `namespace:path`, and a file is named by its relative path. */
 const isFile = (name: string): boolean => !/^[\w-]{2,}:/.test(name);
 
 const isOwn = (name: string): boolean => isFile(name) && !name.split("/").includes("node_modules");

@@ -19,7 +19,7 @@ export interface Locator {
   readonly rewrite: (text: string) => string;
 }
 
-/** Returns the Locator for a bundle file. The source map is read lazily. */
+/** Returns the Locator for a bundle file. The source map is read on first use. */
 export function locator(file: string): Locator {
   let map: SourceMap | null = null;
   let shifts: Shifts = {};

@@ -39,7 +39,7 @@ export function specPath(spec: string | URL): string {
   return path;
 }
 
-/** Returns the files that an import may name: the path itself, with an extension added, or with `.ts` for `.js`. */
+/** Returns the files that an import of `path` may resolve to. An import may omit the extension, or say .js for .ts. */
 export function importCandidates(path: string): string[] {
   const extension = extname(path);
   if (extension === ".js" || extension === ".mjs") return [path, path.replace(/js$/, "ts")];

@@ -10,7 +10,7 @@ import { neverLoaded, strayError } from "./stray-error.ts";
 const { module, scratch, calls } = workerData as SpecThreadData;
 const functions = import(module) as Promise<Readonly<Record<string, (...given: unknown[]) => unknown>>>;
 
-/** Whether a call waits for its answer. */
+/** Whether a call from the parent thread is waiting for its answer. */
 let isAsked = false;
 
 function send(answer: ThreadAnswer): void {
@@ -28,7 +28,7 @@ beginSpecThread(calls, 0);
 useTemporaryRoot(scratch);
 parentPort!.on("message", ({ name, given }: ThreadCall) => {
   isAsked = true;
-  // If the spec awaits a promise that never settles, the event loop now drains, and `beforeExit` reports the error.
+  // Unref the port, so that the event loop drains if the spec awaits forever. `beforeExit` then reports the error.
   parentPort!.unref();
   functions
     .then((all) => all[name](...given))

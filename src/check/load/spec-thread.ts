@@ -11,7 +11,6 @@ import { interrupted } from "../system/interrupt.ts";
 import { removeDirectory, temporaryDirectory } from "../system/temporary-directory.ts";
 
 export interface SpecThreadData {
-  /** URL of the module. */
   readonly module: string;
   /** The thread's directory for temporary files. The parent removes it, as the thread may be terminated at any time. */
   readonly scratch: string;
@@ -34,16 +33,16 @@ type Functions<Module> = {
     : never;
 };
 
-/** The interval for polling which spec function is running, and the time after which a function counts as stuck. */
+/** The running spec function is polled every POLL_MS, and counts as stuck after STUCK_MS. */
 const POLL_MS = 250;
 const STUCK_MS = 1000;
 
 /**
- * `Module` is the module's type, such as `typeof import("./describe.ts")`. Calls are answered in order. If the command
- * is interruptible, an interrupt rejects them.
+ * A thread that runs the functions of a module, in the order of the calls. `Module` is the module's type, such as
+ * `typeof import("./describe.ts")`. If the command is interruptible, an interrupt rejects the pending calls.
  */
 export class SpecThread<Module> {
-  /** Rejects when the thread fails, ends by itself, or is interrupted; also while no call is waiting. */
+  /** Rejects when the thread fails, exits by itself or is interrupted, even if no call is pending. */
   readonly failure: Promise<never>;
   #fail: (error: Error) => void = () => {};
   #hasFailed = false;
@@ -64,7 +63,7 @@ export class SpecThread<Module> {
       workerData,
       ...threadOptions(),
     });
-    // This also prevents an unhandled rejection: a caller that does not await `failure` already has its answer.
+    // This handler also prevents an unhandled rejection if the thread fails while no call awaits `failure`.
     this.failure.catch(() => {
       this.#hasFailed = true;
     });
@@ -81,7 +80,6 @@ export class SpecThread<Module> {
     interrupted.addEventListener("abort", this.interrupt);
   }
 
-  /** Whether the thread answers no more calls. */
   get hasFailed(): boolean {
     return this.#hasFailed;
   }

@@ -3,7 +3,7 @@ import { type Stats, statSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { EXIT, UserError } from "../errors.ts";
 
-/** Returns undefined if the path does not exist or leads through a file. Throws a UserError if it is inaccessible. */
+/** Like `statSync`, but returns undefined for a missing path. Throws a UserError if the path is inaccessible. */
 export function statOf(path: string): Stats | undefined {
   try {
     return statSync(path, { throwIfNoEntry: false });
@@ -16,7 +16,7 @@ export function statOf(path: string): Stats | undefined {
   }
 }
 
-/** Whether an input, `given` as a path or `file:` URL, is the same file as the output `path`. */
+/** Whether the output file `path` is the same file as the input `given`, which is a path or a `file:` URL. */
 export function isSameFile(given: string, path: string): boolean {
   const written = identityOf(path);
   return written !== null && written === identityOf(pathOf(given));
@@ -24,7 +24,7 @@ export function isSameFile(given: string, path: string): boolean {
 
 function identityOf(path: string): string | null {
   if (statOf(path) === undefined) return null;
-  // Windows has 64-bit file ids, so two different ids may round to the same double.
+  // Use bigints: Windows has 64-bit file ids, and two different ids may round to the same double.
   const { dev, ino } = statSync(path, { bigint: true });
   return `${dev} ${ino}`;
 }

@@ -32,7 +32,7 @@ export { specOfTla } from ${JSON.stringify(SPEC_URL)};
 export const files = ${JSON.stringify(sources.map(({ file, lines }) => ({ file, lines })))};
 export const data = new FilesOfBundle(${JSON.stringify(file)}, ${JSON.stringify(path)});\n`,
   );
-  // Use Base64, because any word in a bundle is treated as the name of an environment variable that it may read.
+  // Encode as Base64, or `environmentHashes` would take every word of the spec for an environment variable's name.
   const texts = sources.map(({ text }) => Buffer.from(text).toString("base64"));
   const lines = [
     'import { data, files, specOfTla } from "./places.mjs";',

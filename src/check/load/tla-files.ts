@@ -24,7 +24,7 @@ export function mapFiles({ config, library }: TlaFiles, change: (path: string) =
   };
 }
 
-/** Resolves the user's paths against `directory` or, if no such file exists there, against the spec's directory. */
+/** Resolves each path against `directory`. If nothing exists at that path, tries the spec's directory. */
 export function foundFiles(spec: string, files: TlaFiles, directory = "."): TlaFiles {
   return mapFiles(files, (path) => {
     const places = [resolve(directory, path), resolve(dirname(spec), path)];
@@ -32,7 +32,7 @@ export function foundFiles(spec: string, files: TlaFiles, directory = "."): TlaF
   });
 }
 
-/** Returns the paths as documents and checkpoints store them: relative to the spec's directory. */
+/** Returns the paths relative to the spec's directory, which is how reports and checkpoints store them. */
 export function storedFiles(spec: string, files: TlaFiles): TlaFiles {
   return mapFiles(
     foundFiles(spec, files),

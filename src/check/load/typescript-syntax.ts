@@ -1,4 +1,4 @@
-/** Parses TypeScript. This is a separate module because the plugin loads slowly, and a check does not need it. */
+/** Parses TypeScript. The parser plugin is slow to load, so it is kept in this module, which a check never imports. */
 import { tsPlugin } from "@sveltejs/acorn-typescript";
 import { Parser } from "acorn";
 import type { Node } from "../../guard/lint/syntax.ts";

@@ -14,7 +14,7 @@ export interface CheckOptions {
   readonly nodes?: number;
   /** Parameter values by name. Other parameters keep their defaults. */
   readonly set?: Readonly<Record<string, number | boolean | string>>;
-  /** Values of the parameters that are fault budgets, by name. */
+  /** Values of the fault budget parameters, by name. */
   readonly faults?: Readonly<Record<string, number>>;
   /** The number of worker threads (default: all cores). */
   readonly workers?: number;
@@ -38,7 +38,7 @@ export interface CheckOptions {
    * audits only some evaluations, and false audits none.
    */
   readonly audit?: boolean | "full" | "sample";
-  /** False turns off splitting the Sets and Maps of cells by key. */
+  /** False: store each Set or Map in a cell as one value, and never split it by key. */
   readonly split?: boolean;
   /** Expand only a random sample of each level, for models that are too large to search. Proves nothing. */
   readonly simulate?: boolean;
@@ -52,7 +52,7 @@ export interface CheckOptions {
   readonly checkpointMinutes?: number;
   /** Resume from the checkpoint in `checkpoint` or `disk`. The spec and the options must be the same. */
   readonly resume?: boolean;
-  /** Full states at every step of a trace, not only at the first and the last. */
+  /** Include the full state at every step of a trace, not only at the first and the last. */
   readonly fullStates?: boolean;
   /** The expected outcome, as for `--expect`. It changes only `exitCode`. */
   readonly expect?: string;

@@ -4,8 +4,8 @@ import { optionWords, parameterWords } from "./option-table.ts";
 import type { CheckedOptions } from "./options.ts";
 
 /**
- * Returns a command that reproduces the verdict and trace, without options about the machine or the output. Limits on
- * states, time and memory are included only if the run `stopped` at a limit.
+ * Returns a command that reproduces the verdict and trace. It omits options that affect only speed or output. It
+ * includes the limits on states, time and memory only if `stopped`, which means that the run stopped at a limit.
  */
 export function commandFor(file: string, options: CheckedOptions, stopped: boolean): string {
   return options.command ?? shellCommand([file, ...wordsFor(options, stopped)]);

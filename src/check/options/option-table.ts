@@ -1,7 +1,7 @@
 /**
- * One row for each option of a check: its flags, the commands that accept them, their help, and which results it
- * affects. The parser, the help, printed commands, configuration fields, the result cache's key and `--watch` are all
- * derived from these rows. A new option needs a row here and a field in CheckOptions (check-options.ts).
+ * One row for each option of a check. A row gives the option's flags, the commands that accept them, the help text, and
+ * the results that the option affects. The parser, the help, printed commands, configuration fields, the result cache's
+ * key and `--watch` are all derived from these rows. A new option needs a row here and a field in CheckOptions.
  */
 import type { CheckOptions } from "./check-options.ts";
 
@@ -37,13 +37,13 @@ export interface Flag {
 }
 
 export interface OptionRow {
-  /** The flag that sets the option: to the flag's value, or to `true` if the flag is a switch. */
+  /** The flag that sets the option. If the flag takes no value, it sets the option to `true`. */
   readonly on?: Flag & { readonly name: string };
   /** The flag that sets the option to `false` or to an empty list. */
   readonly off?: Flag & { readonly name: string };
   /**
-   * Which results the option affects. `search`: the verdict and trace. `stopped`: both, but only if the search stopped
-   * at this limit. `ending`: only the exit code. `nothing`: only where and how fast the search runs, or the output.
+   * What the option affects. `search`: the verdict and trace. `stopped`: the verdict and trace, but only if the search
+   * stopped at this limit. `ending`: only the exit code. `nothing`: only the output, or where and how fast it runs.
    */
   readonly decides: "search" | "stopped" | "ending" | "nothing";
   /** Whether a check in dscheck.config.ts has a field of this name. */
@@ -326,14 +326,13 @@ export const OPTION_TABLE = {
 
 export type OptionName = keyof typeof OPTION_TABLE;
 
-/** The options that a check in dscheck.config.ts has as fields. */
+/** The options that can be set as fields of a check in dscheck.config.ts. */
 export type ConfigOption = {
   [K in OptionName]: (typeof OPTION_TABLE)[K] extends { readonly inConfig: true } ? K : never;
 }[OptionName];
 
 export const OPTION_ROWS = Object.entries(OPTION_TABLE) as readonly (readonly [OptionName, OptionRow])[];
 
-/** The flags of all rows by name. */
 export const CHECK_FLAGS: Readonly<Record<string, Flag>> = Object.fromEntries(
   OPTION_ROWS.flatMap(([, { on, off }]) => [on, off].flatMap((flag) => (flag ? [[flag.name, flag]] : []))),
 );
@@ -356,7 +355,7 @@ export function optionWords(
     const { on, off } = row;
     if (off !== undefined && (value === false || (Array.isArray(value) && value.length === 0)))
       return [`--${off.name}`];
-    // No flag expresses this value, so it is the default.
+    // No flag can express this value. It must be the default, so it needs no argument.
     if (on === undefined || value === false || (value === true && on.value !== undefined)) return [];
     if (on.value === undefined) return [`--${on.name}`];
     return (Array.isArray(value) ? value : [value]).flatMap((one) => [`--${on.name}`, String(one)]);
@@ -370,7 +369,6 @@ export interface GivenParameter {
   readonly by: "nodes" | "set" | "faults";
 }
 
-/** Returns the command-line arguments for these parameters. */
 export function parameterWords(parameters: readonly GivenParameter[]): string[] {
   return parameters.flatMap(({ name, value, by }) => [
     `--${by}`,

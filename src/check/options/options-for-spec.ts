@@ -73,7 +73,7 @@ export function checkAgainstModel(spec: Spec, model: Model, options: CheckedOpti
     );
   const seed = model.frontEnd?.seed ?? null;
   const drawsNothing = model.frontEnd === null ? "" : `: ${spec.name} draws nothing at random`;
-  // `dscheck tlc` accepts a seed for any spec, and stores that seed in its checkpoint.
+  // Do not refuse an unused seed from `dscheck tlc`, which accepts one for any spec, or from its resumed checkpoint.
   const takesAny = options.command !== undefined || options.search.checkpoint?.resume === true;
   if (
     !takesAny &&

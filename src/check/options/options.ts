@@ -18,10 +18,9 @@ import { flagOf, type GivenParameter, OPTION_TABLE } from "./option-table.ts";
 const SIMULATED = { seed: 1, secondsMax: 60, depthMax: 200 } as const;
 const SEED_MAX = 2 ** 31 - 1;
 
-/** The default time between two checkpoints. */
 const CHECKPOINT_MINUTES = 10;
 
-/** Where the options come from. Messages name an option by its flag for "command", and by its field for "program". */
+/** Who passed the options: the command line, or a program. Messages name an option by its flag or field accordingly. */
 export type Caller = "command" | "program";
 
 /** Unvalidated options. Numbers may still be strings. */

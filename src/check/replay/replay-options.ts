@@ -6,11 +6,11 @@ import type { Itf, ItfState } from "../../walk/trace.ts";
 export interface ReplayStep {
   /** The step as traces name it: `HandleVote(n1->n2)`. */
   readonly action: string;
-  /** For a delivery: some fields of the message, in ITF. */
+  /** For a step that delivers a message: some fields of the message, in ITF. */
   readonly message?: Itf;
   /** Some of the arguments by name, in ITF. */
   readonly arguments?: Readonly<Record<string, Itf>>;
-  /** Selects a successor by its number, from 1, among those that match the other fields. */
+  /** If several successors match the other fields, the number of the one to take, counted from 1. */
   readonly choice?: number;
 }
 
@@ -23,7 +23,7 @@ export interface ReplayOptions {
   readonly nodes?: number;
   /** Parameter values by name. Other parameters keep their defaults. */
   readonly set?: Readonly<Record<string, number | boolean | string>>;
-  /** Values of the parameters that are fault budgets, by name. */
+  /** Values of the fault budget parameters, by name. */
   readonly faults?: Readonly<Record<string, number>>;
   /** Selects one of several initial states: by its number, from 1, or by the values of some variables. */
   readonly initial?: number | ItfState;
@@ -33,6 +33,6 @@ export interface ReplayOptions {
 }
 
 export interface Replay extends ReplayReport {
-  /** The failures at the last step: names of properties, names of actions that throw, or `deadlock`. */
+  /** What failed at the last step. Each item is a property's name, the name of an action that threw, or `deadlock`. */
   readonly failed: readonly string[];
 }

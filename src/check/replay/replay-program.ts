@@ -50,7 +50,7 @@ export async function replayFor(spec: string | URL, options: ReplayOptions): Pro
     },
     Object.fromEntries(given) as RawOptions,
   );
-  // There is no scenario file whose parameters this call could override.
+  // `overridden` lists overridden parameters of a scenario file. `replay()` has no such file.
   return { ...report, overridden: [], failed: report.trace.at(-1)?.failed ?? [] };
 }
 

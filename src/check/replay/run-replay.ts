@@ -49,7 +49,7 @@ import { packageVersion } from "../version.ts";
 import { scenarioError } from "./scenario-errors.ts";
 import { fitsExactly, modelForScenario } from "./scenario-model.ts";
 
-/** The part of a scenario that an error refers to: a parameter, a step (0 is the initial state), or the claim. */
+/** What an error in a scenario refers to: a parameter, a step number (0 is the initial state), or the `expect` line. */
 export type Part = { readonly parameter: string } | { readonly step: number } | "expect";
 
 export interface ReplayRequest {
@@ -60,7 +60,7 @@ export interface ReplayRequest {
   readonly parameters: Readonly<Record<string, ParameterValue>>;
   readonly scenario: Scenario;
   readonly claim: Claim | null;
-  /** If the recorded values do not match the spec, follow only the steps instead of failing. */
+  /** Do not fail if the recorded state values differ from the spec's. Follow just the recorded steps instead. */
   readonly mayDiffer?: boolean;
   /** Whether another version of dscheck recorded the trace. */
   readonly isOfOtherVersion?: boolean;
@@ -76,11 +76,11 @@ export interface ReplayRun {
   readonly report: ReplayReport;
   /** The trace, with the violation at its end, if there is one. */
   readonly ending: Violation;
-  /** For reports that print or draw a trace. */
+  /** The input for the report formats that print or draw the trace. */
   readonly input: ReportInput;
 }
 
-/** Runs a replay. `overrides` has nodes, set and faults. Throws a UserError for wrong inputs or impossible steps. */
+/** Runs a replay. `overrides` sets spec parameters. Throws a UserError for wrong inputs or impossible steps. */
 export async function runReplay(
   request: ReplayRequest,
   overrides: RawOptions,
@@ -105,7 +105,7 @@ export async function runReplay(
     const exact = modelForScenario(instantiate(), instantiate, request);
     useNotation(declaredBy(exact).notation);
     checkNames(spec, exact, request);
-    // An upgrade of dscheck may change the state of a packaged spec or module, which the user cannot undo.
+    // A new dscheck may change the state of a packaged spec. The user cannot undo that, so let recorded values differ.
     const isUpgraded = request.isOfOtherVersion === true && loaded.bundle.inputs.some(isPackaged);
     const stepsOnly = (request.mayDiffer === true || isUpgraded) && !fitsExactly(exact, request.scenario);
     const followed = { ...request, scenario: { ...request.scenario, stepsOnly } };
@@ -176,7 +176,7 @@ export function checkParameters(
   for (const [parameter, value] of Object.entries(parameters)) {
     const place = placeOf({ parameter });
     try {
-      // Skip a parameter that the spec has removed. This throws unless the spec now behaves as `value` asks.
+      // Skip a parameter that the spec no longer has. `withoutRemoved` throws if the spec now contradicts `value`.
       if (!Object.hasOwn(spec.withoutRemoved({ [parameter]: value }), parameter)) continue;
       const declared = parameterOf(spec, parameter);
       if (declared === null)
@@ -244,7 +244,7 @@ function assembled(
 ): ReplayRun {
   const { claim, fullStates } = request;
   const claimed = claim === null ? null : claimedFinding(replayed, claim);
-  // Mark only the steps that matter for the claim, even if other properties also fail at the end.
+  // Mark as relevant only the steps that affect the claimed failure, even if other properties fail too.
   const marked = claimed === null ? replayed.trace : withRelevance(replayed.trace, claimed.reads);
   const trace = marked.map((step) => ({ ...step, location: sourcePlace(step.location, loaded.bundle) }));
   const findings = replayed.findings.map(

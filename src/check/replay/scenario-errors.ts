@@ -14,7 +14,7 @@ const DIFFERENCES_MAX = 3;
 
 const STEPS_ONLY = "; replay with --steps-only to follow the steps although values differ";
 
-/** Exits with 1 if the spec does not allow a step, as for an unmet claim. An ambiguous step is a wrong input. */
+/** Returns a UserError with exit code 1 if the spec does not allow the step. An ambiguous step is an option error. */
 export function scenarioError(error: ScenarioError, { steps, initial }: Scenario, place: string): UserError {
   const { step, reason } = error;
   const code = reason.kind === "ambiguous" ? EXIT.option : EXIT.different;

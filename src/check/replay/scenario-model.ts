@@ -1,6 +1,6 @@
 /**
- * Chooses the networks on which `m.ignore` applies to a scenario. A scenario does not record whether its check kept
- * ignored messages, so the steps are tried with and without the reduction.
+ * Decides on which networks `m.ignore` drops messages during a replay. A scenario does not record whether the original
+ * check used that reduction, so the steps are tried both with and without it.
  */
 import { supposing } from "../../engine/evaluation/evaluate-spec.ts";
 import { reducedNetworks } from "../../engine/ignore/ignore-off.ts";
@@ -20,13 +20,13 @@ interface Attempt {
   readonly model: Model;
   /** Null if a step cannot be taken. */
   readonly run: ScenarioRun | null;
-  /** The number of the first step that cannot be taken; greater than the number of steps if none is refused. */
+  /** The number of the first step that cannot be taken. Greater than the number of steps if there is no such step. */
   readonly failsAt: number;
 }
 
 /**
- * Returns `preferred`, unless turning `m.ignore` off on some networks allows more steps or gives a different result.
- * `instantiate` returns a fresh model.
+ * Returns the model to replay with. That is `preferred`, unless a model with `m.ignore` turned off on some networks can
+ * take more steps or gives a different result. `instantiate` returns a fresh model.
  */
 export function modelForScenario(
   preferred: Model,
@@ -55,7 +55,7 @@ export function modelForScenario(
   }
 }
 
-/** Whether a recorded trace replays with all its values. Also true if the spec throws, which the replay reports. */
+/** Whether a trace replays with exactly its recorded values. Also true if the spec throws; the replay reports that. */
 export function fitsExactly(model: Model, scenario: Scenario): boolean {
   mute(true);
   try {
@@ -85,12 +85,12 @@ function subsetsOf(names: readonly string[]): string[][] {
     .sort((a, b) => b.length - a.length);
 }
 
-/** Whether to report the replay that kept more messages instead of the reduced one. */
+/** Whether to report the `unreduced` replay, which keeps ignored messages, instead of the `reduced` replay. */
 function showsMore(unreduced: ScenarioRun, reduced: ScenarioRun, claim: Claim | null): boolean {
   const stepsOf = ({ trace }: ScenarioRun): string => JSON.stringify(trace.map((step) => step.arguments));
   if (stepsOf(unreduced) !== stepsOf(reduced))
     return claim !== null && judge(unreduced, claim) === null && judge(reduced, claim) !== null;
-  // Without the reduction, the same deadlock occurs later, after the ignored messages have been delivered.
+  // Disregard a deadlock of the reduced replay: the unreduced one has it too, once the ignored messages are delivered.
   const isLater = reduced.findings.some(({ kind }) => kind === "deadlock");
   const resultOf = ({ findings, reached, outside }: ScenarioRun): string =>
     JSON.stringify([

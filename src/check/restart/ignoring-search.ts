@@ -1,6 +1,6 @@
 /**
- * Restarts a search without `m.ignore` on the networks where the workers find that it could change a verdict
- * (engine/ignore/ignore-off.ts). Each restart leaves fewer reduced networks, so there are few restarts.
+ * If the workers find that `m.ignore` could change a verdict on some network (engine/ignore/ignore-off.ts), the search
+ * restarts with `m.ignore` turned off on that network. It is never turned on again, so there are few restarts.
  */
 import type { SearchHooks, SearchOptions, SearchResult } from "../../search/result.ts";
 import { restartOptions } from "./restarted-search.ts";
@@ -23,7 +23,7 @@ export async function ignoringSearch(
   }
 }
 
-/** When resuming, restores from the checkpoint the networks on which `m.ignore` was turned off. */
+/** When resuming, adds to the options the networks on which the checkpointed search had turned `m.ignore` off. */
 async function resumed(options: SearchOptions): Promise<SearchOptions> {
   const { checkpoint } = options;
   if (checkpoint?.resume !== true) return options;

@@ -1,6 +1,6 @@
 import type { SearchHooks, SearchOptions } from "../../search/result.ts";
 
-/** Returns the options for restarting a search that may have left a checkpoint. `why` says what is wrong with it. */
+/** Returns the options for restarting a search from scratch. `why` says why a resumed checkpoint cannot be used. */
 export async function restartOptions(
   options: SearchOptions,
   { onRestart }: SearchHooks,
@@ -10,7 +10,7 @@ export async function restartOptions(
   if (checkpoint === undefined) return options;
   if (checkpoint.resume) onRestart?.(why);
   const { lastStateFile, prepareDirectory } = await import("../../search/checkpoint/checkpoint-file.ts");
-  // A search that wrote nothing has removed its directory.
+  // Recreate the directory: the previous search removed it if that search wrote no checkpoint.
   prepareDirectory(checkpoint.directory);
   const filesBefore = lastStateFile(checkpoint.directory);
   return { ...options, checkpoint: { ...checkpoint, resume: false, filesBefore } };

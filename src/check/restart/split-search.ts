@@ -1,7 +1,7 @@
 /**
- * A search that splits slow Sets and Maps. It starts with whole values, and restarts when the workers ask for a split.
- * If the split search fails (an unsupported operation, a spec error, a failed cross-check), a search with whole values
- * decides the verdict, and `whyWhole` in the result gives the reason.
+ * A search that splits slow Sets and Maps by key. It starts unsplit, and restarts when the workers ask for a split. The
+ * split search may fail with an unsupported operation, a spec error or a failed cross-check. An unsplit search then
+ * decides the verdict, and `whyWhole` in the result holds the failure.
  */
 import type { Plans } from "../../engine/split/plan.ts";
 import { SplitWanted } from "../../engine/split/split-wanted.ts";
@@ -20,7 +20,7 @@ export async function splitSearch(
   options: SearchOptions,
   given: SearchHooks,
 ): Promise<SearchResult> {
-  // A simulation samples by the hashes of parts, so splitting would change the states that a seed selects.
+  // Never split in a simulation. It samples by the hashes of values, so a split would change which states a seed picks.
   if (options.sample !== undefined) return search(spec, options, given);
   const hooks = { startedAt: performance.now(), ...given };
   const { checkpoint } = options;
@@ -47,7 +47,8 @@ async function searchBy(
   const found = await orPlans(search(spec, { ...options, plans, splitFrom: VALUES_MIN }, hooks));
   if (found instanceof SplitWanted)
     return searchBy(found.plans, spec, await restartOptions(options, hooks), hooks);
-  // Splitting may have caused any other failure: the split model may be too large, or have steps that the spec lacks.
+  // Only a system failure is final. Any other may come from the split (a larger model, or extra steps), so retry
+  // unsplit.
   if (found.failure === null || found.failure.kind === "system") return found;
   return {
     ...(await search(spec, stayingWhole(await restartOptions(options, hooks)), hooks)),
@@ -55,7 +56,7 @@ async function searchBy(
   };
 }
 
-/** Marks the checkpoint as unsplit. Otherwise each resumed run would split, fail and restart, perhaps forever. */
+/** Records in checkpoints that the search must not split. Otherwise every resume would split, fail and restart. */
 function stayingWhole(options: SearchOptions): SearchOptions {
   const { checkpoint } = options;
   return checkpoint === undefined ? options : { ...options, checkpoint: { ...checkpoint, staysWhole: true } };

@@ -22,7 +22,7 @@ export async function unreducedIfAsymmetric(
   const found = await search(options, hooks);
   const why = found.failure?.symmetryOff;
   if (why === undefined) return found;
-  // A trusted SYMMETRY is dropped only if it cannot be applied, such as when a counterexample cannot be replayed.
+  // Under --trust-symmetry, this point is reached only if symmetry cannot be applied, as when a trace fails to replay.
   const message = options.trustsSymmetry ? why.message : `${why.message}; --trust-symmetry applies it`;
   const again = await restartOptions(options, hooks, "rests on a SYMMETRY that the spec does not have");
   return unreduced(again, { ...why, message });

@@ -15,7 +15,7 @@ const DEBUG_FLAGS = /--(inspect|cpu-prof|heap-prof)/;
 
 /**
  * Starts the child process for a check, before all options are known. Returns null if the check should run in this
- * process. `isApart` starts a child even without huge pages, so that a large trace cannot delay signal handling here.
+ * process. With `isApart`, a child is started even without huge pages, so this process stays free to handle signals.
  */
 export function startCheck(isApart = false): CheckProcess | null {
   const isDebugged = DEBUG_FLAGS.test([...process.execArgv, process.env.NODE_OPTIONS ?? ""].join(" "));
@@ -28,7 +28,7 @@ export interface CommandHooks extends Pick<CheckHooks, "onEnding"> {
   readonly adjust?: ((options: CheckedOptions) => CheckedOptions) | undefined;
 }
 
-/** Runs a check, in the process `started` if there is one. Throws a UserError only for wrong inputs. */
+/** Runs a check: in the child process `started`, or here if that is null. Throws a UserError only for wrong inputs. */
 export async function runCheck(
   specFileOrUrl: string | URL,
   raw: RawOptions,
@@ -57,7 +57,7 @@ export async function runCheck(
   }
 }
 
-/** Locks the checkpoint directory in the name of this process, which the user started and which outlives its child. */
+/** Locks the checkpoint directory. The parent process holds the lock, as it outlives the child that searches. */
 async function holdCheckpoint({ directory, resume }: CheckpointOptions): Promise<() => void> {
   const { checkpointIn, prepareCheckpoint } = await import("../checkpoints/checkpoints.ts");
   if (resume) checkpointIn(directory);

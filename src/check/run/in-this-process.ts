@@ -48,7 +48,7 @@ export interface FinishedRun {
 export interface CheckHooks extends SearchHooks {
   /** Called at the end, even after an error, with the environment variables and data files that the spec read. */
   readonly onRead?: (read: VariablesRead) => void;
-  /** Called just before the child process sends its result. If set, an interrupt does not wait for a large result. */
+  /** Called just before the child process sends its result. If set, an interrupt kills a child that stays silent. */
   readonly onEnding?: () => void;
 }
 
@@ -174,7 +174,7 @@ function unloadedRun(file: string, { parameters, search }: CheckedOptions): RunI
   };
 }
 
-/** Returns the verdicts of the properties. If the workers failed and reported none, all selected ones are undecided. */
+/** Returns the verdict of each property. If the workers failed without verdicts, each selected one is "undecided". */
 function undecided(
   { properties }: SearchResult,
   { declared, selected: checked }: RunInfo,
@@ -223,7 +223,7 @@ function withSourcePlaces(
   };
 }
 
-/** Maps the failure's location, if it has one, to a source file, and prefixes the message with it. */
+/** Maps a failure's location from the bundle to a source file, and starts the message with that file and line. */
 function placedFailure(failure: SearchFailure, bundled: Bundle): SearchFailure {
   const message = bundled.rewrite(failure.message).split("\n", 1)[0];
   const location = sourcePlace(failure.location, bundled);

@@ -101,7 +101,7 @@ function viewRemarks(view: View | null, isApplied: boolean): Remark[] {
   return [{ name: "VIEW", message, location }];
 }
 
-/** Returns the last property of each name. The parts of one TLA+ formula are ordered invariant, step, temporal. */
+/** Keeps the last property of each name. A TLA+ formula may yield several: invariant, step, temporal, in that order. */
 export function byName(properties: readonly PropertyDefinition[]): PropertyDefinition[] {
   return [...new Map(properties.map((property) => [property.name, property])).values()];
 }

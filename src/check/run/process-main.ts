@@ -8,9 +8,9 @@ import { removeDirectory, useTemporaryRoot } from "../system/temporary-directory
 import { type CheckHooks, checkHere } from "./in-this-process.ts";
 import type { FromProcess, ToProcess } from "./process.ts";
 
-// Node.js 20 spends a third of a short search on JIT compilation in background threads. Less inlining and no loop
-// peeling halve that cost without slowing long searches. Worker threads inherit these flags. Node.js 22 and later use a
-// faster compiler first, so the flags make no difference there.
+// Node.js 20 spends a third of a short search on JIT compilation in background threads. These flags limit inlining and
+// loop peeling, which halves that cost and does not slow long searches. Worker threads inherit the flags. They make no
+// difference from Node.js 22 on, which tries a faster compiler first.
 if (Number.parseInt(process.versions.node, 10) < 22) {
   setFlagsFromString("--max-inlined-bytecode-size-cumulative=450");
   setFlagsFromString("--interrupt-budget=100000");

@@ -1,6 +1,6 @@
 /**
- * Runs a check in a child process, because huge pages can be enabled only when a process starts, and so that the memory
- * is freed afterwards. The child sends its progress and its result, and exits whenever the parent does.
+ * Runs a check in a child process, for two reasons: huge pages can be enabled only when a process starts, and the
+ * child's exit frees the search's memory. The child sends its progress and result, and exits whenever the parent does.
  */
 import { type ChildProcess, fork } from "node:child_process";
 import { fileURLToPath } from "node:url";
@@ -20,7 +20,6 @@ export type ToProcess =
       readonly type: "check";
       readonly path: string;
       readonly options: CheckedOptions;
-      /** The directory for temporary files. */
       readonly scratch: string;
     }
   | { readonly type: "stop" };

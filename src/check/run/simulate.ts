@@ -1,6 +1,6 @@
 /**
- * `--simulate`: a series of searches that expand only a sample of each level, four times as many states each time. This
- * soon finds a deep violation that many paths reach, and eventually searches a small model completely.
+ * `--simulate` runs a series of searches that expand only a sample of each level. Each sample is four times as large as
+ * the last. So a deep violation that many paths reach is found soon, and a small model is eventually searched in full.
  */
 import { EXIT_BOUND, type SearchHooks, type SearchResult } from "../../search/result.ts";
 import type { CheckedOptions } from "../options/options.ts";
@@ -14,7 +14,7 @@ interface Searched {
 
 type Search<Found> = (options: CheckedOptions, hooks: SearchHooks) => Promise<Found>;
 
-/** Returns the first search that found something or was complete; else the last one that finished in time. */
+/** Runs the searches. Returns the first that finds something or is complete; else the last that finished in time. */
 export async function simulate<Found extends Searched>(
   options: CheckedOptions,
   seed: number,

@@ -23,7 +23,7 @@ export interface Cluster {
   expand(level: Level): Promise<{ readonly counted: readonly Counted[]; readonly stateCount: number }>;
   /** Persists the progress, from which a resumed search continues. */
   commit(progressed: Progressed): Promise<void>;
-  /** Returns the states of a level that lie on shortest paths to a violation. `above` has those of the next level. */
+  /** Returns a level's states on shortest paths to violation `target`. `above` is the result for the next level. */
   mark(level: Level, target: number, above: readonly Marked[]): Promise<readonly Marked[]>;
 }
 

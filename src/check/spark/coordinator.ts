@@ -85,14 +85,14 @@ export class Coordinator {
     return levels.length - 1 === depthMax ? STOP.depth : null;
   }
 
-  /** For each violation that needs a trace, returns the depth of the level that shows it; -1 for an initial state. */
+  /** Returns, for each violation that needs a trace, the depth at which it was found; -1 for an initial state. */
   targets(progressed: Progressed): number[] {
     this.#know(progressed);
     const depths = this.#tables.engine.findings.violations().map(({ levelDepth }) => levelDepth);
     return this.#options.keepGoing ? depths : depths.slice(0, 1);
   }
 
-  /** Builds the trace of a violation. `marked` has, for each depth, the states on all shortest paths to it. */
+  /** Builds a violation's trace. `marked[depth]` holds that level's states on shortest paths to the violation. */
   explain(progressed: Progressed, target: number, marked: readonly (readonly Marked[])[]): Violation {
     this.#know(progressed);
     const { engine } = this.#tables;
@@ -124,8 +124,8 @@ export class Coordinator {
   }
 
   /**
-   * Returns the outcomes of the search. They omit the figures that need all states or values in one process: growing
-   * variables, warnings about the spec, and the number of stored bytes.
+   * Returns the outcomes of the search. Three figures are left empty, because no single process has all the states: the
+   * growing variables, the warnings about the spec, and the number of stored bytes.
    */
   outcomes(progressed: Progressed, stop: number): Outcomes {
     this.#know(progressed);

@@ -4,15 +4,15 @@ import type { Progress, SearchFailure } from "../../search/result.ts";
 
 /** The counts and findings of one process for its share of a level. */
 export interface Counted {
-  /** The same layout as `memory.stats`. */
+  /** The counters of the search, indexed like `memory.stats`. */
   readonly stats: readonly number[];
   /** A bit for each bound that was hit. */
   readonly boundsHit: number;
   /** Whether an action returned its input state. Stuttering steps are reported only in that case. */
   readonly returnedSame: boolean;
-  /** The depth of each possible finding, laid out as in `memory.tables`; 0 if it was not found. */
+  /** For each possible finding, the depth at which it was found, or 0. Indexed like the findings in `memory.tables`. */
   readonly notes: readonly number[];
-  /** The failure that prevents a verdict, or null. Of several failures, the one whose message sorts first. */
+  /** The failure that prevents a verdict, or null. If there are several, the first by message text is kept. */
   readonly failure: SearchFailure | null;
 }
 

@@ -24,7 +24,7 @@ class Driver:
         self.spark = SparkSession.builder.appName(asked["name"]).getOrCreate()
         self.context = self.spark.sparkContext
         self.context.setLogLevel("ERROR")
-        # A few bytes hold many states, so give every file that is not tiny its own task.
+        # A small file can hold many states, so make Spark give each file its own task, unless the file is tiny.
         self.spark.conf.set("spark.sql.files.openCostInBytes", "1024")
         for module in (expanding.__file__, os.path.abspath(__file__)):
             self.context.addPyFile(module)

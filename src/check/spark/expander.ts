@@ -1,9 +1,9 @@
 /**
  * Expands blocks of states for a cluster, and partitions the successors by a hash of their content. The expander caches
- * transitions, but never which states it has emitted, so a retried task gets the same answer.
+ * transitions, but does not track which states it has emitted, so a retried task gets the same answer.
  *
- * The engine skips a check if a step changes nothing that the check has ever read (checks.ts). Those reads are known
- * only to the process that checked the parent state, which may be another one. So every incoming state is rechecked.
+ * The engine skips a property if a step changes nothing that the property has ever read (checks.ts). Those reads are
+ * known only where the parent state was checked, which may be another process. So every incoming state is rechecked.
  */
 import type { Finding } from "../../engine/properties/findings.ts";
 import type { Pass } from "../../engine/state-space.ts";
@@ -23,7 +23,7 @@ import { type Found, LevelTables } from "./level-tables.ts";
 /** The maximum number of states to expand before their successors are emitted. */
 const STATES_MAX = 2 ** 17;
 
-/** The maximum share of the tables for the states being expanded. The rest is for their successors. */
+/** The states being expanded may fill at most this share of the state table. The rest is for their successors. */
 const SOURCE_SHARE = 0.25;
 
 /** A level to expand, and the findings of earlier levels (see `Counted.notes`). */
@@ -60,7 +60,7 @@ export class Expander {
     return roots.idCount >= roots.room || inner.idCount >= inner.room;
   }
 
-  /** Yields the successors of the given states in blocks by partition. It may omit successors that are given states. */
+  /** Yields the successors of `blocks`, grouped by partition. A successor that is itself an input may be omitted. */
   *expand(blocks: Iterable<Uint8Array>, level: Level, partitions: number): Generator<Found, Counted> {
     const { engine, specErrors } = this.#tables;
     const { control, stats } = engine.memory;
@@ -93,7 +93,7 @@ export class Expander {
     findings.retire();
   }
 
-  /** Expands states until the tables are full, and returns the rest. Successors are stored after their sources. */
+  /** Expands states until the tables are full, and returns the unexpanded ones. Successors are stored after inputs. */
   #expandSome(states: Int32Array): Int32Array {
     const tables = this.#tables;
     const { space, memory } = tables.engine;
@@ -113,7 +113,7 @@ export class Expander {
     return left;
   }
 
-  /** Rechecks incoming states to record the checks' reads. A new finding here means that the spec is impure. */
+  /** Rechecks incoming states, to record what each property reads. A new finding here means that the spec is impure. */
   #check(states: Int32Array): void {
     const { findings, space } = this.#tables.engine;
     const length = space.from.length;
@@ -150,7 +150,7 @@ export class Expander {
     }
   }
 
-  /** Yields the states on shortest paths to violation number `target`. `above` has those of the next level. */
+  /** Yields this level's states on shortest paths to violation `target`. `above` is the result for the next level. */
   *mark(
     blocks: Iterable<Uint8Array>,
     level: Level,
@@ -164,7 +164,7 @@ export class Expander {
     const finding = engine.findings.violations()[target];
     const isLast = finding.levelDepth === level.depth;
     control[TRACE.targetDepth] = finding.levelDepth;
-    // This level is stored after the next level, which is the order that marking expects of states from disk.
+    // Here a level is stored after the next deeper one. Marking expects that order on disk, so set the disk flag.
     control[DISK.onDisk] = 1;
     this.#marking.target = finding;
     const base = above.map(({ block, marks }) => ({ states: tables.read(block), marks }));
@@ -175,7 +175,7 @@ export class Expander {
     }
   }
 
-  /** Records what the violated check reads in the states before the violating step. */
+  /** Evaluates the violated property in `states`, which precede the violating step, to record what it reads. */
   #noteReads({ check }: Finding, states: Int32Array): void {
     const { findings, space } = this.#tables.engine;
     const length = space.from.length;

@@ -17,7 +17,7 @@ import { type Frame, frameOf, LENGTHS_BYTES, lengthsIn } from "./frames.ts";
 import { reserveTables } from "./level-tables.ts";
 import { Merge } from "./merge.ts";
 
-/** The driver sends this to the cluster along with the spec. */
+/** The contents of job.json, which the Spark driver sends to the cluster along with the spec. */
 export interface Job {
   readonly parameters: Readonly<Record<string, ParameterValue>>;
   readonly options: SearchOptions;
@@ -38,7 +38,7 @@ const SEARCH = pathToFileURL(`${process.argv[2]}/`);
 const SPEC = new URL("spec.mjs", SEARCH);
 const job = JSON.parse(readFileSync(new URL("job.json", SEARCH), "utf8")) as Job;
 
-/** Saved here because begin-spec-thread.ts replaces `process.exit`, so that a spec cannot call it. */
+/** The real `process.exit`. It is saved here because begin-spec-thread.ts replaces it to stop a spec from exiting. */
 const end = process.exit.bind(process);
 
 /** Reads exactly `length` bytes from standard input; returns null at the end of the input. */

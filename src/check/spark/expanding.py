@@ -21,7 +21,7 @@ PACKAGE = "dscheck-package"
 # The exit code of shells and of the Linux loader if a program or one of its libraries is missing.
 NOT_STARTED = 127
 
-# The second element of a row's key. A partition receives its rows in this order.
+# The kinds of rows. A row's key is (partition, kind), and each partition receives its rows in this order.
 REPORT, FOUND, KNOWN = range(3)
 
 LENGTHS = struct.Struct("<II")
@@ -108,7 +108,7 @@ def _answers(search, task, given):
             is_done = "done" in head
             yield head, data
     finally:
-        # An abandoned task leaves the process in the middle of the protocol.
+        # If the task was abandoned, end the Node.js process, because it is still in the middle of the protocol.
         if not is_done:
             _end()
 
@@ -124,7 +124,7 @@ def expand(search, blocks, level, partitions):
 
 
 def merge(search, partition, rows):
-    """Yields a partition's rows of the next level: the successors that are not known. Passes reports through."""
+    """Yields a partition's rows of the next level: the successors not seen before, and the REPORT rows."""
     rows = iter(rows)
     first = next(rows, None)
     while first is not None and first[0][1] == REPORT:
@@ -144,7 +144,7 @@ def merge(search, partition, rows):
 
 
 def mark(search, blocks, level, target, above):
-    """Yields the marks and states on shortest paths to a finding. `above` has those of the next level."""
+    """Yields a level's marks and states on shortest paths to a finding. `above` is the result for the next level."""
 
     def given():
         for marks, block in above:

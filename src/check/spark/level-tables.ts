@@ -1,6 +1,6 @@
 /**
- * A single-worker engine that holds a few states of a level at a time, and exchanges them by content. Between tasks it
- * keeps its interned parts and its caches of transitions and checks.
+ * A single-worker engine that holds a few states of a level at a time. It reads and writes states as values, since ids
+ * differ between processes. Between tasks it keeps its interned values and its caches of transitions and checks.
  */
 import { Engine } from "../../engine/engine.ts";
 import { SpecErrors } from "../../engine/evaluation/spec-errors.ts";
@@ -18,7 +18,7 @@ import { BlockWriter, keyOf, StateBlock } from "./state-block.ts";
 
 const SLOTS_FIRST = 2 ** 14;
 
-/** The maximum number of entries in the cache from a part's content to its id. */
+/** The maximum size of `#known`, the cache from an encoded value to its part id. */
 const KNOWN_MAX = 2 ** 20;
 
 /** A block of states and their partition. */
@@ -45,7 +45,6 @@ export class LevelTables {
   readonly specErrors: SpecErrors;
   readonly writer: BlockWriter;
   readonly #hashes: PartHashes;
-  /** Ids of parts by their content. */
   readonly #known = new Map<string, number>();
 
   constructor(model: Model, options: SearchOptions, memory: SharedMemory) {
@@ -61,7 +60,7 @@ export class LevelTables {
     this.engine.refresh();
   }
 
-  /** Decodes a block into concatenated state vectors of part ids. */
+  /** Decodes a block. Returns its state vectors one after another, with the local part id of the value in each slot. */
   read(block: Uint8Array): Int32Array {
     const { parts, places } = new StateBlock(block);
     const store = this.engine.parts;
@@ -78,7 +77,7 @@ export class LevelTables {
     return places.map((place) => ids[place]);
   }
 
-  /** Removes all states, and widens the layout if the part ids no longer fit. */
+  /** Removes all states. Widens the bit layout of a state if the part ids no longer fit in it. */
   empty(): void {
     const { model, memory, parts, transitions, space } = this.engine;
     const { roots, inner } = space.table;
@@ -99,7 +98,7 @@ export class LevelTables {
     return this.engine.memory.control[CONTROL.layoutOverflow] === 1;
   }
 
-  /** Replaces the stored states by these, in order and without duplicates. Retries if the layout must be widened. */
+  /** Replaces the stored states by `vectors`, in order and without duplicates. Retries if the bit layout must widen. */
   replaceAll(vectors: readonly Int32Array[]): void {
     do this.empty();
     while (!vectors.every((states) => this.insertAll(states)));
@@ -111,7 +110,7 @@ export class LevelTables {
     return memory.tables.subarray(findingsAt, findingsAt + Findings.tableWords(model));
   }
 
-  /** Stores concatenated state vectors, which must be representatives. Returns false if the layout is too narrow. */
+  /** Stores state vectors, which must be canonical under symmetry. Returns false if the bit layout is too narrow. */
   insertAll(states: Int32Array): boolean {
     const { table, from } = this.engine.space;
     const { roots, inner } = table;
@@ -152,7 +151,7 @@ export class LevelTables {
     this.engine.refresh();
   }
 
-  /** Yields the stored states from index `first` on, in one block for each partition of their content hashes. */
+  /** Yields the stored states from index `first` on, one block per partition. A state's hash decides its partition. */
   *stored(first: number, partitions: number): Iterable<Found> {
     const { engine, writer } = this;
     const { space } = engine;

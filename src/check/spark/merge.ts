@@ -1,7 +1,7 @@
 /**
  * Delayed duplicate detection: finds the successors that are in no earlier level. The caller first adds all successors,
- * then removes all known states. States are compared by content, not by hash, so the result is exact. Parts that occur
- * only in known states are not stored.
+ * then removes all known states. States are compared by content, not by hash, so the result is exact. A value that
+ * occurs only in known states is never interned.
  */
 import { avalanche } from "../../engine/parts/words.ts";
 import { encodeBlock, keyOf, type PartContent, StateBlock } from "./state-block.ts";
@@ -19,7 +19,6 @@ export class Merge {
   #slots = new Int32Array(SLOTS_FIRST);
   #isKnown = new Uint8Array(0);
 
-  /** Adds a block of successors. */
   add(block: Uint8Array): void {
     const { parts, places, stateCount, slotCount } = new StateBlock(block);
     const ids = parts.map((part) => this.#intern(part));
@@ -44,7 +43,7 @@ export class Merge {
   }
 
   #reserve(count: number): void {
-    // Reserve one extra state: the state being looked up is written after the stored ones.
+    // Reserve room for one extra state, because `add` writes each candidate after the stored states to look it up.
     const words = (count + 1) * this.#slotCount;
     if (words > this.#states.length) {
       const states = new Int32Array(2 ** Math.ceil(Math.log2(words)));
@@ -72,7 +71,7 @@ export class Merge {
     }
   }
 
-  /** Removes the states of a block from an earlier level. Call it only after the last `add`. */
+  /** Removes the successors that occur in `block`, which is from an earlier level. Call it after the last `add`. */
   remove(block: Uint8Array): void {
     if (this.#count === 0) return;
     if (this.#isKnown.length === 0) this.#isKnown = new Uint8Array(this.#count);

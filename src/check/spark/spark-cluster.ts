@@ -15,7 +15,7 @@ export interface ClusterStorage {
   readonly partitions: number | null;
 }
 
-/** The driver stores this when a level is complete. */
+/** The commit that the Spark driver stores when a level is complete. */
 interface Committed {
   readonly depth: number;
   readonly partitions: number;
@@ -23,7 +23,7 @@ interface Committed {
   readonly progressed: Progressed;
 }
 
-/** Rejects a search that another build of dscheck wrote, because data on a cluster has no format version. */
+/** Returns an error text if another build of dscheck wrote the stored search, whose format is not versioned. */
 function buildDifference({ tool, version }: SearchedSpec): readonly [what: string, remedy: string] | null {
   return tool === toolHash()
     ? null
@@ -38,7 +38,7 @@ let count = 0;
 
 export class SparkCluster implements Cluster {
   partitions = 0;
-  /** The number of concurrent tasks. */
+  /** The number of tasks that Spark runs at a time. */
   parallelism = 0;
   readonly #driver: SparkDriver;
   readonly #storage: ClusterStorage;

@@ -13,7 +13,7 @@ import { type Frame, frameOf, LENGTHS_BYTES, lengthsIn } from "./frames.ts";
 import { expectPortable } from "./portable-node.ts";
 
 export interface DriverOptions {
-  /** A master for `spark-submit --master`; or `session:` and the path of a socket to which a driver will connect. */
+  /** The value for `spark-submit --master`, or `session:PATH` to wait for the user's own driver at socket PATH. */
   readonly master: string;
   /** Spark settings, as `name=value`. */
   readonly settings: readonly string[];
@@ -55,17 +55,17 @@ export const IMMUTABLE_URL = import.meta.resolve("immutable/dist/immutable.es.js
 export class SparkDriver {
   /** The directory for files that are sent to the cluster. */
   readonly scratch = temporaryDirectory("dscheck-spark");
-  /** Null if the driver runs in the user's own session. */
+  /** The spark-submit process; null if the driver runs in the user's own Spark session. */
   readonly #child: ChildProcess | null;
   readonly #log: string[] = [];
   #socket: Socket | null = null;
   #received: Buffer[] = [];
   #ended: UserError | null = null;
-  /** Called when there are new bytes, when the driver connects, and when it ends. */
+  /** Called when the driver connects, sends bytes, or ends. */
   #changed: () => void = () => {};
 
   constructor({ master, settings, node }: DriverOptions) {
-    // A binary that the user named may be built for another kind of machine, so it cannot be tested here.
+    // Test only the running Node.js binary. One that the user named may be built for a different kind of machine.
     if (node === process.execPath) expectPortable(node, this.scratch);
     const path = master.startsWith(SESSION) ? master.slice(SESSION.length) : join(this.scratch, "socket");
     const ended = (why: string): void => {
@@ -77,7 +77,7 @@ export class SparkDriver {
       server.close();
       this.#socket = socket;
       socket.on("error", () => {});
-      // If the driver is a child process, its "close" event gives a better reason.
+      // For a child process, wait for the process's own "close" event instead, which explains better why it ended.
       if (this.#child === null) socket.once("close", () => ended("the driver in the session has ended"));
       socket.on("data", (bytes: Buffer) => {
         this.#received.push(bytes);
@@ -148,7 +148,7 @@ export class SparkDriver {
     return all.subarray(0, length);
   }
 
-  /** Shuts Spark down. If `isDone`, Spark is idle, and exits by itself when the socket is closed. */
+  /** Shuts Spark down. If `isDone`, Spark is idle, so closing the socket is enough to make it exit. */
   async end(isDone: boolean): Promise<void> {
     const child = this.#child;
     if (child === null) this.#socket?.end();

@@ -107,15 +107,15 @@ async function searched(
 }
 
 /**
- * Returns a separate directory for a search that restarted with `m.ignore` off, because its states differ. A resumed
- * command finds that directory again: the reduced search stops at its last level once more, and restarts.
+ * A search that restarted with `m.ignore` off has different states, so this gives it a subdirectory. On a resume, the
+ * original search repeats its last level and restarts again, and so arrives at the same subdirectory.
  */
 function storageFor(storage: ClusterStorage, { ignoreOff = [] }: SearchOptions): ClusterStorage {
   if (ignoreOff.length === 0) return storage;
   return { ...storage, url: `${storage.url.replace(/\/+$/, "")}/ignore-off-${ignoreOff.length}` };
 }
 
-/** Writes the files to send: the job, and the spec with its imports redirected to the cluster's copy of dscheck. */
+/** Writes job.json and spec.mjs for the cluster. The spec's imports are redirected to the cluster's dscheck. */
 function filesOf(scratch: string, job: Job): SentFiles {
   const module = readFileSync(job.bundle, "utf8")
     .replaceAll(`"${DIST_URL.href}`, '"../dscheck-package/dist/')

@@ -1,14 +1,14 @@
 /**
- * A block encodes states for other processes. Part ids are local to a process, so a block lists each distinct part
- * once, in its canonical encoding, and stores each state as indices into that list.
+ * A block encodes states for other processes. A part is the value in one slot of a state, and part ids are local to a
+ * process. So a block lists each distinct part once, in canonical encoding, and each state as indices into that list.
  *
- * Layout, in little-endian words: the numbers of states, parts and slots; the state variable of each part; the end
- * offset of each part; the bytes of all parts, padded to a word; then the states, with 1, 2 or 4 bytes for each index.
+ * Layout, in little-endian words: the state count, part count and slot count; the state variable of each part; the end
+ * offset of each part; the bytes of all parts, padded to a word. The states follow, with 1, 2 or 4 bytes per index.
  */
 
 const HEADER_WORDS = 3;
 
-/** A part: the index of its state variable (`kind`), and its canonical encoding. */
+/** The value in one slot of a state: the index of its state variable (`kind`), and the value's canonical encoding. */
 export interface PartContent {
   readonly kind: number;
   readonly bytes: Uint8Array;
@@ -18,7 +18,7 @@ export interface PartContent {
 export class BlockWriter {
   readonly #kindAt: Int32Array;
   readonly #bytesOf: (kind: number, part: number) => Uint8Array;
-  /** By state variable and part id: the part's index in the block plus 1, or 0 if the block lacks the part. */
+  /** `#placeOf[variable][partId]` is 1 plus the part's index in the current block, or 0 if it is not in the block. */
   readonly #placeOf: Int32Array[];
   #kinds: number[] = [];
   #ids: number[] = [];
@@ -108,7 +108,6 @@ export function encodeBlock(
   return block;
 }
 
-/** A decoded block. */
 export class StateBlock {
   readonly stateCount: number;
   readonly slotCount: number;

@@ -8,7 +8,7 @@ export interface ControlGroup {
   readonly read: (file: string) => string | null;
 }
 
-/** Returns this process's groups for a controller, with all their ancestors (cgroup v1 and v2). `root` is for tests. */
+/** Returns this process's cgroups for a controller such as "memory", and their ancestors. `root` is for tests. */
 export function controlGroups(controller: string, root = "/"): ControlGroup[] {
   const membership = read(join(root, "proc/self/cgroup")) ?? "";
   return membership.split("\n").flatMap((line) => {
@@ -20,7 +20,7 @@ export function controlGroups(controller: string, root = "/"): ControlGroup[] {
   });
 }
 
-// In a container, `path` may name a directory that only the host sees. The group is then the root of the mount.
+// Includes the mount's root. In a container, `path` may exist only on the host, and the root is then the actual group.
 function groupsFrom(mount: string, path: string, version: 1 | 2): ControlGroup[] {
   const names = path.split("/").filter((name) => name !== "" && name !== "..");
   return Array.from({ length: names.length + 1 }, (_, depth) => {

@@ -12,14 +12,14 @@ export function withHugePages(environment: NodeJS.ProcessEnv): NodeJS.ProcessEnv
   const { GLIBC_TUNABLES: given } = environment;
   if (process.platform !== "linux" || given?.includes(TUNABLE) === true) return null;
   if (!read("/sys/kernel/mm/transparent_hugepage/enabled").includes("[madvise]")) return null;
-  // glibc's loader contains the names of all tunables that it supports. musl has no tunables.
+  // Test whether glibc supports the tunable by looking for its name in the dynamic loader. musl has no tunables.
   const [loader] = /\/\S*\/ld-linux\S*/.exec(read("/proc/self/maps").toString()) ?? [];
   if (loader === undefined || !read(loader).includes(TUNABLE)) return null;
   const tunables = given === undefined || given === "" ? "" : `${given}:`;
   return { ...environment, GLIBC_TUNABLES: `${tunables}${TUNABLE}=1` };
 }
 
-/** Undoes `withHugePages`, so that a spec sees the same environment as anywhere else. */
+/** Removes the setting that `withHugePages` added, so that the spec sees the user's original environment. */
 export function hideHugePages(environment: NodeJS.ProcessEnv): void {
   const given = environment.GLIBC_TUNABLES?.replace(new RegExp(`:?${TUNABLE}=1$`), "") ?? "";
   if (given === "") delete environment.GLIBC_TUNABLES;

@@ -1,6 +1,6 @@
 /**
- * Handles Ctrl-C, a closed terminal, and requests to terminate. Until a command has something to report, such a signal
- * ends the process. After that, the first signal stops the work, and the command reports its partial result.
+ * Handles Ctrl-C, a closed terminal, and requests to terminate. At first, such a signal ends the process. Once the
+ * command has called `interruptible`, the first signal only stops the work, so that a partial result can be reported.
  */
 import { setImmediate as immediate, setTimeout as timeout } from "node:timers/promises";
 import { Worker } from "node:worker_threads";
@@ -19,10 +19,10 @@ const INTERRUPT = new AbortController();
 /** Aborted by the first interrupt. */
 export const interrupted: AbortSignal = INTERRUPT.signal;
 
-/** Signals this close together count as one interrupt: programs like `timeout` signal a child, then its group. */
+/** Signals within this many ms count as one interrupt, since `timeout` signals a child and then the child's group. */
 const SAME_MS = 50;
 
-/** After an interrupt, a report is abandoned once it has used up both this wall-clock time and this processor time. */
+/** After an interrupt, writing the report is abandoned once both REPORT_MS and REPORT_PROCESSOR_MS are exceeded. */
 const REPORT_MS = 1500;
 const REPORT_PROCESSOR_MS = 500;
 
@@ -44,12 +44,11 @@ export function interruptible(): void {
 }
 
 /**
- * Removes the signal handlers, so that a signal kills the process without running its exit handlers. Call it before
- * work that may block the main thread, and with it the handlers, such as formatting a report. `interruptible` undoes
- * it.
+ * Removes the signal handlers, so that a signal kills the process at once, without running exit handlers. Call this
+ * before long synchronous work, such as formatting a report, which would block them. `interruptible` restores them.
  */
 export async function stopHandlingInterrupts(): Promise<void> {
-  // Deliver pending signals first, or they are lost with their handlers. The event loop polls between two immediates.
+  // Let pending signals reach the handlers first, or they would be lost. The event loop polls between two immediates.
   await immediate();
   await immediate();
   if (interrupted.aborted) await timeout(Math.max(0, interruptedAt + SAME_MS - performance.now()));

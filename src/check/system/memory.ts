@@ -3,7 +3,7 @@ import { totalmem } from "node:os";
 import { positiveNumber } from "../../spec/numbers.ts";
 import { controlGroups } from "./control-groups.ts";
 
-/** Returns the share of the limit that a search uses by default. The rest is for other processes and the system. */
+/** Returns the share of the available memory that a search uses by default. The rest is for other processes. */
 export function defaultShare(platform = process.platform): number {
   return commitsAtOnce(platform) ? 0.1 : 0.75;
 }

@@ -12,7 +12,7 @@ export function shellWord(word: string): string {
 const CONTROLS = /[\u0000-\u001f\u007f]/g;
 
 export function posixWord(word: string): string {
-  // zsh replaces `=name` by the path of a command.
+  // A word that starts with `=` needs quotes, because zsh expands `=name` to the path of the command `name`.
   if (/^(?!=)[\w@%+=:,./-]+$/.test(word)) return word;
   if (word.search(CONTROLS) < 0) return `'${word.replaceAll("'", "'\\''")}'`;
   const escaped = word.replaceAll(/[\\']/g, "\\$&");
@@ -20,8 +20,8 @@ export function posixWord(word: string): string {
 }
 
 /**
- * Quotes a word with double quotes, which PowerShell and cmd.exe both understand. If the word has characters that are
- * special even inside them, it is quoted for PowerShell only. PowerShell also treats typographic quotes as quotes.
+ * Quotes a word with double quotes, which PowerShell and cmd.exe both understand. Some characters stay special inside
+ * double quotes, including typographic quotes in PowerShell. A word with any of them is quoted for PowerShell only.
  */
 export function windowsWord(word: string): string {
   // In PowerShell a comma makes a list, and @ at the beginning names a variable.

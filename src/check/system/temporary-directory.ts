@@ -12,7 +12,7 @@ process.once("exit", () => {
   for (const directory of directories) removeDirectory(directory);
 });
 
-/** Creates all later temporary directories inside `directory`, for a thread or process that may be killed. */
+/** Puts later temporary directories inside `directory`, so that a parent can clean up if this thread is killed. */
 export function useTemporaryRoot(directory: string): void {
   root = directory;
 }

@@ -1,4 +1,4 @@
-/** Copies the checkpoint of another version, so that this version can resume it. */
+/** Copies a checkpoint that another version of dscheck wrote, so that this version can resume it. */
 import { randomUUID } from "node:crypto";
 import { copyFileSync, linkSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,5 +1,6 @@
 /**
- * The corrections of each engine version (src/formats.ts), each with a test of whether it affects a checkpoint.
+ * Lists the bug fixes ("corrections") of each engine version (src/formats.ts). Each has a test, `affects`, of whether
+ * the bug may have affected a checkpoint.
  *
  * A resumed search never re-evaluates the spec on expanded states. So `affects` may return false only if it is certain
  * that the corrected engine would have had the same result in all those states, and would have rejected none.
@@ -29,18 +30,18 @@ interface Correction {
 
 const always = (): boolean => true;
 
-/** The corrections by the engine version that made them. A version without an entry affects every search. */
+/** The corrections that each engine version made. A version that is not listed is assumed to affect every search. */
 export const CORRECTIONS: Readonly<Record<number, readonly Correction[]>> = {
   2: [{ subject: 'symmetry, m.ignore and faults ("Corrected verdicts" of 0.2.0)', affects: always }],
   3: [{ subject: "the layout of stored states", affects: always }],
   4: [{ subject: "the choice of representatives", affects: always }],
   5: [{ subject: "representatives under m.ignore, split variables and update()", affects: always }],
   6: [
-    // Only an evaluation would show whether a function compares by identity or reads a clock. TLA+ can do neither.
+    // A TypeScript spec may do either, and only evaluating it would show that. A TLA+ spec can do neither.
     { subject: "comparisons by identity and clocks", affects: ({ tla }) => tla === null },
     {
       subject: "the audit",
-      // Engine 5 audited only a sample. TLA+ formulas are pure, so their audit checks only symmetry.
+      // Engine 5 audited only a sample of the evaluations. A TLA+ spec is pure, so it is audited only under symmetry.
       affects: ({ search, words, tla }) =>
         !words.includes("--no-audit") &&
         !hasOption(words, "--audit", "full") &&
@@ -67,8 +68,8 @@ function hasOption(words: readonly string[], name: string, value: string): boole
 }
 
 /**
- * Finds the first engine after `engine` with corrections that may affect the search, and returns their subjects. If
- * `evidence` is null, every correction counts.
+ * Returns the subjects of the corrections that may affect a search written by `engine`. It lists only those of the
+ * first later engine that has any. If `evidence` is null, every correction is assumed to affect the search.
  */
 export function correctionsSince(engine: number, evidence: Evidence | null): string[] {
   for (let later = engine + 1; later <= ENGINE; later++) {
@@ -79,7 +80,7 @@ export function correctionsSince(engine: number, evidence: Evidence | null): str
   return [];
 }
 
-/** Returns null for a manifest of format 1. The spec's files (`inputs`) are valid evidence only if unchanged. */
+/** Returns null for a manifest of format 1. The result is valid only if the spec's files (`inputs`) are unchanged. */
 export function evidenceOf(
   { search }: Manifest,
   { path, words }: SearchedSpec,

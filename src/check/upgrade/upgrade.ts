@@ -1,4 +1,4 @@
-/** Decides whether to resume the checkpoint of another version, or to restart the search next to it. */
+/** Decides whether to resume a checkpoint of another dscheck version, or to restart the search in a new directory. */
 import { ENGINE } from "../../formats.ts";
 import { damageIn } from "../../search/checkpoint/checkpoint-file.ts";
 import {
@@ -15,7 +15,7 @@ import { shellCommand } from "../system/shell.ts";
 import { copyCheckpoint } from "./copy-checkpoint.ts";
 import { correctionsSince, evidenceOf } from "./corrections.ts";
 
-/** The spec as it is now. */
+/** The current spec, which may have been edited since the checkpoint was written. */
 export interface PresentSpec<About extends SearchedSpec = SearchedSpec> {
   readonly about: About;
   /** The paths of the spec's files. */
@@ -23,8 +23,8 @@ export interface PresentSpec<About extends SearchedSpec = SearchedSpec> {
 }
 
 /**
- * Returns why the states of an earlier engine cannot be used, worded to follow "the checkpoint"; null if no correction
- * affects them. The caller must still compare spec and options.
+ * Returns why a checkpoint of an earlier engine cannot be resumed, as a phrase that continues "the checkpoint". Returns
+ * null if no later correction affects it. The caller must still compare the spec and the options.
  */
 export function whyOutdated({ manifest, about }: FoundCheckpoint, now: PresentSpec): string | null {
   if (about.engine >= ENGINE) return null;
@@ -63,7 +63,7 @@ export function upgrade(
     );
   const own = ownDirectory(directory);
   const why = whyOutdated(found, now);
-  // A restarted search uses no stored state, so the spec may have changed. The options must still be the same.
+  // A restart uses no stored state, so it allows a changed spec. In that case, compare only the options.
   const before = why === null ? about : { ...now.about, words: about.words };
   expectSameSearch(directory, before, now.about);
   const damage = damageIn(place, manifest);

@@ -7,7 +7,7 @@ export interface BugRow {
   readonly id: string;
   readonly system: string;
   readonly symptom: string;
-  /** The property that the bug's first run violates; null if that run holds. */
+  /** The property that the bug's first recorded run violates; null if that run finds no violation. */
   readonly property: string | null;
   readonly steps: number | null;
   readonly seconds: number;
@@ -47,7 +47,7 @@ export function runHeading(at: number, of: number, shows: string, paint: Paint, 
   return `${hang("", `${at} of ${of}: ${shows}`, width).map(paint.strong).join("\n")}\n`;
 }
 
-/** Returns the line that says whether a run matched its recorded result, with its command if it did not. */
+/** Returns a line that says whether a run matched its recorded result. After a mismatch, adds the run's command. */
 export function runResult(
   { differences, command }: { readonly differences: readonly string[]; readonly command: string },
   verdict: string,

@@ -19,7 +19,7 @@ export interface Pattern {
   readonly remedy: string;
   /** More keywords for the problem. They are used only by the search of `dscheck bugs`. */
   readonly words: string;
-  /** The first run checks the naive version, and the last run a repaired version. */
+  /** The first run checks the naive version of the spec. The last run checks a repaired version. */
   readonly runs: readonly PatternRun[];
 }
 

@@ -1,6 +1,6 @@
 /**
- * `dscheck reproduce`: runs the checks that show a published bug or a pattern and its repair, and prints their traces.
- * Exits with 0 if all results are as recorded. --report covers only the first run, which shows the bug best.
+ * `dscheck reproduce`: runs the recorded checks of a published bug or a pattern, and prints their traces. Exits with 0
+ * if all results are as recorded. --report covers only the first check, which shows the bug best.
  */
 import { EXIT } from "../../check/errors.ts";
 import { interrupted, interruptible } from "../../check/system/interrupt.ts";
@@ -56,7 +56,7 @@ export async function reproduceCommand(given: Arguments, json: boolean): Promise
 
 /** The published bug or pattern to reproduce. */
 interface Subject {
-  /** The field `bug` or `pattern` of the JSON document. */
+  /** `{ bug }` or `{ pattern }`, to be merged into the JSON document. */
   readonly json: object;
   readonly story: (paint: Paint, width: number) => string;
   readonly runs: readonly { readonly shows: string; readonly recorded: RecordedCheck }[];

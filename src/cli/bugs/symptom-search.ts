@@ -27,9 +27,9 @@ const FORMS: ReadonlyMap<string, string> = new Map(
 );
 
 export interface Found {
-  /** The patterns that contain all the words, sorted by how many of the words occur in their id and symptom. */
+  /** The patterns that contain every query word. Those with more of the words in their id and symptom come first. */
   readonly all: readonly Pattern[];
-  /** The patterns that contain the largest number of the words, if that is at least half of them. */
+  /** The patterns that match the most query words. Empty if no pattern matches at least half of the words. */
   readonly most: readonly Pattern[];
 }
 

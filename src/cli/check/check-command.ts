@@ -58,7 +58,7 @@ export async function checkAndReport(
   await print((json ? jsonText(report) : await terminalText(input, quiet)) + printed);
   const [directory] = given.values.get("checkpoint") ?? given.values.get("disk") ?? [];
   if (directory !== undefined) await finishCheckpoint(directory, checked, given.flags.has("continue"));
-  // Wait for the child process: tools that measure this command see a child's time and memory only after that.
+  // Wait for the child process to exit. Tools such as `time` count a child's time and memory only after it exits.
   await started?.end();
   return checked;
 }
@@ -75,7 +75,7 @@ export function expectEffect({ flags }: Arguments, json: boolean, targets: reado
     );
 }
 
-/** Removes or keeps the checkpoint. Call this after the report is out, so that a kill in between loses no result. */
+/** Removes the checkpoint if the search is over. Call it after printing the report, so that a kill loses no result. */
 async function finishCheckpoint(
   directory: string,
   { result }: FinishedRun,

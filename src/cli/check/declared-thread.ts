@@ -6,7 +6,7 @@ import type { DeclaredProperty } from "./minimal-faults.ts";
 
 let loaded: LoadedFile | null = null;
 
-/** Returns the properties that these options check. Ignores selected names that the model does not declare. */
+/** Returns the properties that a check with `options` evaluates. A --property that the model lacks is ignored. */
 export async function propertiesOf(path: string, options: CheckedOptions): Promise<DeclaredProperty[]> {
   loaded ??= await loadSpec(path);
   const model = loaded.instantiate(loaded.resolve(givenParameters(loaded.spec, options)));

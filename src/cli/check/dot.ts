@@ -1,7 +1,7 @@
 /**
- * Formats a state graph for Graphviz. A node's label has the state's number and its changes from the state that first
- * reached it; an initial state is shown in full. The tooltip, which SVG displays, has the whole state. No information
- * is conveyed by colour alone.
+ * Formats a state graph for Graphviz. A node's label shows the state's number, and how the state differs from its
+ * parent in the search. An initial state is shown in full. The tooltip, which SVG displays, has the whole state. No
+ * information is conveyed by colour alone.
  */
 
 import { changesOf } from "../../report/changes.ts";

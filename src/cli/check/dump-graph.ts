@@ -1,4 +1,4 @@
-/** `--dump-graph FILE`: writes the graph before the check starts, unless --max-seconds or an interrupt stops it. */
+/** `--dump-graph FILE`: writes the state graph before the check starts. Gives up at --max-seconds or an interrupt. */
 import { setTimeout as timeout } from "node:timers/promises";
 import { SpecThread } from "../../check/load/spec-thread.ts";
 import { checkOptions } from "../../check/options/options.ts";
@@ -19,7 +19,7 @@ export async function dumpGraph(given: Arguments, file: string): Promise<void> {
     process.stderr.write(`dscheck: the time was up before ${file} (--dump-graph) could be written\n`);
 }
 
-/** Swallows the error of an interrupt, which the check that follows will report. Rethrows any other error. */
+/** Ignores the error if the user interrupted, because the check that runs next reports the interrupt. */
 function notInterrupted(error: unknown): "over" {
   if (interrupted.aborted) return "over";
   throw error;

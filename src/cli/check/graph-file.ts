@@ -17,7 +17,7 @@ import { exploreGraph } from "./graph.ts";
 /** Roughly the most states that Graphviz can lay out and a person can read. */
 const GRAPH_STATES_MAX = 2000;
 
-/** Writes the graph, or a warning on a spec error. Throws a UserError and writes nothing if the model is too large. */
+/** Writes the graph. On a spec error, prints a warning instead. Throws a UserError if the model is too large. */
 export async function writeGraph(given: Arguments, file: string): Promise<void> {
   checkPlace(file, given.spec!);
   const options = checkOptions(rawOptions(given), "command");
@@ -47,7 +47,7 @@ export async function writeGraph(given: Arguments, file: string): Promise<void> 
     const text = dotGraph(run, graph);
     attempt(`cannot write the graph ${file}`, () => writeFileSync(file, text));
   } catch (error) {
-    // The check that follows finds the same error and reports it in detail.
+    // Only warn about a spec error: the check that runs next finds it too, and reports it in detail.
     if (!(error instanceof RuleError || error instanceof EvaluationError)) throw error;
     const why = error instanceof RuleError ? "the spec breaks a rule" : "the spec cannot be evaluated";
     process.stderr.write(`dscheck: ${why}, so ${file} (--dump-graph) is not written\n`);

@@ -1,7 +1,7 @@
 /**
- * Explores the whole state graph of a small model breadth-first with the Stepper: in one thread, without symmetry or
- * memoization. The graph has the states that a search without symmetry stores, and one step for each successor that it
- * generates. It also has the states outside a constraint, because a search checks them too.
+ * Explores the whole state graph of a small model breadth-first, in one thread, without symmetry or memoization. The
+ * graph has the same states as a search without symmetry, and one edge for each generated successor. It also has the
+ * states that violate a constraint, because a search checks its properties on them too.
  */
 import type { Model } from "../../spec/model/model.ts";
 import { withNeededMessages } from "../../walk/ignore-off.ts";
@@ -29,8 +29,8 @@ interface Found {
 }
 
 /**
- * Returns the graph, or null if it has more than `statesMax` states. Throws a RuleError on a spec error. Switches
- * `m.ignore` off in the model wherever a check would.
+ * Returns the graph, or null if it has more than `statesMax` states. Throws a RuleError on a spec error. Like a check,
+ * it turns `m.ignore` off on the networks where that reduction could change a verdict.
  */
 export function exploreGraph(model: Model, options: GraphOptions): StateGraph | null {
   const stepper = new Stepper(withNeededMessages(model, options));

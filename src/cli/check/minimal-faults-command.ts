@@ -26,7 +26,7 @@ import { minimalFaultsText } from "./minimal-faults-text.ts";
 /** The number of combinations is limited because each needs its own search. */
 const COMBINATIONS_MAX = 1_000;
 
-/** The spec gets at least this long to declare its models, even if --max-seconds is shorter. */
+/** The minimum time limit for loading the spec and declaring its models, even if --max-seconds is shorter. */
 const LOADING_MS = 10_000;
 
 export async function minimalFaultsCommand(given: Arguments, json: boolean): Promise<number> {
@@ -119,8 +119,8 @@ export async function minimalFaultsCommand(given: Arguments, json: boolean): Pro
 }
 
 /**
- * Declares the model for each combination, and returns a look-up of its properties. Throws a UserError if a declaration
- * fails, or if no combination has a property that --property names.
+ * Builds the model for each combination of faults, and returns a function from a combination to its properties. Throws
+ * a UserError if a model cannot be built, or if --property names a property that no combination has.
  */
 async function declaredProperties(
   path: string,
@@ -182,7 +182,7 @@ function wordsOf(budgets: Budgets): string[] {
   return Object.entries(budgets).map(([name, count]) => `${name}=${count}`);
 }
 
-/** Returns the command that prints the trace for a combination. `properties` is empty for a deadlock or assertion. */
+/** Returns the command that prints the trace for `faults`. `properties` is empty for a deadlock or an assertion. */
 function commandOf(spec: string, raw: RawOptions, faults: Budgets, properties: readonly string[]): string {
   // Budgets of 0 are included, because the spec's default may not be 0.
   return commandFor(spec, checkOptions({ ...raw, faults: wordsOf(faults), properties }, "command"), false);

@@ -6,7 +6,7 @@ import type { Breaking, Budgets, MinimalFaults } from "./minimal-faults.ts";
 
 interface MinimalFaultsReport extends Omit<MinimalFaults, "breaking" | "declared"> {
   readonly limits: Budgets;
-  /** The faults that every combination has because --faults does not vary them, such as defaults of the spec. */
+  /** The fault budgets that --faults does not vary, such as the spec's defaults. They apply to every combination. */
   readonly fixed: Budgets;
   /** The command that prints the first trace; null if no property is violated. */
   readonly command: string | null;

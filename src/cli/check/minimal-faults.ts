@@ -1,8 +1,8 @@
 /**
  * Finds the smallest combinations of faults that violate each property. It checks every combination of fault budgets up
- * to the limits, fewest faults first, for the properties that no smaller combination violates. A property that a
- * checked combination does not violate holds there, within the other bounds. A spec may declare different properties
- * for different budgets, so each combination is checked for the properties that it declares.
+ * to the limits, fewest faults first. Each check skips the properties that a smaller combination already violates. If a
+ * check finds no violation of a property, the property holds for that combination, within the other bounds. A spec may
+ * declare different properties for different budgets, so the properties are listed per combination.
  *
  * Deadlock freedom counts as a property unless the user selected specific properties. A failed assertion is reported
  * when it is found, but no combination is checked only for assertions.
@@ -24,7 +24,7 @@ export interface Breaking {
 }
 
 export interface MinimalFaults {
-  /** Keyed by property, in declaration order. Deadlocks and failed assertions come last. */
+  /** The minimal violating combinations of each property, in declaration order. Deadlocks and assertions come last. */
   readonly breaking: ReadonlyMap<string, readonly Breaking[]>;
   /** The properties that at least one combination declares. Does not include DEADLOCK. */
   readonly declared: readonly string[];
@@ -32,7 +32,7 @@ export interface MinimalFaults {
   readonly partlyDeclared: readonly string[];
   /** The claims of `m.assume` in the combinations that were checked. */
   readonly assumed: readonly string[];
-  /** The names of the `m.reachable` goals. No combination is checked for them. */
+  /** The names of the `m.reachable` goals. They are only listed, and never checked. */
   readonly goals: readonly string[];
   /** The number of combinations that were checked. */
   readonly checked: number;
@@ -41,7 +41,7 @@ export interface MinimalFaults {
    * limit, or when a reduction of the spec relies on a property that is violated.
    */
   readonly undecided: Budgets | null;
-  /** The first combination with a state that only another fault can leave, which may be a deadlock; null if none. */
+  /** The first combination with a possible deadlock: a state that only a further fault could leave. Else null. */
   readonly waiting: Budgets | null;
 }
 
@@ -55,7 +55,7 @@ export interface Combinations {
   readonly check: (budgets: Budgets, properties: readonly string[]) => Promise<CheckReport | null>;
 }
 
-/** Checks the combinations. `others` lists failures to track besides the properties: DEADLOCK, or nothing. */
+/** Checks all combinations within `limits`. `others` is [DEADLOCK] if deadlocks count as violations, else []. */
 export async function minimalFaults(
   limits: Budgets,
   { propertiesOf, check }: Combinations,

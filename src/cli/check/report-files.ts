@@ -1,6 +1,6 @@
 /**
- * `--report KIND=FILE`: validates the targets and writes the reports. For a kind that produces one file for the whole
- * run, FILE may be `-`; the report then follows the command's own text on standard output.
+ * `--report KIND=FILE`: validates the targets and writes the reports. FILE may be `-` if that kind of report is a
+ * single file. The report is then printed to standard output, after the command's own text.
  */
 import { rmSync, writeFileSync } from "node:fs";
 import { dirname, relative, resolve } from "node:path";
@@ -92,20 +92,20 @@ export function specFrom({ run }: { readonly run: Pick<RunInfo, "file"> }): (fil
   };
 }
 
-/** Returns GitHub's workspace, if set. GitHub wants paths relative to it, whatever the step's working directory is. */
+/** Returns GitHub's workspace, if set. GitHub expects paths relative to the workspace, not the working directory. */
 export function sourceRoot(): SourceRoot | undefined {
   const { GITHUB_WORKSPACE: root } = process.env;
   return root === undefined || root === "" ? undefined : { root: resolve(root), directory: process.cwd() };
 }
 
-/** Returns the code scanning category. It comes from the environment because only the CI system knows the jobs. */
+/** Returns the category for GitHub code scanning. Each CI job sets its own, so it is read from the environment. */
 export function categoryOfEnvironment({ DSCHECK_CATEGORY: category }: NodeJS.ProcessEnv): string | undefined {
   return category === "" ? undefined : category;
 }
 
 /**
- * Writes the reports for a run that could not start because the spec or an option is wrong. CI systems read the report
- * files in any case, and would otherwise find those of an earlier run.
+ * Writes the reports for a run that could not start because the spec or an option is wrong. A CI system reads the
+ * report files even after a failure, and would otherwise find stale files from an earlier run.
  */
 export async function writeFailedReports(targets: readonly Target[], failed: FailedRun): Promise<string> {
   if (targets.length === 0) return "";

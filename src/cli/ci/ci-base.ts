@@ -1,9 +1,9 @@
 /**
  * Finds the checks that have changed since a base revision, whose files are written to a temporary directory.
  *
- * A check is unchanged if its cache key (result-cache.ts) is the same in the base, so imported files count too. Its
- * counts, allowances and budgets are not in the key and are compared separately. A spec always counts as changed if it
- * may read data files, or if it bundles a package, since git does not track packages.
+ * A check is unchanged if its cache key (result-cache.ts), which covers imported files too, is the same in the base.
+ * Its expected counts, allowances and budgets are not in the key, and are compared separately. A spec always counts as
+ * changed if it may read data files, or if it imports an npm package, since git does not track packages.
  */
 import { dirname, relative, resolve } from "node:path";
 import { EXIT, UserError } from "../../check/errors.ts";
@@ -31,7 +31,7 @@ export function baseOfEnvironment(environment: NodeJS.ProcessEnv): string | null
   return github || gitlab || null;
 }
 
-/** Reads the base. A missing revision is an error if `given` by --base, and a warning if the environment named it. */
+/** Reads the base revision. If it is missing, throws if --base named it (`given`), and otherwise only warns. */
 export async function readBase(
   config: LoadedConfig,
   revision: string,
@@ -42,7 +42,7 @@ export async function readBase(
     warn(`${why}; every check counts as changed`);
     return { revision, commit: null, checks: [], isUnchanged: async () => false, dispose() {} };
   };
-  // The environment names a remote branch. A local branch of the same name may be outdated or missing.
+  // For a name from the CI environment, try the remote branch first, as a local branch may be outdated or missing.
   const names = given ? [revision, `origin/${revision}`] : [`origin/${revision}`, revision];
   const found = commitOf(names, config.directory);
   if (found === null) {
@@ -88,7 +88,7 @@ function expectationsOf({ counts = {}, allow = {}, maxSeconds, maxMemory }: CiCh
   return JSON.stringify([Object.entries(counts).sort(), Object.entries(allow).sort(), maxSeconds, maxMemory]);
 }
 
-/** Resolves the first valid name. Returns its merge base with HEAD, else the commit itself; null if none is valid. */
+/** Returns the merge base of HEAD and the first name that git knows (or its commit, if they have none); else null. */
 function commitOf(names: readonly string[], directory: string): string | null {
   for (const name of names.filter((name) => !name.startsWith("-"))) {
     const commit = git(["rev-parse", "--verify", "--quiet", `${name}^{commit}`], directory);

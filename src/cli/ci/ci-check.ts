@@ -9,11 +9,11 @@ export interface CiCheck extends CheckConfig {
   readonly path: string;
   /** `config` and `library`, relative to the working directory; absent if the check has neither. */
   readonly files?: Pick<CheckConfig, "config" | "library">;
-  /** `holds` if the configuration names no outcome. */
+  /** The expected outcome. Defaults to `holds`. */
   readonly expect: string;
   /** For example `specs/raft.ts nodes=3 no-symmetry`. Unique within a configuration. */
   readonly name: string;
-  /** The position for messages, such as `dscheck.config.ts:5`. */
+  /** The check's location for messages, such as `dscheck.config.ts:5`. */
   readonly place: string;
   readonly at: Place;
 }

@@ -1,13 +1,12 @@
 /**
- * Stores checkpoints in the cache for searches of `dscheck ci` that ran out of budget, so that the next run resumes
- * them.
+ * When a search of `dscheck ci` runs out of budget, its checkpoint is stored in the cache for the next run to resume.
  *
  * The directory of a search is named after the configuration, the check and the spec's code. A branch and its base can
  * therefore share a cache: they resume each other's search only if it is identical.
  *
- * No user cleans the cache, so checkpoints that no run would resume are removed, each with a warning: those of other
- * code of the spec (except the base's code), those of deleted checks, and damaged ones. A checkpoint of another dscheck
- * version is never changed or removed (check/upgrade/versions.ts).
+ * Nobody cleans the cache by hand. So a checkpoint is removed, with a warning, if it is damaged, if its check was
+ * deleted, or if its spec code matches neither the current code nor the base's. A checkpoint of another dscheck version
+ * is never changed or removed (check/checkpoints/versions.ts).
  */
 import { existsSync, mkdirSync, readdirSync, renameSync, rmdirSync, rmSync } from "node:fs";
 import { basename, join } from "node:path";
@@ -45,7 +44,7 @@ export interface SavedSearch {
   readonly directory: string;
   /** The number of distinct states in the checkpoint that this run resumes; 0 if the search starts from scratch. */
   readonly statesBefore: number;
-  /** Unlocks after the run, and removes the checkpoint if the search is over. Returns the states left in it, or 0. */
+  /** Removes the checkpoint if the search is over, and unlocks. Returns the number of states still stored, or 0. */
   settle(result: SearchResult | null): number;
 }
 
@@ -90,14 +89,14 @@ export class CiCheckpoints {
   async begin(check: CiCheck, resources: Resources): Promise<SavedSearch | null> {
     const raw = { ...optionsOf(check), ...resources, checkpoint: this.#directory };
     const options = checkOptions(raw, "program");
-    // A check that is expected to stop at a limit is finished when it stops.
+    // A check that is expected to stop at a limit needs no checkpoint, because stopping is its final result.
     if (options.expect?.outcome === "stopped") return null;
-    // If the spec cannot be bundled, the check itself reports why.
+    // If the spec cannot be bundled, use no checkpoint. Running the check will report the error.
     const bundled = await bundleSpec(check.path, options.files).catch(() => null);
     if (bundled === null) return null;
     const about = await searchedSpec(check.path, bundled, options);
     bundled.dispose();
-    // If the spec may read files, the next run could not know whether they have changed.
+    // Use no checkpoint if the spec may read files, because the next run could not tell whether they have changed.
     if (about.readers.length > 0) return null;
     const name = this.#nameOf(check, about);
     await this.#settleOthers(check, about, name);
@@ -157,8 +156,8 @@ export class CiCheckpoints {
   }
 
   /**
-   * Removes this version's checkpoints of the same check with other code, except the base's. If one holds the same
-   * search under another name, as another build of dscheck may produce, it is renamed to `own` instead.
+   * Removes the check's checkpoints for other versions of the spec, except the base revision's. Another build of
+   * dscheck may have stored the current search under a different name. That directory is renamed to `own` instead.
    */
   async #settleOthers(check: CiCheck, about: SearchedSpec, own: string): Promise<void> {
     const others = this.#names(this.#startOf(check)).filter((name) => name !== own);
@@ -191,7 +190,7 @@ export class CiCheckpoints {
     }
   }
 
-  /** Returns false if `own` exists, another dscheck version needs the old name, or another process holds the lock. */
+  /** Renames a directory to `own`. Returns false if `own` exists, or if another version or process uses the old one. */
   #rename(name: string, own: string): boolean {
     const [from, to] = [name, own].map((one) => join(this.#directory, one)) as [string, string];
     if (existsSync(to) || otherSearches(from).length > 0) return false;
@@ -212,7 +211,7 @@ export class CiCheckpoints {
       if (!isEmpty(own)) this.#warn(why);
       if (otherSearches(directory).length > 0) removeCheckpoint(own);
       else {
-        // Windows may refuse to remove a directory with an open file. `release` closes the lock file and removes both.
+        // Windows may refuse to delete the open lock file. Leave it to `release`, which also removes the directory.
         for (const file of readdirSync(directory))
           if (file !== LOCK) rmSync(join(directory, file), { recursive: true, force: true });
       }
@@ -286,9 +285,9 @@ function takeOver(directory: string, own: string, now: PresentSpec): string | nu
   }
 }
 
-/** Whether to discard the checkpoint. An internal error discards it too: it might be the cause, in every later run. */
+/** Whether to discard the checkpoint. True after an internal error too, as the checkpoint might cause it every time. */
 function isOver(result: SearchResult): boolean {
-  // In ci a violation decides the check, whatever else the search might find.
+  // Pass keepGoing = false: in `dscheck ci`, one violation decides the check, so there is no need to resume.
   const { failure } = result;
   return (
     !isResumable(result, false) || failure?.kind === "internal" || failure?.isCheckpointUnusable === true

@@ -42,7 +42,7 @@ export async function ciCommand(given: Arguments, json: boolean): Promise<number
 
 async function ci(given: Arguments, json: boolean): Promise<number> {
   const { values, flags } = given;
-  // Validate the options that are passed on to the checks before anything runs.
+  // Validate the options now, before any check runs.
   const { secondsMax } = checkOptions(rawOptions(given), "command").search;
   const config = await readConfig(configFile(values.get("config")?.[0] ?? null));
   const base = await baseFor(given, config);
@@ -88,7 +88,7 @@ async function ci(given: Arguments, json: boolean): Promise<number> {
     const shownBase = base === null ? null : { revision: base.revision, commit: base.commit };
     const shown = { version: packageVersion(), config: displayPath(config.file), base: shownBase };
     await print(jsonText(ciReport({ ...shown, rows, files, exitCode })));
-    // Standard output holds only the JSON document. GitHub's runner also reads annotations from standard error.
+    // Write annotations to standard error, where GitHub also reads them, to keep standard output pure JSON.
     process.stderr.write(annotations);
   } else {
     const reports = `Reports are in ${displayPath(config.reportDirectory)}\n`;
@@ -121,7 +121,7 @@ class CheckProgress {
   }
 }
 
-/** Reports every check whose options do not fit its spec, and throws if there is any, so that no check runs. */
+/** Validates all checks against their specs before any runs. Reports every invalid check, and throws if any exists. */
 async function refuseWrong(checks: readonly LookedUp[]): Promise<void> {
   const asked = checks.filter(({ runs }) => runs).map(({ check }) => check);
   const wrong = (await wrongChecks(asked)).map(({ index, message }) => {
@@ -139,10 +139,10 @@ function exitCodeOf(rows: readonly CiRow[]): number {
   return rows.some(({ good }) => good === false) ? EXIT.different : EXIT.ok;
 }
 
-/** Whether the check failed on a wrong option or parameter, which is the configuration's fault and not the spec's. */
+/** Whether the check failed because the configuration gave it a wrong option or parameter. */
 function isWrongConfig(input: CiRow["input"]): boolean {
   const code = input?.report.error?.code;
-  // A false POSTCONDITION has the code of an assumption, but it is a verdict.
+  // A false POSTCONDITION shares its exit code with a false assumption, but is not a mistake in the configuration.
   return code === EXIT.option || (code === EXIT.assumption && input?.result.failure?.kind !== "condition");
 }
 

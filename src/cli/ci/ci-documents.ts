@@ -52,9 +52,9 @@ interface SarifDocument {
 }
 
 /**
- * Returns one SARIF run for all checks, because GitHub accepts at most 20 runs and no two of the same category. Returns
- * null if no check has a result. Expected failures are omitted instead of suppressed, since a viewer may ignore
- * suppressions. Findings with equal rule, message and location are merged.
+ * Combines all checks into one SARIF run, because GitHub accepts at most 20 runs and only one per category. Returns
+ * null if no check has a result. Expected failures are omitted rather than marked as suppressed, since a viewer may
+ * ignore that mark. Findings with equal rule, message and location are merged.
  *
  * An upload replaces the previous upload of its category, so by default each configuration has its own category.
  */
@@ -88,7 +88,7 @@ export function ciSarif(rows: readonly CiRow[], config: string, category = ""): 
   return `${JSON.stringify({ ...first, runs: [combined] }, null, 2)}\n`;
 }
 
-/** Returns the default category. It includes the configuration's path, except for the usual file in the root. */
+/** Returns the default SARIF category. It includes the configuration's path, unless that is `dscheck.config.*`. */
 function categoryOf(config: string): string {
   return /^dscheck\.config\.\w+$/.test(config) ? "dscheck/ci" : `dscheck/ci/${config}`;
 }
@@ -102,8 +102,8 @@ function firstOfEach<T>(items: readonly T[], keyOf: (item: T) => string): T[] {
 const LEVELS = ["error", "warning", "notice"] as const;
 
 /**
- * Returns the annotation lines, errors first, because GitHub shows only ten of each level. A check that met its
- * expectation contributes only warnings. Equal annotations of several checks are merged.
+ * Returns GitHub annotations for all checks. Errors come first; GitHub shows only ten annotations of each level. A
+ * check that met its expectation contributes only warnings. Equal annotations of several checks are merged.
  */
 export function ciAnnotations(rows: readonly CiRow[]): string {
   const shown = new Map<string, { readonly first: Annotation; others: number }>();

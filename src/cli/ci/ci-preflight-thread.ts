@@ -1,4 +1,4 @@
-/** The thread program of ci-preflight.ts: loads the specs and returns the checks whose options do not fit them. */
+/** The thread program of ci-preflight.ts: loads each spec, and returns the checks with options that it rejects. */
 import { EXIT } from "../../check/errors.ts";
 import { exitCodeOfError } from "../../check/exit-code.ts";
 import { type LoadedFile, loadSpec } from "../../check/load/load-spec.ts";

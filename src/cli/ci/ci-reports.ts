@@ -1,7 +1,6 @@
 /**
- * Writes the report files of `dscheck ci`, and the annotations, job summary and step outputs for GitHub. The report
- * directory lists its files in LIST, so that the next run can remove them: an old trace could be mistaken for a new
- * one.
+ * Writes the report files of `dscheck ci`, and the annotations, job summary and step outputs for GitHub. Each run lists
+ * its files in files.json. The next run deletes them, so that an old trace is not mistaken for a new one.
  */
 import {
   appendFileSync,
@@ -143,7 +142,7 @@ export function reportToGithub(
   return isOnGithub(environment) ? ciAnnotations(rows) : "";
 }
 
-/** Returns the bytes left for the summary. GitHub limits the total of a step, and other commands may have used some. */
+/** Returns the bytes left for the job summary. Earlier commands of the same step count against GitHub's limit too. */
 function summaryRoom(file: string): number {
   const { size } = statSync(file, { throwIfNoEntry: false }) ?? { size: 0 };
   return Math.min(SUMMARY_BYTES_MAX, GITHUB_SUMMARY_BYTES_MAX - size);

@@ -16,7 +16,7 @@ export interface CiRow {
   /** The spec's path as shown to the user. */
   readonly file: string;
   readonly expect: string;
-  /** The position for messages, such as `dscheck.config.ts:5`. */
+  /** The check's location for messages, such as `dscheck.config.ts:5`. */
   readonly place: string;
   readonly at: Place;
   /** The result, as input for reports; null if the check was not run and has no cached result. */
@@ -27,7 +27,7 @@ export interface CiRow {
   readonly why: string | null;
   /** One message for each difference from the expected result. */
   readonly differences: readonly string[];
-  /** One message for each allowance that the check does not need. */
+  /** One message for each entry of the check's `allow` that is not needed. */
   readonly unusedAllowances: readonly string[];
   /** The hash of the cache key; null if the check has no key. */
   readonly key: string | null;
@@ -40,7 +40,7 @@ export interface CiRow {
   readonly statesKept: number;
 }
 
-/** Whether a check ran out of time, so that the next run must resume or start it. This does not count as a pass. */
+/** Whether a check ran out of time, before or during its search. Such a check does not count as a pass. */
 export function isUnfinished({ good, input, statesKept }: CiRow): boolean {
   return good === false && (input === null || statesKept > 0);
 }
@@ -68,7 +68,7 @@ export function ciRowLines(row: CiRow, paint: Paint): string[] {
   say(resultText(row));
   if (row.changed !== null) say(row.changed ? "changed since the base" : "unchanged since the base");
   for (const difference of differences) say(difference);
-  // The warnings that fail a check are already in `differences`.
+  // Print only these kinds of warnings. The kinds that fail a check were already printed with `differences`.
   const specWarnings =
     input === null
       ? []
@@ -105,7 +105,7 @@ export function ciEnd(rows: readonly CiRow[], paint: Paint): string {
   return colour(parts.join(", "));
 }
 
-/** Counts the checks. Each is exactly one of good, failed, unfinished or not run; `cached` overlaps with these. */
+/** Counts the checks. Each check is exactly one of good, failed, unfinished and not run, and may also be `cached`. */
 function totals(
   rows: readonly CiRow[],
 ): Readonly<Record<"good" | "failed" | "unfinished" | "notRun" | "cached", number>> {
@@ -119,15 +119,15 @@ function totals(
   };
 }
 
-/** Returns the first failed check with a counterexample. If none failed, returns the first with an expected one. */
+/** Returns the first failed check that has a counterexample. If no check failed, considers the passing checks. */
 export function foremost(rows: readonly CiRow[]): CiRow | null {
   const failed = rows.filter(({ good }) => good === false);
-  // If a check failed, the trace of a passing check could be mistaken for the failure's.
+  // If any check failed, ignore the passing checks: their expected traces could be mistaken for the failure.
   const asked = failed.length > 0 ? failed : rows;
   return asked.find(({ input }) => input !== null && input.result.violations.length > 0) ?? null;
 }
 
-/** Returns the verdict of the first failed check, else of the first unfinished one, else a word for all checks. */
+/** Returns the verdict of the first failed check, else of the first unfinished one, else "as-expected" or "not-run". */
 export function overallVerdict(rows: readonly CiRow[]): Verdict | "as-expected" | "not-run" {
   const bad = rows.filter(({ good }) => good === false);
   const first = bad.find((row) => !isUnfinished(row)) ?? bad[0];

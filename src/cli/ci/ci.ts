@@ -28,7 +28,7 @@ import { isCacheable, type Key, keyOf, type ResultCache } from "./result-cache.t
 export interface CiOptions {
   /** Null if results are not cached. */
   readonly cache: ResultCache | null;
-  /** Null if a search that runs out of budget must restart in the next run. */
+  /** Null if checkpoints are off. A search that runs out of budget then restarts in the next run. */
   readonly checkpoints: CiCheckpoints | null;
   readonly base: Base | null;
   /** Skip the checks that are unchanged since the base, even if they have no cached result. */
@@ -68,7 +68,7 @@ export async function lookUp(
   return found;
 }
 
-/** A check is not started with less time left than this, which is roughly its start-up time. */
+/** No check is started if fewer seconds than this are left. A check needs about this long to start up. */
 const SECONDS_MIN = 1;
 
 export async function runChecks(checks: readonly LookedUp[], options: CiOptions): Promise<CiRow[]> {
@@ -115,13 +115,13 @@ async function rowOf(looked: LookedUp, options: CiOptions, secondsLeft: number):
   return { ...rowFrom(check, found, resumed), ...more };
 }
 
-/** Swallows a UserError. A spec that cannot be bundled has no key, and its check reports the error later. */
+/** Turns a UserError from `keyOf` into null (no cache key). Running the check reports the same error later. */
 function expectUserError(error: unknown): null {
   if (error instanceof UserError) return null;
   throw error;
 }
 
-/** Caches a result, unless a source file changed during the search: the result would then match no key. */
+/** Caches a result, unless a source file changed during the search, since `key` may then not describe the result. */
 async function cacheResult(
   found: ReportInput,
   check: CiCheck,
@@ -164,7 +164,7 @@ function rowFrom(
     resumed.statesKept === 0 ? differencesOf(check, input) : unfinished(check, input, resumed);
   const coverage = coverageOf(check, input);
   const counts = Object.entries(check.counts ?? {}).map(([name, count]) => `, ${name} ${count}`);
-  // If the reports show a violation, they need not add that the check was expected to hold.
+  // Omit the plain expectation "holds" from reports if the only difference is a violation that they already show.
   const isShown = found.violations.length > 0 || found.verdict === "unreached";
   const expected =
     check.expect === "holds" && isShown && differences.length === 1
@@ -185,7 +185,7 @@ function rowFrom(
   };
 }
 
-/** Returns the messages for a check that stopped early. They replace the comparison with the expected result. */
+/** Returns the messages for a check that stopped early. They are shown instead of differences from its expectation. */
 function unfinished(
   { maxSeconds }: CiCheck,
   { run, result, report }: ReportInput,
@@ -225,7 +225,7 @@ async function runWithCheckpoint(
 ): Promise<Resumed & { readonly found: ReportInput | null }> {
   const saved = (await options.checkpoints?.begin(check, options.resources)) ?? null;
   const found = await runCheck(check, options, saved);
-  // Cache the result before removing the checkpoint, so that one of them exists whenever the process is killed.
+  // Cache the result before `settle` removes the checkpoint, so that a kill in between does not lose both.
   if (found !== null) await cacheResult(found, check, key, options.cache);
   return {
     found,

@@ -43,7 +43,7 @@ export interface CheckConfig {
    * audit off.
    */
   readonly audit?: boolean | "full" | "sample";
-  /** Set to false to store each Set or Map in a cell as one value, instead of splitting it into parts. */
+  /** Set to false to store each Set or Map in a cell as one value, instead of splitting it by key. */
   readonly split?: boolean;
   /** Do not expand states that are this many steps from an initial state. */
   readonly maxDepth?: number;
@@ -51,7 +51,7 @@ export interface CheckConfig {
   readonly expect?: string;
   /** The exact counts that the search must produce. Any difference fails the check. */
   readonly counts?: ExpectedCounts;
-  /** A check that holds still fails if an action is never enabled or a property is vacuous, unless listed here. */
+  /** Exceptions to the coverage rule, which fails a check if an action is never enabled or a property is vacuous. */
   readonly allow?: Allowances;
   /** The time limit of the search in one run of `dscheck ci`, in seconds. */
   readonly maxSeconds?: number;
@@ -87,9 +87,9 @@ export interface RecordedCheck extends CheckConfig {
 
 /** The coverage gaps that a check accepts, by name. `dscheck ci` warns about entries that are no longer needed. */
 export interface Allowances {
-  /** The actions that are allowed never to be enabled. */
+  /** The actions that may stay disabled in every state. */
   readonly neverEnabled?: readonly string[];
-  /** The properties that are allowed to be vacuous, such as an invariant whose premise is never true. */
+  /** The properties that may hold vacuously, such as an invariant whose precondition is never true. */
   readonly vacuous?: readonly string[];
 }
 

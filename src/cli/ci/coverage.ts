@@ -1,8 +1,8 @@
 /**
  * Fails a check that holds vacuously, for example because a wrong guard keeps the protocol from starting. Every action
- * must be enabled in some state, every premise must be true in some state, and every property must have been evaluated.
- * The configuration can allow exceptions by name. Checks that expect another outcome are exempt: they end early, or are
- * meant to show that something is impossible.
+ * must be enabled in some state. Every property must have been evaluated, and its precondition must be true somewhere.
+ * The configuration can allow exceptions by name. A check that does not expect "holds" is exempt, because it ends early
+ * or is meant to show that something is impossible.
  */
 
 import { EXIT, UserError } from "../../check/errors.ts";
@@ -30,7 +30,7 @@ export const ALLOWANCES = Object.keys(KINDS) as (keyof Allowances)[];
 export interface Coverage {
   /** One message for each coverage gap that is not allowed. Any entry fails the check. */
   readonly missing: readonly string[];
-  /** One message for each allowance that is not needed. */
+  /** One message for each entry of the check's `allow` that is not needed. */
   readonly unused: readonly string[];
   readonly allowed: AllowedWarnings;
 }

@@ -18,7 +18,7 @@ import { ALLOWANCES } from "./coverage.ts";
 
 const CONFIG_FILES = ["dscheck.config.ts", "dscheck.config.mts", "dscheck.config.js", "dscheck.config.mjs"];
 
-/** File names that users may try but that are not ES modules. They get a specific error message. */
+/** Configuration file names that are not supported, because they are not ES modules. They get a specific error. */
 const NO_MODULES = ["dscheck.config.cjs", "dscheck.config.cts", "dscheck.config.json"];
 
 const CI_REPORTS: readonly CiReport[] = ["junit", "sarif", "markdown", "html", "itf", "scenario"];
@@ -34,7 +34,7 @@ export interface LoadedConfig {
   readonly reports: readonly CiReport[];
 }
 
-/** Returns the absolute path of the file `given`, or if that is null, of the configuration in the working directory. */
+/** Returns the absolute path of the configuration: `given`, or else the default file in the working directory. */
 export function configFile(given: string | null): string {
   const names = given === null ? CONFIG_FILES : [given];
   const found = names.map((name) => resolve(name)).find((path) => isFile(path));
@@ -178,7 +178,7 @@ class Reader {
     return new UserError(EXIT.option, `${this.#shown(value)}: ${what}: ${message}`, this.#place(value));
   }
 
-  /** Returns the line that contains `value` as a string or field name, if unique; else the line of `defineConfig`. */
+  /** Guesses the location of `value`: the only line with it as a string or field name, else that of `defineConfig`. */
   #place(value: unknown): Place {
     let found: number[] = [];
     if (typeof value === "string") {

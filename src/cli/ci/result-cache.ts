@@ -36,18 +36,17 @@ import { decisiveOptions } from "../recorded-check.ts";
 import type { CiCheck } from "./ci-check.ts";
 
 export interface Key {
-  /** In hexadecimal. */
   readonly hash: string;
   /** The source files whose content is in the hash. */
   readonly inputs: readonly string[];
-  /** Whether a TLA+ spec may read data files. These are not in the hash; only the stored result lists them. */
+  /** Whether a TLA+ spec may read data files. The hash does not cover data files; the cached result lists them. */
   readonly readsData: boolean;
 }
 
 /**
- * Returns the key of a check, or null if the spec may read input that a key cannot cover. File names are hashed
- * relative to `root`, as in reports: the working directory, or its counterpart in the base revision. Throws a UserError
- * if the spec cannot be bundled.
+ * Returns the cache key of a check, or null if the spec may read input that a key cannot cover. File names are hashed
+ * relative to `root`, which is the working directory or its copy in the base revision. Throws a UserError if the spec
+ * cannot be bundled.
  */
 export async function keyOf(check: CiCheck, root: string): Promise<Key | null> {
   const bundled = await bundleSpec(check.path, check.files ?? {});
@@ -80,7 +79,7 @@ function name(root: string, file: string): string {
   return inside.startsWith("../") ? file : inside;
 }
 
-/** Whether a result depends only on its key: the search ran to its end or to maxDepth, and not in TLC's order. */
+/** Whether a result may be cached: the search ran to its end or to maxDepth, and did not use TLC's search order. */
 export function isCacheable({ result }: ReportInput): boolean {
   return (
     result.failure === null &&

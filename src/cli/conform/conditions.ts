@@ -2,8 +2,8 @@
  * Instruments a bundled spec to report the conditions that it evaluates, so that a mismatch can name the guard that
  * disabled an action.
  *
- * A condition is the test of an `if` or `? :`, or the left side of `&&`. In a test, `a || b` and `a && b` are two
- * conditions. Each is wrapped in a call that returns its value. No line moves, so the source map stays valid.
+ * A condition is the test of an `if` or `? :`, or the left side of `&&`. A test `a || b` or `a && b` counts as two
+ * conditions. Each condition is wrapped in a call that returns its value. No line moves, so the source map stays valid.
  */
 import type { Bundle } from "../../check/load/bundle.ts";
 import { sourcePlace } from "../../check/load/source-map.ts";
@@ -25,12 +25,12 @@ export function __listenToConditions(listener) { __conditionListener = listener;
 
 /** The bundler's lint rule that wraps each condition in a call of `__condition`. */
 export const reportConditions: Rule = (module) => {
-  /** `refusal` is the value with which a test disables the action; null if unknown; undefined if `node` is no test. */
+  /** `refusal`: the value of `node` that disables the action. Null if unknown, undefined if `node` is no condition. */
   const visit = (node: Node, refusal: boolean | null | undefined, next?: Node): void => {
     const isJoint = node.type === "LogicalExpression" && node.operator !== "??";
     if (refusal !== undefined && !isJoint && module.isOwn(node))
       module.edits.wrap(node, `__condition(${node.start},${node.end},${refusal},(`, "))");
-    // In the shorthand `{ a }`, key and value may be the same node.
+    // Deduplicate the children, because in the shorthand `{ a }` the key and the value may be the same node.
     const parts = [...new Set(partsOf(node))];
     for (const [at, part] of parts.entries())
       visit(part, isJoint && refusal !== undefined ? refusal : refusalOf(node, part, next), parts[at + 1]);
@@ -43,7 +43,7 @@ export const reportConditions: Rule = (module) => {
   };
 };
 
-/** Returns the `refusal` of `part`, a child of `node`. `next` is the statement after `node`. */
+/** Returns the `refusal` (see `visit` above) of `part`, a child of `node`. `next` is the statement after `node`. */
 function refusalOf(node: Node, part: Node, next: Node | undefined): boolean | null | undefined {
   if (node.type === "LogicalExpression")
     return node.operator === "&&" && part === node.left ? false : undefined;
@@ -72,7 +72,7 @@ function givesNothing(node: Node | null | undefined): boolean {
   }
 }
 
-/** Returns the Source for a bundle that was built with `reportConditions` and is already loaded. */
+/** Returns source locations and evaluated conditions for a loaded bundle that was built with `reportConditions`. */
 export async function sourceOf(bundle: Bundle): Promise<Source> {
   const { text, shifts } = readPrinted(bundle.file);
   const module = (await import(bundle.url)) as { __listenToConditions: (listener: Listener | null) => void };

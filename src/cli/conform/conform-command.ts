@@ -45,7 +45,7 @@ export async function conformCommand(typed: Arguments, json: boolean): Promise<n
   const files = logFiles(given);
   const targets = await targetsOf(given, map);
   const setup = await setupOf(given, map, targets);
-  // Opening standard input makes it non-blocking. That is needed because a thread in a blocking read cannot be ended.
+  // Touching `process.stdin` makes it non-blocking. A thread that is blocked in a read could not be terminated.
   if (files.includes(STANDARD_INPUT)) process.stdin.pause();
   interruptible();
   const { info, judged } = await judgeAll(setup, setup.isMerged ? [files] : files.map((file) => [file]));
@@ -174,7 +174,7 @@ async function judgeAll(
   }
 }
 
-/** Rejects if a spec or map function never returns. The thread itself tests --max-seconds only between calls. */
+/** Adds a timeout to `answer`. The thread cannot enforce --max-seconds if a spec or map function never returns. */
 function inTime(
   answer: Promise<Judged>,
   files: readonly string[],

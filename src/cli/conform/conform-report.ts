@@ -12,13 +12,13 @@ export interface ConformReport
   readonly map: string;
   readonly verdict: LogResult["verdict"];
   readonly logs: readonly LogResult[];
-  /** The actions that no log took, and the actions that were taken only as unseen steps between lines. */
+  /** `never`: actions that no log took. `onlyUnseen`: actions taken only as unlogged steps between log lines. */
   readonly coverage: { readonly never: readonly string[]; readonly onlyUnseen: readonly string[] };
   readonly seconds: number;
   readonly exitCode: number;
 }
 
-/** The verdicts by priority. The overall verdict is the first one that any log has. */
+/** The verdicts, worst first. The overall verdict is the worst verdict of any log. */
 export const VERDICTS: readonly LogResult["verdict"][] = [
   "mismatch",
   "violated",

@@ -14,7 +14,7 @@ const WORDS: Readonly<Record<LogResult["verdict"], readonly [headline: string, o
   failed: ["NO VERDICT", "not checked because of an error"],
 };
 
-/** Returns the findings and the summary. Logs that could not be checked are only counted; their errors go to stderr. */
+/** Formats the findings and the summary. A log that could not be checked is only counted; its error goes to stderr. */
 export function conformText(report: ConformReport, paint: Paint, width: number): string {
   const row = (start: string, text: string): string[] => hang(start, inLine(text), width).map(unlikeCommand);
   const blocks = report.logs

@@ -33,7 +33,7 @@ export async function open(setup: Setup): Promise<SubjectInfo> {
   return subject.info;
 }
 
-/** Judges one log, or with `--merge` the files of one execution. A conforming log gets a trace only if `isFirst`. */
+/** Checks one log, which has several files under `--merge`. A conforming log gets a trace only if `isFirst`. */
 export function judge(files: readonly string[], isFirst: boolean): Judged {
   const { stepper, source, setup } = subject;
   const { result, path } = new Judge(files).run();
@@ -55,7 +55,7 @@ class Judge {
   readonly #notes: string[] = [];
   /** The log line that the search reached last. */
   #at: LogPlace;
-  /** The state of the search once every candidate behaviour violates a property; null before that. */
+  /** A snapshot of the search from when every candidate behaviour had violated a property; null until then. */
   #violated: Ending | null = null;
 
   constructor(files: readonly string[]) {
@@ -164,7 +164,7 @@ class Judge {
     return { result, path: first?.run ?? best.broken ?? best };
   }
 
-  /** Returns a note for each limit that may have hidden a behaviour that explains the log without a violation. */
+  /** Returns a note for each limit that the search hit. A higher limit might explain the log without a violation. */
   #limits({ isCut, frontier, stoppedBy }: Ending): string[] {
     const spent = [...this.#steps.budgetsRead].filter(
       ({ firstSlot, limit }) => limit > 0 && (frontier[0].parts[firstSlot] as number) <= 0,

@@ -100,7 +100,7 @@ export function* jsonLines(
   }
 }
 
-/** Whether `text` opens an object or array and never closes it. False for complete values that lack a line break. */
+/** Whether `text` opens an object or array and never closes it, which means that the line was cut off. */
 function isUnfinished(text: string): boolean {
   let depth = 0;
   for (const char of text.replaceAll(/\\./g, "").replaceAll(/"[^"]*"?/g, "")) {
@@ -126,7 +126,7 @@ function* split(chunks: Iterable<Buffer>): Generator<Buffer> {
   yield Buffer.concat(pieces);
 }
 
-/** Decompresses gzip and rejects UTF-16. The first byte is enough, since UTF-8 JSON never starts like either. */
+/** Decompresses gzip and rejects UTF-16. The first byte identifies both, since UTF-8 JSON never starts with it. */
 function* unpacked(file: string, chunks: Iterable<Buffer>): Generator<Buffer> {
   const packed: Buffer[] = [];
   let first: number | undefined;

@@ -7,7 +7,7 @@ import { type JsonLine, LogError } from "./json-lines.ts";
 export interface FileLog extends Log {
   /** The indexes of merged files that have no line to check. */
   readonly emptySources: readonly number[];
-  /** Returns notes on ordering problems that may have caused a mismatch when the machines are at `positions`. */
+  /** Returns hints that misordered lines may have caused a mismatch. `positions` has each machine's next line. */
   doubts(positions: readonly number[]): string[];
 }
 
@@ -32,7 +32,7 @@ export function orderedLog(source: Iterator<JsonLine>, reader: EventReader, isLi
     },
     doubts([position]) {
       try {
-        // Read one more line: only its timestamp can reveal that the current line came too early.
+        // Read one line ahead: if the current line was logged too early, only the next timestamp shows that.
         if (!isLive) lineAt(position + 1);
       } catch (error) {
         if (!(error instanceof LogError)) throw error;

@@ -8,7 +8,7 @@ import type { Stepper } from "../../walk/stepper.ts";
 import type { TraceStep } from "../../walk/trace.ts";
 import { messagesOf } from "../../walk/trace-step.ts";
 
-/** The trace is limited because each step holds the whole state, which grows with the log. */
+/** The trace shows only this many steps, because each step holds the whole state, which grows with the log. */
 const STEPS_MAX = 200;
 
 export function stepLabel({ action, unseen, line }: Pick<StepAt, "action" | "unseen" | "line">): string {
@@ -18,7 +18,7 @@ export function stepLabel({ action, unseen, line }: Pick<StepAt, "action" | "uns
 export function prefixTrace(stepper: Stepper, source: Source, path: Path): TraceStep[] {
   const last: Replayed[] = [];
   for (const made of replayed(path)) if (last.push(made) > STEPS_MAX) last.shift();
-  // The viewer identifies a message by its text, so its fields must have the same order everywhere.
+  // Re-encode each value to get a canonical field order, because the viewer identifies a message by its text.
   const canonical = (value: unknown): unknown => stepper.codec.decode(stepper.codec.encode(value));
   const known = new Map<unknown, unknown>();
   const stateOf = (parts: readonly unknown[]) =>

@@ -1,4 +1,4 @@
-/** Loads a spec and a map, and checks them against each other and against the options. */
+/** Loads a spec and the map from log events to its actions. Validates them against each other and the options. */
 import { describeThrown, EXIT, UserError } from "../../check/errors.ts";
 import { type Bundle, type BundleFile, openBundle } from "../../check/load/bundle.ts";
 import { openSpec } from "../../check/load/load-spec.ts";
@@ -33,7 +33,7 @@ export interface Setup {
   readonly wantsTraces: boolean;
 }
 
-/** The facts that all logs share, as plain data that can be sent between threads. */
+/** What reports need to know about the spec and the map, as plain data that can be sent between threads. */
 export interface SubjectInfo {
   readonly run: RunInfo;
   readonly actions: readonly string[];
@@ -118,7 +118,7 @@ async function opened(setup: Setup): Promise<Subject> {
   return { setup, info, stepper, starts, reader, properties, source, bundles: [specBundle, mapBundle] };
 }
 
-/** Throws a UserError if the map allows none of the actions that `--faults` adds. */
+/** Throws a UserError if `--faults` adds actions, but the event map allows none of them. */
 function checkFaults(model: Model, faultless: Model, { logged, unseen }: EventReader, map: string): void {
   const added = model.actions.filter(({ name }) => !namesOf(faultless.actions).includes(name));
   if (added.length > 0 && !added.some((action) => logged.includes(action) || unseen.includes(action)))

@@ -16,7 +16,7 @@ import { type TextOptions, violationLines } from "../../report/text/trace-text.t
 import type { PropertyVerdict, Verdict } from "../../search/result.ts";
 import type { TraceStep } from "../../walk/trace.ts";
 
-/** How many steps are listed that the other version could take instead. */
+/** The maximum number of steps to list as the other version's alternatives to a step that it cannot take. */
 const INSTEAD_MAX = 8;
 
 export function behaviourDiffText(input: DiffInput, report: DiffReport, options: TextOptions): string {
@@ -84,7 +84,7 @@ function undecidedOf(
   return texts;
 }
 
-/** The changes in one category. In a row, `what` names the changed item; it is empty if the label already does. */
+/** The changes in one category. In a row, `what` names the changed item, or is empty if `label` names it. */
 export interface ChangeGroup {
   readonly label: string;
   readonly rows: readonly (readonly [what: string, how: string])[];
@@ -121,7 +121,7 @@ export function changeGroups({ old, new: now }: DiffInput, { changes }: DiffRepo
 /** How many changed functions the text names. The JSON document lists them all. */
 const FUNCTIONS_MAX = 20;
 
-/** Lists the declarations and helpers whose source differs. Verdicts alone would not reveal a weakened property. */
+/** Lists the functions whose source differs. This reveals a weakened property, which the verdicts would not. */
 function codeText({ functions }: CodeChanges): string {
   if (functions.length === 0) return "differs outside of actions, properties and helpers";
   const listed = functions.slice(0, FUNCTIONS_MAX).map(({ kind, name, change }) => {
@@ -217,7 +217,7 @@ function boundRow({ name, ...of }: BoundChange): [string, string] {
   return [name, `${text(of.old)} -> ${text(of.new)}`];
 }
 
-/** Returns the lines that show a behaviour that only `side` has, or at most a remark if none was found. */
+/** Formats a behaviour that only `side` has. If none was found, returns a one-sentence remark or nothing. */
 export function behaviourLines(input: DiffInput, side: "old" | "new", options: TextOptions): string[] {
   const { paint, width } = options;
   const { undecided, difference }: DirectionInput = side === "new" ? input.gained : input.lost;
@@ -279,7 +279,7 @@ function lastLines(input: DiffInput, { changes }: DiffReport, width: number): st
   const { old, observe, seconds } = input;
   const same = (
     [
-      // For properties and actions, "the same" refers only to their results.
+      // Say "verdicts of" and "counts of", because an unchanged result does not mean unchanged code.
       ["verdicts of ", "property", old.result.properties.length, changes.properties],
       ["counts of ", "action", Object.keys(old.result.coverage.actions).length, changes.actions],
       ["", "parameter", Object.keys(old.run.parameters).length, changes.parameters],

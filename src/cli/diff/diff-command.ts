@@ -160,7 +160,7 @@ function givenTexts({ values }: Arguments): string[] {
   return [...nodes, ...(values.get("set") ?? []), ...faults];
 }
 
-/** Runs the inclusion check. It may take minutes in this thread, so it regularly yields to let an interrupt in. */
+/** Tests whether `b` has every behaviour of `a`. This may take minutes, so it yields regularly to handle interrupts. */
 async function compared(a: TransitionSystem, b: TransitionSystem, pairsMax: number): Promise<Inclusion> {
   const comparing = inclusionInParts(a, b, pairsMax);
   for (;;) {
@@ -172,7 +172,7 @@ async function compared(a: TransitionSystem, b: TransitionSystem, pairsMax: numb
   }
 }
 
-/** Searches for a behaviour that `system` has and `other` lacks. `thread` holds the version of `system`. */
+/** Searches for a behaviour that `system` has and `other` lacks. `thread` has the spec of `system` loaded. */
 async function direction(
   thread: VersionThread,
   system: TransitionSystem,

@@ -1,8 +1,8 @@
 /**
  * Resolves the parameter values for the two versions of `dscheck diff`. `NAME=VALUE` applies to both versions.
- * `old:NAME=VALUE` and `new:NAME=VALUE` apply to one, and are required for a parameter that only one version has. A
- * shared parameter without a given value takes the new version's default in both, so that equal bounds are compared.
- * The report lists the defaults that differ.
+ * `old:NAME=VALUE` and `new:NAME=VALUE` apply to one; the prefix is required if only one version has the parameter. If
+ * the user gives no value for a shared parameter, both versions use the new version's default, so that they have equal
+ * bounds. The report lists the defaults that differ.
  */
 
 import { wrongOption } from "../../check/options/options.ts";
@@ -86,7 +86,7 @@ function readPair(text: string, by: "set" | "faults"): Given {
   return { side: side === "old" || side === "new" ? side : null, name: name, value: value, by };
 }
 
-/** Throws if a value without prefix names a parameter that only one version has: the comparison would be uneven. */
+/** Throws a UserError if a value has no `old:` or `new:` prefix although only one version has the parameter. */
 function checkKnown({ side, name, value, by }: Given, older: DeclaringSide, newer: DeclaringSide): void {
   if (side !== null) return;
   const [inOld, inNew] = [older, newer].map(({ parameters }) => Object.hasOwn(parameters, name));

@@ -21,7 +21,7 @@ export interface VersionSource {
   readonly path: string;
   /** The name shown to the user: a path, or git's `REVISION:path`. */
   readonly name: string;
-  /** For a version from git: the directory with its files, and the revision's name. Otherwise null. */
+  /** For a version from git, `path` is the checkout directory and `name` is the revision. Null for a plain file. */
   readonly root: { readonly path: string; readonly name: string } | null;
 }
 
@@ -63,7 +63,7 @@ export class VersionThread {
     const { values: set, code } = await this.#thread.call("declare", given);
     const raw = { ...options, set, continue: true, signal: interrupted };
     const { run, result, internalError } = await runCheck(this.source.path, raw, "program");
-    // A spec that cannot be explored has no behaviours to compare. A violation is just a verdict, not an error.
+    // A failed search ends the diff, as there are no behaviours to compare. A violation is only a verdict to compare.
     if (internalError !== null) throw new InternalError(internalError);
     if (result.failure !== null) throw new UserError(exitCodeOf(result), result.failure.message);
     if (interrupted.aborted) throw new UserError(EXIT.interrupted, result.stopped?.message ?? "interrupted");

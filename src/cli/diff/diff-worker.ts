@@ -1,7 +1,6 @@
 /**
  * The thread program for one version of a spec. The command calls `load`, `declare`, `explore` and `trace`, in this
- * order. Each version needs its own thread: a thread registers record types by name, and both versions use the same
- * names.
+ * order. Each version needs its own thread, because Record types are registered by name and the names would clash.
  */
 
 import { codeHash } from "../../check/load/content-hash.ts";
@@ -85,7 +84,7 @@ export function trace(path: readonly number[]): TraceStep[] {
     steps.push(traceStep(stepper, at + 1, successor, successor.parts));
   return steps.map((step, at) => ({
     ...step,
-    // The location points into the bundle, which is useless to a reader.
+    // Omit the location: it points into the bundle, not into a source file.
     location: null,
     relevant: system.label[path[at]] !== 0 && system.target[path[at]] !== ENDED,
   }));

@@ -18,7 +18,7 @@ const ITEMS = ["actions", "action:", "variable:", "messages", "sent", "received"
 
 const NOTHING: Observation = { actions: [], variables: [], sent: [], received: [], ends: false, items: [] };
 
-/** Parses the items. Without any, all actions are observed. Throws a UserError for a malformed or redundant item. */
+/** Parses the `--observe` items; the default is `actions`. Throws a UserError for a malformed or redundant item. */
 export function parseObservation(given: readonly string[]): Observation {
   const items = given.length === 0 ? ["actions"] : given;
   const repeated = items.find((item, at) => items.indexOf(item) !== at);
@@ -88,7 +88,7 @@ function redundant(item: string, because: string): Error {
   return wrongOption(`--observe ${item} has no effect beside ${because}; remove one`);
 }
 
-/** Throws a UserError unless each observed action exists in some version and each observed variable in both. */
+/** Throws a UserError if `--observe` names an action that both versions lack, or a variable that either lacks. */
 export function checkObservation(
   observed: Observation,
   sides: readonly { label: string; declared: Names }[],
@@ -112,7 +112,7 @@ interface Names {
   readonly variables: readonly string[];
 }
 
-/** Rejects `--observe` items that never occur. A field must occur in both versions, a message type in at least one. */
+/** Throws a UserError if an observed field is missing from either version, or an observed message type from both. */
 export function checkSeen(explored: readonly ExploredVersion[], labels: readonly [string, string]): void {
   if (explored.some(({ system }) => !isComplete(system))) return;
   const [inOld, inNew] = explored.map(({ unseen }) => unseen) as [readonly string[], readonly string[]];

@@ -1,6 +1,6 @@
 /**
- * `dscheck explore`: serves the page (explore-thread.ts) until Ctrl-C, which is the normal end and exits with code 0.
- * Errors that the spec makes during the exploration are shown on the page.
+ * `dscheck explore`: serves the page (explore-thread.ts) until the user presses Ctrl-C, then exits with code 0. Spec
+ * errors during the exploration are shown on the page.
  */
 import { isIP } from "node:net";
 import { EXIT } from "../../check/errors.ts";
@@ -38,7 +38,7 @@ export async function exploreCommand(given: Arguments, json: boolean): Promise<n
       ? jsonText({ dscheck: version, schemaVersion: 1, spec, url })
       : `${spec} is at ${url}\nCtrl-C ends it.\n`,
   );
-  // An interrupt is the usual end, and no error.
+  // Ctrl-C is the normal way to end this command, so an interrupt is not an error.
   await thread.failure.catch((error: unknown) => {
     if (!interrupted.aborted) throw error;
   });

@@ -24,7 +24,7 @@ import { SpecSources } from "./spec-sources.ts";
 export interface LoadedModel extends LiveModel {
   readonly spec: Spec;
   readonly model: Model;
-  /** Returns the text of a scenario file for `path`. The file refers to the spec as `spec`. */
+  /** Returns the text of a scenario file for `path`. `spec` is the spec's path as the scenario should give it. */
   readonly scenarioWith: (path: Path, spec: string) => Promise<string>;
 }
 
@@ -33,11 +33,11 @@ export interface Loading {
   readonly check?: (spec: Spec) => void;
   /** Returns the model to explore in place of the given one. */
   readonly choose?: (model: Model, instantiate: () => Model) => Model;
-  /** The networks on which `m.ignore` must be off, as found by the search of the previous load. */
+  /** The networks on which `m.ignore` must be off. The background search found them before the spec was reloaded. */
   readonly ignoreOff?: readonly IgnoreOff[];
 }
 
-/** How many states are probed to see whether `m.ignore` must be off. The background search finds later cases. */
+/** Loading tests this many states for whether `m.ignore` must be off. The background search tests the rest. */
 const PROBED_STATES = 20;
 
 /** Loads a spec for `command`. Throws a UserError or a SpecError if the spec cannot be explored. */
@@ -118,7 +118,7 @@ function commandFor(command: string, { file }: LoadedFile, { parameters, files }
   return shellCommand([command, file, ...parameterWords(parameters), ...optionWords(files)]);
 }
 
-/** Formats `path` as a scenario. If a violation first appears in the last state, the scenario expects it. */
+/** Formats `path` as a scenario. If a property first fails in the last state, the scenario's `expect` names it. */
 async function scenario(run: RunInfo, session: Session, path: Path, spec: string): Promise<string> {
   const { path: found, cutShort, steps, failures } = session.describe(path);
   if (cutShort !== null) throw wrongOption(cutShort);

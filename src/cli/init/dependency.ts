@@ -1,7 +1,7 @@
 /**
- * Decides how a new project depends on dscheck. A dscheck from a registry is referenced by its version. A dscheck that
- * was built or packed in a clone is copied into the project as a tarball, because `npm ci` on another machine has only
- * the project's files.
+ * Decides how a new project depends on dscheck. If the running dscheck came from a registry, the project names its
+ * version. If it was built from a git clone, it is copied into the project as a tarball, because `npm ci` on another
+ * machine has only the project's files.
  */
 import { spawnSync } from "node:child_process";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
@@ -33,7 +33,7 @@ interface Manifest {
   readonly devDependencies?: Readonly<Record<string, string>>;
 }
 
-/** Returns the running dscheck as a dependency. */
+/** Returns how a project should depend on the running dscheck. */
 export function ownDependency(): Dependency {
   const { version = "", published } = manifestIn(readFileSync(new URL("package.json", PACKAGE), "utf8"));
   if (published === true) return { version, range: version, file: null };
@@ -41,7 +41,7 @@ export function ownDependency(): Dependency {
   return { version, range: `file:${file}`, file };
 }
 
-/** Returns a tarball of the running dscheck. npm's scripts are skipped, because they would rebuild a clone. */
+/** Packs the running dscheck into a tarball. Skips npm's scripts, which in a git clone would rebuild dscheck. */
 export function packed(): Buffer {
   const directory = temporaryDirectory("dscheck-pack");
   try {
@@ -100,7 +100,7 @@ export function wrongDependency(
     : null;
 }
 
-/** Whether the project's dscheck is known to be in a registry: it was installed from one, or is in the lock file. */
+/** Whether a registry is known to have the project's dscheck: it was installed from one, or the lock file has it. */
 function isFromRegistry(project: string, lockFile: string): boolean {
   const textOf = (file: string): string => {
     const path = join(project, file);

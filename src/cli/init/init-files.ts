@@ -1,4 +1,4 @@
-/** The files that `dscheck init` writes: the path and content of each, and a test for a file that already exists. */
+/** The files that `dscheck init` writes. Each has a path, a content, and a test of what an existing file lacks. */
 
 import { shellWord } from "../../check/system/shell.ts";
 import { jsonText } from "../terminal.ts";
@@ -105,7 +105,7 @@ export function initFiles(
           type: "module",
           scripts: { check: "dscheck ci" },
           devDependencies: { dscheck: dscheck.range },
-          // esbuild works without its install script, and npm asks the user about every script that is not listed here.
+          // Declare that esbuild's install script is not needed. npm asks the user about any script not listed here.
           allowScripts: { esbuild: false },
         }),
       what: `dscheck ${dscheck.version} and the script "check"`,

@@ -1,4 +1,4 @@
-/** The first spec that `dscheck init` writes, with its checks: the lock service, or a pattern. */
+/** The starter spec that `dscheck init` writes, with its checks. It is the lock service, or the chosen `--pattern`. */
 import { readFileSync } from "node:fs";
 import { posix } from "node:path";
 import { optionWords, parameterWords } from "../../check/options/option-table.ts";
@@ -65,7 +65,7 @@ function withImports(first: string): string[] {
   return [...files];
 }
 
-/** Formats a run as a check of the configuration. Omits the counts, which the user's first edit would break. */
+/** Formats a pattern's run as an entry of dscheck.config.ts. Omits the counts, as any edit would invalidate them. */
 function checkText(spec: string, { shows, steps: _steps, counts: _counts, ...check }: PatternRun): string {
   const fields = Object.entries({ spec, ...check }).map(
     ([name, value]) => `      ${name}: ${literal(value)},\n`,

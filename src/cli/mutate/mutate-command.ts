@@ -1,4 +1,4 @@
-/** `dscheck mutate`: checks a spec, then tries each of its mutants and prints those that no property notices. */
+/** `dscheck mutate`: checks a spec, then each of its mutants, and prints the mutants that no property catches. */
 
 import { EXIT, UserError } from "../../check/errors.ts";
 import { specPath } from "../../check/load/spec-path.ts";

@@ -1,4 +1,4 @@
-/** The text of `dscheck mutate`: the mutants that no property notices, by file and line, then one line of totals. */
+/** The text of `dscheck mutate`: the surviving mutants by file and line, then one line of totals. */
 
 import { type Counts, countOf, type MutationReport, type TriedChange } from "../../mutate/mutation-report.ts";
 import { grouped, hang, plural } from "../../report/layout.ts";

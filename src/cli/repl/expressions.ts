@@ -1,6 +1,7 @@
 /**
- * Evaluates the TypeScript expressions that a user types about a state. An expression can use the model's names
- * (names.ts), whose values depend on the state, and the user's own bindings such as `old = server[n1]`, which do not.
+ * Evaluates the TypeScript expressions that a user types in the repl. An expression can use the model's names
+ * (names.ts), which are evaluated in the given state. It can also use the user's own bindings, as in `old =
+ * server[n1]`.
  */
 import { Map as ImmutableMap, Set as ImmutableSet, List } from "immutable";
 import { describeThrown, EXIT, UserError } from "../../check/errors.ts";
@@ -21,7 +22,7 @@ export class Expressions {
   constructor(names: ReadonlyMap<string, Meaning>) {
     this.#names = names;
     this.#scope = new Proxy(Object.create(null) as object, {
-      // Claim every name, so that an assignment to a new name reaches `set`.
+      // Report every name as present, so that an assignment to a new name calls `set` below.
       has: (_, name) => typeof name === "string" && name !== SCOPE,
       get: (_, name) => (typeof name === "string" ? this.#valueOf(name) : undefined),
       set: (_, name, value) => this.#bind(String(name), value),
@@ -36,7 +37,7 @@ export class Expressions {
   /** Compiles an expression into a function. Syntax errors and errors during evaluation are thrown as UserErrors. */
   async compile(text: string): Promise<Question<unknown>> {
     const code = await this.#codeOf(text);
-    // Strict mode makes a write to a frozen value throw. It forbids `with`, so `with` wraps the strict function.
+    // Use strict mode, so that writing to a frozen value throws. Strict mode forbids `with`, so `with` goes outside.
     const evaluate = functionOf(`with (${SCOPE}) return (() => { "use strict"; return ${code}; })();`, text);
     return (asked) => {
       const before = this.#asked;

@@ -24,7 +24,7 @@ import { type Id, isId, membersOf, nameOfId } from "../../spec/values/ids.ts";
 /** Returns the value of a name in a state. */
 export type Meaning = (asked: Asked) => unknown;
 
-/** Returns the model's names. On a clash the first definition wins: variables, then ids, then all others. */
+/** Returns the names that expressions can use. If names clash, a variable wins over an id, and an id over the rest. */
 export function namesOf(
   model: Model,
   parameters: Readonly<Record<string, ParameterValue>>,
@@ -128,8 +128,8 @@ const CHANGING = [
 ] as const satisfies readonly (keyof State)[];
 
 /**
- * Returns the read-only `s` of expressions. A variable's name already evaluates to its value there, so `get` of a cell
- * just returns its argument.
+ * Returns the read-only `s` of repl expressions. In an expression, the name of a cell already evaluates to the cell's
+ * value, so `s.get(cell)` just returns its argument.
  */
 function stateFor(state: StateView): object {
   const variableOf = (method: string, variable: unknown): StateVariable => {

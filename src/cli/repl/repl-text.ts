@@ -52,7 +52,7 @@ export class ReplText {
     return [step.step === 0 ? "at the initial state" : logLine(`after step ${step.step}, ${step.action}`)];
   }
 
-  /** Describes the failures, goals and limits after the last step. `before` is the answer without that step. */
+  /** Describes what the last step violated or reached, and any limit that it hit. `before` is the preceding state. */
   news(now: StateAnswer, before: StateAnswer | null): string[] {
     const { paint, width } = this.#options;
     const isOld = ({ kind, property }: FailureNow): boolean =>
@@ -89,7 +89,7 @@ export class ReplText {
       ...[meaning, failure.message]
         .filter((text) => text !== "")
         .flatMap((text) => hangProse("  ", text, width)),
-      // For a deadlock or a failure in an action, the explanation would be the whole state, so it is omitted.
+      // Omit the explanation of a deadlock or of a failed action, because it would print the whole state.
       ...(ABOUT_ACTIONS.has(failure.kind) ? [] : whyLines(violation, this.#run, this.#options)),
     ];
   }
@@ -146,11 +146,11 @@ export class ReplText {
     ];
   }
 
-  /** Summarizes a step's effects in one line, most important first. Names budgets only if nothing else changes. */
+  /** Summarizes a step's effects in one line, most important first. Mentions budgets only if nothing else changes. */
   #summary(offer: Offer, now: StateAnswer): string {
     const own = offer.changes.filter(({ path }) => !this.#run.budgets.includes(path));
     const changes = own.length > 0 ? own : offer.changes;
-    // If all changes belong to one owner, omit that prefix: the action already names the owner.
+    // If all changed paths share a prefix such as `server[n1].`, omit it: the action already names that node.
     const [owner = ""] = /^\w+\[[\w>-]+\]\./.exec(changes[0]?.path ?? "") ?? [];
     const start = changes.every(({ path }) => path.startsWith(owner)) ? owner.length : 0;
     const summary = [
@@ -179,7 +179,7 @@ export class ReplText {
     return violationLines(violationOf(failures[0] ?? null, marked), this.#run, this.#options, "replay");
   }
 
-  /** Formats the value of an expression. A variable with owners is laid out as in a state. */
+  /** Formats the value of an expression. A per-node variable is printed as a table, as in a full state. */
   value(value: Itf, variable: string | null, { steps }: StateAnswer): string[] {
     const { width } = this.#options;
     const owned = this.#run.declared.variables.find(
@@ -198,7 +198,7 @@ function violationOf(failure: FailureNow | null, trace: readonly TraceStep[]): V
   return { kind: "scenario", property: "", instance: "", message: "", reads: [], location: null, trace };
 }
 
-/** Returns remarks on a step: the properties that it would newly violate, and any earlier state that it returns to. */
+/** Returns remarks on an enabled step: the properties it would newly violate, and whether it revisits a state. */
 function remarks({ violates, repeats }: Offer, { failures, steps }: StateAnswer): string[] {
   const isNew = (name: string): boolean =>
     !failures.some(({ kind, property }) => kind === "invariant" && property === name);

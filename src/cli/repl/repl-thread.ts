@@ -88,7 +88,7 @@ function use(loaded: LoadedModel, path: Path): Opened {
 
 export interface Reloaded {
   readonly opened: Opened;
-  /** Says why the path became shorter or that its states changed; null if the path is unaffected. */
+  /** A message for the user if the reload shortened the path or changed its states; else null. */
   readonly remark: string | null;
 }
 
@@ -104,7 +104,6 @@ export function describe(path: Path): StateAnswer {
   return asked(() => model!.session.describe(path));
 }
 
-/** Whether files of the spec have changed since it was loaded. */
 export function isOutdated(): boolean {
   return model!.isOutdated();
 }
@@ -134,7 +133,7 @@ export async function find(path: Path, text: string, statesMax: number, stop: In
       `until ${text}: gives ${answer === undefined || answer === null ? answer : `a ${typeof answer}`}, not true or false`,
     );
   };
-  // Pairs with the store of `Session.interrupt`.
+  // Pairs with the atomic write to `#stop` in `Session.interrupt` (session.ts).
   const isStopped = (): boolean => Atomics.load(stop, 0) !== 0;
   return asked(() => model!.session.find(path, test, { statesMax, isStopped }));
 }
@@ -144,7 +143,7 @@ export function scenario(path: Path, spec: string): Promise<string> {
   return model!.scenarioWith(path, spec);
 }
 
-/** Marks the evaluation as a call of the spec, so that a message can name the expression if it never returns. */
+/** Evaluates `question` as a spec call named "the expression", so that a message can name it if it hangs. */
 function inCall(question: Question<unknown>): Question<unknown> {
   return (state) => asSpecCall("the expression", () => question(state));
 }

@@ -16,10 +16,10 @@ import { COMMAND_NAMES, type CommandName, commandIn, helpLines } from "./command
 import { ReplText } from "./repl-text.ts";
 import type { Beginning, Opened } from "./repl-thread.ts";
 
-/** The default of --max-states for `until`. That many states take about ten seconds with three servers. */
+/** The default of --max-states for `until`. A model with three servers takes about ten seconds to get this far. */
 const STATES_MAX = 10_000;
 
-/** After this long, `until` prints that Ctrl-C ends the search. */
+/** After this many ms of searching, `until` tells the user that Ctrl-C stops it. */
 const SILENCE_MS = 1000;
 
 /** How long a search may take to return its partial result after Ctrl-C, before its thread is terminated. */
@@ -64,7 +64,7 @@ export class Session {
   /** Handles Ctrl-C. A search stops and reports its partial result; any other work is terminated with its thread. */
   interrupt(): void {
     const thread = this.#thread;
-    // Pairs with the load in `find` (repl-thread.ts), which runs before every state.
+    // Pairs with the atomic load in `find` (repl-thread.ts), which tests the flag before every state.
     if (Atomics.exchange(this.#stop, 0, 1) === 0)
       setTimeout(() => {
         if (Atomics.load(this.#stop, 0) !== 0) thread.interrupt();
@@ -262,7 +262,7 @@ export class Session {
     await this.#say(["", ...this.#text.offers(this.#here)]);
   }
 
-  /** Replaces a terminated thread, restores the path if the spec is unchanged, and then throws `error` with a note. */
+  /** Replaces a terminated thread, and restores the path if the spec is unchanged. Then throws `error` with a note. */
   async #restart(error: Error): Promise<never> {
     const { path, digest } = this.#here;
     await this.#thread.end();

@@ -32,7 +32,7 @@ function fieldsOf(path: string, value: Itf | undefined): ItfState | null {
   );
 }
 
-/** Compares the effects of two steps. Both are in the form of the field `changed` of a JSON report. */
+/** Compares the effects of two steps. Each argument has the form of a step's `changed` field in a JSON report. */
 export function changeDifferences(recorded: Changes, now: Changes): ValueDifference[] {
   return Object.keys({ ...recorded, ...now }).flatMap((path) => {
     const [old, present] = [recorded[path], now[path]];
@@ -45,8 +45,8 @@ export function changeDifferences(recorded: Changes, now: Changes): ValueDiffere
 }
 
 /**
- * Compares the arguments of two steps. Returns null if they are different steps altogether: a scalar argument such as
- * an id or a number differs, or the sender or receiver of a message does.
+ * Compares the arguments of two steps. Returns null if the steps are not the same action instance. That is the case if
+ * they differ in a scalar argument (such as an id or a number), or in the sender or receiver of their message.
  */
 export function argumentDifferences(recorded: ItfState, now: ItfState): ValueDifference[] | null {
   const [was, is] = [byField(recorded), byField(now)];

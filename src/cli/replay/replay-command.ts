@@ -38,7 +38,7 @@ export async function replayCommand(given: Arguments, json: boolean): Promise<nu
   return report.exitCode;
 }
 
-/** Rejects reports of a whole check: they need state counts and verdicts, which a single trace cannot provide. */
+/** Rejects the --report formats that need state counts and verdicts, which a replay does not have. */
 async function checkTargets(targets: readonly Target[]): Promise<void> {
   const { REPORT_KINDS } = await import("../../report/formats/kinds.ts");
   const ofTraces = Object.keys(REPORT_KINDS).filter(
@@ -52,5 +52,5 @@ async function checkTargets(targets: readonly Target[]): Promise<void> {
       );
 }
 
-/** The report kinds that write one file for the whole run but contain only its traces. */
+/** Report formats that cover a whole run but show only its traces, and so also work for a replay. */
 const SHOWS_TRACES: readonly string[] = ["html"];

@@ -8,7 +8,7 @@ import { jsonMistake } from "../../report/json-mistake.ts";
 import type { FileRequest } from "./scenario-file.ts";
 
 export interface FileOptions {
-  /** The value of --violation, which selects a violation of a JSON report by number or property; or null. */
+  /** The value of --violation, or null. It selects one violation of a JSON report, by number or property name. */
   readonly violation: string | null;
   readonly fullStates: boolean;
   /** Whether to follow the steps of a recorded trace even if its values differ. */
@@ -68,7 +68,7 @@ function readText(file: string): string {
   }
 }
 
-/** Parses JSON, or returns null. Invalid JSON may still be YAML in braces, so the YAML reader reports any error. */
+/** Parses JSON, or returns null. Text that is not JSON may still be YAML, so errors are left to the YAML reader. */
 function parsed(text: string): unknown {
   try {
     return JSON.parse(text);

@@ -67,7 +67,7 @@ function lastLines(report: ReplayReport, ending: Violation, { paint, width }: Te
   return lines;
 }
 
-/** Describes the failures other than `ending`, each once, with the steps after which it occurs. */
+/** Describes each failure other than the final one (`ending`), and lists the steps after which it occurs. */
 function otherFindings({ findings }: ReplayReport, ending: Violation, last: number): string[] {
   const stepsOf = new Map<string, number[]>();
   for (const { step, kind, property, instance, message } of findings) {

@@ -1,4 +1,4 @@
-/** Reads a scenario file in YAML, which includes JSON. Every error names its line. No other file imports yaml. */
+/** Reads a scenario file in YAML or JSON. Every error names its line. No other file imports the yaml package. */
 import { dirname, resolve } from "node:path";
 import {
   type Document,
@@ -190,7 +190,7 @@ class Reader {
     for (const [name, value, key] of this.#entries(map)) {
       if (!known.includes(name)) {
         const hint = didYouMean(name, known);
-        // Inside braces, a comma ends an unquoted action, and the rest of the action parses as a field without a value.
+        // In `{ action: Send(n1, n2) }` the comma ends the action, so YAML reads `n2)` as a field without a value.
         const comma = fields.has("action") && value === null && !hint.startsWith("; did");
         throw this.#wrong(
           key,

@@ -26,8 +26,8 @@ export function isTrace(document: unknown): document is Fields {
 }
 
 /**
- * Reads a trace. `violation` selects one by its number (from 1) or its property; null selects the first. The spec's
- * path in the document is relative to the working directory, as it was when the document was written.
+ * Reads a trace from a document. `violation` selects the violation by number (from 1) or by property name; null selects
+ * the first. The spec's path in the document is resolved against the working directory, not the document's directory.
  */
 export function readTrace(file: string, document: Fields, violation: string | null): FileRequest {
   const reader = new Reader(file);
@@ -73,8 +73,8 @@ class Reader {
   }
 
   /**
-   * Reads an ITF trace. It encodes values differently from dscheck's JSON reports and has only the names of actions, so
-   * the recorded states determine which step was taken.
+   * Reads an ITF trace. ITF encodes values differently from dscheck's JSON reports, and records only the name of each
+   * action. So the recorded states are used to determine which step was taken.
    */
   itf(document: Fields): FileRequest {
     const meta = document["#meta"];
@@ -111,7 +111,7 @@ class Reader {
       };
     });
     const failed = typeof kind === "string" && typeof property === "string";
-    // Files of earlier releases have no `name`; their `property` is the name followed by the instance.
+    // Earlier releases wrote no `name`. Derive it from `property`, which has the form `Name(arguments)`.
     const name = typeof meta.name === "string" ? meta.name : String(property).replace(/\(.*$/s, "");
     const claim = failed ? claimOf(kind, name) : null;
     return {

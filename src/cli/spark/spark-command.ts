@@ -22,7 +22,7 @@ import { jsonText, print } from "../terminal.ts";
 const PROCESS_BYTES = 2 ** 30;
 
 export async function sparkCommand(given: Arguments, json: boolean): Promise<number> {
-  // The driver connects to a Unix socket, and by default the cluster runs a copy of this machine's Node.js.
+  // Windows cannot work: the driver needs a Unix socket, and by default the cluster runs this machine's Node.js.
   if (process.platform === "win32")
     throw new UserError(
       EXIT.system,
@@ -31,7 +31,7 @@ export async function sparkCommand(given: Arguments, json: boolean): Promise<num
   const { spark, storage } = sparkOptions(given);
   const checked = checkOptions(rawOptions(given), "command");
   const memoryBytesMax = given.values.has("max-memory") ? checked.search.memoryBytesMax : PROCESS_BYTES;
-  // The audit needs all evaluations in one process, but on a cluster each process sees only some of them.
+  // Turn the audit off: it needs all evaluations in one process, but on a cluster each process sees only some.
   const options: CheckedOptions = { ...checked, search: { ...checked.search, memoryBytesMax, audit: false } };
   const quiet = given.flags.has("quiet");
   const targets = await reportTargets(given);

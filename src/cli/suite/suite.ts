@@ -57,7 +57,7 @@ export async function runSuite(rows: readonly RecordedCheck[], options: SuiteOpt
   return ran.slice(0, reported) as SuiteRow[];
 }
 
-/** Groups the indexes of rows with the same spec and options. Many published bugs share the check of their repair. */
+/** Groups the indexes of rows with the same spec and options. Many published bugs share one check of the fixed spec. */
 export function sameChecks(rows: readonly RecordedCheck[]): number[][] {
   const groups = new Map<string, number[]>();
   for (const [at, row] of rows.entries()) {
@@ -107,7 +107,6 @@ async function reportOf(
   }
 }
 
-/** Runs a check of a packaged spec in a process of its own. */
 export function runRecorded(
   check: RecordedCheck,
   resources: Resources,

@@ -17,7 +17,7 @@ export interface TlcRun {
   readonly traces: [format: string, file: string][];
 }
 
-/** How many values each of TLC's options takes. `-simulate` and `-dump` may take one more. */
+/** How many values each TLC option takes: 0, 1 or 2, by row below. `-simulate` and `-dump` may take one more. */
 const VALUE_COUNTS = new Map(
   [
     "-deadlock -continue -difftrace -tool -simulate -modelcheck -noGenerateSpecTE -noTE -noGenerateSpecTEBin -noTEBin -cleanup -gzip -nowarning -terse",
@@ -104,7 +104,7 @@ export function numberOf({ given }: TlcRun, flag: string): number | undefined {
   return text === undefined ? undefined : Number(text);
 }
 
-/** Returns `--config` and `--library`. TLC also searches the working directory, unless the spec's path is absolute. */
+/** Builds `--config` and `--library`. As in TLC, the working directory is a library if the spec's path is relative. */
 function fileWords(spec: string, { given, ignored }: TlcRun): string[] {
   const words: string[] = [];
   for (const name of given.get("-config") ?? []) {

@@ -13,7 +13,7 @@ import { closingLines } from "./closing-lines.ts";
 import { dumpOf, traceWriter } from "./dumps.ts";
 import { numberOf, type TlcRun, translate, wrongFlag } from "./flags.ts";
 
-/** Maps the command (`tlc`) and some of TLC's options to the options that cannot be combined with them. */
+/** Incompatible options. Each pattern matches the options that its key excludes; the key `tlc` always applies. */
 const EXCLUDED: Readonly<Record<string, RegExp>> = {
   tlc: /^--(watch|minimal-faults|simulate|seed)$/,
   "-simulate":
@@ -95,13 +95,13 @@ function walksOf(run: TlcRun, seed: number): Walks {
   return { count: Number(setting?.slice("num=".length) ?? Number.POSITIVE_INFINITY), depth, seed };
 }
 
-/** Returns TLC's exit code. It differs from ours only for an error in an initial state, or if walks or time run out. */
+/** Returns TLC's exit code. It differs from dscheck's for an error in an initial state, and when walks or time end. */
 function exitCodeOf(
   { report: { exitCode }, result: { stopped, properties, violations } }: FinishedRun,
   { given }: TlcRun,
 ): number {
   if (exitCode === EXIT.propertyThrew && violations[0]?.trace.length === 1) return EXIT.actionThrew;
-  // At its time limit TLC evaluates a POSTCONDITION and checks liveness, and dscheck does not.
+  // At its time limit, TLC still checks liveness and the POSTCONDITION. dscheck does not, so exit 0 only without them.
   const isTimeUp =
     stopped?.by === "seconds" &&
     given.has("-dstopafter") &&

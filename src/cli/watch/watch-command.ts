@@ -28,7 +28,7 @@ import { rawOptions } from "../raw-options.ts";
 import { paint, printOn, width } from "../terminal.ts";
 import { FileWatcher } from "./watch-files.ts";
 
-/** The options allowed with --watch. All others concern the files or the exit code of a single run. */
+/** The options allowed with --watch. Every other option is about the files or the exit code of a single run. */
 const GOES_WITH_WATCH: ReadonlySet<string> = new Set([
   ...OPTION_ROWS.filter(([, row]) => row.isOfOneSearch !== true).flatMap(([, { on, off }]) =>
     [on, off].flatMap((flag) => (flag === undefined ? [] : [flag.name])),

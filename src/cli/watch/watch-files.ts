@@ -1,7 +1,7 @@
 /**
- * Calls back when a watched file is written, replaced, removed or created, as seen from its time, size and inode. The
- * directories are watched, because many editors save by renaming a new file over the old one. The files are also
- * polled, because network and container file systems may send no events.
+ * Calls back when a watched file is created, removed, or changes its time, size or inode. It watches the directories
+ * rather than the files, because many editors save by renaming a new file over the old one. It also polls the files,
+ * because network and container file systems may send no events.
  */
 import { existsSync, type FSWatcher, statSync, watch } from "node:fs";
 import { dirname } from "node:path";
@@ -31,7 +31,7 @@ export class FileWatcher {
     return [...this.#signatures.keys()];
   }
 
-  /** Replaces the set of watched files. For a new file, only changes after this call count. */
+  /** Replaces the set of watched files. A newly added file is reported only if it changes after this call. */
   watch(files: readonly string[]): void {
     for (const file of this.files) if (!files.includes(file)) this.#signatures.delete(file);
     for (const file of files) if (!this.#signatures.has(file)) this.#signatures.set(file, signatureOf(file));

@@ -29,7 +29,6 @@ export function failedInput(failed: FailedRun): ReportInput {
   return { run, result, expected: null, fullStates: false, report };
 }
 
-/** Returns the result of a search that explored nothing. */
 export function emptyResult(): SearchResult {
   return {
     verdict: "failed",

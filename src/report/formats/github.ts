@@ -20,7 +20,7 @@ export interface Annotation {
   readonly place: Place;
   readonly title: string;
   readonly message: string;
-  /** The command that reproduces the run; null if another annotation of the run has it. */
+  /** The command that reproduces the run; null if another annotation of the same run already shows the command. */
   readonly command: string | null;
   readonly sourceRoot: SourceRoot | undefined;
 }
@@ -29,7 +29,7 @@ export function annotationsOf(input: ReportInput): Annotation[] {
   return remarksOf(input).flatMap((remark) => annotationsFor(remark, input));
 }
 
-/** Returns an annotation at the property and, unless the trace is a lasso, a notice at its last step's action. */
+/** Returns an annotation at the failed property. Unless the trace is a lasso, adds a notice at the last action. */
 function annotationsFor(remark: Remark, { run, sourceRoot }: ReportInput): Annotation[] {
   const { level, place, message, violation } = remark;
   const title = `${remark.title} (${run.spec})`;

@@ -28,7 +28,7 @@ export function snapshotPage(title: string, snapshot: Snapshot): string {
 
 export interface Page {
   readonly title: string;
-  /** The name of a script in dist/viewer. `viewer` shows the embedded data. */
+  /** The name of the page's script in dist/viewer. The script "viewer" displays the embedded `data`. */
   readonly script: string;
   readonly data: unknown;
   /** Whether the script may connect to the server that served the page. */

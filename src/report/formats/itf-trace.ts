@@ -15,7 +15,7 @@ export function itfTrace(run: RunInfo, violation: Violation): string {
   const vars = Object.keys(trace[0]?.state ?? {});
   const picks = [...new Set(trace.flatMap((step) => Object.keys(step.arguments)))];
   const document = {
-    // Only strings: itf-rs accepts no other values here.
+    // All values in #meta must be strings, because the itf-rs parser accepts nothing else there.
     "#meta": {
       format: "ITF",
       "format-description": "https://apalache-mc.org/docs/adr/015adr-trace.html",
@@ -28,7 +28,7 @@ export function itfTrace(run: RunInfo, violation: Violation): string {
       property: violation.property + violation.instance,
       name: violation.property,
       kind: violation.kind,
-      // Not ITF's `params`: those must be set in the initial state, but readers expect the same fields in all states.
+      // ITF's `params` is not used: it needs extra fields in the first state, and parsers expect all states alike.
       parameters: Object.entries(run.parameters)
         .map(([name, value]) => `${name}=${value}`)
         .join(" "),
@@ -36,7 +36,7 @@ export function itfTrace(run: RunInfo, violation: Violation): string {
     },
     vars: [...vars, ACTION_TAKEN, NONDET_PICKS],
     states: trace.map((step) => stateOf(step, picks)),
-    // The first state of the loop. The last state equals the one before the loop, except for the action taken.
+    // `loop` is the index of the loop's first state. The trace's last state repeats the state just before that one.
     ...(ending === undefined ? {} : { loop: Math.min(ending.loopTo + 1, trace.length - 1) }),
   };
   return `${text(document, 0)}\n`;

@@ -1,6 +1,6 @@
 /**
  * The JSON report of a run, which `check()` also returns. While `schemaVersion` is 1, fields may be added but never
- * changed. All but `time`, `memory` and `workers` is deterministic, unless a limit or an interrupt ended the run.
+ * changed. Unless a limit or an interrupt ended the run, only `time`, `memory` and `workers` vary between runs.
  */
 import { FORMATS } from "../../formats.ts";
 import type { BoundResult, PropertyResult, SearchResult, Verdict } from "../../search/result.ts";
@@ -30,7 +30,7 @@ import { type Warning, warningsOf } from "../warnings.ts";
 
 export const SCHEMA_VERSION = FORMATS.report;
 
-/** A changed value (an added one has no `before`, a removed one no `after`), or the members a set gained and lost. */
+/** A changed value, or the members that a set gained and lost. `before` or `after` is absent if there was no value. */
 export type ReportedChange =
   | { readonly before?: Itf; readonly after?: Itf }
   | { readonly added: readonly Itf[]; readonly removed: readonly Itf[] };
@@ -53,7 +53,7 @@ export interface ReportedStep {
   readonly doubled?: readonly TraceMessage[];
   /** The changes by path, such as `server[n1].log[2]`. Absent at step 0. */
   readonly changed?: Readonly<Record<string, ReportedChange>>;
-  /** The real insertions and removals in lists for which `changed` also shows items that only moved. */
+  /** The items that were inserted into or removed from lists. `changed` also lists the items that merely shifted. */
   readonly lists?: ListChanges;
   /** Present at the first and the last step; at every step with `fullStates` or for a TLA+ spec. */
   readonly state?: ItfState;
@@ -64,7 +64,7 @@ export interface ReportedStep {
 export interface ReportedViolation {
   readonly kind: ViolationKind;
   readonly property: string;
-  /** Set if a constraint or the property's premise threw, rather than the property itself. */
+  /** Set if the exception came from a constraint or from the property's `premise` function, not the property. */
   readonly question?: "constraint" | "premise";
   /** The arguments for which the property failed, such as `(n1, n2)`; or empty. */
   readonly instance: string;
@@ -80,11 +80,11 @@ export interface ReportedViolation {
   /** Length of the trace in steps. */
   readonly steps: number;
   readonly trace: readonly ReportedStep[];
-  /** For a lasso, the step whose state the loop returns to (the last step if it stutters forever). Else null. */
+  /** For a lasso, the step whose state the loop returns to; the last step if the behaviour stutters. Otherwise null. */
   readonly loopTo: number | null;
   /** Only for a lasso: the fair actions, and why the loop is fair to each. */
   readonly fair?: readonly FairProcess[];
-  /** For `leadsTo`: the step at which the unmet obligation began. */
+  /** For `leadsTo(P, Q)`: the step at which P is true, and from which on Q is never true. */
   readonly dueAt?: number;
   /** The steps and changes that caused the failure, latest first. */
   readonly causes?: Violation["causes"];
@@ -123,7 +123,7 @@ export interface CheckReport extends TlaFiles {
   readonly ignoreOff?: SearchResult["ignoreOff"];
   /** The spec's unchecked assumptions, on which the verdict depends; absent if none. */
   readonly assumed?: readonly string[];
-  /** Descriptions of the TLA+ operators that yield only some of their possible values; absent if none. */
+  /** Describes each TLA+ operator for which only some possible results were explored; absent if there is none. */
   readonly uncovered?: readonly string[];
   readonly bounds: readonly BoundResult[];
   /** The scope of each fault; absent if the model has no faults. */

@@ -1,6 +1,6 @@
 /**
- * JUnit XML of a run: one suite for the spec and its parameters, with a case for each property, for the deadlock check,
- * and for each failed assertion or error in an action. This is the only importer of xmlbuilder2.
+ * JUnit XML of a run. One suite stands for the spec and its parameters. It has a test case for each property, for the
+ * deadlock check, and for each failed assertion or error in an action. This is the only importer of xmlbuilder2.
  *
  * A case passes only if it was checked and held. It fails if its property is violated or unreached, and is an error if
  * the spec threw. It is skipped, with the reason, if it is undecided, vacuous, or needs larger parameters. In CI, a
@@ -25,9 +25,8 @@ interface Case {
   readonly name: string;
   readonly place: Place | null;
   readonly outcome: "passed" | "failure" | "error" | "skipped";
-  /** A one-line message. */
   readonly message: string;
-  /** `invariant`, `deadlock`, ... */
+  /** The kind of test case, such as `invariant` or `deadlock`. */
   readonly type: string;
   /** The trace, or other details. */
   readonly text: string;
@@ -94,8 +93,8 @@ function parametersText({ parameters }: RunInfo): string {
 }
 
 /**
- * Includes the parameters, because some tools identify a case by class and name alone. Replaces their dots, which other
- * tools read as package separators. `before` is the number of earlier suites with the same name.
+ * Returns a JUnit class name. It includes the parameters, because some tools identify a case by class and name alone.
+ * Dots in them are replaced, as tools read dots as package separators. `before` counts earlier suites of this name.
  */
 function className(run: RunInfo, before: number): string {
   const parameters = parametersText(run).replaceAll(".", "_");
@@ -168,7 +167,7 @@ function casesOf(input: ReportInput): Case[] {
       type: result.failure.kind,
       text: verdictInWords(run, result),
     });
-  // A "vacuous" warning is reported in the case of its property.
+  // A "vacuous" warning gets no test case of its own, because its property's test case reports it.
   for (const warning of refusedWarnings(input))
     if (warning.kind !== "vacuous") cases.push(warningCase(`action ${warning.name}`, warning));
   if (expected !== null && !expected.met)

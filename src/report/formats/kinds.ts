@@ -16,7 +16,6 @@ export interface ReportInput {
   readonly coverage?: boolean;
   /** The environment variables that the search read, with hashes of their values. */
   readonly variablesRead?: readonly (readonly [name: string, hash: string])[];
-  /** The JSON document. */
   readonly report: CheckReport;
   /** Set in CI, where warnings that are not allowed count as errors. */
   readonly allowed?: AllowedWarnings;
@@ -36,7 +35,7 @@ interface RunKind {
 interface TraceKind {
   readonly of: "trace";
   readonly summary: string;
-  /** `specPath` is the spec's path as seen from the report's directory. It has slashes, and begins with . or /. */
+  /** `specPath` is the spec's path from the report's directory. It uses forward slashes, and begins with "." or "/". */
   readonly write: (input: ReportInput, violation: Violation, specPath: string) => Promise<string>;
 }
 

@@ -1,6 +1,6 @@
 /**
- * A run as Markdown, for GitHub's job summary ($GITHUB_STEP_SUMMARY) or a comment. GitHub drops a summary over 1 MiB,
- * so a larger page omits, with a note: first diagrams, then initial states, then steps from the middle of a trace.
+ * A run as Markdown, for GitHub's job summary ($GITHUB_STEP_SUMMARY) or a comment. GitHub drops a summary over 1 MiB.
+ * To fit, a page first omits diagrams, then initial states, then steps from the middle of a trace, each with a note.
  */
 import type { Ending, Place, TraceStep, Violation } from "../../walk/trace.ts";
 import { MESSAGE_WORDS } from "../itf.ts";
@@ -160,7 +160,7 @@ function violationBlock(violation: Violation, input: ReportInput, room: number):
   const after = ending === undefined ? [] : ["", `After step ${last}: ${afterLast(ending, last)}.`];
   let left = room - bytesOf([...lines, legend, ...why].join("\n")) - NOTES_BYTES;
   const stepBytes = bytesOf(rows.map(rowText).join("\n"));
-  // The steps matter most. Another block is kept only if it needs at most a quarter of the room, or everything fits.
+  // The steps have priority. Keep another block only if it fits beside them, or takes at most a quarter of the room.
   const beside = (block: readonly string[], otherwise: string): readonly string[] => {
     const bytes = bytesOf(block.join("\n"));
     if (bytes > left / 4 && bytes + stepBytes > left) return [otherwise];
@@ -225,7 +225,7 @@ function stepRow(
   ];
 }
 
-/** Joins the lines of a table cell, and drops those that exceed its size. */
+/** Joins the lines of a table cell. Lines beyond the cell's size limit are only counted. */
 function joined(texts: readonly string[]): string {
   let length = 0;
   const kept = texts.filter((text) => {
@@ -237,7 +237,7 @@ function joined(texts: readonly string[]): string {
   );
 }
 
-/** Keeps as many of the first and the last rows as fit, with half of the room for each end. */
+/** Drops rows from the middle until the rest fit into `room`. The first and the last rows each get half of it. */
 function keep(
   rows: readonly (readonly string[])[],
   room: number,

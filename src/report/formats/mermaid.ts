@@ -1,7 +1,7 @@
 /**
- * A trace as a Mermaid sequence diagram, with nodes as participants. Such a diagram has a single order of events, so a
- * message is an arrow at the step that receives it, labelled with the step that sent it. A lost message ends in a
- * cross. Notes show local changes and the messages in flight at the end. Steps relevant to the failure are highlighted.
+ * A trace as a Mermaid sequence diagram, with nodes as participants. Mermaid's arrows take no time, so a message is
+ * drawn at the step that receives it, and labelled with the step that sent it. A lost message ends in a cross. Notes
+ * show local changes and the messages in flight at the end. Steps relevant to the failure are highlighted.
  */
 import type { TraceStep, Violation } from "../../walk/trace.ts";
 import { formatMessage } from "../itf.ts";
@@ -24,7 +24,7 @@ export function mermaidDiagram(run: RunInfo, violation: Violation): string {
   return full.length <= DIAGRAM_MAX ? full : new Diagram(run, violation, false).text();
 }
 
-/** The label for the fate of a sent message. It precedes the message, which may be truncated. */
+/** The label for what became of a sent message. It is printed before the message, so truncation cannot remove it. */
 const END_OF_SENT: Readonly<Record<MessageFate, string>> = {
   received: "",
   lost: " (lost)",
@@ -142,7 +142,7 @@ class Diagram {
     this.#note("  ", [], [...this.#titles(), ...(message === "" ? [] : [message]), ...reads, ...fair]);
   }
 
-  /** Returns the title and, for a lasso, the description of its loop on a separate line, to avoid truncation. */
+  /** Returns the title lines. A lasso's loop is described on a second line, so that it is not truncated. */
   #titles(): string[] {
     const { ending, ...violation } = this.#violation;
     const title = shortTitle(violation, this.#run);
@@ -205,7 +205,7 @@ function content({ message, from, to }: MessageCopy): string {
   return formatMessage(message, from, to);
 }
 
-/** Escapes Mermaid's syntax: markup, `;` (ends a statement), `#` (entity), `end`, `$$` (formula) and `wrap:`. */
+/** Escapes what Mermaid would interpret: HTML markup, `;`, `#` entities, `$$` formulas, `end` and `wrap:`. */
 export function escaped(text: string): string {
   return printable(text)
     .replaceAll(/\s+/g, " ")

@@ -1,14 +1,14 @@
-/** Fits Markdown into a size limit: blocks share the room, tables keep their important rows, and the rest is cut. */
+/** Fits Markdown into a size limit, by dropping blocks, dropping table rows, or cutting off the end of the page. */
 
 /**
  * GitHub hides a larger summary and reports an error: `AttachmentSizeLimit` in FileCommandManager.cs of actions/runner.
  * The limit applies to everything that one workflow step writes.
  */
 export const GITHUB_SUMMARY_BYTES_MAX = 1024 * 1024;
-/** Leaves room for other output of the same workflow step. */
+/** The size limit for dscheck's summary. It is below GitHub's, to leave room for other output of the same step. */
 export const SUMMARY_BYTES_MAX = 900 * 1024;
 export const WHY_LEFT_OUT = "because GitHub shows no summary of more than 1 MiB";
-/** A smaller block would be useless. If room is short, the first blocks get this much, and the others are omitted. */
+/** The smallest useful block. If not every block can get this much room, the last blocks are omitted. */
 const BLOCK_BYTES_MIN = 16 * 1024;
 
 export function bytesOf(text: string): number {
@@ -50,7 +50,7 @@ export function rowsWithin<T>(
   return rows.filter((row) => kept.has(row) || (!matters(row) && fits(row)));
 }
 
-/** Cuts a text at a line, closes open code blocks and `<details>`, and adds a note; "" if the note does not fit. */
+/** Cuts Markdown at a line to fit `bytesMax`, closes open blocks, and adds a note; "" if not even the note fits. */
 export function cutPage(text: string, bytesMax: number): string {
   if (bytesOf(text) <= bytesMax) return text;
   const note = `The rest is left out here, ${WHY_LEFT_OUT}.`;

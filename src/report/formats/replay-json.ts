@@ -16,7 +16,7 @@ export interface ReplayedStep extends ReportedStep {
   readonly told: readonly string[];
   /** The action instances that are enabled after the step, such as `Timeout(n1)`. */
   readonly enabled: readonly string[];
-  /** The failures after the step: names of properties, names of actions that throw, or `deadlock`. */
+  /** What fails after the step. Each item is a property's name, the name of an action that throws, or `deadlock`. */
   readonly failed: readonly string[];
 }
 
@@ -26,7 +26,7 @@ export interface ReplayFinding {
   readonly kind: Exclude<ViolationKind, "scenario">;
   /** The name of the property, or of the action that threw, or "deadlock". */
   readonly property: string;
-  /** Set if a constraint or the property's premise threw, rather than the property itself. */
+  /** Set if the exception came from a constraint or from the property's `premise` function, not the property. */
   readonly question?: "constraint" | "premise";
   /** The arguments for which the property failed, such as `(n1, n2)`; or empty. */
   readonly instance: string;
@@ -38,7 +38,7 @@ export interface ReplayFinding {
 }
 
 export interface ReplayExpected extends Expected {
-  /** Why the claim is not met; null if it is. */
+  /** Why the replay did not have the expected outcome; null if it did. */
   readonly why: string | null;
 }
 
@@ -68,7 +68,7 @@ export interface ReplayReport extends TlaFiles {
   readonly reached: readonly string[];
   /** The steps whose state a constraint excludes. A check would not expand those states. */
   readonly outside: readonly { readonly step: number; readonly constraint: string }[];
-  /** Set if only the steps of a recorded trace were followed: each differing value, at its first step. */
+  /** Set if the replay tolerated differences from a recorded trace. Lists each value where it first differs. */
   readonly differences?: readonly StepDifference[];
   readonly expected: ReplayExpected | null;
   readonly error: ReportedError | null;

@@ -3,7 +3,7 @@
  * for each trace. A test validates the document against the standard's schema.
  *
  * The document does not depend on the number of workers. Fingerprints do not change when lines move, so GitHub code
- * scanning recognizes a finding again. Every result has a location, because GitHub shows no others.
+ * scanning recognizes a finding again. Every result has a location, because GitHub hides a result without one.
  */
 import type { Place, TraceStep, Violation } from "../../walk/trace.ts";
 import { MESSAGE_WORDS } from "../itf.ts";
@@ -23,7 +23,7 @@ export const SARIF_SCHEMA =
 const FLOW_STEPS_MAX = 10_000;
 /** GitHub truncates longer messages. */
 const MESSAGE_MAX = 1_000;
-/** The id of the related location of the last step. GitHub shows that location only if the message links to it. */
+/** The SARIF id of the last step's "related location". GitHub shows it only if the message links to this id. */
 const LAST_STEP = 1;
 
 type Json = null | boolean | number | string | readonly Json[] | { readonly [field: string]: Json };
@@ -102,8 +102,8 @@ function rule(id: string, short: string, full: string, level: Level): Rule {
 }
 
 /**
- * `identity` decides which findings are the same alert. With "parameters", each set of parameters has its own alert.
- * With "spec", for a document of many checks, they share one, which survives the removal of a check.
+ * `identity` decides which findings GitHub treats as the same alert. With "parameters", each set of parameter values
+ * has its own alert. With "spec", all checks of a spec share an alert, so it stays open if one check is removed.
  */
 export function sarifReport(input: ReportInput, identity: "parameters" | "spec" = "parameters"): string {
   const { run, result, report } = input;
@@ -132,7 +132,7 @@ export function sarifReport(input: ReportInput, identity: "parameters" | "spec" 
         invocations: [
           {
             commandLine: run.command,
-            // GitHub may reject unsuccessful runs. Stopping at a user's limit is a success, with a notification.
+            // GitHub may reject an unsuccessful run, so a stop at a limit counts as successful and gets a notification.
             executionSuccessful: report.error === null,
             exitCode: report.exitCode,
             exitCodeDescription: verdictInWords(run, result),
@@ -177,7 +177,6 @@ function propertyRules({ run, result }: ReportInput): Rule[] {
     });
 }
 
-/** Returns the OWN_RULES that these remarks refer to. */
 function ownRules(remarks: readonly Remark[]): Rule[] {
   const kinds = new Set<string>(remarks.map(({ kind }) => kind));
   return Object.entries(OWN_RULES)

@@ -1,6 +1,6 @@
 /**
- * A trace as a scenario file. Ambiguous steps get their arguments or a choice number, and the violation becomes the
- * claim. All parameters are written out, so that the trace stays the same when a default changes.
+ * A trace as a scenario file. An ambiguous step gets its arguments or a choice number. The violation becomes the
+ * `expect` line. All parameters are written out, so that the trace stays the same when a default changes.
  */
 import type { Itf, TraceStep, Violation } from "../../walk/trace.ts";
 import { claimOf } from "../claim.ts";

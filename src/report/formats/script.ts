@@ -62,7 +62,7 @@ function nodeOf({ arguments: given, received }: TraceStep, nodes: ReadonlySet<st
   return null;
 }
 
-/** Returns the new values of the changed variables. For a per-node variable, has only the changed owners. */
+/** Returns the new values of the changed variables. A per-node variable includes only the nodes that changed. */
 function changedParts(before: ItfState, after: ItfState, { networks }: RunInfo): object {
   const parts: Record<string, Itf> = {};
   for (const [name, value] of Object.entries(after)) {

@@ -2,10 +2,10 @@
  * A counterexample as a log for ShiViz (https://bestchai.bitbucket.io/shiviz/), which draws it as a space-time diagram.
  * States have no vector clocks, so they are computed here along the trace.
  *
- * Each step is one event at the acting node: the receiver of a delivery, else the sender of its messages, else the node
- * whose variables it changes (if several, the first in its arguments). Network faults, and steps of no node or of many,
- * happen at a host named "environment". A send happens before the receipt, loss or duplication of its message.
- * Discarding a message unread orders nothing, and neither does reading another node's variables, as abstract specs do.
+ * Each step is one event at the acting node (see `actorOf`): the receiver of a delivery, else the sender, else the node
+ * whose variables change. Network faults, and steps without a single acting node, happen at a host named "environment".
+ * A send happens before the receipt, loss or duplication of its message. Discarding a message unread creates no
+ * happens-before edge. Neither does reading another node's variables, as abstract specs do.
  */
 import type { Itf, TraceStep, Violation } from "../../walk/trace.ts";
 import { changesBesideMessages } from "../changes.ts";
@@ -21,13 +21,13 @@ import { changeText } from "../text/trace-text.ts";
 export const SHIVIZ_EXPRESSION = "(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})";
 
 export interface ClockedEvent {
-  /** The step number. The initial state (0) is an event only if it is alone or a later step depends on its messages. */
+  /** The step number. Step 0 is an event only if the trace has no other step, or a step uses an initial message. */
   readonly step: number;
   readonly host: string;
   readonly clock: Readonly<Record<string, number>>;
 }
 
-/** Returns the log. ShiViz reads the first line as the parser, and the empty second as the execution separator. */
+/** Returns the log. ShiViz takes line 1 as its parser, and line 2 (left empty) as the separator of executions. */
 export function shivizLog(run: RunInfo, { trace, ending }: Violation): string {
   const lines = [SHIVIZ_EXPRESSION, ""];
   const last = trace.length - 1;
@@ -46,7 +46,7 @@ export function clockedEvents(run: RunInfo, trace: readonly TraceStep[]): Clocke
   const latest = new Map<string, Readonly<Record<string, number>>>();
   const clocks = new Map<number, Readonly<Record<string, number>>>();
   const events: ClockedEvent[] = [];
-  // ShiViz rejects a log without events.
+  // Include the initial state if it is the whole trace, because ShiViz rejects a log without events.
   const first = trace.length === 1 || [...before.values()].some((sends) => sends.has(0)) ? 0 : 1;
   for (let at = first; at < trace.length; at++) {
     const step = trace[at];
@@ -63,7 +63,7 @@ export function clockedEvents(run: RunInfo, trace: readonly TraceStep[]): Clocke
   return events;
 }
 
-/** For each step, returns the steps that sent the messages which it received, lost or duplicated. */
+/** Maps each step to the earlier steps that sent the messages that it received, lost or duplicated. */
 function sendsBefore(
   copies: readonly MessageCopy[],
   isEnvironment: (step: number) => boolean,
@@ -82,7 +82,7 @@ function sendsBefore(
   return before;
 }
 
-/** Returns the node that takes a step; null if no single node does. */
+/** Returns the node that takes a step, or null. Of several changed nodes, the first in the arguments is chosen. */
 export function actorOf(run: RunInfo, before: TraceStep, step: TraceStep): string | null {
   if (isTransport(before, step, run)) return null;
   const [received] = step.received;
@@ -135,6 +135,6 @@ function eventText(run: RunInfo, trace: readonly TraceStep[], number: number): s
   );
   const what = [...sent, ...changes];
   const title = `${number} ${step.action}${step.fault ? " (fault)" : ""}`;
-  // SHIVIZ_EXPRESSION matches exactly one line as the event.
+  // Remove line breaks, because SHIVIZ_EXPRESSION expects each event on one line.
   return printable((what.length === 0 ? title : `${title}: ${what.join("; ")}`).replaceAll(/\s*\n\s*/g, " "));
 }

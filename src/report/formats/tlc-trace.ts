@@ -2,9 +2,9 @@
  * A counterexample as TLC writes it with `-dumpTrace json FILE` (modules _JsonTrace and Json): states numbered from 1,
  * and each step as (state, action, next state). `-loadTrace json FILE` reads it for a spec with the same variables.
  *
- * As in TLC, sets become arrays, model values become their names, and functions become objects with TLA+ text as keys
- * (or arrays, if the domain is 1..n). null becomes "null", like a model value. A lasso lists each state once, and its
- * last step leads back, or to itself if it stutters. dscheck knows only where an action begins, so that is its end too.
+ * As in TLC, sets become arrays and model values become their names. A function becomes an array if its domain is 1..n,
+ * and otherwise an object keyed by TLA+ text. null becomes "null", like a model value. A lasso lists each state once;
+ * its last step leads back, or to itself if it stutters. An action's end location is set to its start.
  */
 import type { Itf, TraceStep, Violation } from "../../walk/trace.ts";
 import { type ItfFields, listItems, mapEntries, scalarText, setMembers, tupleItems } from "../itf.ts";

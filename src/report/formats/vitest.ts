@@ -11,7 +11,7 @@ import { isAbsolute, uriOf } from "../source-root.ts";
 import { headline } from "../text/trace-text.ts";
 import { effectLines } from "./replay-json.ts";
 
-/** Written in pieces, because src/pack.js would otherwise replace the expression. */
+/** The text `import.meta.url`, built from pieces because src/pack.js would replace it if it were written whole. */
 const OWN_URL = ["import", "meta", "url"].join(".");
 
 export function vitestFile(run: RunInfo, violation: Violation, specPath: string): string {
@@ -97,7 +97,7 @@ function stepLiteral({ action, choice }: TraceStep): string {
   return choice === null ? text(action ?? "") : literal({ action, ...choiceFields(choice) });
 }
 
-/** Returns the fields of a scenario's step that select it among the steps with the same name. */
+/** Returns the extra fields with which a scenario picks one of several enabled steps that have the same name. */
 export function choiceFields({
   arguments: given,
   place,

@@ -1,13 +1,13 @@
 /**
  * Estimates how many states a breadth-first search has left to expand, from the widths of its levels.
  *
- * Growing levels allow no estimate. Once levels shrink, most models shrink faster with every level, because only the
- * orderings of the last few steps remain: the logarithm of the ratio of consecutive widths falls about linearly. The
- * estimate extrapolates that trend until no state is left. The high end assumes that the last ratio stays constant.
- * Both ends are widened to cover the errors seen on recorded models (docs/PERFORMANCE.md).
+ * While levels grow, no estimate is possible. Once levels shrink, most models shrink faster with every level, because
+ * only the orderings of the last few steps remain. The logarithm of the ratio of consecutive widths then falls about
+ * linearly, and the estimate extrapolates that trend. The high end assumes that the last ratio stays constant. Both
+ * ends are widened to cover the errors seen on recorded models (docs/PERFORMANCE.md).
  *
- * There is no estimate until several levels in a row have shrunk, while the sum is sensitive to the trend, or shortly
- * after a mispredicted level. The estimate is not a bound: a model may have a second peak.
+ * An estimate needs several shrinking levels in a row, no recent mispredicted level, and a total that is not too
+ * sensitive to the trend. The estimate is not a bound: a model may have a second peak.
  */
 
 export interface StatesLeft {
@@ -27,14 +27,14 @@ const MORE = 1.4;
 const SURPRISE = 1.5;
 /** Differences of up to this many states are ignored, because small levels vary by chance. */
 const SURPRISE_STATES = 20;
-/** The minimum uncertainty of the slope, and the largest factor by which the uncertainty may change the sum. */
+/** No estimate is given if changing the slope by TREND_DOUBT or more changes the total by a factor over DOUBT_MAX. */
 const TREND_DOUBT = 0.05;
 const DOUBT_MAX = 3;
 const LEVELS_AHEAD_MAX = 10_000;
 
 /**
- * Estimates the states in the last of `levels` and all later ones; null if there is no estimate. `levels` has the final
- * number of distinct states at each depth so far.
+ * Estimates the total number of states in the last known level and all later levels. Returns null if there is no
+ * estimate. `levels` has the number of distinct states at each depth so far.
  */
 export function statesLeft(levels: readonly number[]): StatesLeft | null {
   for (let at = levels.length - SHRINKING_MIN; at < levels.length; at++) {
@@ -50,7 +50,7 @@ export function statesLeft(levels: readonly number[]): StatesLeft | null {
   const steeper = width + following(width, last, Math.min(2 * slope, -TREND_DOUBT));
   const steady = width + following(width, last, 0);
   if (steady > DOUBT_MAX * steeper) return null;
-  // The width of the current level is known exactly.
+  // The current level's width is known exactly, so the low end is at least that.
   const low = Math.max(width, about / LESS);
   const high = Math.max(steady, about * MORE);
   return { low, about, high };

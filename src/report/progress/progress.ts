@@ -1,7 +1,7 @@
 /**
- * Shows the progress of a search. A terminal gets lines that are rewritten in place. A log gets a line every 30
- * seconds, so a short run logs nothing. If a command runs several searches, each shows its name, and logs its first
- * line sooner, because nothing else shows which search is running.
+ * Shows the progress of a search. On a terminal, the lines are rewritten in place. Otherwise a line is logged every 30
+ * seconds, so a short run logs nothing. If a command runs several searches, the lines include the search's name. The
+ * first line is then logged sooner, because nothing else shows which search is running.
  */
 import type { Progress } from "../../search/result.ts";
 import { bytes, capital, clock, hang, short } from "../layout.ts";
@@ -29,14 +29,14 @@ export interface ProgressLine {
 }
 
 export interface ProgressOptions {
-  /** Whether to estimate the remaining work; false if something else will end the search first. */
+  /** Whether to estimate the remaining work. False if a limit such as --max-depth will end the search early. */
   readonly estimate?: boolean;
   /** The name of the search, if there are several. */
   readonly name?: string | null;
   readonly now?: () => number;
 }
 
-/** If `stream` is null, the result shows nothing. */
+/** Returns a progress display on `stream`. If `stream` is null, the display prints nothing. */
 export function progressLine(
   stream: ProgressStream | null,
   { estimate = true, name = null, now = () => performance.now() }: ProgressOptions = {},
@@ -87,7 +87,7 @@ function movingLines(
 /** Loads log-update lazily, because most checks end before there is any progress to show. */
 async function terminalLines(stream: ProgressStream): Promise<{ (text: string): void; clear(): void }> {
   const { createLogUpdate } = await import("log-update");
-  // A terminal that does not know its size reports 0 columns, which log-update would believe.
+  // Substitute a default width if the terminal does not know its size: log-update would take 0 columns literally.
   const terminal = {
     isTTY: true,
     get columns() {

@@ -1,6 +1,6 @@
 /**
- * The text report: what was checked, the counterexamples, and a summary with warnings, verdict, counts and, on failure,
- * the command that reproduces the run. Its strongest claim is "holds", within the bounds that it names.
+ * The text report. It shows what was checked, then the counterexamples, then a summary: warnings, verdict and counts.
+ * After a failure it adds the command that reproduces the run. It never claims more than "holds" within named bounds.
  */
 import type { BoundResult, PropertyResult, SearchResult } from "../../search/result.ts";
 import type { Violation } from "../../walk/trace.ts";
@@ -43,11 +43,11 @@ export function textReport(
   return `${blocks.map((lines) => lines.join("\n")).join("\n\n")}\n`;
 }
 
-/** Traces with more steps than this in total fill a screen, so their summaries have scrolled away by the end. */
+/** If the traces have more steps than this in total, their explanations scroll off screen and so are repeated. */
 const STEPS_SEEN = 8;
 const STORIES_MAX = 3;
 
-/** Repeats why each property failed, one sentence each, next to the verdict. Returns none for short traces. */
+/** Returns one sentence for each failure, to repeat its cause next to the verdict. Returns none for short traces. */
 function repeatedStories(run: RunInfo, violations: readonly Violation[]): string[] {
   if (violations.reduce((sum, { trace }) => sum + trace.length - 1, 0) <= STEPS_SEEN) return [];
   const stories = violations.flatMap((violation) => {
@@ -92,7 +92,7 @@ function propertyLines(run: RunInfo, result: SearchResult, { paint, width }: Tex
       : propertyVerdict(property, steps.get(property.name) ?? null, sawAll(result)),
   ]);
   const rest = result.properties.filter(({ verdict }) => verdict === "undecided").length;
-  // Suggest --continue only if the violation ended the search, and not a limit.
+  // Suggest --continue only if the search stopped at the violation. It would not help after a stop at a limit.
   const why = unsoundReduction(run, result);
   const hint =
     why !== null
@@ -378,7 +378,7 @@ function boundInWords({ name, kind, limit }: BoundResult): string {
   return `${name}${limit === null ? "" : `=${grouped(limit)}`}${what}`;
 }
 
-/** Lists what the verdict does not cover, and the reachable goals found. After a full search, warnings add the rest. */
+/** Returns the "Coverage" lines: what the verdict does not cover (unless a warning says so), and the goals reached. */
 function coverage(run: RunInfo, result: SearchResult): string[] {
   const named = (verdict: PropertyResult["verdict"]): string[] =>
     result.properties.filter((property) => property.verdict === verdict).map((property) => property.name);
@@ -413,7 +413,7 @@ function coverage(run: RunInfo, result: SearchResult): string[] {
     texts.push(
       `deadlocks were not looked for (${run.declared.notation === undefined ? "" : "CHECK_DEADLOCK FALSE or "}--no-deadlock)`,
     );
-  // For a TLA+ spec, the audit covers only evaluations that may treat model values differently.
+  // Omit the audit line if a TLA+ spec had nothing to audit: only evaluations that may break symmetry are audited.
   if (result.audit !== undefined && (result.audit.runs > 0 || run.declared.notation === undefined)) {
     const { audited, runs } = result.audit;
     texts.push(

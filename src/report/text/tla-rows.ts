@@ -5,13 +5,13 @@ import { format, listItems, mapEntries, recordFields, setMembers } from "../itf.
 /** A longer path is split between the two columns; see `narrowRow`. */
 const PATH_MAX = 36;
 
-/** Returns a state as a conjunction. A value that does not fit the width has a row for each member. */
+/** Formats a state as a TLA+ conjunction. A value that is too wide for one row gets a row for each member. */
 export function conjunctRows(state: ItfState, width: number): string[][] {
   const room = width - Math.max(...Object.keys(state).map(({ length }) => length)) - "/\\   = ".length;
   return Object.entries(state).flatMap(([name, value]) => {
     const whole = format(value);
     const lines = whole.length <= room ? [] : linesOf(value);
-    // Short members are easier to read on a single row.
+    // Keep the value on one row if its members average at most 16 characters, which is easier to read.
     const [first, ...others] = lines.length > 1 && whole.length > 16 * lines.length ? lines : [whole];
     return [[`/\\ ${name}`, `= ${first}`], ...others.map((line) => ["", line])];
   });
@@ -38,7 +38,7 @@ function linesOf(value: Itf): string[] {
   );
 }
 
-/** Moves the keys of a long path to the second column, which can wrap. */
+/** If a row's path is too long, moves its `[key]` part to the second column, which can wrap. */
 export function narrowRow(row: readonly string[]): readonly string[] {
   const [path = "", text = ""] = row;
   const at = path.indexOf("[");

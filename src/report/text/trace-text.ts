@@ -169,7 +169,7 @@ const ORIGIN_IN_WORDS: Readonly<Record<Origin, string>> = {
 
 function legend({ trace, property, causes, ending }: Violation, origin: Origin): string {
   if (trace.length === 1) return "The trace is this one state.";
-  // A simulation's path is shortest only among the sampled states.
+  // Say "shortest" only after a full search. A simulation's path is shortest only among the sampled states.
   const prefix = `${origin === "search" ? "The shortest" : "A"} way to where it stays broken`;
   const what =
     ending === undefined
@@ -250,7 +250,7 @@ function optional(value: Itf | undefined): string {
 }
 
 /**
- * Formats a full state. Owners with equal values share a line (`server[n1, n2, n3]`), and so do all budgets. Empty
+ * Formats a full state. Nodes with equal values share a line (`server[n1, n2, n3]`). All budgets are on one line. Empty
  * mailboxes and channels are omitted.
  */
 export function stateLines(state: ItfState, run: TracedModel, width: number, indent = INDENT): string[] {
