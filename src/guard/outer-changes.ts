@@ -2,8 +2,8 @@
  * Records changes that a spec's functions make to variables and objects created outside the evaluation. The bundle
  * calls these hooks (see lint/watch-changes.ts). Each thread has its own list.
  *
- * An object that an evaluation creates is never marked as outer. It can outlive the evaluation only by being stored in
- * an outer object, and that change is recorded.
+ * An object is "outer" if it was created outside all evaluations. Other objects need no watching: they can outlive
+ * their evaluation only by being stored in an outer object, and that store is recorded.
  */
 import type { SourceLocation } from "../spec/call-site.ts";
 import { bundlePath, factsAt } from "../spec/source-facts.ts";
@@ -52,7 +52,7 @@ function created(object: object): void {
   if (depth === 0) outer.set(object, null);
 }
 
-/** Marks a package function's scope as outer if the spec called it. The package's private caches are ignored. */
+/** Watches the local variables of a package function if the spec called it. A package's own caches are not watched. */
 function entered(scope: object, url: string): void {
   if (depth > 0) return;
   const file = bundlePath(url);
@@ -73,8 +73,8 @@ function entered(scope: object, url: string): void {
 }
 
 /**
- * Records a change to `target`, if it is outer. `owner` is the scope or object that holds the target, or true for a
- * module. `isCall` is true if the change is a method call on the target.
+ * Records a change to `target` if `target` or `owner` was created outside evaluations. `owner` is the scope or object
+ * that holds the target, or true for a module. `isCall` is true if the change is a method call on the target.
  */
 function changed(url: string, target: object, index: number, owner: object | true, isCall: boolean): void {
   if (depth === 0 || !(owner === true || outer.has(owner) || outer.has(target))) return;

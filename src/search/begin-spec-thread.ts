@@ -8,7 +8,7 @@ import { callBegins, callEnds, publishCalls } from "./spec-calls.ts";
 import "../guard/patches/index.ts";
 import { refuseExit, replaceConsole } from "../guard/patches/spec-console.ts";
 
-/** Call it before loading the spec. `thread`: this thread's slot in `calls`; see spec-calls.ts. */
+/** Call this before loading the spec. `thread` is the index at which the thread publishes its calls in `calls`. */
 export function beginSpecThread(calls: SharedArrayBuffer, thread: number): void {
   publishCalls(calls, thread);
   watchCalls({

@@ -26,7 +26,7 @@ import type { Phase, PhaseId, Phases } from "./phase.ts";
 import type { SearchOptions } from "./result.ts";
 import { type Outcomes, ResultData } from "./result-data.ts";
 
-/** Timing decides which worker reports a violation, so `place` gives its index in the order of all violations. */
+/** Sends a worker's results to the main thread. `place` is a violation's final index, whichever worker reports it. */
 export interface Reporter {
   /** Reports the variables that keep growing in a long search; "" for none. */
   readonly growing: (growing: string) => void;
@@ -44,7 +44,7 @@ export interface WorkerSetup {
   readonly memory: SharedMemory;
   readonly worker: number;
   readonly options: SearchOptions;
-  /** Takes the states that do not fit in memory; null to keep all states in memory. */
+  /** Stores the states that do not fit in memory; null to keep all states in memory. */
   readonly storage?: Storage | null;
   /** Opens the checkpoint to resume; null for a new search. Only one worker calls it. */
   readonly openCheckpoint?: (() => Checkpoint) | null;
@@ -118,7 +118,7 @@ export class WorkerContext {
     return this.control[CONTROL.interrupt] !== STOP.none;
   }
 
-  /** Sets the phase. The worker does this after `Phase.next`; a phase calls it to publish the change earlier. */
+  /** Sets the phase. The worker loop calls this with the result of `Phase.next`, but a phase may call it earlier. */
   enter(phase: PhaseId): void {
     this.control[CONTROL.phase] = phase;
   }
@@ -126,7 +126,7 @@ export class WorkerContext {
   /** Updates this worker's own data after a serial section has changed shared memory. */
   refresh(): void {
     this.engine.refresh();
-    // Checks are retired only between levels, so that the findings do not depend on timing.
+    // Stop evaluating decided properties only between levels, so that the findings do not depend on timing.
     if (this.#retiredAt !== this.control[CONTROL.depth]) {
       this.#retiredAt = this.control[CONTROL.depth];
       this.engine.findings.retire();

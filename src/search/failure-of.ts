@@ -19,7 +19,7 @@ export function failureOf(error: unknown, model: Model | null): SearchFailure {
   return { ...failure, message, symmetryOff: symmetryRemark(error, failure) };
 }
 
-/** A warning names at most this many causes. */
+/** The warning about SYMMETRY names at most this many asymmetric constructs. */
 const SITES_MAX = 3;
 
 function symmetryRemark({ finding, sites }: AsymmetryError, { location }: SearchFailure): Remark {

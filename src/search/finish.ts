@@ -10,7 +10,7 @@ import { PHASE, type PhaseId } from "./phase.ts";
 export function finish(context: WorkerContext): PhaseId {
   const { engine, options, resultData, isOnDisk } = context;
   const { roots, inner } = engine.space.table;
-  // The outcomes may take long, and the watch must not take that time for a stuck audit.
+  // Leave the audit phase first. Computing the outcomes may be slow, and watch.ts would see that as a stuck audit.
   context.enter(PHASE.end);
   const { stop } = resultData;
   const isAtLimit = stop !== STOP.none && stop !== STOP.sample && engine.findings.violations().length === 0;

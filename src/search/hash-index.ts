@@ -29,7 +29,7 @@ export class HashIndex {
     return slots[at] - 1;
   }
 
-  /** Replaces the number that `add` returned last. */
+  /** Replaces the item that the last call of `add` found or added with the item `number`. */
   replace(number: number): void {
     this.#slots[this.#last] = number + 1;
   }

@@ -24,7 +24,7 @@ export function inheritedEnvironment(environment: NodeJS.ProcessEnv): NodeJS.Pro
   return inherited === environment.NODE_OPTIONS ? environment : { ...environment, NODE_OPTIONS: inherited };
 }
 
-/** Returns options for `new Worker`. A thread inherits the V8 options without `execArgv`. */
+/** Returns options for `new Worker`. `execArgv` can be empty, because a thread inherits the V8 options anyway. */
 export function threadOptions(): { execArgv: string[]; env?: NodeJS.ProcessEnv } {
   const env = inheritedEnvironment(process.env);
   return env === process.env ? { execArgv: [] } : { execArgv: [], env };

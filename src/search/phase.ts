@@ -38,7 +38,7 @@ export interface Phase {
    * `isRangeDone`: every state from `levelStart` to `levelEnd` has been expanded.
    */
   readonly next: (isRangeDone: boolean) => PhaseId;
-  /** Set if the worker must not drop outdated cached transitions after `next`; see Engine.forgetOutdated. */
+  /** Set if the worker must keep outdated cached transitions after `next`; see Engine.forgetOutdated. */
   readonly keepsCache?: true;
 }
 

@@ -5,8 +5,8 @@ export class AddressSpaceError extends Error {
 }
 
 /**
- * Reserves the shared memory of a search. Regions have their maximum size, and only touched pages use memory. Throws an
- * AddressSpaceError if the system also limits the address space, as `ulimit -v` does, and they do not fit.
+ * Reserves the shared memory of a search. Each region gets its maximum size, since only touched pages use memory.
+ * Throws an AddressSpaceError if the regions exceed a limit on the address space, such as `ulimit -v`.
  */
 export function reserve(bytesMax: number, workers: number, needs: MemoryNeeds): SharedMemory {
   try {

@@ -17,11 +17,11 @@ import { CONSTRAINT_BIT } from "./liveness/fair-steps.ts";
 import type { BoundResult, PropertyResult, SearchFailure, SearchOptions } from "./result.ts";
 import type { Undecided } from "./stopped.ts";
 
-/** A variable counts as slow if it has at least this many values, and at most STATES_PER_SLOW_VALUE states a value. */
+/** A variable is reported as slow if it has at least this many values, and at least one value per ten states. */
 const SLOW_VALUES_MIN = 20_000;
 const STATES_PER_SLOW_VALUE = 10;
 
-/** The minimum for evaluations that read a whole split collection. It is lower, since each costs more than a value. */
+/** A function that reads a whole split collection is reported as slow from this many evaluations on. */
 const SLOW_EVALUATIONS_MIN = 5000;
 
 /** Collecting the values of a split variable reads all states, so it is skipped above this number of states. */
@@ -36,7 +36,7 @@ export interface Outcomes {
   readonly distinct: number;
   readonly queued: number;
   readonly boundTerminal: number;
-  /** The number of states that only another fault can leave. */
+  /** The number of non-final states in which only faults are enabled. */
   readonly faultTerminal: number;
   /** The number of non-final states with only stuttering steps; 0 unless some action has returned its input state. */
   readonly idle: number;
@@ -71,10 +71,10 @@ export interface Outcomes {
   readonly failure?: SearchFailure;
 }
 
-/** The verdicts that a formula inherits from its parts, the strongest first. */
+/** A TLA+ formula gets the first of these verdicts that any of its conjuncts has. */
 const PASSED_ON: readonly PropertyResult["verdict"][] = ["violated", "undecided", "vacuous"];
 
-/** Merges the results of the parts of a TLA+ formula, which share its name. The last part gives the kind. */
+/** Merges the results of a TLA+ formula's conjuncts, which all have its name. `kind` comes from the last conjunct. */
 function joinedByName(results: readonly PropertyResult[]): PropertyResult[] {
   const joined = new Map<string, PropertyResult>();
   for (const result of results) {
@@ -85,7 +85,7 @@ function joinedByName(results: readonly PropertyResult[]): PropertyResult[] {
   return [...joined.values()];
 }
 
-/** Merges the parts of a TLA+ constraint, which share its name. The constraint is hit if any part is. */
+/** Merges the conjuncts of a TLA+ constraint, which all have its name. The constraint is hit if any conjunct is. */
 function joinedBounds(bounds: readonly BoundResult[]): BoundResult[] {
   return [...new Map([...bounds, ...bounds.filter(({ hit }) => hit)].map((one) => [one.name, one])).values()];
 }
@@ -126,7 +126,7 @@ export class ResultData {
       queued: distinct - this.total(STATS.expanded),
       boundTerminal: this.total(STATS.boundTerminal),
       faultTerminal: this.total(STATS.faultTerminal),
-      // In TLA+, a stuttering step is the usual way to mark an intended end.
+      // TLA+ specs report 0, because a stuttering step is their usual way to mark an intended end.
       idle:
         memory.control[CONTROL.returnedSame] === 0 || model.frontEnd !== null ? 0 : this.total(STATS.idle),
       depth,
@@ -149,7 +149,7 @@ export class ResultData {
               (action) => transitions.refused.everMissedMessage(action),
             ),
       whyNever: model.frontEnd === null ? this.#whyNever() : {},
-      // Networks are left out: a new value of a link costs only an operation, not an evaluation.
+      // Networks are left out, because a new network value is cheap: it needs no evaluation of the spec.
       slowVariables: this.#withManyValues(({ rules }) => rules === null),
       crowdedVariables: this.#withManyValues(({ isBucket, owners }) => isBucket && owners.length === 0),
       wholeReaders: wholeReads.readers(Math.max(SLOW_EVALUATIONS_MIN, distinct / STATES_PER_SLOW_VALUE)),
@@ -221,11 +221,11 @@ export class ResultData {
     const violations = findings.violations();
     const violated = new Set(violations.map((finding) => finding.name));
     const { control, levels } = memory;
-    // Most temporal violations are found after the last level, but a TLA+ search may find one early and stop.
+    // A temporal violation does not imply that all levels were expanded, because a TLA+ search may find it early.
     const wasAllExpanded =
       violations.every(({ kind }) => kind === "temporal") &&
       levels[2 * control[CONTROL.levelCount] - 1] === 0;
-    // If a reduction relies on a violated property, other properties may fail in the states that it leaves out.
+    // If a reduction relies on a violated property, it may have skipped states, so no other property is proved.
     const isGrounded = !model.reductions.some(({ restsOn }) => restsOn.some((name) => violated.has(name)));
     const complete =
       isGrounded &&
@@ -262,7 +262,7 @@ export class ResultData {
       });
   }
 
-  /** Returns why a property could not be false, whatever its function returns; null if it could be false. */
+  /** Returns the reason why a property is vacuous regardless of its predicate, e.g. an empty range; else null. */
   #neverAsked(check: Check): string | null {
     if (check.kind === "temporal")
       return "no run that the search allows satisfies the fairness of the specification";
@@ -287,13 +287,13 @@ export class ResultData {
     };
     const view = appliedView(model.frontEnd, this.#options.trustsView);
     return [
-      // A VIEW that is applied on trust may leave out states that matter.
+      // A VIEW applied with --trust-view may hide states that matter, so it is listed like a constraint.
       ...(view?.doubt == null ? [] : [constraintBound(`VIEW ${view.name}`)]),
       ...model.bounds.map(({ name, limit }) => bound(name, "bound", limit)),
       ...model.variables
         .filter((variable) => variable.role === "budget")
         .map(({ name, limit, fault }) => bound(name, fault ? "fault" : "budget", limit)),
-      // `startAfter` fixes the first steps, so the search omits the states that only other first steps reach.
+      // `startAfter` is listed like a constraint, because it excludes all behaviours with other first steps.
       ...(model.givenSteps.length === 0 ? [] : [constraintBound("startAfter")]),
       ...checks.all
         .filter((check) => check.kind === "constraint")

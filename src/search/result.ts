@@ -11,7 +11,7 @@ import type { Place, Violation } from "../walk/trace.ts";
 export interface SearchOptions {
   /** The maximum number of worker threads; at least 1. */
   readonly workers: number;
-  /** When the other workers join: with the first, as soon as they are ready, or (default) when there is much to do. */
+  /** When workers after the first one join: at the start, once loaded, or (default) once there is enough work. */
   readonly others?: "together" | "ready" | "needed";
   readonly symmetry: boolean;
   readonly deadlock: boolean;
@@ -42,7 +42,7 @@ export interface SearchOptions {
   readonly ignoreOff?: readonly IgnoreOff[];
   /** The variables that are split; absent for none. */
   readonly plans?: Plans;
-  /** The search rejects with a SplitWanted if Sets and Maps have this many values in a level; absent for never. */
+  /** The search throws a SplitWanted if Sets and Maps have this many values in a level. If absent, it never does. */
   readonly splitFrom?: number;
   /** For TLA+ specs. Either option selects the ordered search (ordered/). */
   readonly walks?: Walks | undefined;
@@ -57,7 +57,7 @@ export interface CheckpointOptions {
   readonly everySeconds: number;
   /** Whether the search resumes the checkpoint in the directory. */
   readonly resume: boolean;
-  /** State files up to this number (default 0) belong to another search, and stay until this one has a checkpoint. */
+  /** State files numbered up to this (default 0) are an older search's. They stay until a new checkpoint exists. */
   readonly filesBefore?: number;
   /** Set if splitting variables has failed. Checkpoints record it, so that a resumed search does not try again. */
   readonly staysWhole?: true;
@@ -71,7 +71,7 @@ export interface CheckpointOptions {
   readonly statesInMemory?: number;
 }
 
-/** The search expands about `width` states of each level, chosen by their content and the seed. */
+/** The search expands about `width` states of each level, chosen by a hash of their content and `seed`. */
 export interface Sample {
   readonly width: number;
   readonly seed: number;
@@ -94,7 +94,7 @@ export interface PropertyResult {
   readonly name: string;
   readonly kind: PropertyKind;
   readonly verdict: PropertyVerdict;
-  /** Why a property is vacuous, e.g. `its range q has no members`; absent if its premise was never true. */
+  /** Why a property is vacuous, e.g. `its range q has no members`. Absent if its `premise` never held. */
   readonly why?: string;
   /** Set for a state predicate under PROPERTY in TLA+: it is checked in the initial states only. */
   readonly isInitial?: true;
@@ -127,7 +127,7 @@ export interface SearchFailure {
   readonly isCheckpointUnusable?: true;
   /** Set if the spec is fine, but the search must restart with these networks added to its `ignoreOff`. */
   readonly ignoreOff?: readonly IgnoreOff[];
-  /** Set if a spec in TLA+ is not symmetric: the warning for a search without symmetry reduction. */
+  /** Set if a TLA+ spec is not symmetric. It is the warning to print when the search is repeated without symmetry. */
   readonly symmetryOff?: Remark;
 }
 
@@ -158,8 +158,8 @@ export interface SearchResult {
     readonly actions: Readonly<Record<string, { readonly enabled: number; readonly generated: number }>>;
   };
   /**
-   * `runs` counts the memoized evaluations of actions, up to symmetry, and `audited` those that were checked to be pure
-   * and symmetric. Other functions are audited too, but not counted. Absent if the audit is off.
+   * `runs` counts the memoized evaluations of actions, up to symmetry. `audited` counts how many of them were checked
+   * for purity and symmetry. Audits of other functions are not counted. Absent if the audit is off.
    */
   readonly audit?: { readonly runs: number; readonly audited: number };
   /**
@@ -169,7 +169,7 @@ export interface SearchResult {
   readonly secondOpinion?: { readonly states: number } | null;
   /** Variables that have so many values that memoized evaluations are seldom reused. */
   readonly slowVariables?: readonly string[];
-  /** Split variables with a bucket that has very many values, because their elements mention no node. */
+  /** Variables split by node in which the bucket for elements that mention no node has very many values. */
   readonly crowdedVariables?: readonly string[];
   /** Functions that read a whole split variable in many states; absent if none. */
   readonly wholeReaders?: readonly WholeReader[];
@@ -181,7 +181,7 @@ export interface SearchResult {
   readonly symmetryOff?: Remark;
   /** The variables that were split; left out if none. */
   readonly splitVariables?: readonly string[];
-  /** The failure that ended a search with split variables, after which this search ran without splitting. */
+  /** Set if this search is a retry without splitting: the failure of the earlier search with split variables. */
   readonly whyWhole?: SearchFailure;
   /** Likely typos and omissions, judged by the values that occurred; see src/engine/evaluation/spec-warnings.ts. */
   readonly specWarnings: readonly {
@@ -193,7 +193,7 @@ export interface SearchResult {
   /** For each action that was never enabled: the reason, as the end of a sentence. Absent if not known. */
   readonly whyNever?: Readonly<Record<string, string>>;
   readonly seconds: number;
-  /** `diskBytes`: the size of the states on disk, if they are there. `bytesPerState` then refers to the disk. */
+  /** `diskBytes` is set if the states are on disk. `bytesPerState` then measures disk space instead of memory. */
   readonly memory: {
     readonly peakBytes: number;
     readonly bytesPerState: number;
@@ -269,7 +269,7 @@ export interface SearchHooks {
   readonly bytesBeside?: () => number;
   /** JSON data that identifies the search. It is stored in each checkpoint. */
   readonly aboutCheckpoint?: unknown;
-  /** Called when the search restarts instead of resuming its checkpoint. `why` continues "the checkpoint ...". */
+  /** Called when the search restarts instead of resuming. `why` completes the sentence "the checkpoint ...". */
   readonly onRestart?: (why: string) => void;
   /** Called when a checkpoint cannot be written. With `isOver` the search has ended, and its progress is lost. */
   readonly onCheckpointFailed?: (why: string, isOver: boolean) => void;

@@ -32,7 +32,7 @@ import type { FirstLoaded, WorkerData, WorkerMessage } from "./worker-thread.ts"
 /** How long to wait for terminated threads to exit. */
 const END_MS = 1000;
 
-/** --max-old-space-size overrides the `resourceLimits` of each thread (Node.js documentation, worker_threads). */
+/** The advice works because --max-old-space-size overrides `resourceLimits` (Node.js worker_threads docs). */
 const NO_HEAP =
   "the values of a worker thread need more memory than Node.js gives them; set NODE_OPTIONS=--max-old-space-size=8000 or more MiB, or lower the bounds";
 
@@ -65,8 +65,8 @@ export class NeverLoaded extends Error {
 }
 
 /**
- * Runs a search. Rejects if there is no result: with a RefusedSpec, a NeverLoaded, an error that the spec threw outside
- * the functions that the search calls, or the error of `ask`.
+ * Runs a search. Rejects if there is no result. The error is a RefusedSpec, a NeverLoaded, the error of `spec.ask`, or
+ * an error that the spec threw outside its actions and properties.
  */
 export async function search(
   spec: LoadedSpec | UnloadedSpec,
@@ -86,7 +86,7 @@ class Search {
   readonly #workers: Worker[] = [];
   #started = 0;
   readonly #finished = new Set<Worker>();
-  /** The numbers of the workers that have reported everything except causes. */
+  /** The workers that have reported all their results except the causes of violations. */
   readonly #reported = new Set<number>();
   #loaded: (FirstLoaded & { readonly memory: SharedMemory }) | null = null;
   #outcomes: Outcomes | null = null;
@@ -187,7 +187,7 @@ class Search {
 
   /**
    * The heap limit of a worker. Node.js kills a thread that exceeds it (about 4 GiB by default), and the results are
-   * lost. So the limit is at least --max-memory, which stops the search with its results so far.
+   * lost. The limit is therefore at least --max-memory, so that the search first stops in an orderly way.
    */
   get #heapMiB(): number {
     return Math.ceil(Math.max(this.#options.memoryBytesMax, getHeapStatistics().heap_size_limit) / 2 ** 20);
@@ -217,7 +217,7 @@ class Search {
           else this.#end(thrown);
         });
         thread.on("exit", (code) => {
-          // A spec may end its thread, with any exit code. The other workers would then wait for it for ever.
+          // A spec may end its own thread with any exit code. Fail, or the other workers would wait for ever.
           if (this.#finished.has(thread)) return;
           if (code === NEVER_LOADED && this.#loaded === null) this.#end(new NeverLoaded());
           else this.#fail(`a worker thread ended with code ${code}`);
@@ -232,7 +232,6 @@ class Search {
     while (this.#started < Math.min(count, this.#options.workers)) this.#start(this.#started);
   }
 
-  /** How many workers take part in the search. */
   get #taking(): number {
     return (this.#options.others === "together" ? this.#options.workers : 1) + this.#control[CONTROL.joined];
   }
@@ -294,15 +293,15 @@ class Search {
     }
   }
 
-  /** Ends the search when everything except perhaps causes is reported. `atLimit`: a limit cut the causes short. */
+  /** Ends the search once the verdict is reported. `atLimit`: a limit stopped the analysis of violations' causes. */
   #conclude(atLimit = false): void {
     if (atLimit) this.#cutShort();
-    // All workers have seen the same levels, so the first error does not depend on which worker found it.
+    // Pick the first spec error in a fixed order. All workers saw the same levels, so timing does not affect it.
     this.#failure ??= this.#refusals.sort(byPlace)[0]?.failure ?? null;
     this.#end();
   }
 
-  /** Marks the violations whose causes have not arrived. */
+  /** Sets `isCutShort` on each violation whose causes the workers have not reported yet. */
   #cutShort(): void {
     for (const [at, violation] of this.#violations.entries())
       if (violation !== undefined && mayHaveCauses(violation))

@@ -114,7 +114,7 @@ export class CallReader {
     return longest?.name ?? null;
   }
 
-  /** The name may be torn if the thread starts another call meanwhile. The next `look` replaces it. */
+  /** Reads the name of a thread's current call. A concurrent write may garble it; the next `look` corrects that. */
   #nameOf(thread: number): string | null {
     const length = this.#words[thread * SLOT_WORDS + LENGTH];
     if (length === 0) return null;
@@ -124,7 +124,7 @@ export class CallReader {
   }
 }
 
-/** Returns the name under which the declaration of a spec's model is published. */
+/** Returns the name that messages use for the call that declares a spec's model. */
 export function declarationName({ location }: Spec): string {
   const isTla = /\.(tla|launch)$/i.test(location?.file ?? "");
   return isTla ? "the evaluation of constants, assumptions or first states" : "model()";

@@ -3,7 +3,7 @@
 import { type Full, STOP } from "../engine/stop.ts";
 import type { SearchOptions, SearchResult } from "./result.ts";
 
-/** Above this --max-memory, the tables get no larger. */
+/** Raising --max-memory above this size does not make the tables any larger. */
 const TABLES_MEMORY_BYTES_MAX = 16 * 2 ** 30;
 
 interface Stop {
@@ -14,7 +14,7 @@ interface Stop {
   readonly unended: string | null;
   readonly undecided: readonly Undecided[];
   readonly unshown?: readonly string[];
-  /** The permutations of scalarset members that symmetry reduction tried, per generated state. */
+  /** The average number of permutations that symmetry reduction tried per generated state. */
   readonly ordersTried: number;
   readonly isTla?: boolean;
 }
@@ -25,7 +25,7 @@ export interface Undecided {
   readonly bounds: readonly string[];
 }
 
-/** From this many permutations per state on, symmetry reduction takes most of the time. */
+/** With at least this many permutations per state, symmetry reduction takes most of the time. */
 const ORDERS_MAX = 10;
 
 export function stoppedAt(

@@ -92,7 +92,7 @@ export function resultOf(
   };
 }
 
-/** Adds causes to a violation, and marks as relevant the steps that decided it and the faults among its causes. */
+/** Adds causes to a violation. Marks a step as relevant if it decided the violation, or is a fault among the causes. */
 export function withCauses(violation: Violation, causes: readonly Cause[]): Violation {
   const { trace } = violation;
   const decided = new Set(

@@ -1,4 +1,4 @@
-/** Grows the shared tables and widens the layout of states. Everything except `reindex` runs in the serial section. */
+/** Grows the shared tables and the bit layout of states. Everything except `reindex` runs in the serial section. */
 import { growBits } from "../engine/layout.ts";
 import { CapacityError } from "../engine/parts/capacity-error.ts";
 import { CONTROL, headerOf } from "../engine/store/memory.ts";
@@ -17,7 +17,7 @@ export function makeRoom(context: WorkerContext): void {
   transitions.makeRoom();
   transitions.regroup();
   if (control[CONTROL.layoutOverflow] === 1) relayout(context);
-  // No index grows ahead of need. If one fills up in the middle of a level, the workers pause there.
+  // Indexes are not grown in advance: if one fills up in the middle of a level, the workers pause to grow it.
   const plans = [space.table.roots, space.table.inner].map((table) => table.planGrowth());
   plans.forEach(({ mustReindex }, n) => {
     if (mustReindex) control[CONTROL.reindex] |= 1 << n;
@@ -43,7 +43,7 @@ export function reindex(context: WorkerContext, then: () => void): void {
   });
 }
 
-/** Inserts a state, and widens the layout and grows the indexes as needed. */
+/** Inserts a state. Widens the bit layout of states and grows the indexes if needed. */
 export function insertGrowing(context: WorkerContext, ids: Int32Array): void {
   const { table } = context.engine.space;
   while (table.insert(ids) < 0) {

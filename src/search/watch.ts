@@ -17,16 +17,15 @@ import { CallReader } from "./spec-calls.ts";
 const LOOK_MS = 50;
 const PROGRESS_MS = 250;
 
-/** Each this many seconds of remaining work justify one more worker, with its start-up and JIT warm-up. */
+/** The search gets one more worker per this many seconds of remaining work, which repays the worker's start-up. */
 const WORKER_SECONDS = 4;
 
-/** A search spends about this long on warming up, which says nothing about the remaining work. */
+/** The approximate JIT warm-up time of a search. It is left out when the remaining work is estimated. */
 const WARM_SECONDS = 3;
 
 /** A level with this many states is wide enough for several workers. */
 const WIDE = 1000;
 
-/** The phases that decide temporal properties. */
 const DECIDING: ReadonlySet<number> = new Set([PHASE.count, PHASE.trim, PHASE.follow, PHASE.fairScc]);
 
 /** The time that workers get to stop by themselves, and the time after which a spec's function counts as stuck. */
@@ -39,7 +38,7 @@ const ENGINE_GRACE_MS = 2000;
 /** The grace period after an interrupt, which must end the process within 2 s unless a checkpoint is written. */
 const INTERRUPT_GRACE_MS = 1250;
 
-/** The grace period while states are re-encoded or reindexed: the larger of this time and this share of the run. */
+/** While tables are rebuilt, workers get the longer of ROOM_GRACE_MS and ROOM_GRACE_SHARE of the run time to stop. */
 const ROOM_GRACE_MS = 10_000;
 const ROOM_GRACE_SHARE = 0.25;
 
@@ -49,7 +48,7 @@ export interface Watched {
   readonly calls: SharedArrayBuffer;
   /** Terminates the workers. `unended`: the spec's function that does not return, or null. */
   readonly giveUp: (unended: string | null) => void;
-  /** Ends a search that has its verdict, because finding causes takes too long. `atLimit`: a limit was reached. */
+  /** Ends a search that has its verdict but is too slow at finding causes. `atLimit`: a limit was reached. */
   readonly conclude: (atLimit: boolean) => void;
   /** Asks for `count` workers in total. */
   readonly useWorkers: (count: number) => void;
@@ -71,7 +70,7 @@ export class Watch {
   growing = "";
   /** The time that the search took in earlier processes, before it was resumed. */
   secondsBefore = 0;
-  /** The participating workers, once they only look for causes; null before. Others may still be loading the spec. */
+  /** The workers that took part in the search. Null until all have reported and only look for violations' causes. */
   explaining: ReadonlySet<number> | null = null;
   /** When the watch first saw the audit phase. */
   #auditedAt: number | null = null;
@@ -79,7 +78,7 @@ export class Watch {
   #explainingSince: number | null = null;
   /** When the search was first asked to stop. */
   #askedAt: number | null = null;
-  /** The last limit that was reached. Workers that are building a trace are not stopped by it. */
+  /** The last limit that was reached. It is kept here because a limit does not interrupt the building of traces. */
   #limit: number = STOP.none;
 
   constructor(watched: Watched, options: SearchOptions, hooks: SearchHooks) {
@@ -111,7 +110,6 @@ export class Watch {
     this.#hooks.signal?.removeEventListener("abort", this.#onAbort);
   }
 
-  /** Starts the progress reports. */
   begin(memory: SharedMemory): void {
     this.#memory = memory;
     this.#usageBefore = process.cpuUsage();
@@ -129,7 +127,7 @@ export class Watch {
     if (this.explaining !== null && this.#calls.unended(now, CALL_GRACE_MS, this.explaining) !== null)
       return this.#watched.conclude(false);
     if (this.explaining !== null) this.#explainingSince ??= now;
-    // Finding the causes in a trace with hundreds of steps may take minutes. After a limit, they get one second.
+    // Finding the causes in a long trace may take minutes, so after a limit that analysis gets only one second.
     if (
       this.#askedAt !== null &&
       this.#explainingSince !== null &&
@@ -146,13 +144,13 @@ export class Watch {
   }
 
   /**
-   * Estimates the remaining processor time: the cost of the queued states and, while levels are wide and growing, the
-   * time spent so far once more. Processor time makes the estimate independent of the load on the machine.
+   * Estimates the remaining processor time from the number of queued states. While levels are wide and growing, adds
+   * the time spent so far. Processor time is used, so that the load on the machine does not affect the estimate.
    */
   #secondsLeft(memory: SharedMemory): number {
     const expanded = total(memory, STATS.expanded);
     if (memory.control[CONTROL.explored] !== 0 || expanded === 0) return 0;
-    // A search that has outgrown memory is large, and its files need work besides the expansion of states.
+    // Use all workers once states are on disk: the search is large, and sorting and merging files adds work.
     if (memory.control[DISK.onDisk] !== 0) return Number.POSITIVE_INFINITY;
     const { user, system } = process.cpuUsage(this.#usageBefore);
     const seconds = (user + system) / 1e6;
@@ -193,7 +191,7 @@ export class Watch {
     if (now - askedAt < END_MS) return;
     const unended = this.#calls.unended(now, CALL_GRACE_MS);
     if (unended !== null) {
-      // The result names the limit as the reason.
+      // Record the limit, so that the result names it as the reason for stopping.
       if (this.explaining === null) control[CONTROL.interrupt] ||= this.#limit;
       return giveUp(unended);
     }

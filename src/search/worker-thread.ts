@@ -46,7 +46,7 @@ export type WorkerMessage =
   /** This worker has reported everything that the verdict depends on. Causes may follow. */
   | { readonly type: "reported"; readonly worker: number; readonly changes: readonly OuterChange[] }
   | { readonly type: "causes"; readonly place: number; readonly causes: readonly Cause[] }
-  /** The first spec error that this worker found. The main thread reports the first of all workers. */
+  /** The first spec error that this worker found. Of all workers' errors, the one with the least `place` is shown. */
   | { readonly type: "refusal"; readonly place: number; readonly failure: SearchFailure }
   | { readonly type: "split"; readonly plans: Plans }
   | { readonly type: "finished" }
@@ -69,7 +69,7 @@ export interface WorkerData {
   readonly spec: LoadedSpec | Pick<UnloadedSpec, "preparedBy">;
   readonly options: SearchOptions;
   readonly worker: number;
-  /** The control region, which exists before the other regions. */
+  /** The shared control words. The main thread creates them before the rest of the shared memory exists. */
   readonly control: SharedArrayBuffer;
   /** The shared memory of spec-calls.ts. */
   readonly calls: SharedArrayBuffer;
@@ -101,7 +101,7 @@ async function load(spec: LoadedSpec): Promise<Model> {
   );
 }
 
-/** Loads the model for the cross-check, with module variables that the search's evaluations cannot have changed. */
+/** Loads a second copy of the spec's module, so that the cross-check starts with unchanged module variables. */
 async function loadCopy(spec: LoadedSpec): Promise<Model> {
   mute(true);
   try {

@@ -65,7 +65,7 @@ export function wipeMemory(memory: SharedMemory): void {
 }
 
 export class WorkerProgram {
-  /** The layout of the engine, for the thread that writes checkpoints. */
+  /** Describes the model and the engine's tables to the main thread, which writes the checkpoints. */
   readonly schema: CheckpointSchema;
   readonly #context: WorkerContext;
   readonly #setup: WorkerSetup;
@@ -121,7 +121,7 @@ export class WorkerProgram {
     control[CONTROL.pause] = 0;
     barrier.admit();
     makeRoom(this.#context);
-    // No state can be looked up until the workers have rebuilt the grown index. `reindex` advances the search then.
+    // If an index has grown, the workers must rebuild it first. `reindex` then calls `#advance` instead.
     if (control[CONTROL.reindex] === 0) this.#advance();
   }
 

@@ -15,12 +15,12 @@ export const COPY = "?copy";
 const OWN_DIRECTORY = pathOf(new URL("..", import.meta.url).href);
 const IMMUTABLE = /[\\/]node_modules[\\/]immutable[\\/]/;
 
-/** Matches `at name (path)` or `at path`. A path may have brackets, a drive or a server; `<anonymous>` is none. */
+/** Matches `at name (path)` or `at path`. A path may have brackets, a drive or a server, but not be `<anonymous>`. */
 const FRAME = /(?:\(|^at (?:async )?)((?:file:\/\/|\/|[A-Za-z]:[\\/]|\\\\)[^<>]*?):(\d+):(\d+)\)?$/;
 
 let placed: SourceLocation | null = null;
 
-/** Sets the location of everything that `declare` declares. A TLA+ spec needs this, as it has no stack frames. */
+/** Calls `declare` and gives its declarations this location. TLA+ specs need it, as they have no stack frames. */
 export function placing<T>({ file, line, column }: SourceLocation, declare: () => T): T {
   const outer = placed;
   placed = { file, line, column };

@@ -46,7 +46,7 @@ export interface SpecDefinition<P extends Parameters, Variables = unknown> {
 
 /** The default export of a spec file. Create it with `defineSpec`. */
 export class Spec<P extends Parameters = Parameters, Variables = unknown> {
-  /** Never set: carries the type of what `model` returns. */
+  /** Never set at run time. It only lets TypeScript infer the return type of `model`. */
   declare readonly variables?: Variables;
   readonly name: string;
   readonly summary: string;
@@ -106,7 +106,7 @@ export class Spec<P extends Parameters = Parameters, Variables = unknown> {
     return values;
   }
 
-  /** Wraps the values so that reading an undeclared parameter throws. `undefined` would make comparisons false. */
+  /** Makes reading an undeclared parameter throw, because `undefined` would silently make comparisons false. */
   #declared(values: Readonly<Record<string, ParameterValue>>): ParameterValues<P> {
     return new Proxy(values as ParameterValues<P>, {
       get: (target, name) => {
@@ -133,8 +133,8 @@ export class Spec<P extends Parameters = Parameters, Variables = unknown> {
     const model = new Model();
     model.lookahead = lookahead;
     const own = Object.fromEntries(Object.keys(this.parameters).map((name) => [name, values[name]]));
-    // The spec can read added faults by name, because a reduction may be unsound with them. They are not enumerable: a
-    // spec that passes all its parameters to `m.faults()` would otherwise declare them a second time.
+    // Expose the faults added by --faults, so that the spec can switch off a reduction that is unsound with them. They
+    // are not enumerable, or a spec that passes all its parameters to `m.faults()` would declare them a second time.
     for (const [name, value] of Object.entries(values))
       if (!Object.hasOwn(own, name)) Object.defineProperty(own, name, { value });
     const returned: unknown = this.#definition.model(model, this.#declared(own));

@@ -1,5 +1,3 @@
-/** Hints for messages about unknown names. */
-
 /** Returns `; did you mean X?` for the nearest known name, or a list of all known names if none is near. */
 export function didYouMean(name: string, known: readonly string[]): string {
   let best = "";
@@ -24,7 +22,7 @@ export function isNear(one: string, other: string): boolean {
   return letters(one) === letters(other) || editDistance(one, other) === 1;
 }
 
-/** Returns whether libraries (promises, JSON, test runners) read this property of any object to detect its type. */
+/** Returns whether a property name is one that libraries (promises, JSON, test runners) probe on any object. */
 export function isProbe(name: string): boolean {
   return /^(?:then|toJSON|inspect|asymmetricMatch|nodeType|tagName|\$\$typeof|[_@].*)$/.test(name);
 }

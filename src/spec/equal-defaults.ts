@@ -1,23 +1,23 @@
 /**
  * `update(key, otherwise, change)` of Immutable.js leaves a missing key missing if `change` returns the very object
- * `otherwise`, but adds the key if `change` returns an equal object. The engine's proxies make a new object where the
- * library would return the old one. So the second case is refused wherever a proxy may have caused it.
+ * `otherwise`, but adds the key if `change` returns an equal copy. The engine's proxies can turn the first case into
+ * the second, because they do not preserve identity. So an equal copy is refused whenever a proxy may have caused it.
  */
 import { is, isCollection, isImmutable, isList } from "immutable";
 import { RuleError } from "./errors.ts";
 import { isValueObject } from "./values/value.ts";
 
-/** Each test returns whether a result of `change` might have been the default object itself without proxies. */
+/** Tests on the result of an `update` callback. True means that, without proxies, it might be the default object. */
 const doubts: ((made: unknown) => boolean)[] = [];
 
 let onEqualDefault = (): void => {};
 
-/** Sets the function that is called whenever `change` returns the default, or a value equal to it. */
+/** Sets a listener for each `update` callback that returns the default value or an equal one. */
 export function watchEqualDefaults(listener: () => void): void {
   onEqualDefault = listener;
 }
 
-/** From now on, this thread refuses a result that equals the default if `isInDoubt` holds for the result. */
+/** Makes this thread refuse an `update` result that equals the default value, if `isInDoubt(result)` is true. */
 export function refuseEqualDefaults(isInDoubt: (made: unknown) => boolean): void {
   doubts.push(isInDoubt);
 }
@@ -35,7 +35,7 @@ export function watchingDefault<Update extends (...given: never[]) => unknown>(
       given[at + 1] = (old: unknown): unknown => {
         const made: unknown = change(old);
         if (old !== otherwise || !is(otherwise, made)) return made;
-        // The empty Set and the empty Map are singletons, so their identity does not depend on the engine.
+        // Skip the empty Set and the empty Map: they are singletons, so proxies cannot affect their identity.
         if (made !== old || !isCollection(made) || isList(made) || !made.isEmpty()) onEqualDefault();
         if (made !== old && doubts.some((doubt) => doubt(made)))
           throw new RuleError(

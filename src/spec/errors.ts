@@ -9,7 +9,7 @@ export class SpecError extends Error {
   override readonly name: string = "SpecError";
 }
 
-/** The spec uses something that dscheck cannot evaluate. That ends a run without a verdict, whenever it is found. */
+/** The spec uses a feature that dscheck does not support. This always ends the run without a verdict. */
 export class UnsupportedError extends SpecError {
   override readonly name = "UnsupportedError";
   readonly at: SourceLocation | null;
@@ -33,7 +33,7 @@ export class AssumptionError extends SpecError {
 export class EvaluationError extends SpecError {
   override readonly name = "EvaluationError";
   readonly part: "action" | "property";
-  /** The original error, whose stack has the line; null if there is none. */
+  /** The original error, whose stack has the line in the spec; null if there is none. */
   readonly thrown: Error | null;
   constructor(part: "action" | "property", message: string, thrown: Error | null = null) {
     super(message);
@@ -47,7 +47,7 @@ export class EvaluationError extends SpecError {
   }
 }
 
-/** Replaces, in an error message, the calls that guard/lint adds to a spec by Node's words for an unnamed value. */
+/** Rewrites an error message to hide the calls that guard/lint has inserted into the spec. */
 export function withoutHooks(message: string): string {
   return message
     .replace(/\b__(?:(?:created|changed|linked|dscheck\.\w+)\(\.\.\.\)|held\d+)/g, "(intermediate value)")
@@ -72,9 +72,9 @@ export class AssertionFailure extends SpecError {
  */
 export class RuleError extends SpecError {
   override readonly name: string = "RuleError";
-  /** The name of the action or property that broke the rule; null if unknown. */
+  /** The name of the action or property that caused the error; null if unknown. */
   readonly culprit: string | null;
-  /** The line that broke the rule; null if it is unknown or is the culprit's declaration. */
+  /** The line that caused the error; null if it is unknown or is the declaration of `culprit`. */
   readonly place: SourceLocation | null;
   constructor(message: string, culprit: string | null = null, place: SourceLocation | null = null) {
     super(message);
@@ -90,7 +90,7 @@ export interface OrderSite {
   readonly place: SourceLocation;
 }
 
-/** The spec treats interchangeable ids differently. `finding` lacks the remedy; `sites` are the likely causes. */
+/** The spec treats interchangeable ids differently. `finding`: the message without advice. `sites`: likely causes. */
 export class AsymmetryError extends RuleError {
   readonly finding: string;
   readonly sites: readonly OrderSite[];
@@ -119,7 +119,7 @@ export const IMPURITY = {
     "answers for the same state; a property must not read time, Math.random, module variables or the order of unordered collections, nor compare values with === that is() should compare",
 } as const;
 
-/** `name` is the function as the message calls it; `culprit` is its declared name, or null. */
+/** Returns the error for an impure function. `name` is used in the message; `culprit` is its declared name. */
 export function impure(name: string, impurity: string, culprit: string | null): RuleError {
   return new RuleError(`${name} gave different ${impurity}`, culprit);
 }

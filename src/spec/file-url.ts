@@ -1,6 +1,6 @@
 /** Converts file URLs to paths, as `fileURLToPath` does. This layer imports nothing from Node.js. */
 
-// The viewer also compiles this file, and its types have no `process`.
+// `process` is reached through a cast, because the viewer also compiles this file, without Node.js types.
 const IS_WINDOWS = (globalThis as { process?: { platform: string } }).process?.platform === "win32";
 
 /** Returns the system's path for a location in a stack trace, which is a URL for modules and a path otherwise. */
@@ -8,6 +8,6 @@ export function pathOf(place: string, isWindows = IS_WINDOWS): string {
   if (!place.startsWith("file://")) return place;
   const path = decodeURIComponent(place.slice("file://".length));
   if (!isWindows) return path;
-  // A drive follows a third slash. Without that slash the URL names a server.
+  // `file:///C:/x` names a drive, and `file://server/x` names a network share.
   return (path.startsWith("/") ? path.slice(1) : `//${path}`).replaceAll("/", "\\");
 }

@@ -1,6 +1,6 @@
 /**
- * The loader gives a spec these exports in place of those of `immutable`: a `Record` that registers each type when it
- * is created, and `update` and `updateIn` with the check of equal-defaults.ts.
+ * The loader gives a spec these exports in place of those of `immutable`. `Record` registers each record type when it
+ * is created. `update` and `updateIn` detect results that equal the default value (equal-defaults.ts).
  */
 import { Record as OriginalRecord, update as originalUpdate, updateIn as originalUpdateIn } from "immutable";
 import { watchingDefault } from "./equal-defaults.ts";

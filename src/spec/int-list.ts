@@ -4,7 +4,7 @@ export class IntList {
   items = new Int32Array(256);
   length = 0;
 
-  /** Returns the position of the item. */
+  /** Appends an item and returns its index. */
   push(item: number): number {
     if (this.length === this.items.length) {
       const larger = new Int32Array(2 * this.length);

@@ -1,6 +1,6 @@
 /** The patches of Immutable.js that this layer and the engine need. guard/patches/index.ts provides them. */
 
-/** Each function patches the current thread. Further calls do nothing. */
+/** Each function patches Immutable.js in the current thread. Calling it a second time does nothing. */
 interface Patches {
   readonly watchOrderReads: () => void;
   readonly watchUpdates: () => void;

@@ -10,16 +10,16 @@ export const FACTS = "dscheck: source facts";
 
 /** Line and column in the bundle. */
 export type Point = readonly [line: number, column: number];
-/** The columns at which a stack trace may name a call. */
+/** The range of columns in which a stack trace may locate a call. */
 export type CallRange = readonly [line: number, first: number, last: number];
 
 export interface SourceFacts {
-  /** The parameters and arguments that the spec treats as optional. Reading any other missing one is an error. */
+  /** The parameter and argument names that the spec treats as optional. Reading any other missing name is an error. */
   readonly optionalNames: readonly string[];
   readonly callsWithUndefined: readonly CallRange[];
   /** The first location of each field name, and of each message type in the form `type: "Ask"`. */
   readonly words: readonly (readonly [word: string, at: Point])[];
-  /** Whether a function may record the order of its calls: in every search, only with split variables, or never. */
+  /** When a function's side effects may reveal iteration order: always, only with split variables, or never. */
   readonly recordsCalls: "always" | "ifSplit" | "never";
   /** The variables whose changes the bundle reports, by number (see guard/outer-changes.ts). */
   readonly watched: readonly (readonly [name: string, kind: "module" | "closure" | "package", at: Point])[];

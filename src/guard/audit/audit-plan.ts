@@ -7,15 +7,15 @@
  * - an evaluation that is the first of its function to read or write some combination of variables and fields;
  * - one in 32 of the rest, by a hash of its content.
  *
- * "First" is judged by the counts at the start of the level. Evaluations are counted in shared memory, by content and
- * up to symmetry. So the choice does not depend on the workers, unless the cache of results fills up and is emptied.
+ * Whether an evaluation is among the "first" depends only on the counts at the start of the level, which are shared and
+ * keyed by content up to symmetry. So timing cannot affect the choice, unless the result cache overflows.
  */
 
 import type { DecisionTree } from "../../engine/evaluation/decision-tree.ts";
 import { avalanche } from "../../engine/parts/words.ts";
 import { AUDITED_SLOTS, CONTROL, type SharedMemory } from "../../engine/store/memory.ts";
 
-/** The plan chooses this many first evaluations of all actions, and as many of all other functions together. */
+/** The first this many evaluations of actions get the full audit, and so do the first this many of other functions. */
 const FIRST_AUDITED = 500;
 const FIRST_AUDITED_EACH = 16;
 
@@ -23,8 +23,8 @@ const FIRST_AUDITED_EACH = 16;
 const SAMPLE_INTERVAL = 32;
 
 /**
- * `of` is the function's position. `places` and `content` are the hashes of `RepeatableEvaluation`. `readsOrder` is
- * true if the evaluation read the order of interchangeable ids.
+ * `of` is the function's index. `places` hashes the variables and fields accessed, and `content` the values read.
+ * `readsOrder` is true if the evaluation read the order of interchangeable ids.
  */
 export interface PlannedEvaluation {
   readonly of: number;
@@ -34,20 +34,21 @@ export interface PlannedEvaluation {
 }
 
 /**
- * The number of different evaluations of actions, up to symmetry, and how many of them were audited. Other functions
- * are audited too, but not counted: how often a property is evaluated depends on when the workers learn what it reads.
+ * `runs` is the number of distinct evaluations of actions, up to symmetry; `audited` is how many were audited.
+ * Properties are audited but not counted, because their number of evaluations depends on timing.
  */
 export interface AuditedShare {
   readonly runs: number;
   readonly audited: number;
 }
 
-/** The most evaluations that are counted. It keeps a quarter of the hash table free. */
+/** Counting stops at this many evaluations, so that a quarter of the hash table stays free. */
 const COUNTED_MAX = Math.floor(AUDITED_SLOTS * 0.75);
 
 /**
- * Layout of the table: the number of counted evaluations; then the numbers of audited evaluations of all actions, of
- * all other functions, and of each function; then a copy of the audited numbers from the start of the level.
+ * Offsets in the plan's shared table. COUNTED: the number of distinct evaluations. AUDITED: counters of audited
+ * evaluations (one for all actions, one for all other functions, then one per function). A copy of those counters,
+ * taken at the start of the level, follows them.
  */
 const COUNTED = 0;
 const AUDITED = 1;
@@ -73,7 +74,7 @@ export class AuditPlan {
     return AUDITED + 2 * (TOTALS + functionCount);
   }
 
-  /** `trees.root` is the root in the decision tree under which the plan stores the `places` that it has seen. */
+  /** The plan records the combinations of variables and fields that it has seen in `trees.tree`, under `trees.root`. */
   constructor(
     trees: { readonly tree: DecisionTree; readonly root: number },
     memory: SharedMemory,
@@ -89,8 +90,8 @@ export class AuditPlan {
   }
 
   /**
-   * Resets the plan, in the serial section, after a restore. The new process does not know which evaluations were
-   * audited, so it starts over, and skips none that the first process would have audited.
+   * Resets the plan after a checkpoint is restored; runs in the serial section. A checkpoint does not record which
+   * evaluations were audited, so the plan starts over. That may repeat audits, but skips none.
    */
   restart(): void {
     const end = this.#tableAt + AuditPlan.tableWords(this.#options.functionCount);
@@ -98,14 +99,14 @@ export class AuditPlan {
     this.#memory.audited.fill(0);
   }
 
-  /** Copies the audited counts on which this level's choices depend. Runs in the serial section before a level. */
+  /** Snapshots the counters of audited evaluations for the next level's choices. Runs in the serial section. */
   beginLevel(): void {
     const words = TOTALS + this.#options.functionCount;
     const from = this.#tableAt + AUDITED;
     this.#memory.tables.copyWithin(from + words, from, from + words);
   }
 
-  /** Read it in the serial section at the end of the search. */
+  /** The totals for the report. Read them in the serial section at the end of the search. */
   get share(): AuditedShare {
     const { tables } = this.#memory;
     const runs = tables[this.#tableAt + COUNTED];
@@ -142,7 +143,7 @@ export class AuditPlan {
     );
   }
 
-  /** Returns the level at which the function first read and wrote these places, or 0 if this is the first time. */
+  /** Returns the first level at which a function accessed this combination of fields; 0 if this call is the first. */
   #firstSeen(of: number, places: number, level: number): number {
     const tree = this.#tree;
     const ofFunction = tree.grow(this.#root, of);
@@ -155,8 +156,8 @@ export class AuditPlan {
     const { audited } = this.#memory;
     const key = hash === 0 ? 1 : hash;
     for (let at = avalanche(hash) & (AUDITED_SLOTS - 1); ; at = (at + 1) & (AUDITED_SLOTS - 1)) {
-      // Pairs with the same exchange in other workers. A table entry is written once and holds only the key, so exactly
-      // one worker inserts a hash, and that worker counts the evaluation.
+      // Other workers run this exchange concurrently. An entry is written only once, so exactly one worker inserts a
+      // given hash, and that worker counts the evaluation.
       const found = Atomics.compareExchange(audited, at, 0, key);
       if (found === 0) return true;
       if (found === key) return false;

@@ -11,9 +11,9 @@
  * function is evaluated and audited again. If no renaming reads other slots, the function is symmetric in every state
  * that agrees with the audited reads.
  *
- * audit-plan.ts chooses the evaluations for this full audit. The others get a short audit: one repetition with the
- * order of all ids reversed, which swaps the first and the last of any ids. If the evaluation traverses a Set or Map,
- * or there is no symmetry, it is also repeated on reversed collections. If a result differs, the full audit follows.
+ * audit-plan.ts chooses the evaluations for this full audit. The others get a short audit: one repetition under the
+ * renaming that reverses the order of all ids. If the evaluation traverses a Set or Map, or there is no symmetry, it is
+ * also repeated on reversed collections. If a result differs, the full audit follows.
  *
  * Spec errors are reported when the level ends (engine/evaluation/spec-errors.ts).
  */
@@ -58,14 +58,14 @@ const ORDER_MAX_OF_PICKED = 720;
 const SAVED_FIRST = 8;
 const SAVED_LEAST = 8;
 
-/** The most inputs that a worker keeps in `#verified` for one function. A full map is emptied. */
+/** The maximum size of one function's map in `#verified`. A full map is emptied. */
 const VERIFIED_MAX = 2 ** 21;
 
 const NOTHING: readonly Read[] = [];
 
 /**
- * Returns the renamings to try, starting with the identity. `ofOrder` is for evaluations that read the order of ids.
- * Such a function may single out an arrangement of the ids that no single swap reaches, so swaps are not enough.
+ * Returns the renamings to try, starting with the identity. `ofOrder` asks for more than the swaps of two ids, for
+ * evaluations that read the order of ids: they may be asymmetric only under a permutation of three or more ids.
  */
 export function auditRenamings(
   model: Model,
@@ -76,7 +76,7 @@ export function auditRenamings(
   const same = { rank: 0, to: names.positionOf };
   const swaps = [new Renaming(model, names, same), ...swapsOf(model, names, false)];
   if (!ofOrder) return swaps;
-  // There are too many renamings to try all, so this adds a sample of them, the same in every search.
+  // There are too many renamings to try all, so add a fixed pseudo-random sample to the swaps.
   const left = Math.max(0, ORDER_MAX_OF_PICKED - swaps.length);
   const ranks = Array.from({ length: left }, (_, n) => 1 + ((avalanche(n + 1) >>> 0) % (names.order - 1)));
   return [...swaps, ...ranks.map((rank) => new Renaming(model, names, names.permutationOf(rank)))];
@@ -100,11 +100,11 @@ export class Audit {
   /** Reverses the order of each set of interchangeable ids; null without symmetry. */
   readonly #reversal: Renaming | null;
   readonly #renamedInstances: readonly RenamedInstances<Instance>[];
-  /** By function: the evaluations to repeat at the end of the search. */
+  /** For each function of the spec: the evaluations to repeat at the end of the search. */
   readonly #saved: RepeatableEvaluation[][];
   /**
-   * By function: maps the hash of an input to the hash of its result. It holds each audited evaluation for which no
-   * renaming read another slot, and all its renamings.
+   * For each function of the spec: the evaluations known to be symmetric, as a map from input hash to result hash. An
+   * evaluation is added, with all its renamings, if the audit passed and no renaming read additional slots.
    */
   readonly #verified: Map<number, number>[];
 
@@ -134,7 +134,7 @@ export class Audit {
     });
   }
 
-  /** Audits an evaluation of an action. Returns further reads that the key of the memoized result must include. */
+  /** Audits an evaluation of an action. Returns the reads that only its renamings made, to extend its cache key. */
   afterAction(
     instance: Instance,
     message: number,
@@ -149,7 +149,7 @@ export class Audit {
     );
   }
 
-  /** Audits an evaluation of a property, premise, constraint or final-state test. Returns further reads, as above. */
+  /** Audits an evaluation of a property or another predicate on states. Returns reads to add to its cache key. */
   afterAnswer(evaluation: CheckEvaluation): readonly Read[] {
     return this.isActive ? this.#audit(new AuditedAnswer(this.#context, evaluation), readsOrder()) : NOTHING;
   }
@@ -160,12 +160,12 @@ export class Audit {
       this.#audit(new AuditedAppend(this.#context, operation, slot, part, history), readsOrder());
   }
 
-  /** Audits an evaluation of an `m.ignore` test. Returns further reads that the memoized result depends on. */
+  /** Audits an evaluation of an `m.ignore` test. Returns reads to add to its cache key. */
   afterIgnoring(asked: Asked): readonly Read[] {
     return this.isActive ? this.#audit(new AuditedIgnoring(this.#context, asked), readsOrder()) : NOTHING;
   }
 
-  /** Evaluates all actions and checks in one state, and audits each evaluation. */
+  /** Evaluates all actions and properties in one state, and audits each evaluation. */
   auditState(ids: Int32Array): void {
     const { checks, transitions } = this.#context;
     for (const instance of transitions.instances)
@@ -179,9 +179,8 @@ export class Audit {
   }
 
   /**
-   * Repeats a step of a trace before the trace is reported, even if the search has audited it. Throws if the result
-   * differs. No renaming is tried, because a trace uses one naming throughout. `expectAnswer` does the same for a
-   * check.
+   * Evaluates a step of a trace again before the trace is reported, and throws if the result differs. Only purity is
+   * tested, not symmetry, because a trace never renames ids.
    */
   expectStep(instance: Instance, message: number, ids: Int32Array, evaluation: ActionEvaluation): void {
     const renamed = this.#renamedInstances[instance.action.ordinal];
@@ -226,16 +225,16 @@ export class Audit {
       const { made: again, isFreeOfOrder } = watchingOrder(renamed.make);
       if (again === null || renamed.describe(again.made) !== evaluation.describeUnder(this.#renamings[0]))
         return false;
-      // The renamed evaluation also tested purity, and reversed collections matter only if it traversed one. Traversals
-      // of split variables are not counted, so a split model cannot take this shortcut.
+      // The renamed evaluation has also tested purity, unless it traversed a Set or Map, whose order could matter.
+      // Traversals of split variables are not detected, so a model with split variables always takes the test below.
       if (isFreeOfOrder && splittingOf(this.#context.model).splits.size === 0) return true;
     }
     return evaluation.hasSameEffectAgain?.() ?? evaluation.isRepeatable();
   }
 
   /**
-   * Returns whether some renaming of the evaluation is in `#verified`, with the same result. Appends each renamed
-   * evaluation that it tries to `renamed`. If the result is false, `renamed` has one for every renaming.
+   * Returns whether the evaluation, under some renaming, is already in `#verified` with the same result. Collects the
+   * renamed evaluations in `renamed`; after a result of false, that array has one entry for every renaming.
    */
   #isVerified<Made>(
     evaluation: AuditedEvaluation<Made>,
@@ -308,7 +307,7 @@ export class Audit {
       for (const { side, slot, field } of unread) beyond.note(side, slot, field);
       return unread.length > 0;
     };
-    // A loop over a split Map may end before it reads the entries that the opposite order would meet first.
+    // A loop over a split Map may exit early, so also record the entries that it reads in the opposite order.
     if (this.#context.transitions.values.isSplit && (readsOrder || memoizesCalls(this.#context.model)))
       noteUnread(evaluation.reversedReads?.() ?? [], renamings[0]);
     let ownWhole: Whole | null | undefined;
@@ -326,7 +325,8 @@ export class Audit {
       ownWhole ??= same.whole();
       const whole = other.whole();
       if (whole !== null && ownWhole !== null && whole.text === ownWhole.text) {
-        // One instance differs, but all instances together agree, here and wherever they read the same values.
+        // The results differ per instance but agree over all instances together. That holds only for the values that
+        // all instances read, so add their reads to the cache key.
         noteUnread(ownWhole.reads, renamings[0]);
         noteUnread(whole.reads, inverse);
         continue;
@@ -368,8 +368,8 @@ export class Audit {
   }
 
   /**
-   * Returns the first two members that the function treats differently in this state, or null if there are none. If all
-   * renamings are tried, the result does not depend on which of the symmetric evaluations was audited first.
+   * Returns the first two scalarset members that the function treats differently in this state, or null. If `renamings`
+   * has all permutations, the same pair is returned whichever symmetric state was audited first.
    */
   #treatedDifferently<Made>(
     evaluation: AuditedEvaluation<Made>,

@@ -101,8 +101,8 @@ export class AuditedAction implements AuditedEvaluation<ActionEvaluation> {
   }
 
   /**
-   * Describes the effect of an evaluation on this state, as the new part in each changed slot. Operations cannot be
-   * compared here: an evaluation on whole values writes whole records, while an observed one writes fields.
+   * Describes the effect of an evaluation on this state by the new value of each changed slot. Comparing the write
+   * operations would fail: an evaluation on proxies writes single fields, one on plain values whole records.
    */
   #effectOf({ outcomes, boundsHit, error }: ActionEvaluation): string {
     const { parts } = this.#context;
@@ -161,8 +161,8 @@ export class AuditedAction implements AuditedEvaluation<ActionEvaluation> {
   }
 
   /**
-   * Describes the memoized result of an evaluation in the state `ids`, renamed unless `renaming` is null. It lists
-   * operations, because the cache also applies them to parts that the evaluation did not read.
+   * Describes the memoized result of an evaluation in the state `ids`, renamed unless `renaming` is null. It lists the
+   * write operations, not the successors, because the cache applies the operations in other states too.
    */
   #describe(evaluation: ActionEvaluation, ids: Int32Array, renaming: Renaming | null): string {
     const { boundsHit, error, bounded } = evaluation;
@@ -207,7 +207,7 @@ export class AuditedAction implements AuditedEvaluation<ActionEvaluation> {
       const to = renaming === null ? slot : renaming.slots[slot];
       const part = (id: number): number =>
         renaming === null ? id : parts.rename(parts.kindAt[slot], id, renaming);
-      // The key of such an evaluation includes the old part, so the resulting parts are compared, not the operations.
+      // The cache key includes this slot's old value, so it suffices to compare new values instead of operations.
       if (recorded?.has(slot) === true) return [to, this.#madeOf(ids[slot], codes, part)];
       const renamed = mapped(codes, (code) => {
         if (code < 0) return -1 - part(-1 - code);
@@ -221,7 +221,7 @@ export class AuditedAction implements AuditedEvaluation<ActionEvaluation> {
       .join(" ");
   }
 
-  /** Applies operations to a part, one after the other, and describes the result. */
+  /** Applies operations in sequence to the value with the id `before`, and describes the result. */
   #madeOf(before: number, codes: readonly number[], renamed: (part: number) => number): string {
     const { parts } = this.#context;
     try {
@@ -237,8 +237,8 @@ export class AuditedAction implements AuditedEvaluation<ActionEvaluation> {
   }
 
   /**
-   * Sorts the operations on one part that commute: spending of a budget, and operations on different messages of an
-   * unordered link or on different keys of a bucket. No operation moves across a `clear`.
+   * Sorts the operations on one slot if they commute. Operations commute if they spend a budget, or affect different
+   * messages of an unordered link or different keys of a bucket. No operation moves across a `clear`.
    */
   #inAnyOrder(slot: number, codes: number[]): readonly number[] {
     if (codes.length === 1) return codes;
@@ -265,7 +265,7 @@ export class AuditedAction implements AuditedEvaluation<ActionEvaluation> {
     const { transitions } = this.#context;
     const instances = transitions.instances.filter(({ action }) => action === this.#instance.action);
     const evaluations = instances.flatMap((instance) => transitions.evaluationsOf(instance, ids));
-    // The set of evaluations depends on the messages of each link, or the members of each bucket.
+    // The links (or buckets) count as read too, because their contents determine which evaluations take place.
     const links = instances
       .filter(({ slot }) => slot >= 0)
       .map(({ slot }): Read => ({ side: 0, slot, field: null }));

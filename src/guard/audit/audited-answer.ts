@@ -93,7 +93,7 @@ export class AuditedAnswer implements AuditedEvaluation<CheckAnswer> {
     return textOf(this.made);
   }
 
-  /** Describes the answers of all instances as the search combines them: whether all are true, or whether any is. */
+  /** Describes the combined result of a property's instances: whether all are true or, for some kinds, any is. */
   #wholeIn(states: readonly [Int32Array, Int32Array]): Whole {
     const { check } = this.#evaluation;
     const evaluations = check.instances.map(({ bound }) =>

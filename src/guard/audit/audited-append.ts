@@ -12,7 +12,7 @@ import {
 } from "./audited-evaluation.ts";
 import { NamePattern } from "./name-pattern.ts";
 
-/** Replaces the new history if the spec's function threw under a renaming. That error must not end the search. */
+/** Stands for the result of an `append` that threw under a renaming. Such an error must not end the search. */
 const THREW = -1;
 
 function orThrew(append: () => number): number {
@@ -39,7 +39,7 @@ export class AuditedAppend implements AuditedEvaluation<number> {
   readonly #kind: number;
   readonly #part: number;
 
-  /** `result` is the history after `operation` is applied to `part`, which is in `slot`. */
+  /** `part` is the id of the old history in `slot`. `result` is the id of the history after `operation`. */
   constructor(context: AuditContext, operation: number, slot: number, part: number, result: number) {
     const { model, parts } = context;
     const variable = model.variables[parts.kindAt[slot]];

@@ -30,7 +30,7 @@ export interface AuditContext {
 export class RenamedStates {
   readonly #canonicalizer: Canonicalizer;
   #state = new Int32Array(0);
-  /** By rank of the renaming. */
+  /** The renamed versions of `#state`, keyed by the rank of the renaming. */
   readonly #renamed = new Map<number, Int32Array>();
 
   constructor(canonicalizer: Canonicalizer) {
@@ -57,14 +57,14 @@ function isSame(a: Int32Array, b: Int32Array): boolean {
 }
 
 export interface RepeatableEvaluation {
-  /** The position of the function among all functions of the spec. `name` is its name in messages. */
+  /** `of` is the function's index among all functions of the spec. `name` is its name in error messages. */
   readonly of: number;
   readonly name: string;
   /** The declared name, by which an error finds the function's source location; null for a history or `m.ignore`. */
   readonly culprit: string | null;
   /** The end of the message "X gave different ...": what differed, and what the function must not read. */
   readonly impurity: string;
-  /** Hashes that renaming does not change: of the variables and fields that are accessed, and of the values read. */
+  /** Two hashes that renaming does not change. `places`: the variables and fields used. `content`: the input. */
   readonly places: number;
   readonly content: number;
   /** Copies the states, which the caller will overwrite, so that the evaluation can be repeated later. */
@@ -73,11 +73,11 @@ export interface RepeatableEvaluation {
   isRepeatable(): boolean;
 }
 
-/** `Made`: the type of the function's result in the search. */
+/** `Made` is the type of the function's result. */
 export interface AuditedEvaluation<Made> extends RepeatableEvaluation {
   readonly reads: readonly Read[];
   readonly made: Made;
-  /** A cheaper subset of the tests in `isRepeatable`, if the function has one. */
+  /** A cheaper but weaker form of `isRepeatable`. Only actions have it. */
   hasSameEffectAgain?(): boolean;
   /** Returns the reads of the evaluation when unordered collections are filled in the opposite order. */
   reversedReads?(): readonly Read[];
@@ -88,14 +88,14 @@ export interface AuditedEvaluation<Made> extends RepeatableEvaluation {
 
 /** The evaluations of all instances of a function in one state. */
 export interface Whole {
-  /** Describes their results with the original evaluation's ids, regardless of which instance gave which result. */
+  /** Describes the results, mapped back to the original ids, regardless of which instance gave which result. */
   readonly text: string;
   readonly reads: readonly Read[];
 }
 
 /** An evaluation whose arguments and state are renamed. */
 export interface RenamedEvaluation<Made> {
-  /** Returns a 53-bit hash of the input that the original has read, renamed. A collision only skips one audit. */
+  /** Returns a 53-bit hash of the original evaluation's input after renaming. A collision only skips one audit. */
   readonly input: () => number;
   /** Evaluates the function. Returns null if it has no instance for the renamed arguments. */
   readonly make: () => { readonly made: Made; readonly reads: readonly Read[] } | null;
@@ -105,10 +105,10 @@ export interface RenamedEvaluation<Made> {
   readonly whole: () => Whole | null;
 }
 
-/** The ids of the parts that an evaluation has read, from which the hash of each renamed input is computed. */
+/** The values that an evaluation has read, as part ids. Computes the hash of this input under any renaming. */
 export class Inputs {
   readonly #parts: PartStore;
-  /** For each read: the slot, the side of the step, the field's position (-1 for the whole part), and the part. */
+  /** One entry per read. `side`: 0 before the step, 1 after. `position`: the field's index, -1 for all fields. */
   readonly #places: readonly Readonly<Record<"slot" | "side" | "position" | "part", number>>[];
 
   constructor(parts: PartStore, reads: readonly Read[], states: readonly Int32Array[]) {
@@ -160,7 +160,7 @@ export function placesOf(
 ): number {
   let places = 0;
   for (const { side, slot, field } of reads) {
-    // An evaluation that reads the shape of a part also reads a field, or the whole part.
+    // Skip reads of a value's shape, because a read of a field or of the whole value always accompanies them.
     if (field === SHAPE) continue;
     const isOfBucket = field !== null && parts.isBucket(parts.kindAt[slot]);
     const place = placeOf(parts, slot, isOfBucket ? "" : field, side);
@@ -171,7 +171,7 @@ export function placesOf(
   return places;
 }
 
-/** Adds to `pattern` the result of a read in a bucket: the entry found, the key that was missing, or the size. */
+/** Adds the result of a read in a split collection's bucket to `pattern`: the entry, the missing key, or the size. */
 function addBucketRead(
   parts: PartStore,
   ids: Int32Array,
@@ -186,7 +186,7 @@ function addBucketRead(
   else pattern.addPart(parts.keyKindOf(parts.kindAt[slot]), key, slot, place);
 }
 
-/** Returns a hash of a variable and one of its fields, the same for every node. */
+/** Returns a hash of a variable and one of its fields. The hash does not depend on which node owns the slot. */
 export function placeOf(parts: PartStore, slot: number, field: string | null, salt: number): number {
   let hash = Math.imul(parts.kindAt[slot] + 1, 0x9e3779b1) ^ salt;
   if (field !== null)
@@ -194,7 +194,7 @@ export function placeOf(parts: PartStore, slot: number, field: string | null, sa
   return avalanche(hash);
 }
 
-/** Returns the same text for the same states in any order. */
+/** Returns a text that identifies a list of states, regardless of their order. */
 export function sortedText(states: readonly Int32Array[]): string {
   return states
     .map((ids) => ids.join())

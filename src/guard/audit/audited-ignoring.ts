@@ -64,8 +64,8 @@ export class AuditedIgnoring implements AuditedEvaluation<boolean> {
       make: () => {
         const recorder = new Recorder();
         const made = this.#ignored.askOther(this.#link, message, receiver, recorder);
-        // Reads are always noted at the first slot of the receiver's variable. The audit applies the inverse renaming
-        // to them, so they are renamed here, and end up at that first slot again.
+        // The reads must end up at the first slot of the receiver's variable, where they were recorded. The audit will
+        // apply the inverse renaming to them, so rename them here to cancel that out.
         const at = (slot: number): number => renaming.slots[slot];
         return { made, reads: recorder.reads.map((one) => ({ ...one, slot: at(one.slot) })) };
       },

@@ -1,10 +1,10 @@
 /**
  * Evaluates a function of the spec for all values of the fields that it reads, in states that need not be reachable.
  *
- * A field is "chosen" once it has been given a value. If an evaluation reads another field, it is repeated for every
- * value that the variable ever had at any owner, under all renamings, and that agrees with the chosen fields. Values
- * that agree on the fields read are tried once. So an evaluation that reads only chosen fields covers all states that
- * agree on them.
+ * A field is "chosen" once it has been given a value. If an evaluation reads an unchosen field, it is repeated with
+ * every value that the variable ever had (at any owner, under any renaming) and that agrees with the chosen fields.
+ * Values that agree on the fields read are tried once. So an evaluation that reads only chosen fields covers all states
+ * that agree on those fields.
  */
 import type { Read } from "../../engine/evaluation/observe.ts";
 import type { PartStore } from "../../engine/parts/part-store.ts";
@@ -14,10 +14,10 @@ import { locateMessage } from "../../spec/state/messages.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 import type { Addressed } from "../../spec/state/variables.ts";
 
-/** The bit mask of field positions that stands for the whole part. */
+/** The bit mask that selects all fields of a value. */
 export const ALL = -1;
 
-/** A state, and for each slot the bit mask of its chosen fields. */
+/** A state under construction. `chosen` has, for each slot, the bit mask of the fields whose values are fixed. */
 export interface Choice {
   readonly ids: Int32Array;
   readonly chosen: Map<number, number>;
@@ -27,11 +27,11 @@ export class ChosenValues {
   readonly #variables: readonly StateVariable[];
   readonly #parts: PartStore;
   readonly #swaps: readonly Permutation[];
-  /** The variables whose stored values have been closed under renaming. */
+  /** The variables for which all renamings of their stored values have been stored too. */
   readonly #closed = new Set<number>();
   readonly #projections = new Map<string, Projection>();
 
-  /** `swaps` generate all renamings. */
+  /** Every renaming must be a composition of `swaps`. */
   constructor(variables: readonly StateVariable[], parts: PartStore, swaps: readonly Permutation[]) {
     this.#variables = variables;
     this.#parts = parts;
@@ -49,8 +49,8 @@ export class ChosenValues {
   }
 
   /**
-   * Calls `then` for each value of the fields in `looked`, and returns the first result that is not null. The choice
-   * then keeps the value that gave the result. If all results are null, the choice is restored.
+   * Calls `then` for each value of the fields in the bit mask `looked`, and returns the first non-null result. The
+   * state `ids` keeps the value that gave this result. If all results are null, `ids` and `chosen` are restored.
    */
   forAll<T>({ ids, chosen }: Choice, slot: number, looked: number, then: () => T | null): T | null {
     const kind = this.#parts.kindAt[slot];
@@ -78,7 +78,7 @@ export class ChosenValues {
     return null;
   }
 
-  /** Returns whether a part can be in a slot. A link can hold only messages with its own sender and receiver. */
+  /** Returns whether a value is possible in a slot. A link can hold only messages with its own sender and receiver. */
   #canStand(slot: number, part: number): boolean {
     const variable = this.#variables[this.#parts.kindAt[slot]];
     if (variable.rules === null) return true;
@@ -87,7 +87,7 @@ export class ChosenValues {
     return locateMessage(variable, this.#parts.message(variable.ordinal, first) as Addressed) === slot;
   }
 
-  /** Returns the projections of a variable's parts onto the fields in the bit mask `seen`. */
+  /** Returns a mapping that gives two values of a variable the same id if they agree on the fields in mask `seen`. */
   projectionsOf(kind: number, seen: number): Projection {
     const key = `${kind} ${seen}`;
     let projections = this.#projections.get(key);

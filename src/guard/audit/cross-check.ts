@@ -4,10 +4,10 @@
  * stored, and each violation must have been reported. A small state space is searched in full, and the counts must
  * match.
  *
- * The cross-check shares with the search the ids of parts, the representatives, the table of states, and the code that
- * calls the spec's functions (engine/evaluation/evaluate-spec.ts). It shares no caches, skips nothing, and uses its own
- * copy of the spec's module. It chooses states by content, and their number does not depend on time, so it is
- * deterministic.
+ * The cross-check shares only four things with the search: value ids, symmetry representatives, the state table and the
+ * code that calls the spec's functions (engine/evaluation/evaluate-spec.ts). It shares no caches, skips nothing, and
+ * uses its own copy of the spec's module. It is deterministic, because it chooses states by content and has no time
+ * limit.
  */
 
 import { ContentHashes } from "../../engine/content-hashes.ts";
@@ -21,7 +21,7 @@ import type { Model } from "../../spec/model/model.ts";
 import { type Parts, type PropertyInstance, Stepper, type Successor } from "../../walk/stepper.ts";
 import { isOfFaults } from "./ignored-looks.ts";
 
-/** The time is limited to about CALLS evaluations, plus one per STATES_PER_CALL stored states. */
+/** The cross-check makes about CALLS evaluations, plus one per STATES_PER_CALL stored states. */
 const CALLS = 3_000;
 const STATES_PER_CALL = 15;
 
@@ -29,12 +29,12 @@ const STATES_PER_CALL = 15;
 const CHOSEN = 300;
 const STORED_PER_CHOSEN = 50_000;
 
-/** Each state gets one in this many properties, at random. That leaves time to test actions in more states. */
+/** In each state, only a random one in this many properties is evaluated, which leaves time to test more states. */
 const PROPERTIES_PER_ASKED = 4;
 
 /**
- * Choosing by content hashes all states of a level. Among levels wider than this, only one in LEVELS_PER_HASHED is
- * hashed. In the others, each chosen state is a successor of a state chosen in the previous level.
+ * Sampling a level means hashing all its states. To save time, only one in LEVELS_PER_HASHED of the levels wider than
+ * this is hashed. For the other wide levels, the sample consists of successors of the previous level's sample.
  */
 const HASHED_WIDTH_MAX = 20_000;
 const LEVELS_PER_HASHED = 6;
@@ -63,7 +63,7 @@ export interface Looked {
 export class CrossCheck {
   readonly #engine: Engine;
   readonly #stepper: Stepper;
-  /** Caches parts as decoded for the copy of the model. `#valueBytes` is the total size of their encodings. */
+  /** Caches the values decoded for the copy of the model. `#valueBytes` is the total size of their encodings. */
   readonly #values = new Map<number | string, unknown>();
   #valueBytes = 0;
   readonly #deadlock: boolean;
@@ -71,11 +71,10 @@ export class CrossCheck {
   readonly #isComplete: boolean;
   readonly #mustEnd: () => boolean;
   readonly #failed: ReadonlySet<string>;
-  /** The properties that the search checked in every state: selected, and neither violated nor reached. */
+  /** The selected properties that were never violated or reached, so the search checked them in every state. */
   readonly #open: ReadonlySet<string>;
   #random = 0;
   #asksAll = false;
-  /** Number of stored states that were tested. */
   #states = 0;
 
   /** `copy` is the model from a second copy of the spec's module, so it shares no module variables with the search. */
@@ -101,7 +100,7 @@ export class CrossCheck {
     );
   }
 
-  /** Stops at the first disagreement. Running out of memory also stops it, but does not fail the finished search. */
+  /** Runs the cross-check up to the first disagreement. If memory runs out, it just stops and the verdict stands. */
   look(): Looked {
     try {
       const disagreement = this.#look();
@@ -158,14 +157,14 @@ export class CrossCheck {
     return this.#stepper.instances.length + asked / PROPERTIES_PER_ASKED;
   }
 
-  /** The largest state space that is searched in full. */
+  /** The cross-check repeats the whole search if there are at most this many states. */
   get #wholeMax(): number {
     return CALLS / this.#callsPerState;
   }
 
   /**
-   * Returns whether the stored states, under a few renamings, are already too many for a full search. Returns false
-   * unless the initial states are symmetric, because otherwise a renamed state need not be reachable.
+   * Returns whether a search without symmetry would have too many states, estimated by renaming the stored states.
+   * Returns false if the initial states are not symmetric, because a renamed state may then be unreachable.
    */
   #hasTooManyRenamed(initial: readonly Int32Array[]): boolean {
     const { parts, space, model } = this.#engine;
@@ -272,7 +271,7 @@ export class CrossCheck {
     return reached;
   }
 
-  /** Recomputes the steps of standard faults without ignored messages, which must not enable a fault like loss. */
+  /** Recomputes the standard faults' steps in the state without ignored messages, which must not enable e.g. a loss. */
   #withFaultsOf(settled: Parts, from: Parts, successors: readonly Successor[]): readonly Successor[] {
     const isFault = ({ instance }: Successor): boolean => isOfFaults(instance);
     if (!successors.some(isFault) || settled.every((part, at) => part === from[at])) return successors;
@@ -294,9 +293,9 @@ export class CrossCheck {
     return one === undefined ? null : one.property.name + one.instance;
   }
 
-  /** Searches from the initial states, without symmetry and with ignored messages. Gives up if there are too many. */
+  /** Repeats the whole search, without symmetry and keeping ignored messages. Gives up if it has too many states. */
   #searchWhole(distinct: number): Disagreement | "given up" | null {
-    // The steps of m.startAfter are named as in a trace, which has no ignored messages.
+    // The steps of m.startAfter are written as in a trace, so they must be replayed without ignored messages.
     const { model } = this.#stepper;
     const starting = new Stepper(model, { isPlain: true, keepsIgnored: model.givenSteps.length === 0 });
     const begun = starting.initialStates().map((from) => this.#idsOf(from, [], null));
@@ -332,7 +331,7 @@ export class CrossCheck {
     return this.#disagreement(what, this.#valuesOf(first), first);
   }
 
-  /** Returns the values of parts for the copy of the model, which has its own id objects. */
+  /** Decodes a state into values for the copy of the model, which has its own objects for scalarset members. */
   #valuesOf(ids: Int32Array): Parts {
     return Array.from({ length: this.#stepper.model.slotCount }, (_, at) => this.#valueAt(ids, at));
   }
@@ -349,20 +348,20 @@ export class CrossCheck {
     return this.#values.get(key);
   }
 
-  /** Empties a large cache. Call it between states: a state and its successors must share their equal parts. */
+  /** Empties `#values` if it is large. Call it only between states, so that unchanged values keep their identity. */
   #makeRoom(): void {
     if (this.#valueBytes < VALUE_BYTES_MAX) return;
     this.#values.clear();
     this.#valueBytes = 0;
   }
 
-  /** Returns the ids of parts. A part that the step did not change keeps its id. */
+  /** Converts the values `after` to part ids. A value that is the same as in `before` takes its id from `known`. */
   #idsOf(after: Parts, before: Parts, known: Int32Array | null): Int32Array {
     const { model, parts, values } = this.#engine;
     const ids = known?.slice() ?? new Int32Array(model.slotCount);
     after.forEach((value, at) => {
       if (known !== null && value === before[at]) return;
-      // Buckets and keys are looked up by the id objects of the search's model, so the value is decoded for that model.
+      // A split variable is looked up by the search model's own id objects, so convert the value to that model.
       values.put(ids, at, values.isSplitAt(at) ? parts.codec.decode(parts.codec.encode(value)) : value);
     });
     return ids;
@@ -400,7 +399,7 @@ interface Reached {
 /** Returns how many states of each level to test, so that the total is about `statesMax`. */
 function shareOf(widths: readonly number[], statesMax: number): number {
   const taken = (share: number): number => widths.reduce((sum, width) => sum + Math.min(share, width), 0);
-  // With many levels the share is below 1, so only some levels are tested.
+  // If there are more levels than `statesMax`, the share is below 1, so only some levels are tested.
   let share = Math.min(1, statesMax / widths.length);
   while (taken(2 * share) <= statesMax && taken(2 * share) > taken(share)) share *= 2;
   return taken(share) === taken(Number.POSITIVE_INFINITY) ? Number.MAX_SAFE_INTEGER : share;

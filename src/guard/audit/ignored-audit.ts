@@ -7,11 +7,11 @@
  *   action that reads the network.
  * - No action gains a successor by finding it in the network (ignored-looks.ts).
  *
- * Every value that a receiver has had is tried with every message ever made for that receiver, under all renamings.
- * States are stored renamed, so a value and a message may meet although no worker has seen them together. Every change
- * of a value is tried with the messages that were ignored before the change. Each worker tests the values and changes
- * that it has seen. If checkpoints are on, it also stores them as notes among the parts, for the process that restores
- * the search.
+ * Every value that a receiver has had is tried with every message ever made for that receiver, under all renamings. All
+ * pairs are needed because states are stored renamed, so a reachable pair may never appear in a stored state. Every
+ * change of a value is tried with the messages that were ignored before the change. Each worker tests the values and
+ * changes that it has seen. If checkpoints are on, the worker also saves them as "notes" in the part store, so that a
+ * resumed search can test them.
  *
  * A message that no action consumes may keep a state from being a deadlock. So if the search found a deadlock, it
  * restarts with these messages. If a limit or an interrupt ends the trials, the claims are unproven, and the run has no
@@ -54,19 +54,19 @@ export class IgnoredAudit {
   readonly #swaps: readonly Renaming[];
   readonly #chosen: ChosenValues;
   readonly #looks: IgnoredLooks;
-  /** By slot of a receiver's variable: its past values, and its changes, keyed by both parts and the action. */
+  /** For each receiver's slot: the ids of all values that it has had, and all its changes (old, new, action). */
   readonly #values: (Set<number> | undefined)[] = [];
   readonly #changes: (Map<string, Change> | undefined)[] = [];
   /** The ordinals of the networks that this worker has seen an action read. */
   readonly #lookedInto = new Set<number>();
-  /** The `sendOnce` operations that have been noted. */
+  /** The `sendOnce` operations that `#noteSentOnce` has already recorded. */
   readonly #sentOnce = new Set<number>();
-  /** The first state that was seen. Trials take the values of other variables from it. */
+  /** The first state that this worker saw. Test deliveries take the values of all other variables from it. */
   #state: Int32Array | null = null;
   /** The caches of `#differentIn` and `#changesIn`, by receiver and mask of fields. */
   readonly #different = new Map<string, readonly number[]>();
   readonly #differentChanges = new Map<string, readonly Change[]>();
-  /** The cache of `#missingAt`, by link, the receiver's chosen fields and values, and the fields that tests read. */
+  /** The cache of `#missingAt`, keyed by link, the receiver's fixed fields, and the fields that `m.ignore` reads. */
   readonly #missing = new Map<string, readonly Missing[]>();
   /** The cache of `sentOn`. */
   readonly #sent = new Map<StateVariable, Map<number, readonly Sent[]>>();
@@ -76,8 +76,8 @@ export class IgnoredAudit {
   #asked = 0;
 
   /**
-   * `report` is called with each wrong claim, in no fixed order. `mustEnd` returns whether a limit or an interrupt ends
-   * the search. `isPersisted` says whether to store the notes for `restore` in another process.
+   * `report` is called for each wrong `m.ignore`, in no fixed order. `mustEnd` returns whether a limit or an interrupt
+   * ends the search. With `isPersisted`, observations are saved in checkpoints, for `restore`.
    */
   constructor(
     context: IgnoreContext & { readonly findings: Findings },
@@ -104,7 +104,7 @@ export class IgnoredAudit {
       }
   }
 
-  /** Notes that a part changed in the state `ids`, and by which action, if known. Initially `before` equals `after`. */
+  /** Records that a slot changed in the state `ids`, and by which action. For an initial state, `before` = `after`. */
   note(slot: number, before: number, after: number, ids: Int32Array, action: string | null): void {
     const values = this.#values[slot];
     if (values === undefined) return;
@@ -120,14 +120,14 @@ export class IgnoredAudit {
     this.#parts.saveNote([slot, before, after, by]);
   }
 
-  /** Notes a network that an action reads. All workers need the note, so it is stored among the parts. */
+  /** Records that an action reads a network. The record goes into shared memory, because all workers need it. */
   #noteNetwork(network: number): void {
     if (this.#lookedInto.has(network)) return;
     this.#lookedInto.add(network);
     this.#parts.saveNote([NOTE.network, network]);
   }
 
-  /** Notes messages that an outcome sends with `sendOnce` while it also does something else. */
+  /** Records the messages that an outcome sends with `sendOnce`. Called only for outcomes with other effects too. */
   #noteSentOnce(steps: ActionEvaluation["outcomes"][number]["steps"]): void {
     for (let n = 0; n < steps.length; n += 2) {
       const [slot, operation] = [steps[n], steps[n + 1]];
@@ -159,7 +159,7 @@ export class IgnoredAudit {
       this.#parts.saveNote([NOTE.look, instance.ordinal, message, ...ids]);
   }
 
-  /** Loads the notes from the checkpoint that this process has restored. */
+  /** Loads the observations that an earlier process saved in the checkpoint. */
   restore(): void {
     for (const [about, ...rest] of [...this.#parts.notes()]) {
       if (about === NOTE.state) this.#state ??= Int32Array.from(rest);
@@ -178,8 +178,8 @@ export class IgnoredAudit {
   }
 
   /**
-   * Tests all claims at the end of the search. For each network, reports the first message, in the order of their
-   * texts, for which a claim is wrong. Returns false if a limit ended the tests early.
+   * Tests every `m.ignore` at the end of the search. For each network, reports the alphabetically first message that is
+   * wrongly ignored. Returns false if a limit ended the tests early.
    */
   finish(): boolean {
     if (this.#state === null) return true;
@@ -230,18 +230,18 @@ export class IgnoredAudit {
   }
 
   /**
-   * Delivers a message to each value of its receiver for which it is ignored. Values that agree on all fields that
-   * affect the delivery are tried once. Returns the fault in the claim, "unknown" if a limit ended the test, or null.
+   * Tests that delivering a message has no effect, for each value of the receiver that ignores it. Values that agree on
+   * all relevant fields are tried once. Returns an error text, "unknown" if a limit ended the test, or null.
    */
   #expectNoEffect(receiver: number, one: Sent, deliveries: IgnoredDeliveries): string | "unknown" | null {
     const { message, link } = one;
-    // By mask of the fields that a delivery read: the projections for which the delivery had no effect.
+    // Maps a mask of the fields that a delivery read to the values of those fields for which it had no effect.
     const noEffect = new Map<number, Set<number>>();
     const project = (looked: number, value: number): number =>
       this.#chosen.projectionsOf(this.#parts.kindAt[receiver], looked).of(value);
     const tryValue = (value: number): { readonly trial: Trial | null; readonly seen: number } => {
       const isIgnored = this.#ignored.isIgnored(link, message, value);
-      // `isIgnored` may have read new fields, so the mask is fetched after the call.
+      // The `m.ignore` test may have just read new fields, so fetch the mask of its reads after the call.
       const asked = this.#ignored.positionsAsked(link);
       if (!isIgnored) return { trial: null, seen: asked };
       for (const [looked, projections] of noEffect)
@@ -261,7 +261,7 @@ export class IgnoredAudit {
         if (this.#isOver) return "unknown";
         const found = tryValue(value);
         if (found.trial !== null && wrongWith(found.trial, one) !== null)
-          // The order of the values depends on the workers, so the least text is reported, to be deterministic.
+          // The order of the values depends on timing, so report the alphabetically first error, not the first found.
           return this.#least(this.#values[receiver]!, (each) => {
             const { trial } = tryValue(each);
             const wrong = trial === null ? null : wrongWith(trial, one);
@@ -286,7 +286,7 @@ export class IgnoredAudit {
       .join(" and ");
   }
 
-  /** Returns the least text of any item, null if no item has a text, or "unknown" if a limit ended the loop first. */
+  /** Returns the alphabetically first non-null `text` of the items, or null; "unknown" if a limit came before any. */
   #least<T>(all: Iterable<T>, text: (one: T) => string | null): string | "unknown" | null {
     let least: string | null = null;
     for (const one of all) {
@@ -297,7 +297,7 @@ export class IgnoredAudit {
     return least;
   }
 
-  /** Returns values that a receiver has had, one for each projection onto the fields in `seen`. */
+  /** Returns past values of a receiver, one for each distinct combination of the fields in the mask `seen`. */
   #differentIn(receiver: number, seen: number): readonly number[] {
     const key = `${receiver} ${seen}`;
     let different = this.#different.get(key);
@@ -311,7 +311,7 @@ export class IgnoredAudit {
     return different;
   }
 
-  /** Tests that an ignored message stays ignored after each change of its receiver. Returns as the test above. */
+  /** Tests that a message stays ignored after each change of its receiver. Returns an error text, "unknown" or null. */
   #expectStaysIgnored(receiver: number, { message, link }: Sent): string | "unknown" | null {
     const isForgotten = ({ before, after }: Change): boolean =>
       this.#ignored.isIgnored(link, message, before) && !this.#ignored.isIgnored(link, message, after);
@@ -334,7 +334,7 @@ export class IgnoredAudit {
     return `but not any more after ${action ?? "a later step"}; there ${variable.describe(receiver)} goes from ${from} to ${to}`;
   }
 
-  /** Returns the changes of a receiver's fields in `seen`, one for each pair of old and new projection. */
+  /** Returns the receiver's changes that affect the fields in mask `seen`, one per distinct (old, new) pair of them. */
   #changesIn(receiver: number, seen: number): readonly Change[] {
     const key = `${receiver} ${seen}`;
     let different = this.#differentChanges.get(key);
@@ -351,7 +351,7 @@ export class IgnoredAudit {
     return different;
   }
 
-  /** Tries the noted evaluations that may depend on ignored messages. Returns false if a limit ended the trials. */
+  /** Retries the recorded evaluations that may depend on ignored messages. Returns false if a limit ended the tests. */
   #tryLooks(): boolean {
     const text = (look: Look): string | null => {
       const noticed = this.#looks.try(look, (...about) => this.#missingAt(...about));
@@ -370,7 +370,7 @@ export class IgnoredAudit {
     return true;
   }
 
-  /** Returns the messages that are ignored on a link for some value of the receiver that agrees with the choice. */
+  /** Returns the messages on a link that the receiver may ignore, given the values of its already chosen fields. */
   #missingAt(link: number, { ids, chosen }: Choice): readonly Missing[] {
     const receiver = this.#ignored.receiverAt[link];
     const kind = this.#parts.kindAt[receiver];

@@ -2,9 +2,9 @@
  * Tests that the delivery of an ignored message (`m.ignore`) changes nothing, whatever the rest of the state is.
  *
  * A delivery that reads only the receiver's variable is tried once. If it reads or changes another variable, it is
- * tried with every value that this variable ever had (chosen-values.ts). Some combinations may be unreachable, so the
- * result holds for every state, but a claim that is true only because certain values never meet is refused. Nothing can
- * be shown for a delivery that reads the network, because the stored network lacks the ignored messages.
+ * tried with every value that this variable ever had (chosen-values.ts). This includes unreachable combinations, so an
+ * `m.ignore` that is right only in reachable states may be refused. A delivery that reads the network is refused too,
+ * because the stored network lacks the ignored messages.
  *
  * A node that is down or cut off receives nothing, so the effect of a delivery is tested without these faults. Whether
  * some action consumes the message is also tested with the faults, because other actions may wait until it is gone.
@@ -21,7 +21,7 @@ import type { Model } from "../../spec/model/model.ts";
 import type { AuditContext } from "./audited-evaluation.ts";
 import { ALL, type Choice, type ChosenValues } from "./chosen-values.ts";
 
-/** The most evaluations of one delivery for one value of the receiver. */
+/** The test gives up after this many evaluations of one delivery for one value of the receiver. */
 const EVALUATIONS_MAX = 10_000;
 
 export type IgnoreContext = Pick<AuditContext, "model" | "parts" | "transitions" | "ignored">;
@@ -35,11 +35,11 @@ export interface Trial {
   readonly isTaken: boolean;
   /** Whether an action consumes the message even while nodes are down or links are cut. */
   readonly isAlwaysTaken: boolean;
-  /** The slots of other variables on which the effect depends, with their parts. */
+  /** The slots of other variables on which the effect depends, each with the id of its value. */
   readonly where: readonly (readonly [location: number, part: number])[];
 }
 
-/** One delivery under trial. */
+/** The state of the test of one delivery. */
 interface Attempt extends Choice {
   readonly instance: Instance;
   readonly message: number;
@@ -55,7 +55,7 @@ export class IgnoredDeliveries {
   readonly #transitions: Transitions;
   readonly #ignored: IgnoredMessages;
   readonly #values: ChosenValues;
-  /** A state with a value for each variable, and empty links. Trials start from it. */
+  /** The state from which tests start. All its links are empty. */
   readonly #base: Int32Array;
 
   constructor(context: IgnoreContext, values: ChosenValues, state: Int32Array) {
@@ -69,7 +69,7 @@ export class IgnoredDeliveries {
     );
   }
 
-  /** Tries the delivery of a message. `receiver` is the slot of the receiver's variable, and `value` is its part. */
+  /** Tests the delivery of a message. `receiver` is the slot of the receiver's variable, and `value` its value's id. */
   try(link: number, message: number, receiver: number, value: number): Trial {
     const ids = this.#base.slice();
     ids[receiver] = value;
@@ -98,8 +98,8 @@ export class IgnoredDeliveries {
   }
 
   /**
-   * Tries a delivery with all values of the fields that it reads and that are not chosen yet. Returns a description of
-   * its effect, or null if it has none. After an effect, the values that caused it stay chosen.
+   * Evaluates a delivery with every value of each field that it reads and that has no fixed value yet. Returns a
+   * description of its effect, or null if it has none. After an effect, `attempt` holds the values that caused it.
    */
   #explore(attempt: Attempt): string | null {
     const { instance, message, receiver, ids } = attempt;
@@ -166,7 +166,7 @@ export class IgnoredDeliveries {
   }
 }
 
-/** Returns the instance without the faults that keep its node from running or the message from arriving. */
+/** Returns the action instance without the guards that block it while its node is down or its link is cut. */
 function withoutFaults(instance: Instance): Instance {
   const run = instance.action.withoutFaults;
   return run === undefined ? instance : { ...instance, action: { ...instance.action, run } };

@@ -2,10 +2,10 @@
  * Tests that no action gains a successor from messages that their receiver ignores (`m.ignore`). These messages have
  * left the network, so the search would miss such a successor, and any violation after it.
  *
- * An action that reads such a network is first tried with arbitrary further messages, which may only remove outcomes.
- * An action that waits for an empty network passes this test. An evaluation that fails it is tried again at the end of
- * the search, with only the messages that a receiver may ignore. So is an evaluation that discards a message without
- * receiving it and also does something else.
+ * An action that reads such a network is first evaluated with arbitrary extra messages. It passes if they only remove
+ * outcomes, as for an action that waits for an empty network. An evaluation that fails is tried again at the end of the
+ * search, with only the messages that a receiver may ignore. Also tried at the end is an evaluation that discards a
+ * message without receiving it and has another effect too.
  */
 
 import { attempted } from "../../engine/evaluation/attempted.ts";
@@ -19,7 +19,7 @@ import type { Channel, Mailbox } from "../../spec/state/state-variable.ts";
 import { uncertainLink } from "../../spec/state/uncertain-link.ts";
 import type { Choice, ChosenValues } from "./chosen-values.ts";
 
-/** The most evaluations of one action for one state. */
+/** The test gives up after this many evaluations of one action in one state. */
 const EVALUATIONS_MAX = 10_000;
 
 /** An evaluation of an action that may depend on ignored messages. */
@@ -30,11 +30,11 @@ export interface Look {
   readonly ids: Int32Array;
 }
 
-/** A message that a receiver may ignore in states that agree with a choice. */
+/** A message that may be missing from a stored link, because the receiver ignores it in some state. */
 export interface Missing {
   readonly message: number;
   readonly link: number;
-  /** A value of the receiver's variable for which it ignores the message. */
+  /** The id of a value of the receiver's variable for which the receiver ignores the message. */
   readonly value: number;
 }
 
@@ -46,19 +46,19 @@ export interface Noticed {
   readonly what: string;
 }
 
-/** Evidence that further messages give an evaluation a new outcome. If `isKnown` is false, they only may do so. */
+/** Extra messages in the network give an evaluation a new outcome or, if `isKnown` is false, might give it one. */
 interface More {
   readonly because: unknown;
   readonly isKnown: boolean;
 }
 
-/** An evaluation under trial, with the chosen values of the fields that it reads. */
+/** An evaluation under test, with the fixed values of the fields that it reads. */
 interface Attempt extends Choice {
   readonly instance: Instance;
   readonly message: number;
-  /** The evaluation in the same state without further messages. */
+  /** The original evaluation, with no extra messages in the network. */
   readonly evaluation: ActionEvaluation;
-  /** Returns the further messages that a link may hold. If null, a link may hold any. */
+  /** Returns the extra messages to try on a link. Null means that any message is tried. */
   readonly others: ((link: number) => readonly unknown[]) | null;
   count: number;
 }
@@ -82,7 +82,7 @@ export class IgnoredLooks {
     this.#values = values;
   }
 
-  /** Notes an evaluation of an action. Returns whether it must be tried at the end. */
+  /** Tests an action's evaluation with arbitrary extra messages. Returns whether it must be retried at the end. */
   note(instance: Instance, message: number, ids: Int32Array, evaluation: ActionEvaluation): boolean {
     if (isOfFaults(instance)) return false;
     const { receiverAt } = this.#ignored;
@@ -105,7 +105,7 @@ export class IgnoredLooks {
     return { instance, message, ids: ids.slice(), chosen, evaluation, others, count: 0 };
   }
 
-  /** Returns the messages, other than the received one, that are removed by outcomes that also do something else. */
+  /** Returns the messages that the action discards, not receives, in outcomes that also have another effect. */
   #takenBy(
     { outcomes }: ActionEvaluation,
     received: number,
@@ -144,7 +144,7 @@ export class IgnoredLooks {
     const found = this.#more(attempt);
     if (found === null) return null;
     const first = missing.get(found.because) ?? [...missing.values()][0];
-    // If no message on these links can be ignored, the action's queries do not matter.
+    // If the links that the action reads can hold no ignored message, the search has missed nothing.
     if (first === undefined) return null;
     const what = found.isKnown
       ? `${name} does something when it finds it in the network`
@@ -153,8 +153,8 @@ export class IgnoredLooks {
   }
 
   /**
-   * Repeats an evaluation with further messages on all links, once for each sequence of answers that the links could
-   * give. Returns null if no repetition has a new outcome.
+   * Repeats an evaluation as if the links held extra messages, once for each sequence of yes/no answers that the
+   * action's queries to the links could get. Returns null if no repetition has a new outcome.
    */
   #more(attempt: Attempt): More | null {
     const { evaluation, others } = attempt;
@@ -163,7 +163,7 @@ export class IgnoredLooks {
     while (++attempt.count < EVALUATIONS_MAX) {
       const { made, isKnown } = this.#evaluateWith(attempt, answers);
       const because = answers.findLast(({ isYes }) => isYes)?.because ?? null;
-      // After `giveUp`, the function may catch the error and continue, but its result then proves nothing.
+      // A link threw NotKnown. The action may have caught it and continued, so its result proves nothing.
       if (!isKnown) return { because, isKnown };
       const unchosen = made?.reads.find(
         (read) => !this.#values.isChosen(attempt, read.slot, this.#values.lookedAt(read, attempt.ids)),
@@ -186,7 +186,7 @@ export class IgnoredLooks {
     return this.#values.forAll(attempt, read.slot, looked, () => this.#more(attempt));
   }
 
-  /** Evaluates the action once. The links give `answers` in order; further queries are answered no, and appended. */
+  /** Evaluates the action once. Queries to links get `answers` in order; further queries append and get a "no". */
   #evaluateWith(
     { instance, message, ids, others }: Attempt,
     answers: { isYes: boolean; because: unknown }[],
@@ -221,14 +221,13 @@ export class IgnoredLooks {
 }
 
 /**
- * Returns whether the instance belongs to a standard fault. If such a fault loses or duplicates an ignored message, or
- * breaks a connection that holds one, it changes only its own budget.
+ * Returns whether the action is a standard fault. These need no test: a fault that loses or duplicates an ignored
+ * message, or breaks a connection that holds one, changes only its own budget.
  */
 export function isOfFaults({ action }: Instance): boolean {
   return action.transport !== null || action.isStandardFault === true;
 }
 
-/** Describes the outcomes of an evaluation, for comparison. */
 function describeOutcomes({ outcomes }: ActionEvaluation): string[] {
   return outcomes.map(({ steps, fault }) => `${fault} ${steps.join()}`);
 }

@@ -16,7 +16,7 @@ export interface Sent {
   readonly waiting: readonly Waiting[];
 }
 
-/** Something that is blocked until an action consumes the message. */
+/** A reason why an ignored message must be consumed: something else waits until it has left the network. */
 interface Waiting {
   /** The end of a sentence in the error message. */
   readonly text: string;
@@ -25,13 +25,13 @@ interface Waiting {
 }
 
 /**
- * The first word of a note is the slot of a change, or one of these tags. `state`: a state of the model. `look`: an
- * evaluation to try at the end. `network`: a network that an action reads. `sentOnce`: a message that an outcome sends
- * with `sendOnce` while it also does something else.
+ * A note is an array of words that the audit saves. Its first word is a changed slot, or one of these tags. `state`: a
+ * state of the model. `look`: an evaluation to retry at the end. `network`: a network that an action reads. `sentOnce`:
+ * a message that is sent with `sendOnce` by an outcome that also does something else.
  */
 export const NOTE = { state: -1, look: -2, network: -3, sentOnce: -4 } as const;
 
-/** Returns all messages ever made for a network, and their renamings, by the receiver's slot and sorted by text. */
+/** Returns all messages ever made for a network and their renamings, grouped by receiver's slot and sorted by text. */
 export function sentOn(
   network: StateVariable,
   parts: PartStore,
@@ -54,10 +54,10 @@ export function sentOn(
     const link = locateMessage(network, value);
     const receiver = ignored.receiverAt[link];
     const waiting: Waiting[] = [];
-    // The later messages have the same receiver, so a fault that blocks this message blocks them too.
+    // Faults are irrelevant here: a fault that blocks this message also blocks the later ones on its channel.
     if (network.role === "channel")
       waiting.push({ text: "and what comes after it waits", withFaults: false });
-    // An outcome that only resends the message gives no new state, so faults matter only if an outcome does more.
+    // Faults matter only if the sending outcome has another effect, because a mere resend would give no new state.
     if (sentOnce.has(message))
       waiting.push({
         text: "and sendOnce waits until it is gone",

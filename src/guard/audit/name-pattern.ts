@@ -19,7 +19,7 @@ export class NamePattern {
     this.#sums = new Int32Array(parts.names.nameCount);
   }
 
-  /** Adds the occurrences of scalarset members in a part. `salt` is a hash of the variable and field that hold it. */
+  /** Adds the occurrences of scalarset members in a value. `salt` is a hash of the variable and field that hold it. */
   addPart(kind: number, id: number, slot: number, salt: number): void {
     const nameless = this.#parts.addPattern(kind, id, slot, salt, this.#sums);
     this.#nameless = (this.#nameless + nameless) | 0;
@@ -29,7 +29,7 @@ export class NamePattern {
     this.#nameless = (this.#nameless + avalanche(salt ^ number)) | 0;
   }
 
-  /** Adds the ids among the values of parameters. */
+  /** Adds the scalarset members among a function's arguments. */
   addBound(bound: Readonly<Record<string, unknown>>): void {
     const { names } = this.#parts;
     Object.values(bound).forEach((value, at) => {

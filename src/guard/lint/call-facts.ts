@@ -1,4 +1,4 @@
-/** Finds calls that explicitly pass `undefined`. The engine looks them up when an evaluation stores `undefined`. */
+/** Finds calls that pass `undefined` explicitly. The engine consults the list when an evaluation stores `undefined`. */
 import type { Rule } from "./rule.ts";
 import type { Node } from "./syntax.ts";
 

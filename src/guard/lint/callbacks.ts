@@ -1,4 +1,4 @@
-/** Refuses callbacks that make `every`, `some` and similar methods constant, so that a property always holds. */
+/** Refuses callbacks that give `every`, `some` and similar methods a constant result, such as one without `return`. */
 import { keyName, type ParsedModule, propertyName } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";
 import { type FunctionNode, isFunction, type Node, partsOf } from "./syntax.ts";
@@ -83,7 +83,7 @@ function canAnswer(node: Node): boolean {
   return node.type === "ThrowStatement" || (!isFunction(node) && partsOf(node).some(canAnswer));
 }
 
-/** Whether a function has one parameter and reads a field from it that numbers do not have. */
+/** Whether a function reads a field of its only parameter, which shows that it does not expect a number. */
 function readsField(module: ParsedModule, { params }: FunctionNode): boolean {
   if (params.length !== 1) return false;
   if (params[0].type === "ObjectPattern") return true;

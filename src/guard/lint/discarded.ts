@@ -10,7 +10,7 @@ import { type FunctionNode, isFunction, type Node, type NodeOf, partsOf } from "
 
 type Call = NodeOf<"CallExpression">;
 
-/** Methods that return a part or a combination of collections. An unread result may be left over from debugging. */
+/** Methods that derive a new collection. An unread result may be left over from debugging, so it is tolerated. */
 const DERIVES: ReadonlySet<string | null> = new Set([
   ...["sort", "sortBy", "reverse", "slice", "butLast", "rest", "filter", "filterNot"],
   ...["take", "skip"].flatMap((verb) => ["", "Last", "While", "Until"].map((end) => verb + end)),
@@ -36,7 +36,7 @@ const LOOPS = ["ForStatement", "ForInStatement", "ForOfStatement", "WhileStateme
  */
 type Fate = "used" | "dropped" | "unread" | "overwritten";
 
-/** Arguments that are not recorded, because they cannot be a state or a value in a state, or cannot be wrapped. */
+/** Arguments of these node types are not passed to the run-time check: they cannot be state data or be wrapped. */
 const NOT_BOXED = [
   "Literal",
   "TemplateLiteral",
@@ -48,7 +48,7 @@ const NOT_BOXED = [
 
 export const discarded: Rule = (module) => {
   const { edits } = module;
-  /** Wraps a call so that the run-time function `check` receives its result, and a box that holds `operands`. */
+  /** Wraps a call so that the run-time function named `check` receives its result and the values of `operands`. */
   const pass = (check: string, whole: Node, operands: readonly Node[]): void => {
     edits.wrap(whole, `${RUNTIME}.${check}(${RUNTIME}.box(${whole.end}), `, ")");
     for (const operand of operands) edits.wrap(operand, `${RUNTIME}.put(${whole.end}, (`, "))");
@@ -83,8 +83,8 @@ export const discarded: Rule = (module) => {
       const { object } = call.callee as NodeOf<"MemberExpression">;
       if (object.type !== "Identifier" && lastOptionalLink(object) === null)
         return pass(check, whole, [object]);
-      // Wrapping the object would end its optional chain, or change its name in a TypeError. So pass an identifier a
-      // second time, which is safe, or else the method's name.
+      // Wrapping the object would end its optional chain, or change its name in a TypeError. So if the object is an
+      // identifier, evaluate it a second time, which is safe. Otherwise pass the method's name instead.
       const operand = object.type === "Identifier" ? object.name : `"${propertyName(call.callee)}"`;
       edits.wrap(whole, `${RUNTIME}.${check}(${RUNTIME}.box(${whole.end}, ${operand}), `, ")");
     },
@@ -126,7 +126,7 @@ function fateOf(module: ParsedModule, node: Node): Fate {
     case "SequenceExpression":
       return parent.expressions.at(-1) === node ? fateOf(module, parent) : "dropped";
     case "VariableDeclarator":
-      // The declaration is the only reference.
+      // A single reference is the declaration itself, so the variable is never read.
       if (module.variableOf(parent.id)?.references.length === 1) return "unread";
       return isOverwritten(module, parent.id, module.parentOf(parent)!) ? "overwritten" : "used";
     case "AssignmentExpression":
@@ -142,7 +142,7 @@ function fateOf(module: ParsedModule, node: Node): Fate {
   }
 }
 
-/** Returns the fate of a callback's result. `forEach` drops it, and so does a `map` whose own result is dropped. */
+/** Returns whether a callback's result is used. `forEach` drops it, and so does a `map` whose own result is dropped. */
 function fateOfResult(module: ParsedModule, callback: FunctionNode): Fate {
   const call = module.parentOf(callback)!;
   const isGiven = call.type === "CallExpression" && call.arguments[0] === callback;
@@ -169,7 +169,7 @@ function isOverwritten(module: ParsedModule, name: Node, statement: Node): boole
   return isSibling && isAdjacent && later.every(({ start }) => start >= own.end);
 }
 
-/** Whether a local variable is read only to compute its own next value, as in a loop whose result is forgotten. */
+/** Whether a local variable is read only to compute its own next value, as in a loop whose result is never used. */
 function isOnlyAccumulated(module: ParsedModule, name: Node): boolean {
   const variable = module.variableOf(name)!;
   const feedsItself = (node: Node): boolean =>
@@ -185,7 +185,7 @@ function isOnlyAccumulated(module: ParsedModule, name: Node): boolean {
   );
 }
 
-/** Returns the fate of a value that is assigned to a variable. Assigning to a parameter does not affect the caller. */
+/** Returns whether the value that an assignment stores is used. A store to a parameter does not reach the caller. */
 function fateOfStore(module: ParsedModule, assignment: NodeOf<"AssignmentExpression">): Fate {
   const variable = module.variableOf(assignment.left);
   const around = ancestorsOf(module, assignment);
@@ -209,7 +209,6 @@ function returnsValue(node: Node): boolean {
   return partsOf(node).some((part) => !isFunction(part) && returnsValue(part));
 }
 
-/** Returns the ancestors of a node, from its parent up to the program. */
 function ancestorsOf(module: ParsedModule, node: Node): Node[] {
   const parent = module.parentOf(node);
   return parent === null ? [] : [parent, ...ancestorsOf(module, parent)];

@@ -76,8 +76,8 @@ export class Edits {
   }
 
   /**
-   * Adds lines at the end of the module, where imports and function declarations are hoisted. A spec may declare its
-   * own `Symbol` or `Map`, so the added code must reach globals through `globalThis`.
+   * Adds lines at the end of the module. Imports and function declarations work there, because they are hoisted. The
+   * added code must reach globals through `globalThis`, because a spec may declare its own `Symbol` or `Map`.
    */
   append(text: string): void {
     this.#appended.push(text);

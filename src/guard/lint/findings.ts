@@ -1,4 +1,4 @@
-/** The findings of the lint rules, as nodes, and their conversion to the data that a bundle carries. */
+/** Collects the syntax nodes that the lint rules find, and converts them to data that is embedded in the bundle. */
 import { type CallRange, FACTS, type Point, type SourceFacts } from "../../spec/source-facts.ts";
 import type { Node, NodeOf } from "./syntax.ts";
 

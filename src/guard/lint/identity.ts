@@ -92,7 +92,7 @@ export const identity: Rule = (module) => {
       if (wanted !== undefined && isPrimitive(module, wanted)) return;
       const dot = tokenAfter(module, node.object.end);
       const link = node.optional ? null : lastOptionalLink(node.object);
-      // The wrapper ends the optional chain. So make the next link optional, and let `linked` throw the original error.
+      // The wrapper call ends the optional chain, so make the next `.` optional. `linked` keeps any TypeError.
       if (link !== null) edits.replace({ start: dot, end: dot + 1 }, node.computed ? "?.[" : "?.");
       if (link?.type !== "MemberExpression")
         return edits.wrap({ start: node.start, end: dot }, `${RUNTIME}.${wrapper}(`, ")");
@@ -138,7 +138,7 @@ function returnedAfterFastPath(module: ParsedModule, statement: Node): Node | nu
   if (more !== undefined || exit?.type !== "ReturnStatement" || next?.type !== "ReturnStatement") return null;
   const isTrue = exit.argument?.type === "Literal" && exit.argument.value === true;
   const rest = next.argument;
-  // `rest` must directly follow `return`. The edit would leave parentheses around it unbalanced.
+  // Require `rest` to follow `return` directly, because the edit would unbalance any parentheses around it.
   return isTrue && rest?.start === next.start + "return ".length && hasNoEffects(module, rest) ? rest : null;
 }
 

@@ -1,4 +1,4 @@
-/** Collects the names that a spec treats as optional, the places of field names, and imports with computed names. */
+/** Collects names that a spec treats as optional, source locations of field names, and imports with computed names. */
 import { keyName, propertyName } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";
 import type { Node } from "./syntax.ts";

@@ -65,7 +65,7 @@ export class ParsedModule {
     }
     const named = new Map(files.map((file) => [` ${file.name}`, file]));
     this.files = this.comments
-      // esbuild keeps some comments of the source, but only inside of statements.
+      // A file's marker comment starts a line. Comments that esbuild keeps from the source are inside statements.
       .filter(({ value, start }) => named.has(value) && text[start - 1] === "\n")
       .map(({ value, start }) => ({ start, file: named.get(value)! }));
   }

@@ -54,7 +54,7 @@ function rootNameOf(module: ParsedModule, node: Node): string | null {
 
 class Flow {
   readonly #module: ParsedModule;
-  /** The variables that hold the value. Each is assumed to be only printed until a use shows otherwise. */
+  /** The variables that the clock's value flows into. They count as only printed until a use shows otherwise. */
   readonly #followed = new Set<Variable>();
 
   constructor(module: ParsedModule) {
@@ -116,7 +116,7 @@ class Flow {
     return parent.type === "VariableDeclarator" && this.#isPrintedVariable(parent.id);
   }
 
-  /** Whether an assignment only prints the value. In `a ||= f()`, the value of `a` decides whether `f` is called. */
+  /** Whether a value in an assignment is only printed. In `a ||= f()`, `a` is not: it decides whether `f` runs. */
   #isPrintedWrite(assignment: NodeOf<"AssignmentExpression">, node: Node): boolean {
     const decides = assignment.left === node && ["||=", "&&=", "??="].includes(assignment.operator);
     return !decides && this.isOnlyPrinted(assignment);
@@ -124,7 +124,7 @@ class Flow {
 
   #isPrintedByCall(call: NodeOf<"CallExpression" | "NewExpression">, node: Node): boolean {
     const { callee } = call;
-    // A method of the value itself, such as toFixed(1).
+    // The call is a method of the value itself, such as toFixed(1).
     if (callee === node)
       return call.arguments.every(({ type }) => CONSTANTS.includes(type)) && this.isOnlyPrinted(call);
     if (this.#isPrint(call)) return true;
@@ -159,7 +159,7 @@ class Flow {
     return root === "console" || (root === "process" && propertyName(callee) === "write");
   }
 
-  /** Whether a variable is only printed. A field counts as its variable if that holds a literal, with no alias. */
+  /** Whether a variable is only printed. `a.b` qualifies if `a` holds an object literal and is only printed. */
   #isPrintedVariable(target: Node): boolean {
     const variable = this.#module.variableOf(target.type === "MemberExpression" ? target.object : target);
     if (variable === null) return false;

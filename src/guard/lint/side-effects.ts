@@ -1,8 +1,7 @@
 /**
- * Detects whether a spec's functions may observe the order in which they are called, as in
- * `nodes.every((i) => { first ??= i; ... })`. A quantifier over interchangeable ids reads no order, but its callback
- * can store one, and the reads and results of the evaluation do not show that. So all evaluations of such a spec are
- * audited.
+ * Detects whether a spec's functions may observe the order in which they are called, as in `nodes.every((i) => { first
+ * ??= i; ... })`. `every` counts as independent of order, but here its callback leaks the order, and the evaluation's
+ * reads and results do not show that. So all evaluations of such a spec are audited.
  *
  * A function has a side effect if it changes something that was created outside it. Syntax does not always show whether
  * a call mutates a value or returns a new one (`log.push(entry)` on an Immutable.js List). Such a call counts as a side
@@ -18,9 +17,9 @@ const CHANGES_ITEMS: ReadonlySet<string> = new Set([
   ...["push", "unshift", "pop", "shift", "splice", "fill", "copyWithin", "next", "append"],
   ...["enqueue", "write", "emit", "exec"],
 ]);
-/** More mutating methods. Immutable.js and the state have methods with these names that return a new value. */
+/** Methods that mutate a native collection. On Immutable.js values and on states, they return a copy instead. */
 const CHANGES_MEMBERS: ReadonlySet<string> = new Set(["set", "add", "delete", "clear", "sort", "reverse"]);
-/** The functions of these objects that match CHANGING mutate their first argument. */
+/** A function of these objects mutates its first argument if its name matches CHANGING. */
 const CHANGERS: ReadonlySet<string> = new Set(["Atomics", "Reflect", "Object"]);
 const CHANGING = /^(?:assign|define|delete|set|add|sub|and|or|xor|store|exchange|compareExchange)/;
 
@@ -33,8 +32,8 @@ export const sideEffects: Rule = (module) => ({
         module.isOwn(node) &&
         isInFunction(node, module),
     );
-    // The order of calls matters for interchangeable ids, and for the members of a split collection. Syntax does not
-    // distinguish a change to a mutable collection from a change to an immutable one.
+    // Side effects can leak the order of interchangeable ids, or of the members of a split collection. `asMutable`
+    // counts as a side effect, because syntax does not show which later calls mutate that collection.
     if (hasEffects && isNamed("scalarset")) module.found.recordsCalls = "always";
     else if (hasEffects || isNamed("asMutable")) module.found.recordsCalls = "ifSplit";
   },
@@ -58,7 +57,7 @@ function changesOutside(node: Node, module: ParsedModule, parent: Node | null): 
         node.left.type !== "VariableDeclaration" &&
         targetsOf(node.left as Node).some((one) => writesOutside(one, module))
       );
-    // A catch clause outside can learn from the thrown value which call threw.
+    // Exceptions can leak the order of calls too, because the caught value may identify the call that threw.
     case "ThrowStatement":
       return node.argument.type !== "NewExpression";
     case "TryStatement":
@@ -82,7 +81,7 @@ function isChangingCall(node: NodeOf<"CallExpression">, module: ParsedModule, pa
     return CHANGING.test(name) && first !== undefined && isOutside(first, module);
   }
   const isInPlace =
-    // Discarding a new value is refused elsewhere, so a call as a statement must mutate its object.
+    // A call used as a statement must mutate its object, because another rule refuses discarded copies.
     parent?.type === "ExpressionStatement" ||
     isMadeInPlace(object, module) ||
     // An array's push() returns a number, so a member access on the result means that the object is immutable.
@@ -105,7 +104,7 @@ function writesOutside(target: Node, module: ParsedModule): boolean {
   return target.type === "Identifier" ? isOutside(target, module) : mayBeOutside(target, module);
 }
 
-/** Whether an object may have been created outside the innermost function, as an argument may. */
+/** Whether an object may have been created outside the innermost function. This includes the function's arguments. */
 function mayBeOutside(object: Node, module: ParsedModule): boolean {
   return (
     isOutside(object, module) || (rootOf(object).type === "Identifier" && !isMadeInPlace(object, module))

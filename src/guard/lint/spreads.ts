@@ -1,6 +1,6 @@
 /**
- * `{ ...me, log }` has the type of a record's fields, but not their values. This rule passes such copies, and the
- * object of a for...in loop, to guard/runtime/literals.ts.
+ * Spreading a record, as in `{ ...me, log }`, type-checks but copies none of its fields. This rule passes each spread
+ * result, and the object of each for...in loop, to a run-time check in guard/runtime/literals.ts.
  */
 import { RUNTIME } from "./identity.ts";
 import { propertyName } from "./parsed-module.ts";

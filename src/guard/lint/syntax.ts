@@ -50,7 +50,7 @@ export function tokensOf(source: string): Token[] {
 export function partsOf(node: Node): Node[] {
   const parts: Node[] = [];
   const values = Object.values(node);
-  // Use an indexed loop: every check of a symmetric spec runs this for each node, before V8 has optimized it.
+  // An indexed loop is faster before V8 has optimized it, and this runs for every node whenever a spec is linted.
   for (let at = 0; at < values.length; at++) {
     const value = values[at];
     if (typeof value !== "object") continue;

@@ -13,7 +13,7 @@ function __entered(scope) { ${HOOKS}?.entered(scope, import.meta.url); return sc
 function __changed(target, index, owner, isCall) { ${HOOKS}?.changed(import.meta.url, target, index, owner, isCall); return target; }
 function __linked(object, base, name) { if (object == null && base != null) object[name]; return object; }`;
 
-/** Methods that states and immutable collections also have. Specs call them very often. */
+/** Mutating methods whose names also exist on states and immutable collections, where specs call them very often. */
 const SHARED_METHODS = ["set", "add", "delete", "clear"];
 const METHODS = [
   ...SHARED_METHODS,
@@ -110,20 +110,20 @@ class Watcher {
   #object(object: Node, at: Node, isCall: boolean): void {
     const { edits } = this.#module;
     const root = rootOf(object);
-    // The result of a call may be a new object, even if the callee is old.
+    // Only a plain path such as `a.b` belongs to its root variable, because a call may return a new object.
     const report = root.type === "Super" ? null : this.#report(root, isPath(object));
     if (report === null) return;
     const rest = `${report}, ${isCall})`;
     const member = this.#module.parentOf(object)!;
     const base = isPath(object) ? optionalBaseOf(object) : null;
     if (object.type === "Identifier" || object.type === "ThisExpression")
-      // Read a variable twice, so that error messages still name it. A member is read only once: it may have a getter.
+      // Read the variable again instead of wrapping it, so that errors still name it. It cannot have a getter.
       edits.wrap(at, `(__changed(${this.#module.textOf(object)}, ${rest}, `, ")");
     else if (at.start >= object.end)
       // A logical assignment: the change is reported only if its right side is evaluated.
       edits.wrap(at, `(__changed(${this.#hold(object)}, ${rest}, `, ")");
     else if (base !== null && member.type === "MemberExpression" && !member.optional) {
-      // The wrapper ends the optional chain. So make the next link optional; `__linked` throws the original error.
+      // The wrapper call ends the optional chain, so make the next `.` optional. `__linked` keeps any TypeError.
       const link = `${this.#hold(base)}, ${JSON.stringify(propertyName(member))})`;
       edits.wrap(object, "__linked(__changed(", `, ${rest}, ${link}${member.computed ? "?." : "?"}`);
     } else edits.wrap(object, "(__changed((", `), ${rest})`);
@@ -137,7 +137,7 @@ class Watcher {
     return name;
   }
 
-  /** Returns the code for the arguments `index, owner` of a change rooted at `root`, or null if it is not watched. */
+  /** Returns the code for the `index, owner` arguments of `__changed`; null if changes to `root` are not watched. */
   #report(root: Node, isOwned: boolean): string | null {
     const module = this.#module;
     const variable = module.variableOf(root);
@@ -169,10 +169,10 @@ class Watcher {
     return known === -1 ? watched.push({ node, name, kind }) - 1 : known;
   }
 
-  /** Returns the name of an object that marks one call of the function that declares `variable`, or null. */
+  /** Makes the function that declares `variable` create a marker object per call. Returns its name, or null. */
   #scopeOf(variable: Variable, use: Node): string | null {
     const owner = variable.scope.variableScope.block as Node;
-    // Default values of parameters do not see the variables of the body.
+    // A parameter's default value cannot see the marker, because the marker is declared in the function body.
     if (!isFunction(owner) || use.start < owner.body.start) return null;
     const { body } = owner;
     if (body.type !== "BlockStatement" && owner.async) return null;
@@ -190,8 +190,8 @@ class Watcher {
 }
 
 /**
- * Returns the nearest expression around a call that keeps its meaning inside a comma expression. Part of an optional
- * chain would lose its short circuit, and a whole chain would stop being a reference for `delete` or a call.
+ * Returns the nearest expression around a call that can safely be wrapped in a comma expression. Wrapping part of an
+ * optional chain would break its short circuit. Wrapping a whole chain would break a `delete` or a call on it.
  */
 function wrappable(module: ParsedModule, call: Node): Node {
   let last = call;

@@ -88,7 +88,7 @@ function refuse(call: string, trap: Method): void {
   // Skip the frames of built-in functions such as Array.from, which have no location.
   const frames = trace.stack!.split("\n").filter((frame) => /:\d+:\d+\)?$/.test(frame));
   const [caller = ""] = frames;
-  // A package that draws a number for the spec counts as the spec. A `__require` frame means a package is loading.
+  // Math.random() in a package counts as the spec's call, unless a `__require` frame shows the package is loading.
   const isDrawn = call === "Math.random()" && !frames.some((frame) => frame.includes("__require"));
   const callers = isDrawn ? frames : [caller];
   if (isEvaluating && !/[( ]node:/.test(caller))

@@ -1,6 +1,6 @@
 /**
- * Refuses two uses of Immutable.js that no spec can intend: comparing collections or records with `<`, which compares
- * their texts, and looking for a literal among values. Only threads that run specs are patched, not a user's process.
+ * Refuses two uses of Immutable.js that no spec can intend. One is comparing collections or records with `<`, which
+ * compares their texts. The other is looking up an object or array literal. Only threads that run specs are patched.
  */
 import { Collection, Map as ImmutableMap, Set as ImmutableSet, isCollection, List, Record } from "immutable";
 import { RuleError } from "../../spec/errors.ts";
@@ -25,7 +25,7 @@ interface Iterated {
   readonly __iterate: (each: (item: unknown, key: unknown) => boolean) => number;
 }
 
-/** Refuses a failed look-up of a literal. Literals are compared by identity, so a decoded state never contains one. */
+/** Makes a failed look-up of an object or array literal throw. Literals compare by identity, so they never match. */
 function refuseLiterals(): void {
   for (const [prototype, names] of LOOKUPS)
     for (const name of names) {
@@ -48,7 +48,7 @@ function isLiteral(value: unknown): boolean {
   );
 }
 
-/** Throws unless the collection is empty or holds literals, as one that the function has built itself may. */
+/** Throws unless the collection is empty or itself holds literals, which is possible in a temporary collection. */
 function expectLiterals(collection: Iterated, method: string): void {
   let first: unknown = null;
   collection.__iterate((item, key) => {

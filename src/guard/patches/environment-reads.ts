@@ -37,7 +37,7 @@ export function watchEnvironment(bundleFile: string): void {
     },
   });
   process.env = watched;
-  // structuredClone rejects a Proxy, so copy it instead. The copy reads every variable.
+  // structuredClone throws on a Proxy, so clone `process.env` by spreading it, which logs every variable as read.
   const clone = structuredClone;
   globalThis.structuredClone = ((...given: Parameters<typeof clone>) =>
     given[0] === watched ? { ...watched } : clone(...given)) as typeof clone;

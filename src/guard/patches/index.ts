@@ -1,7 +1,7 @@
 /**
  * Every entry point that can make a model imports this module. Without it, `new Model()` and `new Engine()` throw.
  *
- * The patches of prototypes and globals, in the order in which a thread installs them. The order matters: a patch wraps
+ * The table lists the patches of prototypes and globals in the order of installation. The order matters: a patch wraps
  * the earlier ones, and order-reads.ts wraps every method that a Set or Map has by then.
  *
  *   file                    patches                                             installed by

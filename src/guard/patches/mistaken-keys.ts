@@ -1,7 +1,7 @@
 /**
- * Refuses to find one value in a Set, Map or List in place of another. Immutable.js takes records of two types with
- * equal fields for equal, and a List for a Stack with equal items. A Set would then hold one of two members, or report
- * a member that it does not have. Only look-ups by a spec are refused; `is(a, b)` and `equals` keep their meaning.
+ * Refuses look-ups in a Set, Map or List that match a value of another type. Immutable.js treats records of different
+ * types as equal if their fields are equal, and likewise a List and a Stack. A Set would then drop one of two members,
+ * or report a member that it lacks. Only a spec's look-ups are refused; `is(a, b)` and `equals` are unchanged.
  */
 import { Map as ImmutableMap, isList, isRecord, isStack, List, Record, Stack } from "immutable";
 import { areMistakenKeysAllowed } from "../../engine/identity/mistaken-keys.ts";
@@ -26,11 +26,11 @@ function typeOf(value: unknown): object | string | null {
 const nameOf = (type: object | string): string =>
   typeof type === "string" ? type : Reflect.get(type, "name");
 
-/** Starts to refuse such look-ups in this thread. `isInSpec`: whether code of a spec is running. */
+/** Starts to refuse look-ups that match a value of another type. `isInSpec`: whether code of a spec is running. */
 export function refuseMistakenKeys(isInSpec: () => boolean): void {
   if (isWatching) return;
   isWatching = true;
-  // Sets, OrderedSets and OrderedMaps keep their keys in a Map.
+  // Patching Map also covers Set, OrderedSet and OrderedMap, which keep their keys in a Map.
   for (const [prototype, name] of [
     ...["get", "set", "remove", "delete"].map((name) => [ImmutableMap.prototype, name] as const),
     ...["includes", "contains", "keyOf", "lastKeyOf"].map((name) => [List.prototype, name] as const),

@@ -37,7 +37,7 @@ const FREE_AS_WHOLE =
   "isSuperset count countBy groupBy partition map flatten flatMap chain union intersect subtract merge " +
   "mergeWith mergeIn mergeDeep mergeDeepWith mergeDeepIn concat toSet toMap";
 
-/** These are independent of order only for a Set. In a Map, entries may get the same key, and the last one wins. */
+/** Methods that are independent of order only on a Set. On a Map, entries may get the same key, and the last wins. */
 const FREE_IN_SETS = ["flatten", "flatMap"];
 
 /** Patches the Sets and Maps of this thread. */
@@ -52,9 +52,9 @@ export function watchOrderReads(): void {
   for (const prototype of [ImmutableSet.prototype, ImmutableMap.prototype] as object[])
     for (const name of methodsOf(prototype))
       if (!free.has(String(name))) wrap(prototype, name, isFreeAsWhole(prototype, name) ? ignoring : noting);
-  // Every traversal ends in one of these two, also that of a Set.
+  // Every traversal of a Map or a Set ends up calling one of these two methods.
   for (const name of ["__iterate", "__iterator"]) wrap(ImmutableMap.prototype, name, counting);
-  // `toJS` makes arrays and objects of inner collections by a private method.
+  // `toJS` is patched separately, because it traverses nested Sets and Maps through a private method.
   for (const { prototype } of [List, Stack, Record]) wrap(prototype, "toJS", notingTraversals);
   // `flatten` traverses inner collections by a private method, and its result has their order.
   for (const { prototype } of [Collection.Indexed, Seq.Indexed, Seq.Keyed, Seq.Set])
@@ -82,7 +82,7 @@ function notingInner(original: Method): Method {
   const holdsUnordered = (item: unknown): boolean =>
     isCollection(item) && ((!isOrdered(item as unknown) && item.count() > 1) || item.some(holdsUnordered));
   return function (...given) {
-    // Looking into a lazy sequence would evaluate it twice.
+    // Assume the worst for a lazy sequence, because inspecting it would evaluate it twice.
     orderReads.wasRead ||= isSeq(this) || holdsUnordered(this);
     return original.apply(this, given);
   };
@@ -117,8 +117,8 @@ function noting(original: Method): Method {
 }
 
 /**
- * Wraps a method so that only the reads of its callbacks are noted. In two cases the result depends on an argument's
- * order, so all reads are noted: `this` is ordered, or `this` is a Map and an argument is a collection without keys.
+ * Wraps an order-independent method so that only its callbacks can record a read of order. The wrapper does nothing if
+ * the result depends on an argument's order: if `this` is ordered, or is a Map and gets a collection without keys.
  */
 function ignoring(original: Method): Method {
   return function (...given) {

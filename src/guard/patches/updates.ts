@@ -14,10 +14,10 @@ export function watchDefaults(): void {
 
 let isWatching = false;
 
-/** The library's other updates, such as `merge` and `setIn`, are made of these. */
+/** Patching these methods is enough, because the library's other updates, such as `merge` and `setIn`, call them. */
 const UPDATES = ["set", "add", "remove", "delete", "withMutations"];
 
-/** Reports to the copies of an evaluation which value was made from which. Most specs never need this patch. */
+/** Makes each update report its original and its result to the evaluation's `copies`. Most specs never need this. */
 export function watchUpdates(): void {
   if (isWatching) return;
   isWatching = true;

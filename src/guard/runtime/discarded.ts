@@ -1,6 +1,6 @@
 /**
- * Checks the results that a spec discards (lint/discarded.ts), and refuses a discarded result that holds a lost change.
- * Each hook returns the result unchanged.
+ * Checks the results that a spec discards (lint/discarded.ts). Throws if a result is an updated copy of an immutable
+ * value, because the update is then lost. Each hook returns the result unchanged.
  */
 import { isCollection, isImmutable, isKeyed, isList, isRecord, isSet } from "immutable";
 import { currentAttempt, isValue } from "../../engine/identity/comparisons.ts";
@@ -20,7 +20,7 @@ interface Box {
 
 let open: Box | null = null;
 
-/** Opens a box for a checked call. The hook that receives the result closes it. */
+/** Starts to collect the operands of a call whose result is unused. The hook that receives the result stops it. */
 export function box(site: number, ...operands: unknown[]): Box {
   lastCopy = null;
   open = { site, operands, outer: open };
@@ -28,7 +28,7 @@ export function box(site: number, ...operands: unknown[]): Box {
 }
 
 export function put<T>(site: number, operand: T): T {
-  // Close the inner boxes that stayed open because the operand caught an exception.
+  // Skip the boxes of inner calls that never finished, because they threw and the operand caught the exception.
   while (open !== null && open.site !== site) open = open.outer;
   open?.operands.push(operand);
   return operand;
@@ -75,11 +75,11 @@ function checkState(given: readonly unknown[], result: unknown): void {
 /** Checks the result of a method such as `push`. After `?.` the operand is the method's name, not its object. */
 function checkChange([object]: readonly unknown[], result: unknown): void {
   if (Array.isArray(object)) return;
-  // On an array, `pop` and `shift` return an item, so only a List result counts as a changed copy.
+  // An array's `pop` and `shift` may return an immutable item, so for them only a List counts as a changed copy.
   const isChanged = object === "pop" || object === "shift" ? isList(result) : isImmutable(result);
   if (typeof object === "string" && isChanged && isValue(result) && result !== lastKept) refuse();
   if (isLostCopy([], result)) refuse();
-  // Inside withMutations() most methods change the collection, and return it.
+  // Allow a mutable collection that returns itself, as most methods do inside withMutations().
   if (isImmutable(object) && isImmutable(result) && (isValue(object) || result !== object)) refuse();
   checkState([object], result);
 }
@@ -99,7 +99,7 @@ function checkDropped(given: readonly unknown[], result: unknown): void {
 /** Checks the discarded result of a method such as `push`. The operand is the method's object, if that is known. */
 export const droppedChange = closing(checkChange);
 
-/** Like `droppedChange`, for a constant that is never read. A module may define such constants for other specs. */
+/** Checks a constant that is never read. Allows it outside evaluations, as a module may define it for other specs. */
 export const unreadChange = closing((operands, result) =>
   currentAttempt() !== null && isValue(operands[0])
     ? checkChange(operands, result)

@@ -41,14 +41,14 @@ export function strict(a: unknown, b: unknown): boolean {
   return typeof a === "object" && typeof b === "object" ? objectsAreIdentical(a, b) : a === b;
 }
 
-/** Replaces an `a === b` that may be the first step of a deep comparison, so a literal is not refused here. */
+/** Replaces an `a === b` that may be the fast path of a deep comparison. Unlike `strict`, it accepts literals. */
 export function generic(a: unknown, b: unknown): boolean {
   return typeof a === "object" && typeof b === "object" ? identical(a, b) : a === b;
 }
 
 /**
  * Replaces `a === b || rest()` if `stops` is true, and `a !== b && rest()` if it is false. `rest` has no effects. If
- * `rest()` equals `stops`, the result does not depend on the comparison, and the evaluation needs no second attempt.
+ * `rest()` equals `stops`, the identity of `a` and `b` is irrelevant, so the engine need not evaluate the spec again.
  */
 export function shortcut(a: unknown, b: unknown, rest: () => unknown, stops: boolean, isOwn = true): unknown {
   if (!isObject(a) || !isObject(b)) return a === b ? stops : rest();
@@ -76,7 +76,7 @@ export function watchAssertions(): void {
     for (const name of deep.filter((one) => one in owner)) {
       const original = Reflect.get(owner, name) as (...given: unknown[]) => unknown;
       Reflect.set(owner, name, (a: unknown, b: unknown, ...rest: unknown[]) => {
-        // The original compares the internals of Immutable.js, which depend on how a value was built.
+        // Compare by content, because Node.js would compare Immutable.js internals, which vary between equal values.
         if (!isCompound(a) || !isCompound(b)) return original(a, b, ...rest);
         return original(a, haveSameContent(a, b) ? a : { differs: b }, ...rest);
       });
@@ -118,7 +118,7 @@ export function searched(given: unknown): unknown {
   return Array.isArray(given) ? new Searched(given) : given;
 }
 
-/** Returns `object` of `base?.object.name`. Throws JavaScript's TypeError if `object` is nullish but `base` is not. */
+/** Returns `object` in a rewritten `base?.object.name`. Throws the usual TypeError if only `object` is nullish. */
 export function linked(object: unknown, base: unknown, name: string): unknown {
   const isMissing = (value: unknown): boolean => value === null || value === undefined;
   if (isMissing(object) && !isMissing(base))
@@ -136,7 +136,7 @@ class Searched {
     this.#items = items;
   }
 
-  /** Runs a search method. `self` is a plain array in `Array.prototype.includes.call(array, x)`. */
+  /** Runs a search method. `self` is a plain array if the spec wrote `Array.prototype.includes.call(array, x)`. */
   static search(self: Searched | readonly unknown[], name: Search, given: Sought): unknown {
     const items = self instanceof Searched ? self.#items : self;
     const [wanted, ...rest] = given;
@@ -172,7 +172,7 @@ class Searched {
   }
 }
 
-/** Checks an object whose `wasAltered` is used. Immutable.js bases the result on the identity of the values set. */
+/** Refuses `wasAltered` on a collection of objects, because its result depends on the identity of those objects. */
 export function altered(given: unknown): unknown {
   if (currentAttempt() === null || !isCompound(given)) return given;
   const { toSeq } = given as { readonly toSeq?: () => { some(test: (item: unknown) => boolean): boolean } };

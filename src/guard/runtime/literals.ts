@@ -1,7 +1,7 @@
 /**
- * Refuses two mistakes that TypeScript accepts and that make a test constant. One is comparing a value with an equal
- * object or array literal, as after `s.send(net, STOP)`. The other is listing or spreading the properties of an
- * immutable collection or record.
+ * Refuses two mistakes that TypeScript accepts and that make a test constant. One is comparing a stored value with an
+ * object or array literal of equal content, which is never identical. The other is listing or spreading the properties
+ * of an immutable collection or record.
  */
 import {
   is as areEqual,

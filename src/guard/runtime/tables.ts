@@ -12,7 +12,7 @@ import { refuseLookalikes } from "./literals.ts";
 /** Indexes the value keys of one table by hash, so that an equal key can be found. */
 class Keys {
   readonly #byHash = new Map<number, object[]>();
-  /** Keys that contain proxies. Hashing would read every field, and a proxy is unreadable after its attempt ends. */
+  /** Keys that contain proxies. Hashing them would read every field. They are dropped when the attempt ends. */
   #unhashed: object[] = [];
 
   add(key: object): void {
@@ -31,9 +31,9 @@ class Keys {
 }
 
 /**
- * Finds a table's keys by content. A table that outlives an evaluation may be a constant or a cache. Keys that are
- * added while the spec loads, or by the attempt that created the table, are constant. A key that a later attempt adds
- * is found by content only during that attempt.
+ * Finds a table's keys by content. A table that outlives an evaluation may be a constant or a cache. Keys are permanent
+ * if they were added while the spec loaded, or by the evaluation attempt that created the table. Any other key is found
+ * by content only during the attempt that added it.
  */
 class Index {
   readonly #creator = currentAttempt();
@@ -101,7 +101,7 @@ function comparingValues<Native extends object>(native: Native): Native {
   class Comparing extends Base {
     constructor(items?: never) {
       super(items);
-      // Create the index now, because it records which attempt created the table.
+      // Create the index now, because it records which evaluation attempt created the table.
       indexOf(this);
     }
 

@@ -22,7 +22,7 @@ import { AUDIT } from "./control.ts";
 interface CrossCheckSetup {
   /** A second instance of the model. Only the first worker has one, and only that worker runs the cross-check. */
   readonly copy: Model | null;
-  /** Whether memory has every state of every level, which the cross-check needs. */
+  /** Returns whether all states of all levels are in memory. The cross-check runs only if they are. */
   readonly hasWholeLevels: () => boolean;
 }
 
@@ -96,18 +96,16 @@ export class AuditHooks {
     this.#plan?.beginLevel();
   }
 
-  /** Called after a checkpoint has been restored. */
   restore(): void {
     this.#plan?.restart();
     this.#ignored?.restore();
   }
 
-  /** Whether `finish` has anything to do. */
   get hasFinalChecks(): boolean {
     return this.audit !== null || this.#hasCrossCheck;
   }
 
-  /** Runs the checks that are possible only after the last level. */
+  /** Finishes the audit and runs the cross-check, which both need the last level to be complete. */
   finish(): void {
     this.audit?.repeat();
     this.#engine.transitions.onChange = null;
@@ -135,7 +133,7 @@ export class AuditHooks {
         (this.#options.keepGoing || this.#engine.findings.violations().length === 0),
       mustEnd: () => control[CONTROL.interrupt] !== STOP.none,
     });
-    // The spec's functions have already printed their output during the search.
+    // Mute the spec's console output, because the search has already printed it.
     mute(true);
     const { states, disagreement } = runningCopy(() => crossCheck.look());
     mute(false);

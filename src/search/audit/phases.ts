@@ -14,7 +14,7 @@ export function auditPhases(context: WorkerContext): Phases {
   return { [PHASE.audit]: { work, next: () => afterAudit(context), keepsCache: true } };
 }
 
-/** Moves the reason for an early end to `stoppedBy`, so that `interrupt` is free for the later phases. */
+/** Moves the stop reason from `interrupt` to `stoppedBy`, so that later phases can be interrupted separately. */
 export function endExploration(context: WorkerContext): PhaseId {
   const { control } = context;
   expectSameAsWhole(context.engine, context.options.keepGoing);
@@ -33,7 +33,7 @@ function afterAudit(context: WorkerContext): PhaseId {
   if (control[AUDIT.unshown] !== 0 && control[CONTROL.stoppedBy] === STOP.none)
     control[CONTROL.stoppedBy] = reason;
   if (reason === STOP.interrupt) return finish(context);
-  // After a limit, the violations still get their traces.
+  // Clear a stop that a limit caused, so that the violations still get their traces.
   control[CONTROL.interrupt] = STOP.none;
   return firstTarget(context);
 }

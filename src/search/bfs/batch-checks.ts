@@ -1,6 +1,6 @@
 /**
- * Evaluates the properties on one worker's batch: on states that are new or outside the constraints, and on all steps.
- * It skips a property unless the step changed a slot that the property reads (see engine/properties/checks.ts).
+ * Evaluates the properties on one worker's batch of successors. A state is checked if it is new or outside the
+ * constraints; every step is checked. A property is skipped unless the step changed a slot that the property reads.
  */
 
 import type { Check } from "../../engine/properties/check.ts";
@@ -15,7 +15,7 @@ import { RecentAnswers } from "./recent-answers.ts";
 /** Passed instead of an action when the check is about the successor state, not the step. */
 const OF_STATE = -1;
 
-/** The queued look-ups are made when there are this many, and at the end of a batch. */
+/** Cache look-ups are queued. The queue is processed when it has this many entries, and at the end of a batch. */
 const WAITING_MAX = 32;
 
 export class BatchChecks {
@@ -25,23 +25,23 @@ export class BatchChecks {
   readonly #stateGroups: CheckGroups;
   readonly #stepGroups: CheckGroups;
   readonly #recent: RecentAnswers;
-  /** Sets of checks, as bits: the checks on states, those of them that are in no group, and the step properties. */
+  /** Bit sets of properties: all that are evaluated on states, the ungrouped ones among them, and step properties. */
   #stateBits = 0;
   #otherBits = 0;
   #stepBits = 0;
   /** For each bit of a packed state: the slot that the bit belongs to. */
   #slotAt = new Int32Array(0);
-  /** The successors whose states are checked. */
+  /** The indexes of the successors that `#checkStates` must check. */
   #listed = new Int32Array(0);
-  /** The queued look-ups, with their groups and successors. */
+  /** The queued cache look-ups. The next two arrays hold the group and the successor of each look-up. */
   readonly #waiting: KnownAnswers;
   readonly #waitingGroups: CheckGroup[] = [];
   readonly #waitingSuccessors = new Int32Array(WAITING_MAX);
-  /** The look-ups for the single checks of one group. */
+  /** The cache look-ups for the individual properties of one group. */
   readonly #ofMembers: KnownAnswers;
-  /** Counts the successors, so that a group is looked up only once for each. */
+  /** Increases with each successor. A group stores it in `seen`, so that it is looked up once per successor. */
   #round = 0;
-  /** The successor whose step is loaded, or -1. */
+  /** The index of the successor that `space.loadStep` loaded last, or -1. */
   #loaded = -1;
 
   constructor(space: StateSpace, checks: Checks, findings: Findings) {
@@ -55,7 +55,6 @@ export class BatchChecks {
     this.#ofMembers = new KnownAnswers(space, checks.all.length);
   }
 
-  /** Called after a barrier. */
   refresh(): void {
     const { wordOf, shiftOf, maskOf, wordCount } = this.#space.table;
     if (this.#slotAt.length < 32 * wordCount) this.#slotAt = new Int32Array(32 * wordCount);
@@ -71,7 +70,7 @@ export class BatchChecks {
     this.#stateBits = this.#checks.bitsOf("invariant", "reachable") | this.#stepBits | this.#otherBits;
   }
 
-  /** Checks the batch, whose successors have been stored. */
+  /** Evaluates the properties on the batch. The successors must already be stored. */
   run(): void {
     this.#loaded = -1;
     this.#checkStates();
@@ -130,7 +129,7 @@ export class BatchChecks {
     return this.#space;
   }
 
-  /** Queues a look-up for each group whose projection of some part is changed by step `k`. */
+  /** Queues a cache look-up for each group of properties that reads a field that step `k` has changed. */
   #askGroups(k: number, groups: CheckGroups, concerned: number, action: number): void {
     const { parentValues, parentOf, words, table } = this.#space;
     const { wordCount, valueCount, shiftOf, maskOf } = table;

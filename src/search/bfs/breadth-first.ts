@@ -1,6 +1,6 @@
 /**
- * The pass of the breadth-first search: stores successors, checks the new ones, and records findings. Each worker has
- * one. A finding records only the depth of its level (findings.ts), so it does not matter which worker makes it.
+ * One worker's part of the breadth-first search: stores successors, checks the new states, and records findings. A
+ * finding holds only a depth and no state (findings.ts), so the result does not depend on which worker records it.
  */
 
 import type { Engine } from "../../engine/engine.ts";
@@ -18,7 +18,7 @@ import { BFS } from "./control.ts";
 /** The random numbers of `#drawn` are below this. */
 const DRAW_END = 2 ** 32;
 
-/** Returns the limit below which a state's random number must be for the state to be in the sample of its level. */
+/** Returns the threshold for sampling a level: a state is expanded if its random number is below the threshold. */
 function drawLimitOf({ width }: Sample, levelWidth: number): number {
   return levelWidth <= width ? DRAW_END : Math.floor((width / levelWidth) * DRAW_END);
 }
@@ -73,7 +73,6 @@ export class BreadthFirst implements Pass {
     this.#ids = new Int32Array(checks.slotCount);
   }
 
-  /** Called after a barrier. */
   refresh(): void {
     this.#batchChecks.refresh();
     this.#drawLimit = this.#sample === null ? DRAW_END : drawLimitOf(this.#sample, this.#levelWidth());
@@ -109,7 +108,10 @@ export class BreadthFirst implements Pass {
       this.#staged.push(() => this.#engine.findings.noteDeadlock());
   }
 
-  /** Faults need not happen. Without them the state would be a deadlock, unless a bound or a budget blocks a step. */
+  /**
+   * Handles a state in which only faults are enabled. Faults need not happen, so the state is counted as stuck, unless
+   * a bound or a budget blocks another step.
+   */
   onFaultsAlone(ids: Int32Array, boundsHit: number): void {
     if (!this.#deadlock || this.#checks.isFinal(ids)) return;
     if (boundsHit === 0 || this.#engine.transitions.replay.cutBy(ids, boundsHit) !== "bounds")
@@ -147,7 +149,7 @@ export class BreadthFirst implements Pass {
   work(): void {
     const space = this.#space;
     const stored = space.store();
-    // On disk, a state that is new in memory may already be in a file, so the merge counts it.
+    // With states on disk, a state that is new in memory may already be in a file. The merge counts it later.
     if (this.#memory.control[DISK.onDisk] === 0) this.#stats[STATS.distinct] += stored;
     const { roots, inner } = space.table;
     if (roots.full || inner.full) {

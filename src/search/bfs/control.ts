@@ -7,6 +7,6 @@ export const BFS = controlRange(0, {
   storedBefore: 1,
   /** The bounds and budgets that have blocked a step, as bits. */
   boundsHit: 2,
-  /** 1 if a full table took only part of a batch. The search must then not be saved, whichever reason ends it. */
+  /** 1 if a table filled up in the middle of a batch. The batch is half stored, so no checkpoint may be taken. */
   isTorn: 3,
 });

@@ -19,7 +19,7 @@ import { type Parts, type PropertyInstance, Stepper } from "../../walk/stepper.t
 export function initialStates(engine: Engine, reversed = false): Int32Array[] {
   const { model, parts, ignored } = engine;
   const { variables, initializers, slotCount, givenSteps } = model;
-  // The audit needs no `reversed` for split variables: the unsplit search has already audited the initial states.
+  // Split variables ignore `reversed`, because the earlier search without splitting audited the initial states.
   if (givenSteps.length > 0 || engine.values.isSplit)
     return givenStates(engine).map((values) => {
       const ids = new Int32Array(slotCount);
@@ -98,7 +98,7 @@ function initialized(
   });
 }
 
-/** Throws if the constraints exclude every initial state: the search would explore nothing, and all would hold. */
+/** Throws if the constraints exclude every initial state, because every property would then hold vacuously. */
 export function refuseAllOutside({ model, checks, findings }: Engine, insideCount: number): void {
   // An excluded initial state is still checked, and a violation in it is a valid result.
   if (insideCount > 0 || findings.violations().length > 0) return;

@@ -1,4 +1,4 @@
-/** Looks up whether checks are known to hold for successors. Look-ups are batched, so that cache misses overlap. */
+/** Looks up cached results of properties for successors. Look-ups are batched, so that CPU cache misses overlap. */
 
 import type { KeySet } from "../../engine/key-set.ts";
 import type { Memoized } from "../../engine/properties/check-groups.ts";

@@ -8,7 +8,7 @@ export function rangeOf({ control, levels }: SharedMemory, depth: number, lastEn
   return [levels[2 * depth], isLast ? lastEnd : levels[2 * depth + 2]];
 }
 
-/** Makes a stored level the range to expand. */
+/** Sets the level at `depth` as the range of states that the workers expand next. */
 export function takeLevel({ memory, space }: Engine, depth: number): void {
   const [start, end] = rangeOf(memory, depth, space.table.roots.idCount);
   memory.control[CONTROL.depth] = depth;

@@ -90,7 +90,7 @@ export function limitStates({ control, options }: WorkerContext): void {
   control[BFS.statesMax] = Math.min(options.statesMax ?? 0, 2 ** 31 - 1);
 }
 
-/** `first`: the first state of the level that has just been completed. */
+/** Applies the VIEW, if any, to the level that was just completed. `first` is the id of its first state. */
 function applyView({ stats, viewFilter }: WorkerContext, first: number): void {
   stats[STATS.distinct] -= viewFilter?.thin(first) ?? 0;
 }
@@ -105,16 +105,16 @@ function afterExplore(context: WorkerContext, isLevelDone: boolean): PhaseId {
   return context.viewFilter === null ? nextLevel(context) : PHASE.view;
 }
 
-/** Takes a savepoint in the middle of a level, if the checkpoint writer wants one or the search stops here. */
+/** Takes an in-memory savepoint in the middle of a level, if a checkpoint is due or the search is stopping. */
 function saveWithinLevel(context: WorkerContext): void {
   const { control } = context;
   const reason = control[CONTROL.interrupt];
-  // A VIEW removes states when their level is complete, but the states of a savepoint must never change.
+  // The states of a savepoint must never change, but a VIEW removes states at the end of the level.
   if (context.viewFilter !== null) return;
   // A search on disk takes its savepoints after it has written all states to files.
   if (context.isOnDisk || control[BFS.isTorn] === 1) return;
   if (reason === STOP.none && control[CHECKPOINT.savepointWanted] === 0) return;
-  // A full table may hold only part of a batch, and a checkpoint does not record spec errors.
+  // Skip after a full table (the batch may be half stored) and after a spec error (a checkpoint cannot store it).
   if (reason !== STOP.capacity && !context.specErrors.any) context.savepoint?.takeWithin();
 }
 
@@ -170,7 +170,7 @@ export function expandLevel(context: WorkerContext): PhaseId {
   return PHASE.explore;
 }
 
-/** Throws a SplitWanted if the states at `depth` show that variables should be split. */
+/** Throws a SplitWanted if the states at `depth` show that splitting Sets and Maps would speed up the search. */
 export function endIfSlow(context: WorkerContext, depth: number): void {
   const { splitFrom } = context.options;
   if (splitFrom === undefined || context.isOnDisk || context.resultData.total(STATS.distinct) > STORED_MAX)
@@ -181,12 +181,12 @@ export function endIfSlow(context: WorkerContext, depth: number): void {
   if (plans !== null) throw new SplitWanted(plans);
 }
 
-/** Reports the variables that keep growing, since an unbounded search never ends. The interval doubles each time. */
+/** Reports the variables that keep growing and may make the search endless. The time between reports doubles. */
 function reportGrowth(context: WorkerContext, depth: number): void {
   const now = performance.now();
   if (now < context.growthAt) return;
   const { levels } = context.engine.memory;
-  // The levels of an endless search do not shrink, so the worker skips a level that is smaller than the one before.
+  // If the levels shrink, the search will probably end, so report no growing variables.
   if (levels[2 * depth + 1] < levels[2 * depth - 1]) return context.reporter.growing("");
   context.growthAt = 2 * now;
   context.reporter.growing(growingVariables(context, false));

@@ -1,23 +1,23 @@
 /**
- * A worker's first-level cache for groups of checks. The key is the bits of a packed state or step that a group reads,
- * and a hit means that all its checks held for those bits. A look-up needs no part ids and no projections.
+ * A worker's first-level cache of property results. Properties are cached in groups, keyed by the bits that the group
+ * reads in a packed state or step. A hit means that every property of the group holds. No state needs to be unpacked.
  */
 import type { CheckGroup } from "../../engine/properties/check-groups.ts";
 import type { StateSpace } from "../../engine/state-space.ts";
 
 const SLOT_BITS = 12;
 
-/** An entry holds the tag of a group, and the bits that the group reads in up to this many words. */
+/** A cache entry holds a group's tag and up to this many masked words of a packed state. */
 const WORDS = 3;
 const SLOT_WORDS = 1 + WORDS;
 
-/** A group that reads projections and more parts than this is not cached: the same whole parts recur too seldom. */
+/** A group that reads selected fields of more slots than this is not cached: keys hold whole slots and rarely recur. */
 const VIEWED_MAX = 3;
 
 export class RecentAnswers {
   readonly #space: StateSpace;
   readonly #slots = new Int32Array(SLOT_WORDS << SLOT_BITS);
-  /** The last tag handed out. Groups get new tags when the layout may have changed, so old entries never match. */
+  /** The last tag given to a group. `refresh` retags all groups, so entries for an old bit layout never match. */
   #tag = 0;
 
   constructor(space: StateSpace) {
@@ -34,7 +34,10 @@ export class RecentAnswers {
     for (const group of ofSteps) group.packed = this.#packed(group, true);
   }
 
-  /** Returns a new tag and three (word, mask) pairs, or null for no caching. A step's first pair is of its source. */
+  /**
+   * Returns a new tag and the three (word, mask) pairs that the group reads, or null if the group is not cached. For a
+   * step, the first pair refers to the state before the step.
+   */
   #packed({ slots, projections }: CheckGroup, isOfSteps: boolean): Int32Array | null {
     const { wordOf, shiftOf, maskOf } = this.#space.table;
     if (slots.length > VIEWED_MAX && projections.some(({ positions }) => positions !== null)) return null;

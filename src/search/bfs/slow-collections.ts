@@ -1,6 +1,6 @@
 /**
- * Detects, early in a search, that variables with Sets and Maps have a new value in most states. The spec is then
- * evaluated again for each state, and it is faster to restart with these variables split (engine/split).
+ * Detects, early in a search, variables whose Sets and Maps have a new value in most states. Such variables defeat
+ * memoization, so it is faster to restart the search with them split into pieces (engine/split).
  */
 import type { Engine } from "../../engine/engine.ts";
 import { avalanche } from "../../engine/parts/words.ts";
@@ -11,13 +11,13 @@ import type { StateVariable } from "../../spec/state/state-variable.ts";
 /** A search that has stored more states than this does not restart. */
 export const STORED_MAX = 100_000;
 
-/** Variables are slow if a level has at most this many states for each combination of their values. */
+/** Variables are slow if (states in a level) / (distinct combinations of their values) is at most this ratio. */
 const STATES_PER_VALUE = 8;
 
-/** Symmetry makes a value up to this many times as costly: it needs a signature, renamings and more audits. */
+/** Symmetry makes each new value up to this many times as costly, because of signatures, renamings and audits. */
 const SYMMETRY_COST_MAX = 4;
 
-/** A plan is based on at most this many values of a variable. */
+/** A plan for splitting a variable is derived from at most this many of its values. */
 const SAMPLES_MAX = 2000;
 
 export interface Level {
@@ -26,16 +26,16 @@ export interface Level {
   readonly states: () => Iterable<Int32Array>;
 }
 
-/** Returns finer plans for splitting, if the variables have at least `valuesMin` values in a level; else null. */
+/** Returns plans that split the slow variables further, or null. Fewer than `valuesMin` values are not slow. */
 export function finerPlans(engine: Engine, level: Level, valuesMin: number): Plans | null {
   const { model, parts, values } = engine;
   const least = Math.max(
     valuesMin / Math.min(parts.names.order, SYMMETRY_COST_MAX),
     level.width / STATES_PER_VALUE,
   );
-  // A model with `m.ignore` is never split, because its audit substitutes single parts of a state.
+  // A model with `m.ignore` is never split, because the audit of `m.ignore` replaces the values of single slots.
   if (level.width < least || model.ignores.length > 0) return null;
-  /** Returns the variable itself, or the pieces of a split variable that belong to no id. */
+  /** Returns an unsplit variable itself. For a split variable, returns the pieces that are not indexed by an id. */
   const globalParts = (cell: StateVariable): StateVariable[] =>
     model.variables.filter(
       (variable) => (variable.partOf ?? variable) === cell && variable.owners.length === 0,
@@ -64,7 +64,8 @@ export function finerPlans(engine: Engine, level: Level, valuesMin: number): Pla
 /** Throws a RuleError if splitting variables may have changed the findings. Runs in the serial section. */
 export function expectSameAsWhole({ values, findings, checks, model }: Engine, keepGoing: boolean): void {
   values.expectDistinctKeys();
-  // Without splitting, an action that throws for one element of a collection has no successors for the others.
+  // If an action throws for one element of a collection, an unsplit search drops its steps for all elements. A split
+  // search keeps the steps for the other elements, so it may find more.
   const violations = findings.violations();
   const thrown = violations.find(
     ({ kind, action }) => kind === "action-error" && model.actions[action].members !== undefined,

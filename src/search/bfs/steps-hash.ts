@@ -28,7 +28,7 @@ export class StepsHash {
       }
       const [low, high] = this.#ofState(space.to, parts);
       const action = avalanche(space.actionOf(k) + 1);
-      // Sums do not depend on the order of steps. Each term mixes the source, the action and the successor.
+      // Adding the hashes of the steps makes the result independent of their order.
       this.#low = (this.#low + avalanche(avalanche(fromLow ^ action) + low)) | 0;
       this.#high = (this.#high + avalanche(avalanche(fromHigh + action) ^ high)) | 0;
     }

@@ -1,9 +1,9 @@
 /**
  * Finds variables that keep growing, to say whether a search that hit a limit would ever have ended.
  *
- * It measures the greatest numbers and collection sizes in the stored states of a few depths. A quantity is reported if
- * it is greater at each depth and its growth does not slow down much. The message claims no more, because a bound may
- * still apply later. It runs in one thread and only reads stored states, so the search loop pays nothing for it.
+ * It measures the greatest numbers and collection sizes in the states at a few depths, and reports a quantity that
+ * rises at each depth without slowing down much. This is only a hint, because a bound may still apply later. The code
+ * runs in one thread and only reads stored states, so it does not slow the search loop.
  */
 import { isCollection, isList, isRecord } from "immutable";
 import type { Channel, Mailbox, StateVariable } from "../../spec/state/state-variable.ts";
@@ -22,13 +22,13 @@ export interface StoredStates {
 /** Below this depth, the variables of almost any model are still growing. */
 const STEPS_MIN = 8;
 
-/** The depths that are compared, as shares of the last one. A bounded model grows too, but less steadily. */
+/** The depths to compare, as fractions of the last depth. Several are needed, as a bounded model grows at first too. */
 const LOOKS = [0.5, 0.625, 0.75, 0.875, 1];
 
-/** The number of values that the message lists. */
+/** The message shows a growing quantity at this many depths. */
 const LISTED = 3;
 
-/** An exact message reads whole levels of up to STATES_MAX states. Otherwise SAMPLE states of a level are read. */
+/** With `isExact`, whole levels of up to STATES_MAX states are measured; without it, SAMPLE states per level. */
 const STATES_MAX = 2 ** 20;
 const SAMPLE = 2 ** 12;
 
@@ -36,8 +36,8 @@ const SAMPLE = 2 ** 12;
 const NAMED_MAX = 3;
 
 /**
- * Returns a sentence that names the variables that keep growing, or "". `isExact`: the stored states are the same in
- * every run, so the message must be too. `tla`: set for a TLA+ spec, for which only variable names are listed.
+ * Returns a sentence that names the variables that keep growing, or "". With `isExact`, whole levels are measured, so
+ * that every run prints the same sentence. With `tla`, the sentence lists only the names of variables.
  */
 export function growing(
   states: StoredStates,
@@ -92,15 +92,15 @@ class Variable {
   readonly greatest = new Map<string, number>();
   readonly #kind: StateVariable;
   readonly #decode: (part: number) => unknown;
-  /** The number of messages in each part that has been measured. */
+  /** Maps the id of each measured value to the number of messages in that value. */
   readonly #seen = new Map<number, number>();
-  /** By path: the objects already measured. Parts share most of their values, so this saves much work. */
+  /** The objects already measured, by field path. Values share most of their objects, so this saves much work. */
   readonly #measured = new Map<string, Set<unknown>>();
 
   constructor(variable: StateVariable, decode: (part: number) => unknown) {
     this.#kind = variable;
     this.#decode = decode;
-    // The message names the first quantity that grows, and for a network that is the number of messages.
+    // Insert the message count first, because the report names the first quantity that grows.
     if (variable.rules !== null) this.#put(countedIn(variable), 0);
   }
 
@@ -120,7 +120,7 @@ class Variable {
     if (rules !== null) this.#put(countedIn(this.#kind), messages);
   }
 
-  /** Measures a part. Returns the number of messages in it. */
+  /** Measures the value of one slot. Returns the number of messages in it; 0 unless the variable is a network. */
   #measurePart(part: unknown): number {
     const { name, rules, partOf, owners } = this.#kind;
     if (rules === null) {
@@ -132,7 +132,7 @@ class Variable {
     return isList(link) ? link.size : link.reduce((sum, count) => sum + count, 0);
   }
 
-  /** Measures the numbers and sizes in a value, each under the path to it. */
+  /** Records every number and size inside a value, keyed by its field path, such as `log[].term`. */
   #measure(path: string, value: unknown): void {
     if (typeof value === "number") this.#put(path, Math.abs(value));
     else if (typeof value === "bigint") this.#put(path, Math.abs(Number(value)));

@@ -25,9 +25,9 @@ export class ViewFilter {
   readonly #engine: Engine;
   readonly #view: View;
   readonly #index = new HashIndex();
-  /** The states with lower ids are in the index. */
+  /** All states with ids below this one have been added to `#index`. */
   #next = 0;
-  /** For each hidden slot: a constant part that contains no scalarset member. */
+  /** For each slot that the VIEW hides: the id of a placeholder value that contains no scalarset member. */
   #blanks: readonly number[] | null = null;
 
   constructor(engine: Engine, view: View) {
@@ -74,7 +74,7 @@ export class ViewFilter {
     this.#blanks ??= hidden.map((slot) => parts.intern(parts.kindAt[slot], 0));
     for (let at = 0; at < hidden.length; at++) ids[hidden[at]] = this.#blanks[at];
     if (space.canonicalizer.nameCount === 0) return ids;
-    // The hidden parts influenced the choice of the stored representative, so choose again without them.
+    // The stored representative depends on the hidden slots, so canonicalize again now that they are blank.
     parts.resizeIfNeeded();
     return space.canonicalizer.representative(ids, memory.arena).slice();
   }

@@ -31,7 +31,7 @@ const WORDS = /^states-[\w-]+\.bin$/;
 /** The temporary files that remain if a process is killed while it puts the manifest or its lock in place. */
 const PARTIAL = /^checkpoint\.(json|lock)\./;
 
-/** The bytes that are copied at once. A piece takes a few milliseconds. */
+/** The number of bytes copied at once. Copying that many takes a few milliseconds. */
 export const PIECE_BYTES = 2 ** 22;
 
 export interface StoredFile {
@@ -47,13 +47,13 @@ export interface Manifest {
   readonly diskFormat: number;
   /** See src/formats.ts. */
   readonly engine: number;
-  /** The byte order of the file of words. */
+  /** The byte order of the binary file `words`. */
   readonly endianness: string;
   readonly words: StoredFile;
   readonly stateFiles: readonly StoredFile[];
   /** The number of distinct states. */
   readonly states: number;
-  /** The time that the search has taken, over all its processes. */
+  /** The time that the search has taken, including the time before it was resumed. */
   readonly seconds: number;
   /** See SearchHooks.aboutCheckpoint. */
   readonly about: unknown;
@@ -204,7 +204,7 @@ function isAsWritten(directory: string, { name, bytes, crc32: written }: StoredF
   }
 }
 
-/** Reads the words of a file in sequence, a piece at a time. */
+/** Reads the 32-bit words of a file sequentially, through a buffer. */
 class WordFile {
   readonly #path: string;
   readonly #words = new Int32Array(PIECE_BYTES / 4);
@@ -262,7 +262,7 @@ export function prepareDirectory(directory: string): void {
 
 /** Removes the files of a checkpoint, and the directory if it holds nothing else. */
 export function removeCheckpoint(directory: string): void {
-  // The manifest goes first, so that it never names missing files.
+  // Remove the manifest first, so that it never refers to missing files.
   rmSync(join(directory, MANIFEST), { force: true });
   try {
     for (const name of readdirSync(directory))

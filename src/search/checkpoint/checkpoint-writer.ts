@@ -22,7 +22,7 @@ import {
 import { CHECKPOINT } from "./control.ts";
 import { replaceFile } from "./replace-file.ts";
 
-/** How long the writer waits for a new savepoint before it uses an older one. */
+/** How long the writer waits for the workers to take a new in-memory savepoint, before it writes an older one. */
 const MEETING_MS = 5000;
 
 /** The interval at which the writer checks whether a checkpoint is due. */
@@ -88,7 +88,7 @@ export class CheckpointWriter {
   constructor({ directory, everySeconds, staysWhole, symmetryOff }: CheckpointOptions, hooks: WriterHooks) {
     this.#directory = directory;
     this.#marks = { ...(staysWhole && { staysWhole }), ...(symmetryOff && { symmetryOff }) };
-    // Whether the search resumes or restarts, the existing checkpoint stays until a new one is written.
+    // Keep the state files of an existing checkpoint until a new one is written, even if the search restarts.
     const before = readManifest(directory)?.stateFiles ?? [];
     this.#named = new Set(before.map(({ name }) => numberInName(name)!));
     for (const file of before) this.#synced.set(file.name, file);
@@ -119,7 +119,7 @@ export class CheckpointWriter {
     await rmdir(this.#directory).catch(() => {});
   }
 
-  /** Whether the last savepoint has not been written yet. */
+  /** Whether the latest in-memory savepoint has yet to be written as a checkpoint. */
   get #isNew(): boolean {
     const savepoint = this.#savepoint;
     if (savepoint === null || this.schema === null || savepoint.version === 0) return false;
@@ -134,7 +134,7 @@ export class CheckpointWriter {
     const { control } = this.#memory!;
     const { version } = this.#savepoint!;
     if (this.#asked === null) {
-      // One worker takes a savepoint at the next barrier. After the exploration none does, and the last one is used.
+      // Ask for a savepoint at the next barrier. After the exploration, workers take none, so the wait times out.
       this.#asked = { at: now, version };
       control[CHECKPOINT.savepointWanted] = 1;
       Atomics.store(control, CONTROL.pause, 1);
@@ -174,7 +174,7 @@ export class CheckpointWriter {
     await rm(join(this.#directory, name), { force: true }).catch(() => {});
   }
 
-  /** Returns false if the states were re-encoded meanwhile, or if the checkpoint is no longer wanted. */
+  /** Writes a checkpoint. Returns false if the workers re-encoded the states meanwhile, or it is no longer wanted. */
   async #writeFiles(file: string, words: Int32Array): Promise<boolean> {
     const memory = this.#memory!;
     const savepoint = this.#savepoint!;
@@ -245,7 +245,6 @@ export class CheckpointWriter {
     }
   }
 
-  /** Writes a new file and syncs it to disk. */
   async #filed<Done>(name: string, write: (handle: FileHandle) => Promise<Done>): Promise<Done> {
     const handle = await open(join(this.#directory, name), "wx");
     try {

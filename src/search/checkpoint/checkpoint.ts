@@ -1,10 +1,10 @@
 /**
  * The content of a checkpoint, in a form that a later build can resume: names and counts as JSON, bulk data as words.
- * Parts are stored by content, and states as packed part ids together with their layout.
+ * The values of variables (parts) are stored by content. States are stored as packed part ids, with their bit layout.
  *
- * The main thread writes it from a savepoint (src/engine/store/savepoint.ts). That thread has no model, so the first
- * worker sends it a schema: the names and places of the data in memory. A resuming process compares the stored schema
- * with its own, and may keep the data in other places.
+ * The main thread writes a checkpoint from an in-memory savepoint (src/engine/store/savepoint.ts). That thread has no
+ * model, so the first worker sends it a schema with the name and memory address of each table. A resuming process
+ * compares the stored schema with its own; only the addresses may differ.
  *
  * Derived data is not stored: indexes, hashes, signatures, cached transitions and answers, and the audit's samples.
  */
@@ -43,7 +43,7 @@ const PERSISTED = {
 
 const COUNTED = ["generated", "distinct", "boundTerminal", "expanded", "faultTerminal", "idle"] as const;
 
-/** Gives meaning to the numbers in a checkpoint. A search can resume any checkpoint with an equal schema. */
+/** Describes the model that wrote a checkpoint. A search can resume the checkpoint only if its own schema is equal. */
 interface ModelSchema {
   readonly sets: readonly (readonly [name: string, size: number, isRenamed: boolean])[];
   /** Each variable has `count` slots, starting at slot `first`. */
@@ -94,7 +94,7 @@ export function schemaOf(engine: Engine): CheckpointSchema {
 export interface StoredSearch {
   readonly model: ModelSchema;
   readonly control: Readonly<Record<string, number>>;
-  /** Whether no state of the last level had been expanded. If some had, `putOff` lists the deferred states. */
+  /** True if no state of the last level was expanded yet. Otherwise `putOff` lists the level's deferred states. */
   readonly isAtStart: boolean;
   readonly putOff: readonly number[];
   readonly counted: Readonly<Record<string, number>>;
@@ -145,7 +145,7 @@ export function* storedWords(
 
 export interface Checkpoint {
   readonly search: StoredSearch;
-  /** Fills an array with the next words. */
+  /** Fills an array with the next words of the checkpoint's binary file. */
   readonly fill: (into: Int32Array) => void;
 }
 
@@ -157,7 +157,7 @@ export function isUnderstood({ search }: Checkpoint, { model, tables }: Checkpoi
   );
 }
 
-/** Returns whether older checkpoints may lack a table. Only "slips", the flags for TLA+ warnings, may start empty. */
+/** Returns whether a missing table may start empty. Only "slips" (TLA+ warnings) may: older checkpoints lack it. */
 function isAdded({ tables }: StoredSearch, name: string): boolean {
   return name === "slips" && tables[name] === undefined;
 }
@@ -187,7 +187,7 @@ function wordsFrom(fill: Checkpoint["fill"]): (count: number) => Int32Array {
   };
 }
 
-/** Loads the states, after `restore` and once the engine has a layout. Returns false if they do not fit. */
+/** Loads the states; returns false if they do not fit. Call it after `restore` and after refreshing the engine. */
 export function restoreStates({ space, memory }: Engine, checkpoint: Checkpoint, slots: number): boolean {
   const { innerPairs, rootPairs, tables } = checkpoint.search;
   if (memory.inner.length < 2 * innerPairs || memory.roots.length < 2 * rootPairs) return false;

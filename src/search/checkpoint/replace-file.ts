@@ -19,7 +19,7 @@ export function replaceFile(
     } catch (error) {
       if (platform !== "win32" || tries === TRIES_MAX || !BUSY.has((error as NodeJS.ErrnoException).code))
         throw error;
-      // Nothing notifies this word: the wait on it is a sleep.
+      // Sleep synchronously: no thread notifies this buffer, so the wait always times out.
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, PAUSE_MS);
     }
 }

@@ -54,7 +54,7 @@ function restoreEngine(context: WorkerContext, schema: CheckpointSchema, checkpo
   engine.clearEvaluations();
   limitStates(context);
   context.audit.restore();
-  // From now on the cache keys include every slot that was ever read.
+  // Regroup, so that the keys of cached transitions cover every slot that actions read before the checkpoint.
   control[CONTROL.groupsGrew] = 1;
   engine.transitions.regroup();
   control[CONTROL.depth] = control[CONTROL.levelCount] - 1;

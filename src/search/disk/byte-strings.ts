@@ -49,7 +49,10 @@ export class ByteStrings {
     this.#sort(0, this.count, 0);
   }
 
-  /** Radix-sorts strings that share `skip` bytes. A key is a double that holds the next bytes and a position. */
+  /**
+   * Radix-sorts a range of strings whose first `skip` bytes are equal. Each sort key is a double, with the string's
+   * next bytes in the high bits and its index in the low bits.
+   */
   #sort(from: number, to: number, skip: number): void {
     if (to - from <= SMALL) return this.#sortFew(from, to, skip);
     const { bytes, starts, order } = this;
@@ -76,7 +79,7 @@ export class ByteStrings {
     order.set(sorted, from);
     let first = 0;
     let key = Math.floor(keys[0] / places);
-    // The recursion overwrites only the keys of its own group, which this loop has already passed.
+    // A recursive call overwrites `keys`, but only in a range that this loop has already passed.
     for (let n = 1; n <= keys.length; n++) {
       const next = n < keys.length ? Math.floor(keys[n] / places) : -1;
       if (next === key) continue;

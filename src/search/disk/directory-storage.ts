@@ -5,7 +5,7 @@ import { type Storage, StorageError } from "./storage.ts";
 
 export class DirectoryStorage implements Storage {
   readonly #directory: string;
-  /** The files that this worker has created. An earlier file with such a name is a leftover of a killed process. */
+  /** The files that this worker has written to. Before that, a file of the same name is left from a killed run. */
   readonly #begun = new Set<string>();
   readonly #reading = new Map<string, number>();
 
@@ -16,7 +16,7 @@ export class DirectoryStorage implements Storage {
   append(file: string, bytes: Uint8Array): void {
     this.#tried("write to", () => {
       const path = join(this.#directory, file);
-      // A leftover may be a hard link to a file of another version, which truncation would destroy.
+      // Unlink a leftover file instead of truncating it: it may be a hard link to a file of another version.
       if (!this.#begun.has(file)) rmSync(path, { force: true });
       const handle = openSync(path, "a");
       this.#begun.add(file);

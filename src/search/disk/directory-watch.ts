@@ -19,7 +19,7 @@ export class DirectoryWatch {
   readonly #memory: SharedMemory;
   readonly #savepoint: Savepoint;
   #lookedAt = 0;
-  /** The version of the last savepoint for which unused files were removed. */
+  /** The version of the in-memory savepoint at the last removal of unused files. */
   #tidied = 0;
   #looking: Promise<void> | null = null;
 
@@ -29,7 +29,7 @@ export class DirectoryWatch {
     this.#savepoint = savepoint;
   }
 
-  /** `checkpointed`: the numbers of the files in the last checkpoint. */
+  /** `checkpointed` holds the numbers of the state files that the last checkpoint needs. */
   look(now: number, checkpointed: ReadonlySet<number>): void {
     if (this.#memory.control[DISK.onDisk] === 0 || this.#looking !== null) return;
     if (now < this.#lookedAt + LOOK_MS) return;
@@ -42,7 +42,7 @@ export class DirectoryWatch {
       });
   }
 
-  /** Removes the files that neither the checkpoint nor the last savepoint names. Call it after the workers end. */
+  /** Removes the state files that the checkpoint and the in-memory savepoint do not need. Call after workers end. */
   async end(checkpointed: ReadonlySet<number>): Promise<void> {
     await this.#looking;
     const saved = this.#savepoint.read();

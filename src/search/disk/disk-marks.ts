@@ -1,10 +1,10 @@
 /**
  * Marks all shortest paths to a finding, like trace/marking.ts, when the states do not fit in memory.
  *
- * Memory holds a base, which is as many marked states of the next level as fit, followed by a portion of the current
- * level. Each portion is expanded against each base. The newly marked states are written with their marks, and form the
- * bases for the level before. The methods that return the next phase run in the serial section; they return null when
- * all levels are marked.
+ * Memory holds a "base" (as many marked states of level d + 1 as fit) and a portion of level d. Each portion is
+ * expanded once per base, and its states with a successor in the base are marked and written to a file. Those files
+ * supply the bases for marking level d - 1. The methods that return the next phase run in the serial section; they
+ * return null when all levels are marked.
  */
 import { CONTROL } from "../../engine/store/memory.ts";
 import { takeRange } from "../bfs/levels.ts";
@@ -18,7 +18,7 @@ const BASE_SHARE = SOURCE_SHARE / 2;
 /** This many files of marks are joined into one. */
 const FILES_JOINED = 16;
 
-/** A state's label is mark * MARK + depth. */
+/** The label that follows a state in a file of marks is mark * MARK + depth. */
 const MARK = 2 ** 24;
 
 export class DiskMarks {
@@ -58,7 +58,7 @@ export class DiskMarks {
     return PHASE.take;
   }
 
-  /** Starts to load the first portion of the level, after the base that is now in memory. */
+  /** Starts to load the level's first portion, behind the marked states of the next level that are in memory. */
   #firstPart(): PhaseId {
     const { files } = this.#disk;
     const depth = this.#depth;
@@ -116,7 +116,7 @@ export class DiskMarks {
     return this.#nextBase();
   }
 
-  /** Returns the files to join: the portions of this level or, if there are many, the files of the finished levels. */
+  /** Returns the files of marks to join: this level's if it has several, else the other levels' if there are many. */
   filesToJoin(): StateFile[] {
     const parts = this.#markedAt(this.#depth);
     if (parts.length > 1) return parts;
@@ -130,7 +130,6 @@ export class DiskMarks {
     else this.#disk.take(SOURCE_SHARE, (file, label) => (file.depthFirst + label === depth ? 0 : NOT_WANTED));
   }
 
-  /** Writes the newly marked states. */
   write(): void {
     const { control, marks } = this.#disk.memory;
     const { files } = this.#disk;

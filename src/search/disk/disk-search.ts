@@ -20,10 +20,10 @@ import { HOLDS, type StateFile } from "./state-files.ts";
 /** The states to expand fill at most this share of the tables. The rest is for their successors. */
 export const SOURCE_SHARE = 0.35;
 
-/** This many files of successors, or of known states, are joined into one, because each file slows down the merge. */
+/** Files of successors, or of known states, are joined when there are this many, because each one slows the merge. */
 const FILES_JOINED = 16;
 
-/** The mark of a deferred state of the level. */
+/** The value in `marks` for a state whose expansion was deferred. */
 const DEFERRED = 1;
 
 export class DiskSearch {
@@ -48,7 +48,7 @@ export class DiskSearch {
     return PHASE.take;
   }
 
-  /** Writes the states that no file has yet: successors, unexpanded states and, the first time, all known states. */
+  /** Writes the successors and the unexpanded states to files. The first call also writes all known states. */
   write(): void {
     const { control, levels, marks } = this.#disk.memory;
     const { deferred, table } = this.#disk.space;
@@ -92,7 +92,7 @@ export class DiskSearch {
     }
   }
 
-  /** Empties the tables. */
+  /** Empties the in-memory tables. After the first write, also switches the search to disk mode. */
   afterWrite(): void {
     const { control, stats, statsStride } = this.#disk.memory;
     const { files } = this.#disk;
@@ -118,7 +118,7 @@ export class DiskSearch {
     this.#disk.merge(files.all(HOLDS.candidates), known, level);
   }
 
-  /** Counts the new level and makes it the source of the states to expand. */
+  /** Counts the states of the new level, and selects its file as the one from which `take` loads states. */
   afterMerge(): void {
     const { files } = this.#disk;
     for (const file of files.all(HOLDS.candidates)) files.forget(file);
@@ -157,7 +157,7 @@ export class DiskSearch {
     return false;
   }
 
-  /** Yields up to `count` states of a level. They come from the first partitions, so a hash chooses them. */
+  /** Yields up to `count` states of a level. Partitions are by hash, so the first states read are a random sample. */
   *statesAt(depth: number, count: number): Iterable<Int32Array> {
     const files = this.#disk.files.ofLevel(depth);
     let left = count;

@@ -18,7 +18,7 @@ import { StateReader } from "./state-reader.ts";
 import { StateWriter } from "./state-writer.ts";
 import type { Storage } from "./storage.ts";
 
-/** While it loads states, a worker checks at this interval whether it must pause. */
+/** A worker checks whether it must pause each time it has loaded this many states. */
 const LOOK_EVERY = 16;
 
 /** Disk space to leave free for the rest of a checkpoint and for other programs. */
@@ -85,7 +85,7 @@ export class DiskStates {
     return this.#storage.free() > SPARE_BYTES + STATE_BYTES * this.space.table.roots.idCount;
   }
 
-  /** Call it before reading or writing files. */
+  /** Reads the order of slots in files from shared memory. Call it before reading or writing files. */
   refresh(): void {
     this.#order = this.files.order.subarray(0, this.#ids.length);
   }
@@ -103,7 +103,7 @@ export class DiskStates {
     takeRange(this.memory, 0, 0);
   }
 
-  /** Returns the slots, those with the fewest distinct parts first, so that sorted states share long prefixes. */
+  /** Sorts the slots by their number of distinct values, fewest first, so that sorted states share long prefixes. */
   partsInOrder(): Int32Array {
     const { table } = this.space;
     const ids = this.#ids;
@@ -118,8 +118,8 @@ export class DiskStates {
   }
 
   /**
-   * Sorts and writes the wanted states of a range. Each worker first groups a share of them by partition. The groups
-   * overwrite the index of the states, which is rebuilt afterwards.
+   * Sorts and writes the wanted states of a range. Each worker first groups its share of the states by partition. The
+   * groups are stored in the memory of the states' hash index, so that index must be rebuilt afterwards.
    */
   write(
     file: StateFile,
@@ -210,14 +210,14 @@ export class DiskStates {
       while (merged.next()) {
         const { bytes, length, shared } = merged;
         let isKnown = false;
-        // Ask every reader, even after a hit: each search continues from the reader's previous one.
+        // Ask every reader, even after a hit, because `has` assumes that it was also asked for the previous state.
         for (const reader of readers) if (reader.has(bytes, length, shared)) isKnown = true;
         if (!isKnown) writer.add(bytes, 0, length);
       }
     }, into);
   }
 
-  /** Joins the chosen files into one. A state with several labels keeps the least. */
+  /** Joins the chosen files into one. If a state occurs with several labels, only the smallest label is kept. */
   join(choose: () => readonly StateFile[]): void {
     this.barrier.meet(() => this.files.beginJoin(choose()));
     const files = this.files.joined;
@@ -249,7 +249,7 @@ export class DiskStates {
     return new StateReader(this.#storage, file.segment(partition), this.#bytesMax);
   }
 
-  /** Whether any source file has states left to load. */
+  /** Whether the files selected for loading have any states left. */
   get hasSource(): boolean {
     return this.files.sources.some(({ left }) => left > 0);
   }

@@ -2,7 +2,7 @@
 import type { StateReader } from "./state-reader.ts";
 
 export class MergedStates {
-  /** Sorted by their current strings. */
+  /** The readers that have strings left, the one with the smallest current string first. */
   readonly #readers: StateReader[] = [];
   /** The current string. */
   readonly bytes: Uint8Array;

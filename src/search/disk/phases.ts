@@ -9,7 +9,7 @@ import type { WorkerContext } from "../context.ts";
 import { PHASE, type Phase, type PhaseId, type Phases } from "../phase.ts";
 import { afterMarking } from "../trace/phases.ts";
 
-/** One use of a phase. `next` returns null when all levels are marked. */
+/** The behaviour of a disk phase during the search or during marking. `next` returns null when marking is done. */
 interface Use {
   readonly work: () => void;
   readonly next: () => PhaseId | null;
@@ -23,7 +23,7 @@ export function diskPhases(context: WorkerContext): Phases {
     const current = () => (control[CONTROL.explored] === 0 ? searching : marking);
     return {
       work() {
-        // This makes the watch wait longer, so that it does not terminate workers that are writing files.
+        // The main thread (watch.ts) then waits longer before it terminates workers, so they can finish their files.
         control[CONTROL.makingRoom] = 1;
         states.refresh();
         current().work();
@@ -33,10 +33,10 @@ export function diskPhases(context: WorkerContext): Phases {
       keepsCache: true,
     };
   };
-  // The search can stop after any of these phases: no state has been expanded since the last savepoint.
+  // Stopping after a disk phase loses no work, because no state has been expanded since the last savepoint.
   const stopOrContinue = () => (context.mustStop ? endExploration(context) : search.nextPhase());
   const afterWrite = (): PhaseId => {
-    // The first write empties the tables that hold the savepoint's states. Later savepoints refer to files.
+    // Drop the old savepoint, because it refers to states in the tables, which are about to be emptied.
     if (!context.isOnDisk) savepoint?.drop();
     search.afterWrite();
     if (!context.specErrors.any) savepoint?.takeWithin();

@@ -1,8 +1,8 @@
 /**
  * Encodes a state for files, as a sequence of part ids of variable length. Smaller ids take fewer bytes.
  *
- * The strings sort like the ids, whatever the layout in memory. No string is a prefix of another, so a prefix
- * comparison finds a state even if a label follows it.
+ * The byte strings sort in the same order as the ids, and do not depend on the bit layout of states in memory. No
+ * string is a prefix of another, so a prefix comparison finds a state even if a label follows it.
  */
 
 /** Ids below these take one, two, three and four bytes; all others take five. */

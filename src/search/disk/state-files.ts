@@ -132,7 +132,7 @@ export class StateFile {
     this.#numbers[FILE.isSource] = 1;
   }
 
-  /** Makes the file a source, to be read from the beginning of each partition. */
+  /** Selects the file for loading states, starting at the beginning of each partition. */
   startAsSource(): void {
     this.resumeAsSource();
     for (let partition = 0; partition < PARTITIONS; partition++) this.setTaken(partition, 0);
@@ -213,7 +213,7 @@ export class StateFiles {
     this.#numbers = new Float64Array(files.buffer, files.byteOffset, Math.floor(files.length / 2));
   }
 
-  /** Returns the size of the `files` region. */
+  /** Returns the number of words that the list of files needs in shared memory. */
   static words(slotCount: number): number {
     return 2 * (HEADER.end + FILES_MAX * FILE_NUMBERS + slotCount);
   }
@@ -262,7 +262,6 @@ export class StateFiles {
       .sort((a, b) => b.holds - a.holds);
   }
 
-  /** Adds an empty file. */
   add(holds: Holds, depthFirst: number, depthLast: number): StateFile {
     for (let at = 0; at < FILES_MAX; at++) {
       const place = this.#place(at);
@@ -307,12 +306,12 @@ export class StateFiles {
     for (const file of this.joined) this.forget(file);
   }
 
-  /** Skips the numbers up to `number`, which belong to the files of another search. */
+  /** Makes new file numbers start after `number`, because lower numbers belong to the files of another search. */
   beginAfter(number: number): void {
     this.#numbers[HEADER.next] = number;
   }
 
-  /** Describes for a checkpoint the files in a savepoint's copy of the list. */
+  /** Converts a savepoint's copy of the file list into the form that a checkpoint stores. */
   static storedIn(files: Int32Array, slotCount: number): CheckpointFiles {
     const copy = new StateFiles({ files: files.slice() });
     return {
@@ -322,7 +321,6 @@ export class StateFiles {
     };
   }
 
-  /** Loads the list from a checkpoint. */
   restore({ last, order, files }: CheckpointFiles): void {
     this.beginAfter(last);
     this.#order.set(order);

@@ -29,7 +29,7 @@ export class StateReader {
   #safeEnd = 0;
   #read = 0;
   readonly #entryBytesMax: number;
-  /** The prefix length that the current string shares with the last wanted one (never greater); -1 before `has`. */
+  /** The number of leading bytes that the current string shares with the last argument of `has`; -1 at first. */
   #common = -1;
 
   /** `bytesMax`: the maximum length of a string. */
@@ -78,7 +78,7 @@ export class StateReader {
     return true;
   }
 
-  /** Returns false at the end of the segment. */
+  /** Reads more of the segment into the buffer. Returns false at the end of the segment. */
   #refill(): boolean {
     const { byteCount, position, file } = this.#segment;
     const left = this.#filled - this.#at;
@@ -108,8 +108,8 @@ export class StateReader {
     if (this.isOver) return false;
     if (this.#common >= 0 && sharedBefore > this.#common) return false;
     let common = this.#common < 0 ? 0 : sharedBefore;
-    // The current string is not less than the previous `wanted`. It is less than the new `wanted` if it shares a longer
-    // prefix with the previous one than the new one does. If the prefixes are equally long, compare the bytes.
+    // Invariant: current string >= previous `wanted`. If the current string shares more bytes with the previous
+    // `wanted` than the new `wanted` does, it is too small and is skipped. If equally many, compare the bytes.
     if (sharedBefore === this.#common) {
       common = this.#alike(wanted, length, common);
       if (!this.#isLess(wanted, length, common)) {
@@ -130,8 +130,8 @@ export class StateReader {
   }
 
   /**
-   * Advances to the next string that shares at most `common` bytes with its predecessor. A skipped string has the same
-   * byte at `common` as the current one, so it is also too small, and the next string needs none of its bytes.
+   * Advances to the next string that shares at most `common` bytes with its predecessor. The strings in between agree
+   * with the current string up to and including byte `common`, so they are too small as well and need no decoding.
    */
   #nextAlike(common: number): boolean {
     const buffer = this.#buffer;

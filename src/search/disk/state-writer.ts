@@ -7,7 +7,7 @@ import type { Storage } from "./storage.ts";
 
 const BUFFER_BYTES = 2 ** 20;
 
-/** The maximum size of the two counts before a string. */
+/** The maximum size of the two lengths (shared bytes, remaining bytes) that are written before each string. */
 const COUNTS_BYTES_MAX = 10;
 
 export class StateWriter {

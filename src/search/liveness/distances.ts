@@ -1,7 +1,7 @@
 /**
- * Computes, for a violated property, each node's distance to a node where the violation can last for ever. Only paths
- * on which the obligation stays pending count; fewer faults break ties. The pass sweeps over the levels backwards until
- * no distance shrinks, which usually takes two sweeps.
+ * Computes, for a violated property, each node's distance to a node where the violation can last for ever. A path
+ * counts only if the obligation stays pending along it. Of equally long paths, the one with fewer faults is shorter.
+ * The pass sweeps over the levels backwards until no distance shrinks, which usually takes two sweeps.
  */
 import { LIVENESS } from "./control.ts";
 import type { TemporalProperty } from "./nodes.ts";
@@ -17,7 +17,7 @@ export const AT_END = 1;
 export class Distances extends TemporalPass {
   property: TemporalProperty | null = null;
   readonly #ids = new Int32Array(this.space.from.length);
-  /** By parent in the batch and instance of the property: whether the obligation is still pending. */
+  /** One flag per (parent state in the batch, property instance): 1 if the obligation is still pending. */
   #open = new Uint8Array(0);
 
   wants(state: number): boolean {
@@ -31,7 +31,7 @@ export class Distances extends TemporalPass {
       this.#open = larger;
     }
     this.#open.fill(0, at, at + instances.length);
-    // Which of several symmetric nodes has the obligation depends on the path. So if one has it, consider them all.
+    // Under symmetry, the path decides which instance is pending here. So if any instance is, consider them all.
     if (!instances.some(({ ordinal }) => nodes.isPending(property, state, ordinal))) return false;
     space.table.load(state, this.#ids);
     let isOpen = false;

@@ -12,7 +12,7 @@
  * linear graph algorithms", SIAM Journal on Computing 1, 1972.
  */
 
-/** State x has the steps from firstStep[x] on, and the enabled or blocked fair processes from firstProcess[x] on. */
+/** A graph in adjacency arrays. State x's steps start at firstStep[x], and its fair processes at firstProcess[x]. */
 export interface FairGraph {
   readonly size: number;
   readonly firstStep: Int32Array;
@@ -52,7 +52,7 @@ export class FairComponents {
   readonly #renamings: Renamings;
   readonly #isStrong: (process: number) => boolean;
   #valueCount = 1;
-  /** By node: the number of the set that it belongs to, or 0. */
+  /** For each node: the number of the subgraph that contains it; 0 if the node has been excluded. */
   #part = new Int32Array(0);
   #index = new Int32Array(0);
   #low = new Int32Array(0);
@@ -141,7 +141,7 @@ export class FairComponents {
         if (path.length > 0) low[path.at(-1)!] = Math.min(low[path.at(-1)!], low[node]);
         if (low[node] !== index[node]) continue;
         const component = open.splice(open.lastIndexOf(node));
-        // Finished nodes leave the set, so that steps into them are ignored.
+        // Remove the finished component from the subgraph, so that later steps into it are ignored.
         for (const member of component) part[member] = 0;
         if (component.length > 1 || this.#hasLoop(node)) components.push(component);
       }
@@ -157,7 +157,7 @@ export class FairComponents {
     return false;
   }
 
-  /** Returns all nodes if the component is fair, none if no part of it can be fair, else the nodes to search again. */
+  /** Returns the whole component if it is fair, [] if it has no fair cycle, and else the nodes to search again. */
   #fairPart(component: readonly number[], { recurring, refusedCounts }: Sought): readonly number[] {
     if (recurring !== null && !component.some((node) => recurring[node] === 1)) return [];
     const { firstStep, by, firstProcess, process, isRefused } = this.#graph;
@@ -181,7 +181,7 @@ export class FairComponents {
     for (const [key, count] of possible) {
       if (taken.has(key)) continue;
       if (this.#isStrong(key)) starved.add(key);
-      // A weakly fair thread is always enabled if all its processes are enabled in every node.
+      // An untaken weakly fair thread makes the component unfair if all its processes are enabled in every node.
       else if (count === component.length * threadOf(key, component[0]).size) return [];
     }
     if (starved.size === 0) return component;
@@ -195,8 +195,8 @@ export class FairComponents {
   }
 
   /**
-   * Returns a function that finds the thread of a process in a node. `key` is the least process of the thread, as the
-   * first node names it, and `size` is the number of its processes.
+   * Returns a function that finds a process's thread: the processes into which the component's cycles rename it. `key`
+   * is the least of those processes, as named in the component's first node, and `size` is their number.
    */
   #threadsOf(
     component: readonly number[],

@@ -1,6 +1,6 @@
 /**
- * Decides temporal properties from the results of the passes: the states where a behaviour may end, and those on
- * cycles.
+ * Decides temporal properties. Earlier passes have found the states where a behaviour may end, and the states that may
+ * lie on cycles.
  *
  * A fair behaviour violates a property if an obligation stays pending for ever. It may end in a state where no fair
  * process is enabled, or stay in a component of the graph. A process that only a bound blocks counts as enabled,
@@ -20,12 +20,12 @@ export interface Decision {
   readonly verdict: TemporalDecision;
   /** For an undecided property: the bounds that keep it from being violated, as bits. */
   readonly refusedBy: number;
-  /** The nodes (see `nodeOf`) where a violating behaviour can end, and the component of each node where it can loop. */
+  /** `ends`: the nodes (see `nodeOf`) where a violation can end. `componentOf`: the SCC of each node where it loops. */
   readonly ends: ReadonlySet<number>;
   readonly componentOf: ReadonlyMap<number, number>;
 }
 
-/** The graph that is left after trimming, with the ids of its states and, as bits, the bounds that block processes. */
+/** The states that may lie on cycles. `states` holds their ids, and `refusedBy` the bounds that block each process. */
 interface CycleGraph extends FairGraph {
   readonly states: Int32Array;
   readonly refusedBy: Int32Array;
@@ -98,8 +98,8 @@ export class FairSccCheck {
   }
 
   /**
-   * Adds every instance of the property that is false in the state of an end. In a state with an automorphism, several
-   * nodes are equivalent, and the path decides which one is reached. The trace must be able to end in any of them.
+   * Extends `ends` with every property instance that is false in one of their states. In a symmetric state, several
+   * instances are equivalent and the path decides which one a trace reaches, so all must count as ends.
    */
   #underAllNames(property: TemporalProperty, ends: ReadonlySet<number>): Set<number> {
     const { instances } = property.check;
@@ -113,7 +113,7 @@ export class FairSccCheck {
     return all;
   }
 
-  /** Maps the nodes of components, and all equivalent nodes, to a component. Merges components that then overlap. */
+  /** Maps each node of a component, and each node symmetric to it, to that component. Overlapping components merge. */
   #componentsUnderAllNames(property: TemporalProperty, components: readonly number[][]): Map<number, number> {
     const valueCount = property.check.instances.length;
     const componentOf = new Map<number, number>();
@@ -205,7 +205,7 @@ export class FairSccCheck {
     );
   }
 
-  /** Returns the graph of the states that trimming has left. */
+  /** Returns the graph of the states that may lie on cycles, which are the states that trimming.ts did not remove. */
   #cycles(): CycleGraph {
     if (this.#graph !== null) return this.#graph;
     const { table } = this.#space;

@@ -18,7 +18,7 @@ import type { CompiledOutcome } from "../../engine/transitions/action-evaluation
 import { RuleError, rangesNotClosed } from "../../spec/errors.ts";
 import type { FairnessDefinition } from "../../spec/model/definitions.ts";
 
-/** Stands for a constraint among the bits of bounds and budgets. */
+/** The bit for "blocked by a constraint" in a bit set of bounds and budgets. */
 export const CONSTRAINT_BIT = 1 << 31;
 
 /** The process number of a step that is not fair. */
@@ -42,7 +42,7 @@ export interface StateSteps {
 
 interface Process {
   readonly isStrong: boolean;
-  /** Null if the process covers all arguments of its actions. */
+  /** The action with its static arguments; null if the fairness applies to a whole action or a group of actions. */
   readonly instance: Instance | null;
   /** The values of the action's computed parameters, or the message of a delivery. */
   readonly given: unknown;

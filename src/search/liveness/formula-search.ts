@@ -3,7 +3,7 @@
  * formula on it (src/tla/temporal). The decision includes the counterexample.
  *
  * A search may never end, so the worker also looks for a counterexample in the first levels: occasionally in a large
- * search, and at --max-depth. Only the counts decide when, so every run of a model has the same result.
+ * search, and at --max-depth. These early checks are triggered by state counts, not time, so runs are reproducible.
  */
 
 import type { Engine } from "../../engine/engine.ts";
@@ -23,7 +23,7 @@ import { Ended, type FirstLevels, WholeGraph } from "./whole-graph.ts";
 
 /** The first levels are checked when the search has stored this many states, and after each fourfold increase. */
 const EARLY_FROM = 1_000_000;
-/** An early check covers one in this many stored states. All early checks then cost under a sixth of the final one. */
+/** An early check covers 1/8 of the stored states, so all early checks cost under a sixth of the final check. */
 const STORED_PER_CHECKED = 8;
 
 export class FormulaSearch {
@@ -92,7 +92,7 @@ export class FormulaSearch {
 
   #decide(): void {
     const { findings } = this.#engine;
-    // With --continue the search continues after an action has thrown, so the graph lacks steps of that action.
+    // If an action has thrown (possible with --continue), the graph lacks its steps, so nothing can be decided.
     if (findings.violations().some(({ kind }) => kind === "action-error")) return;
     const { isEarly } = this;
     const whole = new WholeGraph(this.#engine, this.#view, isEarly ? this.#firstLevels : null);

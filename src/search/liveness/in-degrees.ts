@@ -10,9 +10,9 @@ import type { Nodes } from "./nodes.ts";
 import { TemporalPass } from "./temporal-pass.ts";
 
 export class InDegrees extends TemporalPass {
-  /** By the ordinal of an action. */
+  /** For each action, by ordinal: 1 if the action is fair. */
   readonly #isFair: Uint8Array;
-  /** By parent in the batch. */
+  /** For each parent state in the batch: 1 if it has a fair step. */
   #hasFairStep = new Uint8Array(0);
 
   constructor(space: StateSpace, memory: SharedMemory, nodes: Nodes, { actions, fairness }: Model) {

@@ -19,7 +19,7 @@ import { type Decision, nodeOf } from "./fair-scc-check.ts";
 import type { Change, FairSteps, StateSteps } from "./fair-steps.ts";
 import type { Nodes, TemporalProperty } from "./nodes.ts";
 
-/** The search for the shortest loop gives up after this many places. */
+/** The search for the shortest loop gives up after this many partial loops (see Place). */
 const PLACES_MAX = 20_000;
 
 export interface Lasso extends Path {
@@ -35,7 +35,7 @@ interface Place {
   readonly outgoing: StateSteps;
   /** The weakly fair processes that have been enabled throughout the loop and have not taken a step. */
   readonly waiting: readonly number[];
-  /** The strongly fair processes that are enabled somewhere in the loop; `served`: those that have taken a step. */
+  /** `owed`: the strongly fair processes enabled somewhere in the loop. `served`: those that took a step in it. */
   readonly owed: readonly number[];
   readonly served: readonly number[];
   /** For `eventuallyAlways`: whether the loop has passed a state where the predicate is false. Otherwise true. */
@@ -71,7 +71,7 @@ export class LassoSearch {
     this.#decision = decision;
   }
 
-  /** Extends the path to the state where the violation begins into a lasso. */
+  /** Builds the lasso, given a path that ends in the state where the violation begins. */
   find({ start, steps }: Path): Lasso {
     const instance = this.#brokenIn(steps.at(-1)?.to ?? start);
     const prefix = new TracePrefix(this.#context);
@@ -104,7 +104,7 @@ export class LassoSearch {
       : this.#nodes.words[this.#nodes.distanceAt(Math.floor(node / valueCount), node % valueCount)];
   }
 
-  /** Returns the first of the triggered instances with the least distance in a state. */
+  /** Returns the property instance that is triggered in a state and has the shortest path to a lasting violation. */
   #brokenIn(ids: Int32Array): CheckInstance {
     const { check, trigger } = this.#property;
     let best: CheckInstance | null = null;
@@ -165,8 +165,8 @@ export class LassoSearch {
   }
 
   /**
-   * Searches breadth-first for the nearest goal; null if none is found. With `isExact`, places that differ only in
-   * their fairness conditions are distinct, and the search gives up after PLACES_MAX places.
+   * Searches breadth-first for the nearest goal; null if none is found. With `isExact`, a state is visited again if
+   * different fairness conditions remain to be satisfied, and the search gives up after PLACES_MAX visits.
    */
   #search(from: Place, scope: Scope, isGoal: (place: Place) => boolean, isExact = true): Place | null {
     const seen = new Set([keyOf(from, isExact)]);
@@ -227,7 +227,7 @@ function inOrder(a: number, b: number): number {
   return a - b;
 }
 
-/** Returns whether `later` satisfies a condition that the first place still has to satisfy. */
+/** Returns whether `later` has satisfied a fairness condition that is still open in the first argument. */
 function isNearerToFair({ waiting, owed, served, hasRecurred }: Place, later: Place): boolean {
   return (
     later.waiting.length < waiting.length ||

@@ -2,8 +2,8 @@
  * The data that deciding temporal properties needs for each state, in shared memory.
  *
  * A node is a stored state together with an instance (`value`) of a property, both as the representative names them.
- * Each state has its in-degree, one bit for each node with a pending obligation, and, while the trace of a property is
- * built, the distance of each node (distances.ts).
+ * Each state has three fields: its in-degree, one "obligation pending" bit per node, and one distance per node. The
+ * distances are used only while the trace of a property is built (distances.ts).
  */
 
 import { productOf } from "../../engine/evaluation/instances.ts";
@@ -19,13 +19,13 @@ export interface TemporalProperty {
   readonly kind: TemporalKind;
   /** The predicate that must become true. */
   readonly check: Check;
-  /** The premise that creates an obligation; null if the property has none. */
+  /** The left side of a `leadsTo`, which creates an obligation when it is true; null for other properties. */
   readonly trigger: Check | null;
   /** The first of the property's obligation bits; -1 if every state has the obligation. */
   readonly firstBit: number;
 }
 
-/** Returns whether only some states have an obligation of this kind, so that it needs bits. */
+/** Returns whether this kind of property has an obligation in only some states, so that a bit must record which. */
 function isPending(kind: string): boolean {
   return kind === "eventually" || kind === "leadsTo";
 }
@@ -96,7 +96,7 @@ export class Nodes {
 
   isTrue(check: Check, instance: CheckInstance, ids: Int32Array): boolean {
     const found = this.#checks.evaluateInstance(check, instance, ids, ids);
-    // The search has already evaluated the check in every state, and an error there would have ended it.
+    // This should not happen: the search has evaluated the predicate in every state, and stops if it throws.
     if (found > 1) throw new EvaluationError("property", `${check.name} threw`);
     return found === 0;
   }

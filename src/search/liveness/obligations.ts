@@ -1,13 +1,13 @@
 /**
- * Propagates obligations along all steps until they are fulfilled. An `eventually` starts one in the initial states,
- * and a `leadsTo` wherever its premise holds. One pass handles all properties, with one bit for each node.
+ * Propagates obligations along all steps until they are fulfilled. An `eventually` creates an obligation in the initial
+ * states, and a `leadsTo` wherever its left side holds. One pass handles all properties, with one bit per node.
  */
 import { TemporalPass } from "./temporal-pass.ts";
 
 export class Obligations extends TemporalPass {
   readonly #pending = this.nodes.properties.filter(({ firstBit }) => firstBit >= 0);
   readonly #ids = new Int32Array(this.space.from.length);
-  /** By parent in the batch: the bits of the obligations that the parent does not fulfil. */
+  /** For each parent state in the batch: the bits of the obligations that it passes on unfulfilled. */
   #open = new Int32Array(0);
   /** States that got a new obligation after the pass had reached them. They are expanded again. */
   readonly #late: number[] = [];
@@ -35,7 +35,7 @@ export class Obligations extends TemporalPass {
           (trigger !== null && nodes.isTrue(trigger, trigger.instances[value], ids));
         if (!isPending) continue;
         const bit = firstBit + value;
-        // The fair-SCC check needs the bit, because a behaviour may end in this state.
+        // Set the bit in this state too, because a behaviour may end here and FairSccCheck must see the obligation.
         nodes.setPending(property, state, value);
         if (nodes.isTrue(check, instance, ids)) continue;
         open[at + (bit >>> 5)] |= 1 << (bit & 31);

@@ -39,7 +39,7 @@ export abstract class TemporalPass implements Pass {
 
   /** Returns whether a worker has already claimed a state of the range. */
   protected hasPassed(state: number): boolean {
-    // Pairs with the addition that claims states: a worker that claims the state later sees this worker's writes.
+    // This load pairs with the Atomics.add that claims states, so a worker that claims `state` later sees our writes.
     return state < Atomics.load(this.memory.control, CONTROL.levelNext);
   }
 }

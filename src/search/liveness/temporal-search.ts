@@ -53,7 +53,7 @@ export class TemporalSearch {
     return this.#nodes.bitWords > 0;
   }
 
-  /** Only FormulaSearch decides properties before all states are stored. */
+  /** Always false: a TypeScript spec's temporal properties are decided only after all states are stored. */
   isDueEarly(): boolean {
     return false;
   }
@@ -67,7 +67,7 @@ export class TemporalSearch {
     const { words, stride } = this.#nodes;
     const count = this.#engine.space.table.roots.idCount;
     if (count * stride > words.length) {
-      // The explore phase sees this stop at the next barrier, and ends the exploration.
+      // Return to the explore phase, which sees the capacity stop at the next barrier and ends the exploration.
       this.#engine.findings.noteCapacity("states");
       return PHASE.explore;
     }
@@ -113,8 +113,8 @@ export class TemporalSearch {
   }
 
   /**
-   * Marks the states where the shortest violation begins: those with the least sum of depth and distance and, among
-   * them, the least depth. Stores that depth in TRACE.targetDepth.
+   * Marks the states where the shortest violation begins, and stores their depth in TRACE.targetDepth. These states
+   * have the least sum of depth and distance; ties go to the least depth.
    */
   markBeginnings(target: Finding): void {
     const property = this.propertyOf(target);
@@ -143,7 +143,7 @@ export class TemporalSearch {
     control[TRACE.targetDepth] = chosenDepth;
   }
 
-  /** Returns the least distance of a state's nodes in which a violation can begin; Infinity if there are none. */
+  /** Returns the least distance over the property instances whose violation can begin in a state; else Infinity. */
   #distanceFrom(property: TemporalProperty, state: number, depth: number, ids: Int32Array): number {
     const { kind, check, trigger } = property;
     let least = Number.POSITIVE_INFINITY;

@@ -11,7 +11,7 @@ import { TemporalPass } from "./temporal-pass.ts";
 const TRIMMED = -1;
 
 export class Trimming extends TemporalPass {
-  /** States that this worker claimed after the pass had reached them. They are expanded next. */
+  /** States whose in-degree fell to 0 after the pass had gone by them. This worker expands them next. */
   readonly #late: number[] = [];
 
   wants(state: number, isKnown: boolean): boolean {

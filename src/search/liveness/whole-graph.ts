@@ -40,7 +40,7 @@ export class WholeGraph {
   readonly #by = new IntList();
   readonly #initial: readonly number[];
 
-  /** With `only`, later states count as outside the constraints: steps to them are enabled, but never taken. */
+  /** `only` limits the graph to its first levels. A step to a later state counts as enabled, but is never taken. */
   constructor(engine: Engine, view: View | null, only: FirstLevels | null) {
     this.#engine = engine;
     this.#view = view;
@@ -60,7 +60,7 @@ export class WholeGraph {
     this.#initial = [...initial].filter((state) => this.#standsFor.items[state] === state);
   }
 
-  /** Leaves out the states from `first` on, except those with the view of an earlier state. */
+  /** Excludes the states from `first` on, unless a state has the same VIEW as a state before `first`. */
   #leaveOut(first: number): void {
     const { items, length } = this.#standsFor;
     for (let state = first; state < length; state++) if (items[state] >= first) items[state] = -1;

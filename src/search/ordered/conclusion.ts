@@ -1,4 +1,4 @@
-/** The last step of any search of a TLA+ spec: the output of Print, POSTCONDITION and _POSSIBLE. */
+/** Ends the search of a TLA+ spec: prints the output of Print, and evaluates POSTCONDITION and _POSSIBLE. */
 import type { Engine } from "../../engine/engine.ts";
 import { STOP } from "../../engine/stop.ts";
 import { CONTROL } from "../../engine/store/memory.ts";
@@ -6,7 +6,7 @@ import type { SearchOptions } from "../result.ts";
 import type { Outcomes } from "../result-data.ts";
 import { orderedOptions } from "./ordered-program.ts";
 
-/** A search with up to this many states is repeated as an ordered search, only to print its output. */
+/** To get the output of Print, a search with up to this many states is repeated in TLC's order. */
 const PRINTED_STATES_MAX = 100_000;
 
 export function concluded(engine: Engine, options: SearchOptions, searched: Outcomes): Outcomes {
@@ -39,7 +39,7 @@ export function concluded(engine: Engine, options: SearchOptions, searched: Outc
   return outcomes;
 }
 
-/** Prints the output of Print. The engine evaluates formulas less often than TLC, so its own search prints nothing. */
+/** Repeats a small search in TLC's order for the output of Print. The memoizing search would print too seldom. */
 function printed({ model, memory }: Engine, options: SearchOptions, outcomes: Outcomes): Outcomes {
   const { stop, distinct, symmetry, specWarnings } = outcomes;
   const others = specWarnings.filter(({ name }) => name !== "Print");
@@ -51,7 +51,7 @@ function printed({ model, memory }: Engine, options: SearchOptions, outcomes: Ou
   model.frontEnd!.run.search({
     ...given,
     properties: given.properties.filter(({ decide }) => decide === undefined),
-    // The audit has accepted the symmetry.
+    // The first search has already audited the symmetry.
     symmetry: symmetry.length > 0 && "trusted",
     mustStop: (counts, depth) =>
       depth === options.depthMax ||

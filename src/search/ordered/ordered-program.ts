@@ -13,7 +13,7 @@ import { constraintBound, type Outcomes, ResultData } from "../result-data.ts";
 import { dumpFile } from "./dump-file.ts";
 import { violationOf } from "./ordered-trace.ts";
 
-/** A Map holds at most 2 ** 24 entries. The margin is for the successors of the last state. */
+/** A Map holds at most 2 ** 24 entries. This limit leaves room for the successors of the last expanded state. */
 const STATES_MAX = 15_000_000;
 
 /** Returns the option or construct that requires the ordered search, or null. */
@@ -67,7 +67,7 @@ export function searchInOrder(
   const isSampled = levels.some((width) => width > (options.sample?.width ?? width));
   const isOpen = options.keepGoing || found.findings.every(({ kind }) => kind === "temporal");
   const asked = end === "stopped" ? control[CONTROL.interrupt] : STOP.none;
-  // A time limit is the usual end of random walks.
+  // Random walks normally run until the time limit, so that limit does not count as an early stop.
   const limit = walks && asked === STOP.seconds ? STOP.none : asked;
   const stop =
     (walks || isSampled) && isOpen && (limit === STOP.none || limit === STOP.depth) ? STOP.sample : limit;

@@ -2,10 +2,10 @@
  * Builds the trace of a finding.
  *
  * The marking pass has given a cost to every state on a shortest path: the fewest faults from there to the violation.
- * The trace starts in a real initial state and always takes a successor with the least cost. Ties go to the step that
- * is easiest to follow after the previous one, then to an order that depends only on content. So the trace is a
- * behaviour of the spec as written, no node changes its name, and every run prints the same trace. Each step is
- * replayed through the spec's functions before it is printed.
+ * The trace starts in a real initial state, not a representative, and always takes a successor with the least cost.
+ * Ties go to the step that is easiest to read, and then are broken by content. So the trace is a behaviour of the spec
+ * as written, no node changes its name, and every run prints the same trace. Each step is replayed through the spec's
+ * functions before it is printed.
  */
 
 import type { Engine } from "../../engine/engine.ts";
@@ -66,7 +66,7 @@ export function explained(finding: Finding, context: TraceContext): Explained {
   return describe(finding, context, { ...path, steps });
 }
 
-/** Returns the preferred one of the marked shortest paths. */
+/** Follows the marks along a shortest path to the finding. Prefers paths with fewer faults. */
 export function markedPath(finding: Finding, context: TraceContext): Path {
   const start = firstState(finding, context);
   const prefix = new TracePrefix(context);
@@ -97,8 +97,8 @@ function firstState(finding: Finding, context: TraceContext): Int32Array {
 }
 
 /**
- * Returns the error for a trace that cannot be followed. With symmetry, the spec is asymmetric in a way that the audit
- * has not found. Without symmetry, it is a bug in the engine.
+ * Returns the error to throw when a trace cannot be reconstructed. With symmetry reduction, the cause is an asymmetry
+ * in the spec that the audit missed. Without it, the cause is a bug in the engine.
  */
 function lost({ parts }: TraceContext, what: string): Error {
   const { sets } = parts.names;
@@ -203,7 +203,7 @@ function argumentBytes(
   { argument }: Pick<CompiledOutcome, "argument">,
 ): Uint8Array {
   if (instance.action.receive !== null) return codec.encode(argument);
-  // The instance fixes the other parameters.
+  // Only computed parameters are encoded, because `instance` already determines the others.
   const bound = argument as Record<string, unknown>;
   const values = instance.action.computed.map(({ name }) => boundValue(bound[name]));
   return Uint8Array.from(values.flatMap((value) => [...codec.encode(value)]));
@@ -223,7 +223,7 @@ export function compareByContent(
   return 0;
 }
 
-/** Replays `steps` from `start`, and returns them up to the first that shows the finding; null if none does. */
+/** Replays `steps` from `start`. Returns the steps up to where the finding occurs, or null if it does not occur. */
 function followed(finding: Finding, context: TraceContext, { start, steps }: Path): Step[] | null {
   const made: Step[] = [];
   let ids = start;
@@ -246,7 +246,7 @@ export function isInside(checks: Checks, ids: Int32Array): boolean {
   );
 }
 
-/** Returns the step with the same action and arguments from another state; null if it is not enabled there. */
+/** Replays a step's action and arguments in the state `ids`. Returns null if the action is not enabled there. */
 function sameStep(context: TraceContext, ids: Int32Array, step: Step): Step | null {
   const { parts, transitions } = context;
   const argument = argumentBytes(parts, step.instance, step.outcome);
@@ -260,7 +260,7 @@ function sameStep(context: TraceContext, ids: Int32Array, step: Step): Step | nu
   return to === null ? null : { instance: step.instance, outcome: outcome, to };
 }
 
-/** Returns whether a state shows the finding: it is a deadlock, or the finding's action throws in it. */
+/** Returns whether a finding occurs in a state: the state is a deadlock, or the finding's action throws in it. */
 function endsSo({ kind, action }: Finding, { transitions, checks }: TraceContext, ids: Int32Array): boolean {
   if (kind === "deadlock")
     return (
@@ -428,7 +428,7 @@ function wholeEvaluations(
   });
 }
 
-/** Returns the reads of a failed check, evaluated on unsplit values. */
+/** Evaluates a violated property on unsplit values, and returns what it read. */
 function wholeReads(
   { question, name }: Check,
   bound: Record<string, unknown>,

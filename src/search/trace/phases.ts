@@ -55,7 +55,7 @@ export function nextTarget(context: WorkerContext): PhaseId {
     if (at >= targets.length) return finish(context);
     const { kind, levelDepth } = targets[at];
     if (kind === "temporal") {
-      // A violation in the first levels leaves a level unexpanded, and the next phase would wait for it.
+      // An early violation leaves a level unexpanded. Clear the range, or the next phase would wait for that level.
       takeRange(engine.memory, 0, 0);
       return PHASE.target;
     }
@@ -107,7 +107,7 @@ export function traceContext({ engine, disk, isOnDisk, resultData, audit }: Work
   };
 }
 
-/** Reports the causes of this worker's violations (walk/causes.ts). If that fails, a trace has no causes. */
+/** Reports the causes of this worker's violations (walk/causes.ts). If the analysis throws, it reports none. */
 export function reportCauses({ engine, failed, reporter }: WorkerContext): void {
   for (const { place, path } of failed) {
     const causes = supposing(() => causesOf(new Stepper(engine.values.declared), path));

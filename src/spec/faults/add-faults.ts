@@ -45,7 +45,7 @@ export function addFaults(model: Declarations, spec: string, budgets: FaultBudge
     const lack = nodes === null ? "it has no nodes" : STANDARD_FAULTS[name].lacks(contextOf(model, nodes));
     if (lack !== null) throw new ParameterError(`${spec} cannot have the fault ${name}: ${lack}`);
   }
-  // The spec's `m.ignore` rules were written for nodes without these faults, so they may be false with them.
+  // The spec's `m.ignore` rules assume that nodes keep their memory, so these faults switch the rules off.
   if (FORGETTING.some((name) => (budgets[name] ?? 0) > 0)) model.building.forgets = true;
   setFaults(model, nodes!, budgets);
 }
@@ -59,9 +59,9 @@ export function possibleFaults(model: Declarations): StandardFaultName[] {
 }
 
 /**
- * Returns the id set that faults apply to, or null. It takes the first of: the set given to `m.faults()`; a set whose
- * members send to each other; an end of a network that declares persistence; the owners of the clocks; the receivers of
- * the first network; the owners of the first per-node variable.
+ * Returns the id set that faults apply to, or null. The candidates, in order, are: the set given to `m.faults()`; a set
+ * whose members send to each other; senders or receivers with persistent variables; the owners of the clocks; the
+ * receivers of the first network; the owners of the first per-node variable.
  */
 function nodesOf({ variables, building: { faults, owned, clocks } }: Declarations): IdSet | null {
   const networks = variables.filter(({ rules }) => rules !== null);
@@ -103,7 +103,7 @@ export function declareFaults(model: Declarations): void {
   const { nodes, limits, environment } = model.building.faults;
   const context = contextOf(model, nodes);
   environment.context = context;
-  // A node that loses stored data forgets why it ignores a message.
+  // A node that loses stored data may accept a message that it ignored before, so `m.ignore` is switched off.
   if ((limits.get("amnesia") ?? 0) > 0 || (limits.get("corruption") ?? 0) > 0) model.building.forgets = true;
   const own = model.actions.length;
   for (const [name, limit] of limits) {

@@ -19,9 +19,9 @@ export interface AppliedFault {
   readonly status?: "paused" | "damaged";
   /** The variables and fields that may revert to an older value. */
   readonly corrupts?: readonly string[];
-  /** Set for a restart in a model with clocks, where the restart takes no time. */
+  /** Set for a restart in a model with clocks, so that the report can say that a restart takes no time. */
   readonly instant?: true;
-  /** Set for a lasting fault if the clock has the option `busy`: time waits for busy nodes during the fault, too. */
+  /** Set if the fault lasts and the clock has the option `busy`, so that busy nodes stop time during the fault too. */
   readonly waitsForBusy?: true;
   /** The largest jump of a clock, in ticks. */
   readonly jump?: number;

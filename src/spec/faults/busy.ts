@@ -1,10 +1,10 @@
 /**
  * Decides whether a busy node stops time (the option `busy` of `m.clock`).
  *
- * A node that waits for a paused, crashed or unreachable peer would stop time while that fault lasts, so no property
- * would see the fault take time. During a fault, a busy node must therefore be able to finish by its own steps, which
- * this file tries; otherwise the spec is refused. A `busy` that queries a kind of fault is trusted to handle that kind.
- * A node that may give up waiting passes this test, and is then assumed to give up within the tick (docs/LIMITS.md).
+ * A node that waits for a paused, crashed or unreachable peer would stop time while that fault lasts, so the fault
+ * would seem to take no time. The spec is therefore refused unless, during a fault, a busy node can finish by its own
+ * steps. The test is skipped if `busy` itself asks about the fault, e.g. with `isDown`. A node that may give up waiting
+ * passes the test, and is then assumed to give up within the tick (docs/LIMITS.md).
  */
 import { Map as ImmutableMap, Set as ImmutableSet, List } from "immutable";
 import { RuleError, takeFailedAssertion, takeSpecError } from "../errors.ts";
@@ -18,7 +18,7 @@ import { type Environment, endsOf } from "./environment.ts";
 
 type Busy = (state: StateView) => boolean;
 
-/** Steps of a node may repeat for ever, so only this many states are tried. */
+/** The test whether a busy node can finish tries at most this many states, because its steps may repeat for ever. */
 const TRIED_MAX = 200;
 
 export function holdsTimeUp(s: State, i: Id, busy: Busy, environment: Environment | null): boolean {
@@ -62,7 +62,7 @@ function canFinish(s: State, i: Id, busy: Busy, environment: Environment): boole
   return finishesBy(actions.filter(({ receive }) => receive === null)) || finishesBy(actions);
 }
 
-/** Returns the operations on each slot since its last assignment. States with equal results are equal. */
+/** Returns a key that identifies a state: for each slot, the operations since its last assignment. */
 function changesOf(s: State): ImmutableMap<number, List<unknown>> {
   return State.operationsOf(s).reduce(
     (all, { slot, code, operand }) =>
@@ -71,7 +71,7 @@ function changesOf(s: State): ImmutableMap<number, List<unknown>> {
   );
 }
 
-/** Returns the successors by an action that node `i` takes alone. Ignores budgets; reports name exhausted ones. */
+/** Returns the successors by an action that node `i` takes alone. Budgets are ignored; the report lists spent ones. */
 function stepsOf(s: State, i: Id, action: ActionDefinition, environment: Environment): State[] {
   const { receive, by } = action;
   if (by?.length === 0) return [];
@@ -88,7 +88,7 @@ function stepsOf(s: State, i: Id, action: ActionDefinition, environment: Environ
   });
 }
 
-/** Calls `finishes`. A step that throws counts as finishing: the search reports the error in that action, not Tick. */
+/** Returns `finishes()`, or true if it throws, so that the error is reported for the failing action, not for Tick. */
 function tried(s: State, finishes: () => boolean): boolean {
   const source = State.sourceOfReturned(s);
   const { discarded } = source;

@@ -2,8 +2,8 @@
  * Corruption of stored data.
  *
  * Undetected: a node restarts with older data, as after lost writes or from an old backup, and all checksums are right.
- * A state has no past, so the fault takes two steps: `CopyDisk` spends the budget and copies the stored data, and
- * `Corrupt` later restores the whole copy or one item.
+ * A state does not hold past values, so the fault takes two steps: `CopyDisk` spends the budget and copies the stored
+ * data, and `Corrupt` later restores the whole copy or one item.
  *
  * Detected: a node finds a wrong checksum, stops, and refuses to start with that disk. Only amnesia brings it back.
  */
@@ -31,7 +31,7 @@ interface Item {
   readonly field: string | null;
 }
 
-/** The values of one node's items, by name. For a per-pair variable, the value is a Map by the second member. */
+/** One node's persistent data, keyed by item name. A per-pair variable's value is a Map keyed by the other node. */
 type Copy = ImmutableMap<string, unknown>;
 type AnyRecord = ImmutableRecord<{ [field: string]: unknown }>;
 
@@ -65,7 +65,7 @@ export function declareCorruption(m: Declares, environment: Environment, budget:
     (s, { i, item }) => {
       if (environment.isDamaged(s, i)) return;
       const chosen = items.filter(({ name }) => item === WHOLE_DISK || name === item);
-      // The copy already holds the result of a `persistent` function, which must not be applied twice.
+      // The variable's `persistent` function was applied when the copy was made, so do not apply it again.
       const after = (part: Crashed): unknown =>
         chosen.some(({ kind, field }) => kind === part.kind && field === null)
           ? part.before
@@ -108,7 +108,7 @@ export function declareDetectedCorruption(m: Declares, environment: Environment,
   environment.noteScope(budget, { nodes: nodes.name, status: "damaged", ...stoppedBy(environment.context) });
 }
 
-/** Returns the value of an item as a restart would find it. */
+/** Returns the value that a persistent field or variable of node `i` would have after a restart. */
 function stored(s: State, { kind, field }: Item, i: Id): unknown {
   const read = (owners: readonly Id[]): unknown => {
     const part = s.get(partOf(kind), ...at(owners));
@@ -119,7 +119,7 @@ function stored(s: State, { kind, field }: Item, i: Id): unknown {
   return ImmutableMap(partsOf(kind, i).map((pair) => [pair[1], read(pair)]));
 }
 
-/** Sets an item to an old value, also in its synced copy, so that a power loss cannot undo the corruption. */
+/** Restores a persistent item's old value, in its synced copy too, so that a power loss cannot undo the corruption. */
 function putBack(s: State, { kind, field }: Item, i: Id, copied: unknown): State {
   return partsOf(kind, i).reduce((next, owners) => {
     const old = owners.length === 1 ? copied : (copied as ImmutableMap<Id, unknown>).get(owners[1]);

@@ -1,4 +1,4 @@
-/** The part of a model that a fault uses to declare things. A name that the spec already uses gets a suffix. */
+/** The methods by which a fault declares its variables and actions. A name that the spec already uses gets a suffix. */
 
 import type { OneOfEach, Ranges } from "../model/ranges.ts";
 import type { Outcome, State } from "../state/state.ts";
@@ -13,7 +13,7 @@ export interface Declares {
   perNode<T>(name: string, owners: IdSet, initial: T): PerNode<Id, T>;
   /** Declares a variable with the owners and the initial values of `variable`. */
   copyOf(variable: StateVariable, name: string): StateVariable;
-  /** Returns the name that the action got. */
+  /** Declares an action and returns its name, which has a suffix if the spec already uses `name`. */
   action<R extends Ranges>(
     name: string,
     ranges: R,

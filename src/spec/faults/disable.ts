@@ -1,11 +1,11 @@
 /**
  * Disables the steps of a node that is down or paused, and the delivery of a message across a partition.
  *
- * This needs the actors of each step: the nodes that take it. The option `by` names them. By default, the actor of a
- * delivery is the receiver. For other actions it is the first argument that is a node or another end of a network, such
- * as a client; in a list or pair, the first member counts. The spec is refused if the actor is ambiguous, or if a step
- * changes a variable of another node that is down, or reads one of such a node among its parameters. Allowing that step
- * could hide a deadlock, and disabling it could hide anything.
+ * The "actors" of a step are the nodes that take it. The option `by` names them. By default, the actor of a delivery is
+ * the receiver. For other actions it is the first argument that is a node or a client; in a list or pair, the first
+ * member counts. The spec is refused if the actor is ambiguous. It is also refused if a step changes a variable of a
+ * down node that is not an actor, or reads a variable of such a node that is a parameter. Allowing that step could hide
+ * a deadlock, and disabling it could hide any violation.
  *
  * Steps of the network itself (partitions, losses, broken connections) have no actor, whichever nodes they name.
  */
@@ -142,7 +142,7 @@ function unclearRead({ variable, parameter }: OtherRead, why: string): RuleError
   );
 }
 
-/** Returns the actions that a crash stops, and those that it spares. Computed ranges are assumed to hold nodes. */
+/** Lists, for the report, the actions that a crash disables and those it does not. Computed ranges count as nodes. */
 export function stoppedBy(context: FaultContext): Pick<AppliedFault, "stops" | "spares" | "waitsForBusy"> {
   const { actions, nodes } = context;
   const ends = endsOf(context);
@@ -170,7 +170,7 @@ export function stoppedBy(context: FaultContext): Pick<AppliedFault, "stops" | "
   };
 }
 
-/** Returns the actors of a step: nodes or other ends of a network. Empty if no argument is an actor. */
+/** Returns the nodes (or other senders and receivers) that take a step; empty if no argument names one. */
 export function actorsOf(
   { receive, bindings, computed, by, fault }: ActionDefinition,
   argument: unknown,

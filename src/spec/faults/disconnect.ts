@@ -1,6 +1,6 @@
 /**
- * A connection breaks, and loses its messages in both directions. Only FIFO networks have connections. A network within
- * one id set has a connection for each pair of members. Two opposite networks between two id sets share connections.
+ * A connection breaks, and loses its messages in both directions. Only FIFO networks have connections: one for each
+ * pair of nodes. If one network runs from id set A to B and another from B to A, the two share their connections.
  */
 
 import type { State } from "../state/state.ts";

@@ -38,7 +38,6 @@ export interface FaultContext {
   readonly variables: readonly OwnVariable[];
   /** All networks, including those between other id sets. */
   readonly networks: readonly StateVariable[];
-  /** The actions of the spec. */
   readonly actions: readonly ActionDefinition[];
   readonly clocks: Clocks | null;
 }
@@ -62,7 +61,7 @@ export class Environment {
   cut: Cell<ImmutableSet<Link>> | null = null;
   /** The scope of each fault, for reports. @internal */
   readonly applied: AppliedFault[] = [];
-  /** Counts calls of `isDown`, `isPaused` and `isCut`. A caller is trusted to handle that fault itself. @internal */
+  /** Counts calls of `isDown`, `isPaused` and `isCut`, to detect code that handles a fault itself. @internal */
   asked = { down: 0, paused: 0, cut: 0 };
 
   constructor(transport: Environment["transport"]) {
@@ -116,7 +115,7 @@ export class Environment {
     return !this.isDown(s, i) && !this.isPaused(s, i);
   }
 
-  /** Returns the state in which a node is not paused. @internal */
+  /** Returns `s` with node `i` removed from the paused nodes. @internal */
   resumed(s: State, i: Id): State {
     return this.isPaused(s, i) ? s.update(this.paused!, (all) => all.delete(i)) : s;
   }
@@ -129,12 +128,12 @@ export class Environment {
   }
 }
 
-/** Returns the id sets at the ends of the networks, starting with the nodes. */
+/** Returns the id sets that send or receive on any network, starting with the set of nodes. */
 export function endsOf({ nodes, networks }: FaultContext): readonly IdSet[] {
   return [...new Set([nodes, ...networks.flatMap(({ owners }) => owners)])];
 }
 
-/** Returns the assumption about time that the report of a lasting fault must state. */
+/** Returns `waitsForBusy` if the clock has the option `busy`, so that the report of a fault can mention it. */
 export function assumedOfTime({ clocks }: FaultContext): Pick<AppliedFault, "waitsForBusy"> {
   return clocks?.hasBusy === true ? { waitsForBusy: true } : {};
 }

@@ -95,7 +95,7 @@ export const STANDARD_FAULTS = {
   duplication: transport("duplication", "unrepeating", "messages that arrive once more"),
 } as const satisfies Readonly<Record<string, StandardFault>>;
 
-/** The names of the actions that faults declare. With several networks, a name may be followed by a network's. */
+/** The names of the actions that faults declare. With several networks, the network's name may be appended. */
 export const FAULT_ACTIONS: readonly string[] = [
   "Crash",
   "Restart",
@@ -144,7 +144,7 @@ function withoutStoredData(context: FaultContext): string | null {
     : `a ${context.nodes.name} stores nothing; see the option persistent of m.perNode`;
 }
 
-/** Returns why the choice of nodes is ambiguous, if the fault could equally be meant for the id set `other`. */
+/** Returns an error text if the spec has not named its nodes and the fault could equally apply to the set `other`. */
 function withoutChoice(
   { nodes, areNodesNamed }: FaultContext,
   other: IdSet | undefined,

@@ -1,7 +1,7 @@
 /**
- * Partitions. Messages across a partition stay in flight, and may arrive after it heals. They are not dropped: in a
- * network that reorders, a message that never arrives models a loss, and late messages expose bugs. There is one
- * partition at a time, and healing costs no budget. Clients and other ends of the networks are on a side, too.
+ * Partitions. Messages across a partition stay in flight, and may arrive after it heals. They are not dropped, because
+ * late messages expose bugs, and a message that is never delivered already models a loss. There is one partition at a
+ * time, and healing costs no budget. Clients and other non-nodes on a network are also assigned to a side.
  */
 import { Set as ImmutableSet } from "immutable";
 import type { State } from "../state/state.ts";
@@ -18,7 +18,7 @@ export function declarePartition(m: Declares, environment: Environment, budget: 
   const ends = endsOf(environment.context);
   const others = ends.filter((set) => set !== nodes);
   const half = Math.floor(nodes.size / 2);
-  // A side without nodes makes sense only if there are other ends, such as clients.
+  // A side may have no nodes only if it can hold other participants, such as clients.
   const least = others.length === 0 ? 1 : 0;
   const sides = nodes.subsets().filter((side) => side.size >= least && side.size <= half);
   const cut = sidesOf(m, environment);
@@ -70,7 +70,7 @@ export function declareOneWayPartition(m: Declares, environment: Environment, bu
   noteScope(environment, budget);
 }
 
-/** Starts a partition. Both sides are stored, so equal halves give one state, whichever half the action named. */
+/** Starts a partition. Both sides are stored as a set, so that choosing a side or its complement gives one state. */
 function split(
   s: State,
   ends: readonly IdSet[],

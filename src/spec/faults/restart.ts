@@ -41,7 +41,7 @@ export function declarePowerLoss(m: Declares, environment: Environment, budget: 
   declare(m, environment, budget, "LosePower", ({ kind, owners, before, start, s }) => {
     if (kind.disk === null) return persistentPart(kind, before, start);
     const written = s.get(partOf(kind.disk), ...at(owners));
-    // A `persistent` function was applied when the value was synced, and must not be applied twice.
+    // The variable's `persistent` function was applied when the value was synced, so do not apply it again.
     return kind.afterCrash === null ? persistentPart(kind, written, start) : written;
   });
 }
@@ -49,7 +49,7 @@ export function declarePowerLoss(m: Declares, environment: Environment, budget: 
 type RestartName = "Restart" | "LoseDisk" | "LosePower";
 type Change = (next: State) => State;
 
-/** One part of a variable when its node crashes. `start` is one of its initial values. */
+/** One slot of a variable at a crash. `before` is its value then, and `start` is one of its initial values. */
 export interface Crashed {
   readonly kind: StateVariable;
   readonly owners: readonly Id[];
@@ -163,7 +163,7 @@ export function scopeOfRestart(environment: Environment, name: RestartName): Fau
   };
 }
 
-/** Returns the names, for reports, of the data in a variable that survives. */
+/** Returns the names of a variable's persistent fields, or of the variable itself, for the report. */
 function survivorsOf(
   { name, survives, persistent, synced, afterCrash }: StateVariable,
   isPowerLost: boolean,
@@ -173,7 +173,7 @@ function survivorsOf(
   return all.map((one) => (isPowerLost && synced ? `${one} as synced` : one));
 }
 
-/** Returns the owners of each part of a variable; with `node`, only of that node's parts. */
+/** Returns the owners of each slot of a variable. With `node`, covers only the slots that this node owns. */
 export function partsOf({ owners: [nodes, others] }: StateVariable, node?: Id): readonly (readonly Id[])[] {
   const first = node === undefined ? membersOf(nodes) : [node];
   return others === undefined

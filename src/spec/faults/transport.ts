@@ -23,7 +23,7 @@ export function addTransport(
     throw new SpecError(`${kind.name}: ${does} has no effect on a ${kind.network}; ${refusal}`);
   if (budget.limit === 0) return;
   kind.faultBudgets.push(budget.kind);
-  // Later actions of this fault add the network's name. A network can have two: for its own budget and for the model's.
+  // If the name is taken, append the network's. Even one network can have two such actions, with different budgets.
   const verb = isLoss ? "Lose" : "Duplicate";
   const name = model.actions.some(({ name }) => name === verb)
     ? freeName(model, `${verb} ${kind.name}`)
@@ -53,7 +53,7 @@ function changeChannel(
 ): State {
   let next = state.clear(network, from, to);
   const queue = change(state.channel(network, from, to));
-  // `send` drops repeats on a fifo-no-repeat queue, but such a queue holds none, so no message is lost here.
+  // Rebuilding with `send` is safe: it drops repeats only on a fifo-no-repeat queue, which has none to begin with.
   for (const message of queue) next = next.send(network, message);
   return next;
 }

@@ -59,11 +59,11 @@ export function addClocks<Owner extends Id>(
 
   const tick = (s: State): Outcome => {
     const environment = building.faults?.environment ?? null;
-    // `count` asks every node, so that a spec error does not depend on the order of the nodes.
+    // Use `count`, not `some`: with an early exit, the order of nodes would decide whether a spec error is seen.
     if (busy !== undefined && owners.count((i) => holdsTimeUp(s, i, (at) => busy(at, i), environment)) > 0)
       return;
     if (!s.within(end, s.get(time) + 1)) return;
-    // A clock that is ahead has made this tick already.
+    // A clock that is ahead has already made this tick, so its lead shrinks instead.
     return membersOf(owners).reduce(
       (next, i) =>
         lead !== null && s.get(lead, i) > 0

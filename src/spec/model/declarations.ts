@@ -23,11 +23,11 @@ import type { Answers } from "./lookahead.ts";
 class Building {
   /** Set when the spec's model function has returned. */
   isSealed = false;
-  /** Set when the faults, which come last, are declared too. */
+  /** Set when the model is complete, including the faults, which are declared last. */
   isOver = false;
-  /** Whether a fault can make a node forget why it ignores a message. */
+  /** Whether a fault can erase a node's memory, which makes the `m.ignore` rules unsafe. */
   forgets = false;
-  /** The feature that is being declared, or null. */
+  /** The name of the enclosing `m.feature()` call, or null. */
   feature: string | null = null;
   readonly owned: OwnVariable[] = [];
   clocks: Clocks | null = null;
@@ -87,17 +87,17 @@ export class Declarations {
       : (this.building.faults?.limits.get(name as StandardFaultName) ?? 0) > 0 ||
         this.variables.some((variable) => variable.fault && variable.name === name && variable.limit > 0);
 
-  /** Answers those questions for the finished model (lookahead.ts). @internal */
+  /** Answers `m.hasProperty()` and `m.hasFault()` as the finished model would (lookahead.ts). @internal */
   lookahead: Answers = this.declared;
 }
 
-/** Refuses a declaration during an evaluation, which would happen repeatedly or only sometimes. */
+/** Throws if the model is already complete, which means that an action or property is trying to declare something. */
 export function expectDeclaring(model: Declarations, what: string): void {
   if (model.building.isOver)
     throw new RuleError(`declares ${what} while it runs; declare everything in model(m, p), outside`);
 }
 
-/** Returns a name for a declaration of a fault: `name`, with a suffix if the spec uses that name. */
+/** Returns `name` for a fault's variable or action, with a suffix if the spec already uses that name. */
 export function freeName(model: Declarations, name: string): string {
   const isTaken = [...model.variables, ...model.bounds, ...model.actions].some((one) => one.name === name);
   return isTaken ? freeName(model, `${name} fault`) : name;

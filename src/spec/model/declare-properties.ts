@@ -1,4 +1,4 @@
-/** Validates and adds the properties of a model. `rest` is always the arguments of a method of Model after the name. */
+/** Validates and adds the properties of a model. `rest` holds the arguments of the Model method after the name. */
 import { callSite } from "../call-site.ts";
 import { SpecError } from "../errors.ts";
 import { type Declarations, expectDeclaring } from "./declarations.ts";

@@ -12,7 +12,7 @@ import { type Declarations, expectDeclaring } from "./declarations.ts";
 import { checkIds, checkName, checkOptions } from "./declared.ts";
 import type { NetworkOptions, PerNodeOptions } from "./options.ts";
 
-/** The search has one bit of a word for each bound or budget. */
+/** The search tracks bounds and budgets as bits of one 32-bit word. */
 const BOUNDS_MAX = 31;
 
 export function memberNames(set: string, size: number): string[] {

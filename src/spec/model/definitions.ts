@@ -20,7 +20,7 @@ export interface ComputedBinding {
   readonly values: (state: State, fixed: Record<string, unknown>) => Iterable<unknown>;
 }
 
-/** The only computed range of an action, if it selects from a collection that the search has split into buckets. */
+/** Set on an action whose only computed parameter ranges over a collection that is split into buckets. */
 export interface MemberRange {
   readonly buckets: readonly StateVariable[];
   /** Yields the key of `entry` if it is in the range. `isWhole`: whether `state` returns whole, unsplit values. */
@@ -66,15 +66,15 @@ export interface ActionDefinition {
   readonly receive: Receive | null;
   readonly fault: FaultKind | null;
   readonly meaning: string;
-  /** The feature that declared it, or null. */
+  /** The name of the `m.feature()` that declared the action, or null. */
   readonly feature: string | null;
-  /** Null for the actions that a spec declares. */
+  /** Set for the actions that lose or duplicate a message; null for the actions that a spec declares. */
   readonly transport: Transport | null;
   /** Whether the action belongs to a standard fault (faults/), and not to the spec. */
   readonly isStandardFault?: boolean;
   /** The parameters whose nodes take the step together. Absent if the spec does not give the option `by`. */
   readonly by?: readonly string[];
-  /** Called with the bindings by name, or with the message. */
+  /** The action's function. `argument` is an object of its parameters or, for a delivery, the message. */
   readonly run: (state: State, argument: unknown) => Outcome;
   /** `run` without the test whether a fault disables the action. Absent if no fault can disable it. */
   readonly withoutFaults?: ActionDefinition["run"];
@@ -104,7 +104,7 @@ export type Strength = "weak" | "strong";
 
 export const FAIRNESS_GRAINS = ["instance", "action", "group"] as const;
 
-/** One call of `m.fair()`. `per` makes fair each instance, each action as a whole, or the whole group. */
+/** One call of `m.fair()`. `per` is the unit of fairness: each instance, each whole action, or the whole group. */
 export interface FairnessDefinition {
   readonly strength: Strength;
   readonly actions: readonly string[];
@@ -122,17 +122,17 @@ export interface PropertyDefinition {
   readonly test: (state: StateView, bound: Record<string, unknown>) => boolean;
   /** For a step property: the test of a state and its successor. */
   readonly step: (before: StateView, after: StateView, bound: Record<string, unknown>) => boolean;
-  /** The premise of an invariant, or the trigger of `leadsTo`; null if there is none. */
+  /** An invariant's `premise` option, or the left side of `leadsTo`; null if there is none. */
   readonly premise: ((state: StateView, bound: Record<string, unknown>) => boolean) | null;
   /** The actions that are exempt from a step property. */
   readonly except: readonly string[];
   /** The only actions that a step property applies to; null for all that are not in `except`. */
   readonly only: readonly string[] | null;
-  /** The feature that declared it, or null. */
+  /** The name of the `m.feature()` that declared the property, or null. */
   readonly feature: string | null;
   /** For reachability: false if the parameters are too small for the goal. It is then listed as not checked. */
   readonly expected: boolean;
-  /** See ActionDefinition. */
+  /** Returns the printed form of an instance of the property. */
   readonly call?: ActionDefinition["call"];
   /** Set for an invariant that applies only to initial states. */
   readonly isInitial?: true;
@@ -148,7 +148,7 @@ export interface PropertyDefinition {
   readonly location: SourceLocation | null;
 }
 
-/** A reduction in the spec. It may hide violations if one of the properties in `restsOn` is violated. */
+/** A simplification that the spec makes to save states. It is sound only if the properties in `restsOn` hold. */
 export interface ReductionDefinition {
   readonly name: string;
   readonly restsOn: readonly string[];

@@ -21,20 +21,20 @@ export type StepTest = (before: StateView, after: StateView) => boolean;
 export interface StateGraph {
   readonly initial: readonly number[];
   readonly first: Int32Array;
-  /** By step: the successor state. */
+  /** For each step: the successor state. */
   readonly made: Int32Array;
-  /** By state: the state from which a behaviour continues. It differs only under a view; -1 outside the constraints. */
+  /** Maps a state to itself or, under a VIEW, to the first state with the same view; -1 outside the constraints. */
   readonly standsFor: Int32Array;
-  /** By step: its position in `instances`; -1 if it stutters. */
+  /** For each step: the index of its action in `instances`; -1 for a stuttering step. */
   readonly by: Int32Array;
   /** Empty if the graph does not say which action takes a step. */
   readonly instances: readonly {
     readonly action: { readonly name: string };
     readonly bound: Readonly<Record<string, unknown>>;
   }[];
-  /** Returns the id of a state's part in a slot. Equal parts have equal ids. */
+  /** Returns the id of the value in a state's slot. Equal values have equal ids. */
   readonly partAt: (state: number, slot: number) => number;
-  /** Evaluates a test, and passes its errors on. `onRead` gets each slot that it reads, with side 0 (before) or 1. */
+  /** Evaluates a test on two states. `onRead` gets each slot that is read, with side 0 (`before`) or 1 (`after`). */
   readonly ask: (
     test: StepTest,
     before: number,

@@ -15,7 +15,7 @@ export const SEED = "random-seed";
 export interface FrontEnd {
   /** The names of model values. Reports print them without quotes. */
   readonly modelValues: readonly string[];
-  /** The spec's own variables. `owners` names the id set that is a variable's domain, if it has such a domain. */
+  /** The TLA+ variables. For a function over an id set, `owners` has the name of that set. */
   readonly variables: readonly { readonly name: string; readonly owners: readonly string[] }[];
   /** The sets of model values that are the domain of a variable, or are symmetric. */
   readonly idSets: readonly {
@@ -25,20 +25,20 @@ export interface FrontEnd {
   }[];
   /** Returns the values of the spec's own variables. */
   readonly stateOf: (partAt: (slot: number) => unknown) => Readonly<Record<string, Shown>>;
-  /** Returns the name and the value of the part in a slot; null if the slot belongs to no variable of the spec. */
+  /** Returns the printed name and value of a slot; null if the slot belongs to no variable of the spec. */
   readonly partOf: (partAt: (slot: number) => unknown, slot: number) => { what: string; value: Shown } | null;
   /** Compiles a user's expression about states. Throws a SpecError. */
   readonly expression: (text: string) => (state: StateView) => Shown;
   readonly checksDeadlock: boolean;
-  /** False if the spec has only assumptions. Its single state serves to evaluate expressions, and is not searched. */
+  /** False if the spec has only ASSUMEs. It then has one dummy state for evaluating expressions, and no search. */
   readonly hasBehaviour: boolean;
   /** The location of a SYMMETRY that cannot be applied because it lacks some permutations of its sets; or null. */
   readonly partialSymmetry: SourceLocation | null;
-  /** A location where the spec learns that the search is breadth-first, which rules out simulation; or null. */
+  /** Where the spec asks for the checker's mode and is told "breadth-first", which rules out simulation; or null. */
   readonly modeAskedAt: SourceLocation | null;
   /** Null if no formula draws at random. */
   readonly seed: number | null;
-  /** A clause for the report about each kind of operator that yields only some of its possible values. */
+  /** One phrase for the report per operator, such as a random choice, that yields only some of its possible values. */
   readonly uncovered: readonly string[];
   readonly view: View | null;
   /** Likely mistakes, and the parts of the configuration that have no effect on a check. */
@@ -47,11 +47,11 @@ export interface FrontEnd {
   readonly run: OfRun;
 }
 
-/** The likely mistakes that show only during a search. */
+/** Likely mistakes in a TLA+ spec that can be detected only during a search. */
 export interface Slips {
-  /** The number of possible mistakes. */
+  /** The number of flags, one for each mistake that might be detected. */
   readonly count: number;
-  /** Makes this thread's evaluations set a flag for each mistake that they meet. Workers share the `count` flags. */
+  /** Makes this thread's evaluations set a flag in `flags` for each mistake they detect. Workers share the array. */
   noteIn(flags: Int32Array): void;
   remarksOf(flags: Int32Array): readonly Remark[];
 }
@@ -80,7 +80,7 @@ export function appliedView(frontEnd: FrontEnd | null, isTrusted = false): View 
   return view !== null && (view.doubt === null || isTrusted) ? view : null;
 }
 
-/** Returns the applied view, extended to omit the slot with the state's level if the spec reads that level. */
+/** Returns the VIEW that the search uses. If the spec reads a state's BFS level, the VIEW also hides that slot. */
 export function searchedView(frontEnd: FrontEnd | null, isTrusted = false): View | null {
   const view = appliedView(frontEnd, isTrusted);
   const level = frontEnd?.run.level ?? null;

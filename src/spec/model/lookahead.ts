@@ -7,7 +7,7 @@ import { SpecError } from "../errors.ts";
 export type Question = "hasProperty" | "hasFault";
 export type Answers = (question: Question, name: string) => boolean;
 
-/** Each round corrects all answers so far. More rounds are needed only where one answer leads to a new question. */
+/** The limit on redeclarations. A round corrects all answers so far, but a new answer may lead to a new question. */
 const ROUNDS_MAX = 8;
 
 /** Calls `declare` repeatedly, until its result confirms every answer that it was given. */

@@ -72,7 +72,7 @@ import type {
 } from "./ranges.ts";
 import { seal } from "./seal.ts";
 
-/** Returns the members of an id set in one order, which stands for all orders. */
+/** Returns the members of an id set in an arbitrary order. By symmetry, one order represents all others. */
 export type Arrange = <Member extends Id>(ids: IdSet<Member>) => readonly Member[];
 
 export class Model extends Declarations {
@@ -194,8 +194,8 @@ export class Model extends Declarations {
   }
 
   /**
-   * Declares faults of these nodes and their networks, each with a budget; 0 switches a fault off. The result says
-   * whether a node is down or a link is cut. A check can add other faults: `--faults partition=1`.
+   * Declares faults of these nodes and their networks, each with a budget; 0 switches a fault off. Use the result to
+   * ask whether a node is down or a link is cut. The command line can add other faults: `--faults partition=1`.
    */
   faults(nodes: IdSet, budgets: Readonly<Partial<Record<StandardFaultName, number>>> = {}): Environment {
     return setFaults(this, nodes, budgets);
@@ -215,8 +215,8 @@ export class Model extends Declarations {
   /**
    * Declares which messages a receiver ignores now and for ever: delivering them would change nothing, whatever happens
    * to the receiver later. A message is dropped as soon as `test` holds for it and the receiver's `variable`, so states
-   * that differ only in such messages are merged. The search verifies both halves of the claim. If a verdict could
-   * depend on these messages, the check keeps them and says so.
+   * that differ only in such messages are merged. The search verifies that they have no effect and stay ignored. If a
+   * verdict could depend on these messages, the search keeps them and the report says so.
    */
   ignore<M extends Addressed, Owner extends Id, T>(
     network: Network<M>,
@@ -393,7 +393,7 @@ export class Model extends Declarations {
 
   /**
    * Names the invariants and step properties that justify a reduction: a detail that the spec omits or merges to save
-   * states. They are checked even if a run selects other properties, which may wrongly hold if one of these fails.
+   * states. They are always checked, even if not selected, because other verdicts are unreliable if one of them fails.
    */
   restsOn(reduction: string, properties: readonly string[]): void {
     addReduction(this, reduction, properties);
@@ -409,7 +409,7 @@ export class Model extends Declarations {
     return this.#ask("hasFault", name);
   }
 
-  /** States a claim that the model relies on and that no property checks. A verdict that properties hold repeats it. */
+  /** States a claim that the model relies on and that no property checks. The report prints it if properties hold. */
   assume(claim: string): void {
     expectDeclaring(this, "an assumption");
     if (typeof claim !== "string" || claim === "")
@@ -465,12 +465,12 @@ export class Model extends Declarations {
     return this;
   }
 
-  /** `slotCount` under the name that released types expose. @internal */
+  /** An alias of `slotCount`, kept because released types use this name. @internal */
   get locationCount(): number {
     return this.slotCount;
   }
 
-  /** `variables` under the name that released types expose. @internal */
+  /** An alias of `variables`, kept because released types use this name. @internal */
   get kinds(): StateVariable[] {
     return this.variables;
   }
@@ -491,7 +491,7 @@ export class Model extends Declarations {
     );
   }
 
-  /** Keeps the ignored messages of these networks. Call it on a sealed model, before a search or a walk. @internal */
+  /** Switches `m.ignore` off on these networks. Call it on a sealed model, before a search or a walk. @internal */
   switchIgnoreOff(networks: readonly IgnoreOff[] = []): this {
     for (const off of networks) switchIgnoreOff(this, off);
     return this;

@@ -1,4 +1,3 @@
-/** The options of the methods of Model. */
 import type { Record as ImmutableRecord } from "immutable";
 import type { FaultKind } from "../faults/kinds.ts";
 import type { NetworkKind } from "../networks/index.ts";

@@ -1,4 +1,4 @@
-/** The search's interface to TLA+ formulas about the check itself, such as TLCGet. src/tla/run implements it. */
+/** The interface to TLA+ constructs that depend on the model checker's run, such as TLCGet. See src/tla/run. */
 import type { SourceLocation } from "../call-site.ts";
 import type { OrderSite } from "../errors.ts";
 import type { PropertyDefinition } from "./definitions.ts";
@@ -14,7 +14,7 @@ export interface Counts {
   initial: number;
   /** The number of levels. */
   diameter: number;
-  /** The number of random walks that have begun. In walks, `diameter` is the same, as in TLC. */
+  /** The number of random walks that have begun. As in TLC, `diameter` has this value too during walks. */
   traces?: number;
 }
 
@@ -26,10 +26,10 @@ export interface Use {
 export interface OfRun {
   /** The first construct that needs the ordered search: one worker, no cache, and the order of TLC. */
   readonly order: Use | null;
-  /** The first use of a state's level, or null. The level is stored in slot `at`, but does not distinguish states. */
+  /** Where the spec first reads a state's BFS level, or null. Slot `at` holds it, and is ignored in comparisons. */
   readonly level: (Use & { readonly at: number }) | null;
   search(options: OrderedOptions): OrderedResult;
-  /** Evaluates a POSTCONDITION, or tests that a _POSSIBLE was met. Returns the failure, or null. */
+  /** Evaluates a POSTCONDITION, or tests that a _POSSIBLE was satisfied. Returns the failure message, or null. */
   conclude(property: PropertyDefinition, counts: Counts): string | null;
   /** Returns the value of the ALIAS for each state of a trace; an empty list if there is no ALIAS. */
   aliases(states: readonly (readonly unknown[])[]): readonly ShownState[];
@@ -44,7 +44,7 @@ export interface Walks {
 
 export interface Dump {
   readonly file: string;
-  /** The words of `-dump dot,actionlabels,...`; null for a list of states. */
+  /** The options of `-dump dot,actionlabels,...`; null to dump a plain list of states. */
   readonly dot: readonly string[] | null;
 }
 
@@ -60,7 +60,7 @@ export interface OrderedOptions {
   /** With `true`, symmetry applies only while no formula distinguishes members. With "trusted" it always applies. */
   readonly symmetry: boolean | "trusted";
   readonly sample: { readonly width: number; readonly seed: number } | null;
-  /** Called before a state of that depth is expanded; with null while temporal properties are decided. */
+  /** Called before a state at `depth` is expanded. While temporal properties are decided, `depth` is null. */
   readonly mustStop: (counts: Counts, depth: number | null) => boolean;
 }
 
@@ -74,7 +74,7 @@ export interface OrderedResult {
   /** The constraints that have rejected a state or a step. */
   readonly cutting: Set<string>;
   readonly isSymmetric: boolean;
-  /** The construct that may distinguish members of a symmetry set, if it made the search restart; or null. */
+  /** The asymmetric construct, such as CHOOSE, that made the search restart without symmetry; or null. */
   readonly asymmetry: OrderSite | null;
   /** The number of steps in the longest random walk. */
   longest?: number;

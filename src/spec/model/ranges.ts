@@ -34,7 +34,7 @@ export function fixedAndCells(action: string, ranges: CellRanges): [Ranges, Comp
   for (const [name, range] of Object.entries(ranges))
     if (isCell(range)) cells.push({ name, values: (state) => membersIn(state.get(range)) });
     else if (cells.length === 0) fixed.push([name, range]);
-    // A cell must come last. Traces list computed parameters last, and faults treat the first node as the actor.
+    // Cells must come last, or traces and the faults' choice of the acting node would see another parameter order.
     else
       throw new SpecError(
         `${action}: ${cells[0].name} ranges over a cell and stands before ${name}; write it last, and say with the option by if it takes the step`,

@@ -24,7 +24,7 @@ export function seal(model: Declarations): void {
       tests: [...(network.ignoring?.tests ?? []), test],
       isApplied: !building.forgets,
     };
-  // If a node can forget, ignored messages stay in the network, and `unignored` filters them.
+  // A fault that erases a node's memory makes dropping messages unsafe. The rules then serve only `s.unignored()`.
   if (building.forgets) model.ignores.length = 0;
   if (model.actions.length > ACTIONS_MAX)
     throw new SpecError(

@@ -8,7 +8,6 @@ interface WithFrontEnd {
 
 export const INITIAL_PREDICATE = "the initial predicate";
 
-/** Returns the name of the function that makes the initial states. */
 export function initializerName({ frontEnd }: WithFrontEnd): string {
   return frontEnd === null ? "m.initial" : INITIAL_PREDICATE;
 }

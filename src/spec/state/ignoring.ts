@@ -1,9 +1,9 @@
 /**
  * The `m.ignore` rules of one network, and the reasons for which a check switches them off.
  *
- * Dropping ignored messages preserves the reachable values of all variables, except the network itself and the budgets
- * that its losses and duplicates spend. It does not preserve steps or fairness. A check that depends on any of these
- * keeps the messages (engine/ignore/ignore-off.ts).
+ * Dropping ignored messages preserves the reachable values of all variables, except the network itself and its budgets
+ * for loss and duplication. It does not preserve steps or fairness. So the messages are kept if a checked property
+ * depends on the network, those budgets, steps or fairness (engine/ignore/ignore-off.ts).
  */
 
 export interface Ignoring<Variable> {

@@ -12,7 +12,7 @@ export type Sent<M> = M | Iterable<M>;
 
 export function messagesIn(sent: Sent<Addressed>): readonly Addressed[] {
   if (sent instanceof Unordered) return Unordered.itemsOf(sent);
-  // A record is a message, though it can be gone through.
+  // An Immutable.js record is iterable, but counts as a single message.
   return Symbol.iterator in sent && !isRecord(sent)
     ? [...(sent as Iterable<Addressed>)]
     : [sent as Addressed];
@@ -54,7 +54,7 @@ export function findingLiterals<C extends object>(messages: C, lookUps: readonly
   return Object.create(made) as C;
 }
 
-/** Caches the prototypes of `findingLiterals`. The same links are read often, and new prototypes are slow. */
+/** Caches the wrappers that `findingLiterals` builds, because links are read often and new prototypes are slow. */
 const finding = new WeakMap<object, object>();
 
 /** Refuses a look-up that fails only because `{ type: "Ask", term: undefined }` differs from `{ type: "Ask" }`. */

@@ -4,7 +4,7 @@ import type { Id } from "../values/ids.ts";
 import type { StateVariable } from "./state-variable.ts";
 import type { PerNode } from "./variables.ts";
 
-/** Matches any record. From a type with fields, TypeScript would infer fields that hold collections as unknown. */
+/** Matches any record. It names no fields, because TypeScript would then infer collection fields as `unknown`. */
 interface AnyRecord {
   has(key: string): boolean;
   toSeq(): unknown;
@@ -22,7 +22,7 @@ export function restarted<Owner extends Id, T extends AnyRecord>(
   node?: NoInfer<Owner>,
 ): T {
   const { kind } = variable;
-  // The initial value may be ambiguous, so it is requested only if fields are lost.
+  // `initialOf` throws if there are several initial values, so call it only if some fields must be reset.
   const start = kind.survives === true || kind.afterCrash !== null ? null : variable.initialOf(node);
   return persistentPart(kind, record, start) as T;
 }

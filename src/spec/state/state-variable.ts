@@ -1,9 +1,9 @@
 /**
  * State variables, and the operations on them.
  *
- * A state is a fixed list of parts, one in each slot. A variable (a cell, a record per node, a budget, a network) has
- * one slot for each owner. An operation changes a part without the action reading it, so sending a message or spending
- * a budget does not make the action depend on earlier messages or spending.
+ * A state is a fixed list of slots, and the value in a slot is called a part. A variable (a cell, a record per node, a
+ * budget, a network) has one slot for each owner. An operation changes a part without the action reading it, so sending
+ * a message or spending a budget does not make the action depend on earlier messages or spending.
  *
  * A network has a mailbox or channel for each link from a sender to a receiver, because one link has far fewer
  * different values than all messages to a node. A message whose sender is missing, or is not a node of the network, is
@@ -40,7 +40,7 @@ export const SENDING: ReadonlySet<string> = new Set<OperationCode>(["send", "sen
 
 /** The result of an operation that is impossible. The outcome that contains the operation is dropped. */
 export class Disabled {
-  /** The exhausted budget that disabled the outcome, or null when a rule of the protocol did. */
+  /** The exhausted budget that disabled the outcome; null for another cause, such as a repeated `sendOnce`. */
   readonly budget: StateVariable | null;
   constructor(budget: StateVariable | null) {
     this.budget = budget;
@@ -74,7 +74,7 @@ export interface StateVariableOptions {
   readonly place: SourceLocation | null;
 }
 
-/** The operand of `record` for a variable that is not a history: the number of an `m.change`, and its argument. */
+/** The operand of the operation that applies an `m.change`: the index of the change, and its argument. */
 export interface ChangeEvent {
   readonly change: number;
   readonly given: unknown;
@@ -92,7 +92,7 @@ export class StateVariable {
   readonly initial: (owners: readonly Id[]) => unknown;
   /** Fields that survive a crash. */
   readonly persistent: readonly string[];
-  /** True if the whole value survives a crash, false if nothing does. Null for fields, a function, or no option. */
+  /** True if the whole value survives a crash, false if nothing does. Null if `persistent` is absent or partial. */
   readonly survives: boolean | null;
   /** Computes the value after a restart, if the option `persistent` is a function; otherwise null. */
   readonly afterCrash: ((before: unknown) => unknown) | null;
@@ -122,7 +122,7 @@ export class StateVariable {
     readonly place: SourceLocation | null;
   }[] = [];
   readonly #starts: (owners: readonly Id[]) => readonly unknown[];
-  /** The members of each set of owners, copied because the sets are slow proxies. */
+  /** The members of each id set in `owners`, as plain arrays, because id sets are proxies and slow to index. */
   readonly #members: readonly (readonly Id[])[];
   #holdsUndefined: boolean | null = null;
 
@@ -163,7 +163,7 @@ export class StateVariable {
     return this.#append !== null || this.#changes.length > 0;
   }
 
-  /** The names, in error messages, of the function that `record` calls and of its result. */
+  /** The words that error messages use for the variable's `append` or `m.change` function, and for its result. */
   get eventNames(): { readonly change: string; readonly result: string } {
     const { name } = this;
     return this.role === "history"
@@ -177,8 +177,8 @@ export class StateVariable {
   }
 
   /**
-   * Whether `undefined` is a legal value, which it is only if it is an initial value. Otherwise it comes from a missing
-   * `return`, and would make comparisons false, so that properties hold wrongly.
+   * Whether `undefined` is a legal value of the variable, which requires it to be an initial value. Otherwise an
+   * `undefined` is taken for a missing `return` and refused, because it could make properties hold wrongly.
    */
   get holdsUndefined(): boolean {
     this.#holdsUndefined ??= Array.from({ length: this.slotCount }).some((_, n) =>
@@ -187,7 +187,7 @@ export class StateVariable {
     return this.#holdsUndefined;
   }
 
-  /** Returns the source location of the function that `record` calls for this operand. */
+  /** Returns the source location of the `append` or `m.change` function that handles this operand. */
   placeOfRecorder(operand: unknown): SourceLocation | null {
     return this.#append === null ? this.#changes[(operand as ChangeEvent).change].place : this.place;
   }
@@ -197,7 +197,7 @@ export class StateVariable {
     return this.role === "mailbox" ? this.owners.slice(1) : this.owners;
   }
 
-  /** Returns the slot of the part that belongs to these owners. A global variable has no owners. */
+  /** Returns the variable's slot for these owners. A global variable has no owners. */
   locate(owners: readonly Id[]): number {
     let offset = 0;
     for (let at = 0; at < this.owners.length; at++) {
@@ -236,7 +236,7 @@ export class StateVariable {
     return names.length === 0 ? this.name : `${this.name}[${names.join("->")}]`;
   }
 
-  /** Returns the part after an operation, or a Disabled. It is pure, and reads no other part. */
+  /** Returns a slot's value after an operation, or a Disabled. It is pure, and reads no other slot. */
   apply(part: unknown, code: OperationCode, operand: unknown): unknown {
     switch (code) {
       case "assign":
@@ -308,7 +308,7 @@ const ROLE_IN_WORDS: Readonly<Record<Role, string>> = {
   channel: "a FIFO network: send, sendOnce, discard, clear, channel",
 };
 
-/** Refuses a method that does not suit the variable. The engine relies on this, and specs are not type-checked. */
+/** Throws if a State method is used on the wrong kind of variable. Specs are not type-checked when they are loaded. */
 export function expectRole(variable: StateVariable, roles: readonly Role[], method: string): void {
   if (!roles.includes(variable.role))
     throw new RuleError(`${method}() is not for ${variable.name}, which is ${ROLE_IN_WORDS[variable.role]}`);

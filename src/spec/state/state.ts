@@ -32,7 +32,7 @@ import type {
   PerPair,
 } from "./variables.ts";
 
-/** One change of one part: an `assign`, or an operation that does not read the part. */
+/** One change to one slot: an `assign`, or an operation such as `send` that does not read the old value. */
 export interface Operation {
   readonly slot: number;
   readonly kind: StateVariable;
@@ -40,9 +40,9 @@ export interface Operation {
   readonly operand: unknown;
 }
 
-/** Supplies the parts of a State, and observes the reads. Each evaluation has its own Source. */
+/** Supplies the values of a State, and observes the reads. Each evaluation has its own Source. */
 export interface Source {
-  /** Returns the whole part in a slot. */
+  /** Returns the whole value in a slot. */
   read(slot: number): unknown;
   /** Called when a function asks for the messages of a network, ignored ones included. */
   noteListed?(network: StateVariable): void;
@@ -91,8 +91,8 @@ export interface StateView {
    */
   mailbox<M extends Addressed>(network: Network<M>, to: M["to"], from?: End<M>): ImmutableMap<M, number>;
   /**
-   * Returns `mailbox` without the messages that the receiver ignores by `m.ignore`. A property that reads a network
-   * only by this method keeps that reduction on. In an action, the audit treats it like `mailbox`.
+   * Like `mailbox`, but without the messages that the receiver ignores by `m.ignore`. A property that calls `mailbox`
+   * switches `m.ignore` off; one that calls only this method does not. In an action, both are audited alike.
    */
   unignored<M extends Addressed>(network: Network<M>, to: M["to"], from?: End<M>): ImmutableMap<M, number>;
   /**
@@ -109,7 +109,7 @@ export class State implements StateView {
   readonly #last: Made | null;
   readonly #fault: FaultKind | null;
   #isUsed = true;
-  /** Whether a call made this state, and no other state was made from it. */
+  /** Whether this state is the result of a change such as `set`, and has not been changed further. */
   #isLatest = false;
 
   /** @internal */
@@ -148,7 +148,7 @@ export class State implements StateView {
     this.#noteLook(network.kind, to, from);
     const messages = this.#messages(network, to, from, false);
     const { ignoring } = network.kind;
-    // An action may have sent a message, or changed the receiver, since ignored messages were dropped.
+    // Only a property can skip the filter: an action may have sent a message or changed the receiver in this step.
     if (ignoring === null || (ignoring.isApplied && this.#source.isProperty)) return messages;
     const { by, tests } = ignoring;
     const isIgnored = (message: M): boolean => {
@@ -341,7 +341,7 @@ export class State implements StateView {
     return this.#with(history.kind, history.kind.firstSlot, "record", asValue(event));
   }
 
-  /** Returns whether `amount` is within a bound. If it is not, the report says that the bound limited the search. */
+  /** Returns whether `amount` is within a bound. If it is not, the report says that the bound cut the search short. */
   within(bound: Bound, amount: number): boolean {
     this.#source.assertOpen();
     this.#isUsed = true;
@@ -357,7 +357,7 @@ export class State implements StateView {
     return this.#last === null ? new State(this.#source, null, kind) : this.#make(this.#last, kind);
   }
 
-  /** Prints a hint, because printing the state would read all of it. @internal */
+  /** Makes console.log print a hint instead of the state, which would count as reading every slot. @internal */
   [INSPECT](): string {
     return "(a state: print what you want to see of it, such as s.get(variable))";
   }
@@ -410,7 +410,7 @@ export class State implements StateView {
         throw new RuleError(
           `reads ${variable.name} after a change of it whose function returns nothing; did you forget return?`,
         );
-      // An impossible operation drops the outcome when the evaluation ends. Until then, reads see the old part.
+      // An impossible operation drops the outcome when the evaluation ends. Until then, reads see the old value.
       if (!(next instanceof Disabled)) part = next;
     }
     return part;

@@ -1,9 +1,8 @@
 /**
- * A stand-in for a link that may hold further messages besides the known ones. The audit gives it to an action, to test
- * whether the action can detect ignored messages (guard/audit/ignored-looks.ts).
- *
- * A query whose answer does not depend on the further messages is answered. If both true and false are possible,
- * `decide` chooses, and the audit evaluates the action with each answer. Any other query calls `giveUp`.
+ * A stand-in for a link that may hold extra messages besides the known ones. The audit gives it to an action, to test
+ * whether the action can detect ignored messages (guard/audit/ignored-looks.ts). A query such as `some` is answered
+ * directly if the extra messages cannot affect it. If both true and false are possible, `decide` chooses, and the audit
+ * evaluates the action with each answer. Unsupported queries call `giveUp`.
  */
 import { type Collection, Map as ImmutableMap, isList, type List } from "immutable";
 
@@ -17,14 +16,14 @@ export interface Doubts {
   readonly giveUp: () => never;
 }
 
-/** The counts that are tried for a further message, or its positions in a queue. */
+/** A test on a possible extra message is tried with each of these numbers as its count or queue position. */
 const COUNTS = [1, 2, 3];
 
 const contents = new WeakMap<object, Contents>();
 
 class Contents {
   readonly known: Messages;
-  /** The further messages that the link may hold; null if it may hold any. */
+  /** The extra messages that the link may hold besides `known`; null if it may hold any. */
   readonly others: readonly unknown[] | null;
   readonly doubts: Doubts;
   #isEmpty: boolean | null;
@@ -36,13 +35,13 @@ class Contents {
     this.#isEmpty = isEmpty;
   }
 
-  /** Returns the same answer on every call. */
+  /** Returns whether the link is empty. The answer is cached, so that repeated queries are consistent. */
   isEmpty(): boolean {
     this.#isEmpty ??= this.known.isEmpty() && !this.#isPossible(() => true);
     return this.#isEmpty;
   }
 
-  /** Returns whether a further message passes a test. If one may pass, `decide` chooses the answer. */
+  /** Returns whether the link holds an extra message that passes `test`. If that is possible, `decide` chooses. */
   #isPossible(test: Test): boolean {
     const { others, doubts } = this;
     if (others === null) return doubts.decide(null);
@@ -74,14 +73,13 @@ class Contents {
     return this.known.has(message) || this.#isPossible((_, other) => isSame(other, message));
   }
 
-  /** Returns the count of a message. Gives up if the message may be among the further ones. */
+  /** Returns the count of a message. Gives up if the link may hold extra copies of that message. */
   get(message: unknown): unknown {
     const { known, others, doubts } = this;
     if (isList(known) || others === null || others.some((other) => isSame(other, message))) doubts.giveUp();
     return (known as ImmutableMap<unknown, number>).get(message);
   }
 
-  /** Returns the link with different known messages. */
   with(known: Messages): unknown {
     return linkOf(new Contents(known, this.others, this.doubts));
   }

@@ -1,4 +1,4 @@
-/** Sorts the names of a value object's fields, once for each order in which a spec writes them. */
+/** Sorts the field names of value objects, with a cache keyed by the order in which the spec wrote the fields. */
 
 /** A thread empties its trie of names when the trie has more nodes than this. */
 const NODES_MAX = 10_000;

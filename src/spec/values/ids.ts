@@ -112,7 +112,7 @@ export class OrderedId<Name extends string = string> {
     return this.number * 0x85ebca6b;
   }
 
-  /** Supports `<` and templates. With `valueOf`, Immutable.js would equate an id with a number or another set's id. */
+  /** Supports `<` and templates. Not `valueOf`, which would make Immutable.js treat the id as equal to its number. */
   [Symbol.toPrimitive](hint: string): number | string {
     return hint === "string" ? this.name : this.number;
   }
@@ -166,7 +166,7 @@ export class IdSet<Member extends Id = Id> extends Unordered<Member> {
   }
 
   override subsets(size?: number): Unordered<Unordered<Member>> {
-    // Size 2 is exempt, because pairs are not quorums: a single node has no pairs, and a claim about all pairs holds.
+    // A too large quorum is a mistake, but pairs are exempt: a claim about all pairs rightly holds for one node.
     return size !== undefined && Number.isInteger(size) && size > Math.max(this.size, 2)
       ? new NoSubsets(`the subsets of ${this.name} with ${size} members, which has ${this.size}`)
       : super.subsets(size);
@@ -203,14 +203,14 @@ export class OrderedIdSet<Member extends OrderedId = OrderedId> extends IdSet<Me
 /** A collection derived from ordered ids, which is an ordinary array. */
 type InOrder<T> = T[] & Unordered<T>;
 
-/** An OrderedIdSet whose derived arrays have no methods marked as deprecated. */
+/** The type of an OrderedIdSet. Its derived arrays are typed as plain arrays, so no method shows as deprecated. */
 export type OrderedIds<Member extends OrderedId> = {
   others(one: Member): InOrder<Member>;
   filter(test: (one: Member, position: number, all: Member[]) => boolean): InOrder<Member>;
   map<const U>(make: (one: Member, position: number, all: Member[]) => U): InOrder<U>;
 } & OrderedIdSet<Member>;
 
-/** Seven members have 5,040 permutations. */
+/** The largest set that `permutations()` accepts. Seven members already have 5,040 permutations. */
 const PERMUTED_MAX = 7;
 
 function permutationsOf<Item>(items: readonly Item[]): readonly (readonly Item[])[] {

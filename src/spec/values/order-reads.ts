@@ -2,8 +2,8 @@
  * Notes when a function of a spec reads the iteration order of an unordered collection.
  *
  * `votes.first()`, `votes.find(...)`, a loop over `votes`, or a tie in `maxBy` can single out one of several
- * interchangeable ids. Most such functions do not (they compute a sum, or another Set), but their results do not show
- * which. So the read is noted, and the audit repeats the evaluation with the ids in other orders
+ * interchangeable ids. Most such code is symmetric (it computes a sum, or another Set), but one result cannot show
+ * that. So the read is noted, and the audit repeats the evaluation with the ids in other orders
  * (guard/audit/audit-plan.ts). The methods of Immutable.js (guard/patches/order-reads.ts) and the arrays of
  * unordered.ts note the reads.
  */

@@ -32,7 +32,7 @@ let isCopying = false;
 /** The factories of the second copy of the spec's module, which the cross-check loads. */
 const copies = new Map<RecordType, Factory>();
 
-/** Returns the second copy's factory for a type. `instanceof` needs it, and its defaults hold that copy's ids. */
+/** Returns a type's factory in the cross-check's copy of the spec, so that `instanceof` and defaults work there. */
 export function factoryOfCopy(type: RecordType): Factory {
   return copies.get(type) ?? type.make;
 }
@@ -47,7 +47,7 @@ export async function copyingTypes<T>(load: () => Promise<T>): Promise<T> {
   }
 }
 
-/** Calls functions of the second copy, which may also create record types. */
+/** Calls `run`, which evaluates the cross-check's copy of the spec. Record types created meanwhile belong to it. */
 export function runningCopy<T>(run: () => T): T {
   isCopying = true;
   try {
@@ -96,7 +96,7 @@ export function registerRecordType(sample: AnyRecord): RecordType {
 
 function sameDefaults(type: RecordType, sample: AnyRecord): boolean {
   const ours = type.sample;
-  // Called as `sample.constructor(...)`, the factory would reinitialize the sample.
+  // Call the factory without `this`, because `sample.constructor(...)` would reinitialize the sample.
   const make = sample.constructor as unknown as Factory;
   const theirs = make({});
   return List(ours.toSeq().valueSeq()).equals(List(theirs.toSeq().valueSeq()));
@@ -113,7 +113,7 @@ export function recordTypeOf(record: AnyRecord): RecordType {
   return registerRecordType(record);
 }
 
-/** Returns whether any record type has this field. A function that reads it may get records of several types. */
+/** Returns whether any record type has this field. Reading it from another type is then not taken for a typo. */
 export function isFieldOfAny(field: string): boolean {
   return allFields.has(field);
 }

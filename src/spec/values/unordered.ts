@@ -55,7 +55,7 @@ const NOTING: ProxyHandler<unknown[]> = {
 
 /** An array whose constructor returns a proxy around it, unless its items are ordered. */
 class Guarded<T> extends Array<T> {
-  /** Inherited array methods return plain arrays, because they have already noted the order read. */
+  /** Inherited methods can return plain arrays, because their access by position has already noted an order read. */
   static override get [Symbol.species](): ArrayConstructor {
     return Array;
   }
@@ -71,7 +71,6 @@ class Guarded<T> extends Array<T> {
 /** The source of the items: a scalarset, a collection derived from a scalarset, or ordered ids. */
 export type Origin = "declared" | "made" | "ordered";
 
-/** The callback of an array method. */
 type Called<T, Answer> = (one: T, position: number, all: T[]) => Answer;
 
 export class Unordered<T> extends Guarded<T> {
@@ -107,7 +106,7 @@ export class Unordered<T> extends Guarded<T> {
     return false;
   }
 
-  /** Returns whether all items pass. Here and below, a callback that takes the position counts as reading the order. */
+  /** Returns whether all items pass the test. A callback that takes the position counts as reading the order. */
   override every<S extends T>(
     test: (one: T, position: number, all: T[]) => one is S,
     self?: unknown,
@@ -149,7 +148,7 @@ export class Unordered<T> extends Guarded<T> {
     return this.#made(Unordered.itemsOf(this).map((item, at) => ask(item, at)));
   }
 
-  // The compiler infers T from the last signature when it expects an array.
+  // The order of these overloads matters, because TypeScript infers T from the last one when it expects an array.
   /** @deprecated No interchangeable id is the first one; give the value to begin with. */
   override reduce(step: (value: T, one: T, position: number, all: T[]) => T): T;
   /** Folds the items, whose order must not matter: `nodes.reduce((next, i) => next.set(role, i, "follower"), s)`. */
@@ -192,7 +191,7 @@ export class Unordered<T> extends Guarded<T> {
   /** Returns a Map with a value for each item, which can be part of a state. */
   toMap<V>(make: (one: T) => V): ImmutableMap<T, V> {
     const made = Unordered.itemsOf(this).map((item): [T, V] => [item, make(item)]);
-    // During declaration there is no state, so different values mean that `make` numbers the ids by its calls.
+    // With no state to read, different values suggest that `make` numbers the ids in call order.
     if (isDeclaring && made.some(([, one]) => !is(one, made[0][1]))) noteOrderRead();
     return ImmutableMap(made);
   }
@@ -297,8 +296,8 @@ export function seesPositions(run: unknown): boolean {
 }
 
 /**
- * Returns whether a function explicitly takes more than one argument. A declared set passes only the item to any other
- * function, so `nodes.every(isUp)` passes no position to `const isUp = (i, strict = false) => ...`.
+ * Returns whether a function explicitly takes more than one argument. Default parameters do not count, so
+ * `nodes.every(isUp)` passes no position to `const isUp = (i, strict = false) => ...`.
  */
 function asksForPositions(run: unknown): boolean {
   if (typeof run !== "function" || !seesPositions(run)) return false;

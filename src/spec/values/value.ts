@@ -65,7 +65,7 @@ export function value<T extends object>(fields: T): Value<T> {
   if (isValueObject(fields)) return fields as Value<T>;
   if (isImmutable(fields))
     throw new RuleError("gives value() a record or collection, which is a value already; leave value() out");
-  // A decoded value has its fields sorted. A new value must match it in JSON.stringify and Object.values.
+  // Sort the fields as decoding does, so that JSON.stringify and Object.values agree for new and decoded values.
   const made = unfinishedValue();
   for (const name of fieldNamesOf(fields ?? {})) made[name] = undefined;
   return Object.freeze(Object.assign(made, fields)) as Value<T>;
@@ -95,7 +95,7 @@ export function isPlainObject(candidate: unknown): candidate is Record<string, u
   return prototype === Object.prototype || prototype === null || prototype === ARGUMENTS;
 }
 
-/** The prototype of the argument object of a spec's function. It throws on an unknown name, in place of `undefined`. */
+/** The prototype of the argument object of a spec's function. It makes reading an unknown name throw. */
 const ARGUMENTS: object = new Proxy(Object.prototype, {
   get(target, name, given) {
     if (typeof name === "symbol" || name in target || isProbe(name)) return Reflect.get(target, name, given);
@@ -109,6 +109,6 @@ const ARGUMENTS: object = new Proxy(Object.prototype, {
 
 /** Returns the argument object for a function of a spec. Reading a field that it does not have throws. */
 export function argumentsOf(fields: Readonly<Record<string, unknown>>): Record<string, unknown> {
-  // Assigning the fields would go through the proxy, which takes six times as long.
+  // Use a literal, because assigning the fields would go through the prototype's proxy, six times slower.
   return { __proto__: ARGUMENTS, ...fields };
 }
