@@ -68,6 +68,7 @@ const FORMS: readonly (readonly [expression: string, answer: boolean | string])[
   ["Yes().equals({ term: 0 })", NATIVE],
   ["me.log.clear().equals([])", NATIVE],
   ["is(me.log.clear(), [])", NATIVE],
+  ["is(ISet([1]), new Set([1]))", NATIVE],
   ["me.log.equals([{ ballot: 0 }, { ballot: 0 }])", NATIVE],
   ["ISet([2, 1]).sort().equals([1, 2])", NATIVE],
   ["IMap({ a: 1 }).keySeq().equals(['a'])", NATIVE],

@@ -57,8 +57,11 @@ export const discarded: Rule = (module) => {
     if (!returned) return;
     if (returned.type === "ConditionalExpression")
       for (const branch of [returned.consequent, returned.alternate]) noteReturned(branch);
-    const hook = isKept(module, returned) ? "kept" : isNewCopy(module, returned) ? "returnedCopy" : null;
-    if (hook !== null && module.isOwn(returned)) edits.wrap(returned, `${RUNTIME}.${hook}((`, "))");
+    if (returned.type === "LogicalExpression") noteReturned(returned.right);
+    if (!module.isOwn(returned)) return;
+    if (isKept(module, returned)) return edits.wrap(returned, `${RUNTIME}.kept((`, "))");
+    const method = copyingMethodOf(module, returned);
+    if (method !== null) edits.wrap(returned, `${RUNTIME}.returnedCopy("${method}", (`, "))");
   };
   return {
     ReturnStatement: ({ argument }) => noteReturned(argument),
@@ -91,15 +94,22 @@ export const discarded: Rule = (module) => {
   };
 };
 
-/** Whether `returned` is the result of a method such as `push`, directly or through a constant with no other use. */
-function isNewCopy(module: ParsedModule, returned: Node): boolean {
-  if (returned.type === "ChainExpression") return isNewCopy(module, returned.expression);
-  if (returned.type === "CallExpression")
-    return isChange(returned) && !DERIVES.has(propertyName(returned.callee));
-  const variable = module.variableOf(returned);
-  const declarator = variable?.defs[0]?.node as Node | undefined;
-  if (variable?.references.length !== 2 || module.isCaptured(returned)) return false;
-  return declarator?.type === "VariableDeclarator" && !!declarator.init && isNewCopy(module, declarator.init);
+/** Returns the method, such as `push`, that made a returned value, directly or through a local variable; else null. */
+function copyingMethodOf(module: ParsedModule, value: Node | null | undefined): string | null {
+  if (value?.type === "ChainExpression") return copyingMethodOf(module, value.expression);
+  if (value?.type === "CallExpression") {
+    const method = propertyName(value.callee);
+    return isChange(value) && !DERIVES.has(method) ? method : null;
+  }
+  const uses = (value && module.variableOf(value)?.references) ?? [];
+  // A variable that is passed on or put into an object may be stored there.
+  const mayBeStored = uses.some(({ identifier }) =>
+    /^(Call|New|Array)Expression$|^Property$/.test(module.parentOf(identifier as Node)!.type),
+  );
+  const writes = uses.flatMap(({ writeExpr }) =>
+    writeExpr?.type === "Identifier" ? [] : [writeExpr as Node],
+  );
+  return mayBeStored ? null : (writes.map((one) => copyingMethodOf(module, one)).find(Boolean) ?? null);
 }
 
 /** Whether `returned` is also stored outside the function, so that the caller may ignore the result. */
@@ -107,8 +117,12 @@ function isKept(module: ParsedModule, returned: Node): boolean {
   if (returned.type === "AssignmentExpression")
     return returned.left.type === "MemberExpression" || module.isCaptured(returned.left);
   if (returned.type === "MemberExpression")
-    return returned.object.type === "ThisExpression" || module.isCaptured(returned.object);
-  return module.isCaptured(returned);
+    return ["ThisExpression", "Identifier"].includes(returned.object.type);
+  const isAssignedOutside = module.variableOf(returned)?.references.some(({ identifier }) => {
+    const parent = module.parentOf(identifier as Node)!;
+    return parent.type === "AssignmentExpression" && parent.right === identifier && isKept(module, parent);
+  });
+  return isAssignedOutside === true || module.isCaptured(returned);
 }
 
 const isChange = ({ callee }: Call): boolean =>
@@ -164,7 +178,10 @@ function isOverwritten(module: ParsedModule, name: Node, statement: Node): boole
   const [assignment, own, block] = ancestorsOf(module, next);
   if (assignment.type !== "AssignmentExpression" || assignment.operator !== "=" || assignment.left !== next)
     return false;
-  const isSibling = own.type === "ExpressionStatement" && block === module.parentOf(statement);
+  const isSibling =
+    own.type === "ExpressionStatement" &&
+    block.type === "BlockStatement" &&
+    block === module.parentOf(statement);
   const isAdjacent = partsOf(block).every(({ start }) => start < statement.end || start >= own.start);
   return isSibling && isAdjacent && later.every(({ start }) => start >= own.end);
 }

@@ -2,7 +2,7 @@
  * Checks the results that a spec discards (lint/discarded.ts). Throws if a result is an updated copy of an immutable
  * value, because the update is then lost. Each hook returns the result unchanged.
  */
-import { isCollection, isImmutable, isKeyed, isList, isRecord, isSet } from "immutable";
+import { isCollection, isImmutable, isKeyed, isList, isRecord, isSet, isStack } from "immutable";
 import { currentAttempt, isValue } from "../../engine/identity/comparisons.ts";
 import { haveSameContent, isObject } from "../../engine/identity/same.ts";
 import { RuleError } from "../../spec/errors.ts";
@@ -53,19 +53,18 @@ export function kept<T>(result: T): T {
 let lastCopy: unknown = null;
 
 /** Records a result that its function created with a method such as `push`, and did not store. */
-export function returnedCopy<T>(result: T): T {
-  lastCopy = result;
+export function returnedCopy<T>(method: string, result: T): T {
+  if (isCopyBy(method, result)) lastCopy = result;
   return result;
 }
 
+/** An array's `pop` and `shift` may return an immutable item, so for them only a List or Stack counts as a copy. */
+function isCopyBy(method: string, result: unknown): boolean {
+  return method === "pop" || method === "shift" ? isList(result) || isStack(result) : isImmutable(result);
+}
+
 function isLostCopy(given: readonly unknown[], result: unknown): boolean {
-  return (
-    result === lastCopy &&
-    result !== lastKept &&
-    isImmutable(result) &&
-    isValue(result) &&
-    !given.includes(result)
-  );
+  return result === lastCopy && result !== lastKept && isValue(result) && !given.includes(result);
 }
 
 function checkState(given: readonly unknown[], result: unknown): void {
@@ -75,9 +74,8 @@ function checkState(given: readonly unknown[], result: unknown): void {
 /** Checks the result of a method such as `push`. After `?.` the operand is the method's name, not its object. */
 function checkChange([object]: readonly unknown[], result: unknown): void {
   if (Array.isArray(object)) return;
-  // An array's `pop` and `shift` may return an immutable item, so for them only a List counts as a changed copy.
-  const isChanged = object === "pop" || object === "shift" ? isList(result) : isImmutable(result);
-  if (typeof object === "string" && isChanged && isValue(result) && result !== lastKept) refuse();
+  if (typeof object === "string" && isCopyBy(object, result) && isValue(result) && result !== lastKept)
+    refuse();
   if (isLostCopy([], result)) refuse();
   // Allow a mutable collection that returns itself, as most methods do inside withMutations().
   if (isImmutable(object) && isImmutable(result) && (isValue(object) || result !== object)) refuse();

@@ -16,6 +16,7 @@ import {
   isRecord,
   isSet,
   List,
+  Stack,
 } from "immutable";
 import { currentAttempt } from "../../engine/identity/comparisons.ts";
 import { haveSameContent } from "../../engine/identity/same.ts";
@@ -75,7 +76,7 @@ export function watchLiterals(): void {
     }
     Object.defineProperty(prototype, name, { value, writable: true, configurable: true });
   };
-  for (const { prototype } of [Collection, List, ImmutableSet, ImmutableMap, ImmutableRecord])
+  for (const { prototype } of [Collection, List, Stack, ImmutableSet, ImmutableMap, ImmutableRecord])
     watch(prototype, "equals", refuseNative);
   // Patching Map also covers Set, which stores its members in a Map.
   for (const name of ["get", "remove", "delete"])
@@ -97,7 +98,9 @@ export function copied<T>(object: T): T {
 export function is(a: unknown, b: unknown): boolean {
   if (areEqual(a, b)) return true;
   if (typeof a !== "object" || typeof b !== "object") return false;
-  if ((Array.isArray(a) && isCollection(b)) || (Array.isArray(b) && isCollection(a))) refuseNative();
+  const [native, other] = isImmutable(a) ? [b, a] : [a, b];
+  // An object literal may be a sentinel on purpose.
+  if (isCollection(other) && isNative(native) && !isPlainObject(native)) refuseNative();
   return refuseLookalikes(a, b);
 }
 
