@@ -128,7 +128,7 @@ export const CORNERS: Readonly<Record<string, Corner>> = {
   "the same sets where TLC sorts them": {
     text: raw`<<FoldSet(Snoc, <<>>, {k : k \in UNION {4..4, 1..3}}), SetToSeq({S : S \in kSubset(2, 1..4)}), CHOOSE S \in kSubset(2, 1..4) : 4 \in S>>`,
   },
-  "ToString of an interval": { text: "ToString(1..2)", refused: ["ToString of {1, 2}", '"{1, 2}"'] },
+  "ToString of an interval": { text: "ToString(1..2)" },
   "ToString of a record": {
     text: "ToString([two |-> 2, k |-> 1])",
     refused: ["ToString of [k", '"[k |-> 1, two |-> 2]"'],
