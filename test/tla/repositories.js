@@ -21,7 +21,6 @@ const COLUMNS = /** @type {const} */ ([
   "distinct",
   "generated",
   "options",
-  "difference",
 ]);
 /** @typedef {Record<(typeof COLUMNS)[number], string>} Row */
 
@@ -89,7 +88,7 @@ function words(text) {
  * @returns {[import("./compare.js").Outcome, string]}
  */
 export function judge(row, { code, output }) {
-  const { states, stopped, violations, error } = JSON.parse(output || "{}");
+  const { states, stopped, violations, error, warnings, uncovered } = JSON.parse(output || "{}");
   const counts = `${states?.distinct ?? 0} distinct, ${states?.generated ?? 0} generated`;
   if (code === 150) return ["refused", error.message];
   if (stopped && stopped.by !== "depth") return ["unfinished", counts];
@@ -103,5 +102,9 @@ export function judge(row, { code, output }) {
     [ours, theirs] = [violations[0]?.steps, row.steps].map((steps) => `${row.result} after ${steps} steps`);
   if (ours === theirs) return ["exact", ours];
   const both = `${ours}; TLC has ${theirs}`;
-  return row.difference === "" ? ["different", both] : ["explained", `${both}: ${row.difference}`];
+  const reduction = /** @type {{ name: string }[]} */ (warnings).find(({ name }) =>
+    /^(SYMMETRY|VIEW)$/.test(name),
+  );
+  const cause = uncovered?.length > 0 ? "random draws" : reduction?.name;
+  return cause === undefined ? ["different", both] : ["explained", `${both}, because of ${cause}`];
 }
