@@ -9,8 +9,8 @@
  * `answers`: the server responds to a stale heartbeat with its own term. The leader then steps down, and all three
  * servers take part in the next election.
  *
- * The model stores no terms, because each timeout of the returned server would create a new state; it only matters that
- * its term is later. The leader also represents the third server, which behaves in the same way.
+ * The model stores no terms, because each timeout of the returned server would create a new state. It only matters that
+ * this server has a later term than the others. The third server behaves like the leader, so it is not modelled.
  */
 import { defineSpec, flag } from "dscheck";
 

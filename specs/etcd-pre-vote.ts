@@ -11,7 +11,7 @@
  * `refuses`: a server rejects a stale request with its own term, so C learns the current term.
  * Either fix is enough here; etcd now has both.
  *
- * Abstracted away: the logs, which are equal, and the real vote, which the same server grants after the pre-vote.
+ * Abstracted away: the logs, which are equal, and the real vote. A server that grants the pre-vote would also vote.
  * Timeouts are longer than message delays: a server does not ask again while its request or the response is in flight.
  */
 import { choice, defineSpec, flag, type OrderedId, type State } from "dscheck";

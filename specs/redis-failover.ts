@@ -10,7 +10,8 @@
  *
  * Values of `repair`:
  * none                The original code.
- * takeover            (#13055) When C hears that a former primary is now a replica of M, it gives its slots to M.
+ * takeover            (#13055) When C hears that a primary has become a replica of node M, C assigns that primary's
+ *                     slots to M.
  * takeover-and-epoch  C also ignores every message with an older epoch.
  */
 import { changed, choice, defineSpec, integer, type Value, value } from "dscheck";

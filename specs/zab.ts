@@ -21,16 +21,16 @@
  * or if `unreduced` names it. apache/zookeeper's protocol specification, ported in classic/zab-protocol.ts, reaches the
  * same epochs, histories and deliveries with at least ten times as many states.
  *
- * Where versions of the protocol differ, a parameter selects the version, and the default matches ZooKeeper:
- * `equalEpoch`, `lateJoin`, `giveUp`, `split` and `write`. `lazy` and `election: "free"` are harsher conditions, which
- * allow two leaders at a time.
+ * Where versions of the protocol differ, a parameter selects the version, and the default matches ZooKeeper. These
+ * parameters are `equalEpoch`, `lateJoin`, `giveUp`, `split` and `write`. The settings `lazy` and `election: "free"`
+ * make the conditions harsher: they allow two leaders at a time.
  *
- * With `split`, a server that joins between the append and the proposal acknowledges a transaction that the leader has
- * not yet proposed to the others. NoSurprise then fails after 16 steps.
+ * With `split`, a leader appends a transaction in one step and proposes it in another. A server that joins between
+ * these steps acknowledges a transaction that the leader has not proposed yet. NoSurprise then fails after 16 steps.
  *
  * Liveness (`calm`, zab/liveness.ts): eventually a leader stays in office, and every server delivers every transaction.
- * If one server can promise a later epoch than the others, this holds only if leaders step down for that server
- * (`yields`). The paper's leaders do not.
+ * A server that has promised a later epoch than the leader's cannot join that leader. If this can happen, liveness
+ * holds only if the leader then steps down (`yields`). In the paper, the leader does not step down.
  *
  * Faults, each with a budget: disconnect (1 by default) and restart (keeps the epochs and the history). Bounds: the
  * total number of requests and, optionally, the epoch. Without faults there is no second epoch.

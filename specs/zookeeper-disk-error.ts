@@ -8,9 +8,10 @@
  * Each newly elected leader starts a fresh server instance. A write error affects only that instance or, with
  * `permanent`, the disk itself.
  *
- * RequestsServed: every client request is eventually served. `pings` shows why no server replaces the failed leader:
- * its followers still hear from it. With a permanently broken disk the fix is not enough, because the same server may
- * be elected again and again. `turns` assumes that the other servers are eventually elected too.
+ * RequestsServed: every client request is eventually served. The parameter `pings` adds the leader's pings. They show
+ * why no server replaces the failed leader: its followers still hear from it. With a permanently broken disk the fix is
+ * not enough, because the same server may be elected again and again. The parameter `turns` adds the assumption that
+ * the other servers are eventually elected too.
  */
 import { defineSpec, faultBudget, flag, integer, type ModelValue } from "dscheck";
 

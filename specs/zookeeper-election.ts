@@ -8,9 +8,9 @@
  * notifications that are resent after a timeout, and observers.
  *
  * The spec covers one election. zab.ts with `election: "fast"` covers what follows, including servers that look again
- * because their leader has no quorum. With more than three servers, some could follow a leader without a quorum, and
- * all would have to look again. Two servers may consider themselves leaders at the same time, of which one has a
- * quorum. The spec checks that the election ends with such a leader; any other end is a deadlock.
+ * because their leader has no quorum. This spec allows at most three servers, because with more servers an election can
+ * end without any leader that has a quorum. Even with three, two servers may both consider themselves the leader, but
+ * only one of them has a quorum. The election must end with a leader that has a quorum; any other end is a deadlock.
  *
  * Server ids break ties, so they are ordered and there is no symmetry. States (generated, distinct, depth in steps):
  *   default                       11,964     4,175  18    epochs=2 zxids=2                 765,696   267,200  18

@@ -116,7 +116,7 @@ export default defineSpec({
       const isDiff = position >= 0 && position <= committedCount;
       const before = position < 0 ? log.findLastIndex((zxid) => zxid < claimed) + 1 : position;
       const common = Math.min(before, committedCount);
-      // A leader sends a transaction that its in-memory log lacks only if it precedes all that are in memory.
+      // The in-memory log lacks the `untold` transactions. Those before its start are still sent; later ones are not.
       const first = log.find((zxid) => !leader.untold.includes(zxid)) ?? Number.POSITIVE_INFINITY;
       const missing = log.skip(common).filter((zxid) => zxid < first || !leader.untold.includes(zxid));
       const isSnapshot = p.snapshots && common < committedCount;
@@ -195,7 +195,7 @@ export default defineSpec({
       answer: (me) => me,
     };
 
-    /** Returns a follower after the first part of NEWLEADER: it truncates its log as told, or writes the snapshot. */
+    /** Returns the follower after it has begun to handle NEWLEADER, by truncating its log or writing the snapshot. */
     const begun = (before: ServerRecord, message: MessageOf<"NEWLEADER">): ServerRecord => {
       const { cutAfter, txns, committed: count, isSnapshot } = message;
       const me =

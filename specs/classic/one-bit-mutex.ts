@@ -10,7 +10,8 @@
  * Bounds: none; the model is finite.
  *
  * MutualExclusion: at most one process is in its critical section.
- * Unopposed: of two processes, at most one has seen the other's bit down since it raised its own.
+ * Unopposed: two processes never both get past each other. A process is past another if it has raised its own bit and
+ * then seen the other's bit lowered.
  * Starvation is possible. The spec checks only safety.
  */
 import { anyOf, defineSpec, integer, type ModelValue, type StateView } from "dscheck";

@@ -6,8 +6,8 @@
  * (PaxosHowToWinATuringAward).
  * Abstracted away: leaders (any process may act for any ballot), learners, clients, crashes.
  * Network: a set of all messages ever sent, which any process may read, so messages may be late, repeated, reordered or
- * never read. The spec stores messages by type, and those of acceptors also by sender: a ballot has at most one 2a
- * message, and an acceptor sends at most one 1b and one 2b message in a ballot.
+ * never read. The spec groups messages by type, and groups the acceptors' messages by sender too. A ballot has at most
+ * one 2a message, and an acceptor sends at most one 1b and one 2b message in a ballot.
  * Bounds: ballots 0 to ballots - 1.
  *
  * Agreement: at most one value is chosen. A value is chosen once a majority has voted for it in one ballot.
@@ -41,7 +41,8 @@ export default defineSpec({
     // The highest ballot an acceptor takes part in (-1: none), and its last vote.
     const maxBal = m.perNode<Acceptor, number>("maxBal", acceptors, -1);
     const lastVote = m.perNode<Acceptor, Vote | null>("lastVote", acceptors, null);
-    // The messages sent so far, one variable per type. A 1b message maps its ballot to the sender's last vote.
+    // The messages sent so far, one variable per type. For each acceptor, `sent1b` maps a ballot to the last vote that
+    // the acceptor reported in that ballot.
     const sent1a = m.cell("sent1a", ImmutableSet<number>());
     const sent1b = m.perNode("sent1b", acceptors, ImmutableMap<number, Vote | null>());
     const sent2a = m.cell("sent2a", ImmutableMap<number, Proposal>());

@@ -13,9 +13,12 @@
  * Bounds: maxTerm terms and maxLog entries for each node, as constraints.
  *
  * NeverRollBackBeforeCommitPoint: no node is ever able to roll back an entry at or before its own commit point. It
- * fails in two known ways. With `learning=heartbeat`, a node on a stale branch learns a commit point beyond that branch
- * (3 nodes). Learning only from a node whose log extends the learner's log prevents that. But with 5 nodes, a node may
- * learn the commit point early and then copy the next entries from a stale node.
+ * fails in two known ways:
+ * - With `learning=heartbeat` and 3 nodes, a node whose log has diverged learns a commit point that lies beyond its
+ *   stale entries.
+ * - The other setting lets a node learn only from a sync source, which is a node whose log extends the learner's log.
+ *   That prevents the first failure. But with 5 nodes, a node may learn the commit point before it has the committed
+ *   entries, and then copy stale entries from another node.
  *
  * CommitPointPropagates (`fair`): eventually all nodes know the same commit point. It fails if nodes learn the commit
  * point only from sync sources, because a node that has all entries has no source. This result is also published for

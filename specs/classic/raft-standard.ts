@@ -15,11 +15,11 @@
  *
  * NoLogDivergence: two servers have equal logs up to the lower of their commit indexes.
  * LeaderHasAllAckedValues: a leader has every acknowledged value, unless another server has a later term.
- * CommittedEntriesReachMajority: if any leader has committed an entry, then for at least one such leader, a majority
- * that includes the leader has its last committed entry. In larger models this is false, here as in the source: with
- * two nodes, two elections and one restart it fails after 21 steps. The rejection of a request from an old term makes
- * the next term's leader send again before its first request is answered. If the two requests are reordered, the empty
- * one removes the entry that the other one added.
+ * CommittedEntriesReachMajority: if some leaders have committed entries, then one of these leaders has its last
+ * committed entry on a majority that includes itself. This fails in larger models, as it does in the source: with two
+ * nodes, two elections and one restart, after 21 steps. A leader receives the rejection of a request from an old term,
+ * and mistakes it for the response to its current request. So it sends a second request while the first is in flight.
+ * One request has an entry and the other is empty. If the empty request arrives last, it removes that entry.
  */
 import { defineSpec, faultBudget, integer, type ModelValue, restarted, type Value, value } from "dscheck";
 import { List, Map, Record, type RecordOf, Set } from "immutable";
@@ -195,7 +195,7 @@ export default defineSpec({
       );
     });
 
-    // Leader i appends a value that no client submitted before to its log.
+    // Leader i appends a client's value to its log. Each value is submitted only once.
     m.action("ClientRequest", { i: nodes, v: values }, (s, { i, v }) => {
       const self = s.get(server, i);
       if (self.role !== "leader" || s.get(acked, v) !== "new") return;
@@ -220,7 +220,7 @@ export default defineSpec({
       return next;
     });
 
-    // Leader i sends j the next entry, or an empty request if j is up to date. It first waits for j's last response.
+    // Once j has responded to the previous request, leader i sends j the next entry, or an empty request if j has all.
     m.action("AppendEntries", { i: nodes, j: nodes }, (s, { i, j }) => {
       if (i === j) return;
       const self = s.get(server, i);

@@ -6,8 +6,8 @@
  * counts are those of its configuration Paxos.
  * Abstracted away: coordinators (any process may act for any ballot), learners (one shared decision), clients.
  * Network: a set of all messages ever sent, which any process may read, so messages may be late, repeated, reordered or
- * never read. The spec stores messages by type, and those of replicas also by sender: a ballot has at most one P2a
- * message, and a replica sends at most one P1b and one P2b message in a ballot.
+ * never read. The spec groups messages by type, and groups the replicas' messages by sender too. A ballot has at most
+ * one P2a message, and a replica sends at most one P1b and one P2b message in a ballot.
  * Bounds: ballots 1 to maxBallot. Ballot 0 is never prepared, and means "no ballot yet".
  *
  * ConsistentDecision: once made, the decision never changes.
@@ -42,7 +42,8 @@ export default defineSpec({
     // The highest ballot that each replica takes part in, and the last proposal that it accepted.
     const maxBallot = m.perNode<Replica, number>("maxBallot", replicas, 0);
     const lastVote = m.perNode<Replica, Vote | null>("lastVote", replicas, null);
-    // The messages sent so far, one variable per type. A P1b message maps its ballot to the sender's last vote.
+    // The messages sent so far, one variable per type. For each replica, `sentP1b` maps a ballot to the last vote that
+    // the replica reported in that ballot.
     const sentP1a = m.cell("sentP1a", ImmutableSet<number>());
     const sentP1b = m.perNode("sentP1b", replicas, ImmutableMap<number, Vote | null>());
     const sentP2a = m.cell("sentP2a", ImmutableMap<number, Proposal>());

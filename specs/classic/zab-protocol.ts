@@ -3,7 +3,7 @@
  *
  * Source: Junqueira, Reed, Serafini, "Zab: high-performance broadcast for primary-backup systems", DSN 2011. The atomic
  * steps, the counters and the counts are those of zookeeper-specifications/protocol-spec/Zab.tla in apache/zookeeper,
- * without the label of the last action.
+ * except that the port does not record which action was taken last.
  *
  * An oracle names a leader. The leader learns the last promised epoch of each server in a quorum (CEPOCH), proposes a
  * later epoch (NEWEPOCH), adopts the most recent history in the replies (ACKEPOCH), and sends that history to its
@@ -14,9 +14,10 @@
  * Bounds: timeouts, restarts, the longest history and the highest epoch. As in the source, a restart also uses up a
  * timeout.
  *
- * As in the source, a former leader keeps its notes about its followers. These stale notes account for most of the
- * state space, so they have their own variable. The port omits values that can be derived from the rest: the epoch of a
- * transaction, and the zxid of the last committed transaction. `logged` exists only for speed.
+ * As in the source, a former leader keeps the replies that it collected from its followers. These stale replies account
+ * for most of the state space, so they have their own variable, `notes`. The port omits two values that can be derived:
+ * the epoch of a transaction, and the zxid of the last committed transaction. The field `logged` equals the length of
+ * the history, and exists only for speed.
  *
  * Generated states are counted as in TLC: one for each true disjunct of the source, even if two disjuncts lead to the
  * same state. That happens for late acknowledgements in LeaderProcessACK.
@@ -151,7 +152,10 @@ export default defineSpec({
     const restarts = m.faultBudget("restarts", p.maxRestarts);
     const maxTransactions = m.bound("maxTransactions", p.maxTransactions);
     const maxEpoch = m.bound("maxEpoch", p.maxEpoch);
-    /** Counters from Zab.tla: the longest history at the last request, the highest epoch, and the request count. */
+    // Counters from Zab.tla:
+    // longest   the length of the longest history, as of the last client request
+    // greatest  the highest epoch proposed so far
+    // requests  the number of client requests so far
     const longest = m.cell("longest", 0);
     const greatest = m.cell("greatest", 0);
     const requests = m.cell("requests", 0);
@@ -608,7 +612,8 @@ export default defineSpec({
       "PrimaryIntegrity",
       two,
       (s, { i, j }) => {
-        // Get each record only where it is used: if no field is accessed, the checker counts the whole record as read.
+        // Get the leader's record only after the early return. If the code gets a record and reads none of its fields,
+        // the checker must assume that the result depends on the whole record.
         const follower = s.get(server, j);
         if (follower.leader !== i || follower.phase !== "BROADCAST") return true;
         const leader = s.get(server, i);

@@ -3,8 +3,8 @@
  * its copy, and sends the new version of the whole cart to the other site.
  *
  * Relied on: NoLostUpdate. Once all messages have arrived, both sites show every item that was added.
- * Broken by: a partition, during which both sites write. The later version wins, and lacks the item of the other. The
- *   clocks are perfect here. Slow replication does the same: --set lag=true --faults partition=0
+ * Broken by: a partition, during which both sites write. The later version wins, and lacks the item that the other site
+ *   added. Even perfect clocks do not help. Slow replication loses an item too: --set lag=true --faults partition=0
  * Shortest trace: Add, Partition, Add, Heal, Replicate, Replicate.
  * Repair: --set merge=version-vectors. A version counts the writes of each site that it has seen. If neither of two
  *   versions has seen the other, the site keeps both, and the application joins them when it reads.

@@ -54,8 +54,8 @@ export default defineSpec({
     function mayPurge(s: StateView, i: Replica): boolean {
       if (p.tombstones === "until-all-have-deleted") return replicas.every((j) => !hasItem(s, j));
       if (p.tombstones === "until-no-copy-is-left") return replicas.every((j) => !hasOrGetsItem(s, j));
-      // The model has no clock, so it assumes the ideal grace period: long enough for every reachable replica. A
-      // partition can outlast any period, so the replica does not wait for unreachable replicas.
+      // The model has no clock, so it assumes the ideal grace period: it lasts until every reachable replica has
+      // deleted the item. A partition can outlast any period, so replica i does not wait for unreachable replicas.
       const isAway = (j: Replica) => faults.isCut(s, i, j) || faults.isDown(s, j) || faults.isPaused(s, j);
       return replicas.every((j) => isAway(j) || !hasOrGetsItem(s, j));
     }

@@ -8,9 +8,9 @@
  * Shortest trace: Acquire, CheckLease, Pause, Tick, Resume, Acquire, CheckLease, Write, Write. The lease ends during
  *   the pause. The client resumes, and does not check again. The other client gets a lease and writes, and then the
  *   first writes over that.
- * Repair: --set fencing=true. Each lease has a larger number, its token. The store refuses a write whose token is older
- *   than that of the last write. Two clients may still believe that they hold the lock: tokens only order their
- *   writes. A holder that first reads the store needs more: see the pattern failover.
+ * Repair: --set fencing=true. Leases are numbered in order, and each write carries that number as its token. The store
+ *   refuses a token that is older than the last one it accepted. Two clients may still believe that they hold the lock:
+ *   tokens only order their writes. If a holder reads before it writes, this is not enough: see the pattern failover.
  *
  * Left out: messages (calls take no time), renewals, and the data itself. The clock of the lock service is right.
  * Source: Burrows, The Chubby lock service for loosely-coupled distributed systems, OSDI 2006, section 2.4.

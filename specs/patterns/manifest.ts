@@ -7,11 +7,11 @@ const checks: readonly RecordedCheck[] = patterns.flatMap(({ id, spec, runs }) =
     ...check,
     spec,
     counts: { ...check.counts, ...(steps === null ? {} : { traceLength: steps }) },
-    // "reference" rows are compared with the reference search every night, which is limited to 10,000 states.
+    // A nightly test repeats the "reference" rows with the reference search, which handles at most 10,000 states.
     origin: (check.counts?.distinct ?? 0) > 10_000 ? "recorded" : "reference",
     source: `pattern ${id}: ${shows}`,
-    // The default suite runs only the last, repaired variant; test/specs/patterns.test.ts checks the others in process.
-    // It skips the variants of raft.ts, because that spec has many small rows of its own.
+    // The default suite runs only the last variant of a pattern, which is the repaired one. It runs no variant of
+    // raft.ts, which has many small rows of its own. test/specs/patterns.test.ts checks the other variants.
     small: at === runs.length - 1 && spec !== "raft.ts",
   })),
 );

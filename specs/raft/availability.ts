@@ -20,7 +20,10 @@ import {
   withTerm,
 } from "./server.ts";
 
-/** Declares the invariant Availability. The bug-free rules in `correct` decide when a leader must be electable. */
+/**
+ * Declares the invariant Availability. `correct` holds the rules without any seeded bug. The invariant uses them to
+ * decide whether enough servers are connected for an election.
+ */
 export function declareAvailability(
   m: Model,
   cluster: Cluster,
@@ -44,7 +47,10 @@ export function declareAvailability(
     return !isUpToDate(lastTerm(log), log.size, other.log) && correct.mayStand(correct.timedOut(other), j);
   };
 
-  /** Returns whether the group is fully connected, and is a quorum for each member whose configuration is current. */
+  /**
+   * Returns whether the group should be able to elect a leader. All its servers must reach each other. It must also be
+   * a quorum in each of their configurations, except stale configurations (see `supersedes`).
+   */
   const isEnough = (s: StateView, group: Unordered<Node>): boolean => {
     if (!group.every((i) => group.every((j) => reaches(s, i, j)))) return false;
     const members = group.filter(
@@ -66,7 +72,10 @@ export function declareAvailability(
   const latestTerm = (s: StateView, some: Unordered<Node>, least = 0): number =>
     some.some((j) => s.get(server, j).currentTerm > least) ? latestTerm(s, some, least + 1) : least;
 
-  /** Returns whether server i learns j's later term, from j's heartbeat or from j's rejection of i's heartbeat. */
+  /**
+   * Returns whether server j has a later term, and server i can learn that term. Either j is a leader and sends i a
+   * heartbeat, or i is a leader and j rejects its heartbeat.
+   */
   const learnsTerm = (s: StateView, i: Node, j: Node): boolean => {
     const [me, other] = [s.get(server, i), s.get(server, j)];
     if (other.currentTerm <= me.currentTerm) return false;

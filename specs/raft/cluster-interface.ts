@@ -32,7 +32,8 @@ export interface Cluster<Me = ServerRecord, Sent extends Header = Message, AllRu
   /** Calls `become`, and then sends `messages`, extended by the message fields that features add. */
   readonly say: (s: State, i: Node, me: Me, messages: Sent | Unordered<Sent>, cause?: Sent) => State;
   /**
-   * Handles a leader's feature message: rejects a stale term, or else calls `handle` with the receiver's state.
+   * Handles a message that a feature has added, and that a leader sent. If its term is stale, the receiver rejects it.
+   * Otherwise the receiver adopts the term and recognizes the leader, and `handle` gets the receiver's new state.
    */
   readonly fromLeader: (s: State, message: Sent, handle: (me: Me) => State) => State;
 }

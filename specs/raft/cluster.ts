@@ -63,7 +63,7 @@ export interface ClusterOptions {
   readonly broken?: readonly (keyof Rules)[];
   /** Fault budgets by name; usually the spec's parameters. A fault known to `m.hasFault` may be left out. */
   readonly faults?: object;
-  /** Set this if the spec has its own restart action whose fault name is not a standard one, such as `restart`. */
+  /** Set this if servers can restart, but not through the faults restart, powerLoss, amnesia or corruption. */
   readonly restarts?: boolean;
   /** The number of elections that all servers together may start. */
   readonly maxElections: number;
@@ -94,28 +94,28 @@ export interface ClusterOptions {
   readonly ghosts?: boolean;
   readonly unreduced?: Unreduced;
   /**
-   * Returns the entry that a leader appends for a client request, whichever reductions are on. `request` is the number
-   * of the request, from 1.
+   * Returns the entry that a leader appends for a client request. If given, it overrides the reduction `entries`.
+   * `request` is the number of the request, from 1.
    */
   readonly entryFor?: (me: ServerRecord, request: number) => Entry;
   /** Transforms leader i's state after each of its steps. A spec can use this hook to make a leader step down. */
   readonly led?: (me: ServerRecord, i: Node) => ServerRecord;
   /** Hook that adds an effect to a leader's append, such as a write to a modelled disk. Returns the next state. */
   readonly appended?: (s: State, i: Node, me: ServerRecord) => State;
-  /** Hook that replaces the last part of the AppendEntries handler: setting follower i to `me` and sending `answer`. */
+  /** Hook that ends the AppendEntries handler. By default the handler sets follower i to `me` and sends `answer`. */
   readonly store?: (s: State, i: Node, me: ServerRecord, answer: Stored) => Outcome;
 }
 
 /** The response to an AppendEntries whose term is not stale. */
 export type Stored = AppendEntriesResponse & { readonly matchIndex: number };
 
-/** Returns whether any named fault has a budget in `faults`: the spec's parameters plus the command line's faults. */
+/** Returns whether any of the named faults has a nonzero budget. `faults` is usually the spec's parameters. */
 export function hasFault(faults: object, ...names: readonly string[]): boolean {
   // Look up each name: faults added on the command line do not appear when the parameters are enumerated.
   return names.some((name) => name in faults && Reflect.get(faults, name) !== 0);
 }
 
-/** Drops an option that is not an object: it is a spec parameter with the same name, passed in with the options. */
+/** Specs pass their parameters as options, so names can clash. A non-object value is such a parameter: ignore it. */
 const unlessParameter = <T extends object>(option: T | undefined): T | undefined =>
   typeof option === "object" ? option : undefined;
 
@@ -136,8 +136,8 @@ export function declareCluster(m: Model, nodes: IdSet<Node>, given: ClusterOptio
     (name) => !isOfPaper(options.rules, name),
   );
   const { replaced, undone } = combined(options.rules, features, [...changed, ...broken, ...options.broken]);
-  // A feature may derive a field from the commit index. If a changed restart rule preserves that field, hearing of a
-  // commit again after a restart has an effect. The reduction `heartbeats` omits such repeats, so it must be off.
+  // The reduction `heartbeats` never tells a restarted server of a commit again. A repeat could have an effect if a
+  // feature derives a field from the commit index, and a changed restart rule keeps that field. Then it must be off.
   const restartsOddly =
     !isOfPaper(options.rules, "restarted") || [...broken, ...replaced].includes("restarted");
   const groundsWithout = (unsupported: readonly Reduction[]): Grounds =>
@@ -174,8 +174,8 @@ export function declareCluster(m: Model, nodes: IdSet<Node>, given: ClusterOptio
     const { entryFor } = options;
     if (entryFor !== undefined) return (s, me, request) => [s, entryFor(me, request)];
     if (reduces("entries") || options.clients === false) return termsAsEntries;
-    // A spec may compare entries with term numbers if it passes neither `faults` nor features, or if the reduction
-    // `entries` is off only for lack of its properties. In both cases, entries stay plain terms as long as possible.
+    // Some specs read an entry as a term number, so for them entries stay plain terms as long as possible. These are
+    // specs without `faults` and features, and specs that only lack the properties that the reduction `entries` needs.
     const mayReadTerms =
       groundsWithout([]).reduces("entries") || (faults === undefined && features.length === 0);
     if (unreduced === "entries" || !mayReadTerms) return requestsAsEntries;
@@ -188,8 +188,8 @@ export function declareCluster(m: Model, nodes: IdSet<Node>, given: ClusterOptio
   const restarts = options.restarts === true || has("restart", "powerLoss", "amnesia", "corruption");
   declareIgnored(m, { server, net, rules, grounds, restarts, ofFeatures: added.ignores });
   declareGrounds(m, grounds);
-  // A voter never sends a refusal in the candidate's own term, even with the reduction `refusals` off. A feature's
-  // `settles` hook could react to such a refusal, so the verdict lists the omission as an assumption.
+  // Even with the reduction `refusals` off, a voter sends a refusal only if it has a later term than the candidate. A
+  // feature's `settles` hook could react to the omitted refusals, so the verdict lists the omission as an assumption.
   const hidesRefusals = !added.seesRefusals && features.some(({ settles }) => settles !== undefined);
   const hooks = (["led", "appended", "store"] as const).filter((name) => options[name] !== undefined);
   declareAssumed(

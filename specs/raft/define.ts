@@ -69,11 +69,14 @@ export interface Variant<A> {
   readonly modules?: readonly AnyFeature[];
   /** A trace prefix. The search begins in the state that the prefix reaches; see `m.startAfter`. */
   readonly startAfter?: readonly string[];
-  /** The feature in which the system differs from Raft. The parameter `changed=false` leaves it out. */
+  /** A feature that describes how the system differs from Raft. The parameter `changed=false` switches it off. */
   readonly change?: Omit<Feature<A>, "name">;
 }
 
-/** Returns the spec of a variant. `A` is the intersection of the types of `change` and of the modules it uses. */
+/**
+ * Returns the spec of a Raft variant. The type argument `A` describes the fields, messages and rules that `change` adds
+ * or uses. To use several modules, intersect their types, as in `CheckQuorum & Configurations`.
+ */
 export function defineRaft<A = unknown>({
   defaults = {},
   modules = [],

@@ -41,7 +41,10 @@ export interface Feature<
   /** The server fields that the feature adds, with initial values. A restart resets those that are not `persistent`. */
   readonly fields?: Partial<Part<A, "fields">>;
   readonly persistent?: readonly (keyof Part<A, "fields">)[];
-  /** Defines new rules, which later features may replace. Call the final `rules` only from inside a rule's body. */
+  /**
+   * Defines new rules, which later features may replace. The argument `rules` holds the final rules, after all features
+   * have applied. It is not complete yet when this hook runs, so use it only inside the body of a rule.
+   */
   readonly ownRules?: (rules: All) => Partial<Part<A, "rules">>;
   /** Returns replacement rules. `before` holds the rules before this feature applies, and `rules` the final rules. */
   readonly rules?: (before: All, rules: All) => Partial<All>;
@@ -57,14 +60,21 @@ export interface Feature<
   ) => Me;
   /** Hook that runs when a leader commits an entry. It may record the commit in variables outside the servers. */
   readonly committed?: (s: State, index: number, entry: Entry) => State;
-  /** Returns whether `me` ignores a feature message for good. `isSilent`: servers do not answer stale leaders. */
+  /**
+   * Returns whether server `me` ignores a message of this feature, now and in all later states. `isSilent` is true if
+   * servers drop messages from stale leaders without sending a rejection.
+   */
   readonly ignores?: (me: Me, message: Sent, isSilent: boolean) => boolean;
   /**
-   * The reductions that stay sound with this feature; all others are off. Each one maps to a list of rules, and is
-   * switched off if any of those rules is replaced. The verdict lists the kept reductions as an assumption.
+   * The reductions that stay sound with this feature; all other reductions are off. Each key is a reduction, and its
+   * value lists the rules that the soundness argument needs. If one of those rules is replaced, the reduction is off.
+   * The verdict lists the kept reductions as an assumption.
    *
-   * If `keeps` is absent and the feature only replaces rules, `steps` and the reductions that need those rules are off
-   * (`heartbeats` needs every rule added by a feature). If the feature does more, all reductions are off.
+   * Without `keeps`, a feature that does more than replace rules switches all reductions off. A feature that only
+   * replaces rules switches off:
+   * - `steps`;
+   * - every reduction that needs a replaced rule;
+   * - `heartbeats`, if a replaced rule was added by a feature.
    */
   readonly keeps?: { readonly [Name in Reduction]?: readonly (keyof All)[] | false };
   /** Lemmas of the core that do not hold with this feature. The guarantees of figure 3 cannot be waived. */
@@ -127,7 +137,10 @@ export function allReductions<const Name extends string = never>(
   return { ignored: rules, refusals: rules, sending: rules, heartbeats: rules, steps: rules, entries: rules };
 }
 
-/** Like `allReductions`, but `sending` stays on even if the rules are replaced. They must not affect send times. */
+/**
+ * Like `allReductions`, but the reduction `sending` stays on even if the given rules are replaced. Use it only for
+ * rules that cannot affect when a leader sends.
+ */
 export const restingOn = <const Name extends string>(...rules: Name[]) => ({
   ...allReductions(...rules),
   sending: [],
@@ -139,8 +152,8 @@ interface Combined extends Pick<Cluster, "rules" | "settled" | "marked"> {
   /** Rules that were replaced by a feature without `keeps`. */
   readonly replaced: readonly string[];
   /**
-   * Whether a feature may react to a vote that is refused in the candidate's own term. The core does not react to such
-   * refusals, and does not send them.
+   * Whether a feature may react to a refused vote even if the refusal has the candidate's own term. The core does not
+   * react to such refusals, and does not send them.
    */
   readonly seesRefusals: boolean;
   readonly undone: readonly Reduction[];

@@ -24,7 +24,8 @@ const DELIVERIES = [
 export type Calm = Cell<Node | null>;
 
 /**
- * Declares fairness and liveness. Set `losesMessages` if a leader may never get the RequestVote of a later term.
+ * Declares fairness and liveness. Set `losesMessages` if a RequestVote can be lost, so that a leader may never learn
+ * that a later term has begun.
  */
 export function declareLiveness(
   m: Model,

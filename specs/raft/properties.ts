@@ -11,8 +11,8 @@
  *
  * These properties are deliberately absent, because correct Raft violates them:
  * - Every leader has every entry that any server knows to be committed. (A deposed leader does not.)
- * - Leader completeness by the term of the entry. (A leader of term 3 may lack an entry of term 2 that was committed in
- *   term 4.)
+ * - A leader has every committed entry whose term is earlier than the leader's. (A leader of term 3 may lack an entry
+ *   of term 2 that was committed in term 4.)
  * - A log at least as up to date as server i's contains every entry that i knows to be committed.
  * - The candidate that server i voted for has every entry that i knows to be committed.
  */
@@ -79,7 +79,7 @@ export interface Parameters {
   readonly ghosts?: boolean;
   /** True if the network duplicates no message and no server resends one. */
   readonly once?: boolean;
-  /** Whether every rule is the paper's. SaidOnce requires this: with a bug, reductions could hide a duplicate. */
+  /** Whether every rule is the paper's. If not, SaidOnce is omitted: reductions could hide a duplicate message. */
   readonly isPapers?: boolean;
   readonly lemmas: boolean;
   /** Lemmas that do not hold with the spec's features. */
@@ -149,8 +149,8 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
 
   // --- guarantees (figure 3) -----------------------------------------------------------------------
 
-  // The guarantees span a whole behaviour. Each one compares pairs of servers in the current state, and each server
-  // with the history variables. Without history variables, only the comparison of pairs remains.
+  // The guarantees span a whole behaviour. Each guarantee compares the servers with each other in the current state.
+  // If there are history variables, it also compares each server with the recorded history.
   const histories = historiesOf(p, variables);
   const meaning = (text: string): { readonly meaning: string } => ({
     meaning:
@@ -518,7 +518,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
         const asked = s
           .unignored(net, j, i)
           .count((_, message) => message.type === "AppendEntries" && message.term === term);
-        // Skip rejections of AppendEntries from older terms (matchIndex null), although they carry the current term.
+        // Skip responses with matchIndex null. They carry the current term, but reject a request from an older term.
         const answered = s
           .unignored(net, i, j)
           .count(
@@ -597,7 +597,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
       });
   }
 
-  // Reachability goals guard against a vacuous pass. `expected` holds the smallest bounds measured to reach each.
+  // Reachability goals guard against a vacuous pass. `expected` says whether the bounds suffice, as found by trial.
   function declareGoals(): void {
     const election = p.maxElections >= 1;
     const secondElection = p.maxElections >= 2 && p.maxTerm >= 2;

@@ -33,7 +33,7 @@ export interface StatedRules<Me = ServerRecord> {
   readonly mayStand: (me: Me, i: Node) => boolean;
   /** The servers to which leader i sends entries. */
   readonly others: (me: Me, i: Node) => Unordered<Node>;
-  /** Returns all other servers, members or not. Candidate i asks them for votes, and `others` is a subset of them. */
+  /** Returns all servers except i, even non-members. A candidate asks them all for votes. `others` is a subset. */
   readonly peers: (i: Node) => Unordered<Node>;
   /** Returns whether the servers that pass the test form a quorum, to elect `me` or to commit its entries. */
   readonly isQuorum: (me: Me, test: (j: Node) => boolean) => boolean;
@@ -185,8 +185,9 @@ export function candidate(me: ServerRecord, i: Node): ServerRecord {
 }
 
 /**
- * "Send RequestVote RPCs to all other servers". A non-member gets the request too, but its vote does not count. The
- * request only tells it the new term, which it could also learn from a rejection of one of its own messages.
+ * "Send RequestVote RPCs to all other servers". A non-member gets the request too, but its vote does not count. So the
+ * request only tells the non-member the new term. That adds no behaviour: the non-member could also learn the term when
+ * another server rejects one of its messages.
  */
 export function requestVotes(me: ServerRecord, i: Node, rules: Rules): Unordered<RequestVote> {
   const { currentTerm: term, log } = me;

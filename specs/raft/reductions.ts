@@ -2,42 +2,46 @@
  * Raft: the reductions, which omit or merge steps to save states, and why they hide no violation.
  *
  * `--set unreduced=NAME` runs the model without the named reduction. The manifest has such a run for each one, with the
- * same verdict. A test compares which logs, commit indexes and leaders are reachable together, and a nightly test
- * compares the failing properties for every seeded bug.
+ * same verdict. Two tests also compare the model with and without the reductions. One compares the reachable
+ * combinations of logs, commit indexes and leaders. The other runs nightly, and compares the properties that fail for
+ * each seeded bug.
  *
  * ignored     The network drops a message if its receiver would ignore it now and forever. Terms only grow, and a vote
  *             is fixed within its term. So these messages can never have an effect: a message with a stale term, a
  *             RequestVote to a server that voted for another candidate, and a response to a server that no longer waits
- *             for it. The checker tests this claim against every value of a server.
+ *             for it. The checker tests this claim for every server state that it finds.
  * refusals    A server does not reply to a RequestVote that it refuses, or to any message with a stale term. In figure
- *             2 the reply would carry the server's term T. The receiver can still learn T from the RequestVote that the
- *             candidate of term T sent to every server: that request has either arrived or can arrive now. (The
- *             receiver may then also grant its vote. That changes nothing if the vote never arrives, or if the server
- *             would cast the same vote next in that term.) The property SaidOnce covers all messages that are sent.
- *             With a seeded bug, an omitted message could be in flight twice, so the spec declares SaidOnce only
- *             without a bug.
- * sending     A leader sends a message in the same step in which it gets something to send. If sending is a separate
- *             step, the message may carry a newer commit index, or an entry in place of an empty probe.
- * heartbeats  A leader sends a heartbeat only to announce a commit index, only to a follower that is known to have the
- *             entries, and only once: a follower that forgets the index in a restart could equally have received the
- *             heartbeat after the restart. A heartbeat that carries only a term is omitted for the same reason as a
- *             refusal. (It would turn a candidate into a follower; but that candidate has lost, and can do all that a
- *             follower can.) The leader caps leaderCommit at the last entry that the message covers; in figure 2 the
- *             follower does that.
- * steps       One step includes all its consequences at the same server. A server adopts a message's term when it
- *             handles the message, the deciding vote makes the candidate a leader, and the deciding response commits
- *             the entry. Whatever another server could do between the halves of such a step, it can do before or after
- *             the step. A crash between the halves equals a crash after the step whose messages never arrive. No state
- *             shows a candidate with a quorum, so the properties check the new leader in its place.
+ *             2 the reply would tell its receiver the server's term T. The receiver can learn T in another way: the
+ *             candidate of term T sent a RequestVote to every server, and that request has arrived or can arrive now.
+ *             The receiver may then also grant its vote to that candidate. This extra vote changes nothing if it never
+ *             arrives, or if the receiver would have cast the same vote later in term T.
+ *             The property SaidOnce sees only the messages that are sent. With a seeded bug, a reply that this
+ *             reduction omits could be in flight twice. The spec therefore declares SaidOnce only without a bug.
+ * sending     A leader sends a message in the same step in which it gets something to send. Without the reduction,
+ *             sending is a later step. The message may then carry a newer commit index, or an entry where it would have
+ *             been empty.
+ * heartbeats  A leader sends a heartbeat only to announce a commit index, and only to a follower that is known to have
+ *             the entries. It announces each index once. A follower may forget the index in a restart, but the model
+ *             also has the behaviour in which the heartbeat arrives after the restart.
+ *             A heartbeat that carries only a term is omitted for the same reason as a refusal. Such a heartbeat would
+ *             also turn a candidate into a follower. But that candidate has lost, and can do all that a follower can.
+ *             The leader caps leaderCommit at the last entry that the message covers. In figure 2 the follower applies
+ *             this cap.
+ * steps       A server handles an event and its consequences in one step. It adopts a message's term when it handles
+ *             the message. The vote that completes a quorum makes the candidate a leader, and the response that
+ *             completes a quorum commits the entry. Any step that another server could take between the event and its
+ *             consequence, it can also take before or after both. A crash between the two has the same effect as a
+ *             crash after both, if the messages sent in that step never arrive. No state shows a candidate with a
+ *             quorum, so properties of such candidates check the new leader instead.
  * entries     An entry is represented by its term. Index and term identify an entry (5.3), because a term has one
  *             leader and that leader only appends. Without the reduction, each entry also carries its request number.
  *
- * Each argument depends on rules of the protocol and on properties. A reduction is off if one of its rules differs from
- * the paper, because a seeded bug or a feature replaces it or a fault violates it. A reduction is also off if the spec
- * does not declare its properties. Otherwise every run checks these properties, even if the user selects others.
+ * Each argument depends on rules of the protocol and on properties. A reduction is off if a seeded bug or a feature
+ * replaces one of its rules, or if a fault violates one. A reduction is also off if the spec does not declare its
+ * properties. While a reduction is on, every run checks its properties, even if the user selects other properties.
  *
- * A feature that does more than replace rules has only the reductions that it `keeps`; see feature.ts. No search can
- * check that claim, so the verdict lists it as an assumption.
+ * A feature that does more than replace rules must list in `keeps` the reductions that stay sound; see feature.ts. All
+ * other reductions are off. No search can check that list, so the verdict reports it as an assumption.
  */
 import type { Model, Network, PerNode } from "dscheck";
 import { appendEntries, isOfPaper, type Rules } from "./protocol.ts";
@@ -74,8 +78,8 @@ const GROUNDS = {
   // `ignored` needs no supporting property, because the checker verifies it for every server state that it finds.
   ignored: { rules: ["mayVoteFor", "following", "restarted", ...REWRITING], properties: [] },
   refusals: { rules: ["peers", "isOutdated", "restarted", "takes", ...REWRITING], properties: [] },
-  // `sending` and `steps` only change when a server sends or counts, so they depend on no rule that figure 2 states.
-  // Tests confirm this by running the seeded bugs with and without these two reductions.
+  // `sending` and `steps` change only the moment at which a server sends or counts. So they depend on none of the rules
+  // in `StatedRules`. Tests confirm this by running the seeded bugs with and without these two reductions.
   sending: { rules: ["maySend", "sent", "offset", "compared"], properties: [] },
   heartbeats: {
     rules: [
@@ -94,7 +98,7 @@ const GROUNDS = {
     properties: [],
   },
   steps: { rules: ["takes", "mayAppend", "ownMatch"], properties: [] },
-  // `entries` needs index and term to identify an entry. A log rule that stores at the wrong index would break that.
+  // `entries` assumes that index and term identify an entry. That fails if a rule stores an entry at the wrong index.
   entries: {
     rules: [...ONE_LEADER, "hasPrevious", "appended", "compared", ...REWRITING],
     properties: ["ElectionSafety", "LeaderAppendOnly"],
@@ -149,7 +153,10 @@ export interface Claimants {
   readonly options: readonly string[];
 }
 
-/** Records in the verdict that the reductions in `on` are assumed sound, except `ignored`, which is verified. */
+/**
+ * Adds an assumption to the verdict: the reductions in `on` stay sound with these features and options. The reduction
+ * `ignored` is left out, because the checker verifies it.
+ */
 export function declareAssumed(m: Model, on: readonly Reduction[], { features, options }: Claimants): void {
   const unchecked = on.filter((reduction) => reduction !== "ignored");
   const claimants = [...named("feature", features), ...named("option", options)];

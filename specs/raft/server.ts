@@ -30,7 +30,8 @@ export interface ServerFields {
   // Used by leaders only. For each other server: the next index to send, and the last index known to be replicated.
   readonly nextIndex: Map<Node, number>;
   readonly matchIndex: Map<Node, number>;
-  // Used by leaders only: the servers that owe an AppendEntries response, and the last commit index sent to each.
+  // Used by leaders only. `awaiting` holds the servers that have not responded to their last AppendEntries.
+  // `commitSent` holds the last commit index that was sent to each other server.
   readonly awaiting: Set<Node>;
   readonly commitSent: Map<Node, number>;
 }

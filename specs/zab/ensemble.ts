@@ -118,9 +118,10 @@ function reductionsOf(
 
 export function declareEnsemble(m: Model, nodes: IdSet<Node>, options: EnsembleOptions): Variables {
   const { rules } = options;
-  // The spec's properties expect the state layout of the `asked` reductions, even of those that are not allowed. So the
-  // model keeps that layout, and disables only the parts that could hide a violation. Without `forgetting` it omits no
-  // restart, and without `payload` a transaction that reuses a zxid also names its leader.
+  // A spec may ask for a reduction that is not allowed. Its properties still expect the state layout of that reduction.
+  // So the model keeps the layout, and disables only the part of the reduction that could hide a violation:
+  // - If `forgetting` is not allowed, the model omits no restart.
+  // - If `payload` is not allowed, a transaction that reuses a zxid also names the leader that created it.
   const { asked, allowed: reductions } = reductionsOf(m, nodes, options);
   declareGrounds(m, reductions);
   const usedZxids =

@@ -108,11 +108,12 @@ export function isElected(me: Voter, leader: Node, isQuorum: (count: number) => 
 }
 
 /**
- * Returns whether server i knows of a quorum that follows `leader`, confirmed by the leader's own notification
- * ("receivedFollowingNotification", "checkLeader"). If i is that leader and votes for itself, its own vote counts.
+ * Returns whether server i knows of a quorum that follows `leader` ("receivedFollowingNotification", "checkLeader").
+ * If `leader` is another server, i must also have heard from that server that it leads. If `leader` is i itself, i
+ * counts towards the quorum as long as it votes for itself.
  */
 export function isFollowed(me: Voter, i: Node, leader: Node, isQuorum: (count: number) => boolean): boolean {
-  // If i is the leader, count only servers that chose it in this round. The others chose it in an earlier election.
+  // If i is the leader, count only the servers that chose i in this round, and not in an earlier election.
   const following = me.found.filter(
     (one) => one.leader === leader && (i !== leader || one.round === me.round),
   );

@@ -2,9 +2,9 @@
  * Zab: liveness, once the faults have stopped.
  *
  * Zab guarantees progress only for a leader that keeps its quorum. An oracle that names one server after another
- * prevents that, so the model makes the oracle settle at some point: on a leader with a quorum or, if there is none, on
- * any server. An election by ZooKeeper's rules needs no such help. All servers keep running, messages arrive, and the
- * budgets limit the remaining faults.
+ * prevents that, so at some point the model makes the oracle settle on one server. It picks a leader that has a quorum,
+ * or any server if there is no such leader. ZooKeeper's own election needs no such help. All servers keep running,
+ * messages arrive, and the budgets limit the remaining faults.
  *
  * A leader must also not wait forever for its quorum. Suppose that a follower promises the epoch, restarts, and
  * reconnects before the leader notices. The follower then no longer counts: its promise was lost, and it does not
@@ -58,8 +58,9 @@ export function declareLiveness(
     m.fair("weak", "CalmDown", { per: "group" });
   }
 
-  // Leader i times out before the broadcast phase and resigns: a quorum is connected, but no message is in flight.
-  // ZooKeeper's "initLimit" bounds the whole time before that phase, even if followers join and leave meanwhile.
+  // Leader i has a quorum of connected followers, but has not reached the broadcast phase, and none of its channels has
+  // a message in flight. It times out and resigns. This models ZooKeeper's "initLimit", which bounds the total time
+  // before the broadcast phase, even if followers join and leave meanwhile.
   if (p.lazy || p.disconnect + p.restart > 1) {
     m.action("StopWaiting", { i: nodes }, (s, { i }) => {
       const isOver = nodes.every((j) => s.channel(net, i, j).isEmpty() && s.channel(net, j, i).isEmpty());

@@ -350,7 +350,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
     );
   }
 
-  // Reachability goals guard against a vacuous pass. `expected` holds the smallest bounds measured to reach each.
+  // Reachability goals guard against a vacuous pass. `expected` says whether the bounds suffice, as found by trial.
   function declareGoals(): void {
     const faults = p.disconnect + p.restart;
     const others = (s: StateView, i: Node, test: (me: ServerRecord) => boolean): boolean =>

@@ -8,22 +8,23 @@
  * `--set unreduced=NAME` runs the model without the named reduction. The manifest has such a run for each one, with the
  * same verdict.
  *
- * specs/classic/zab-protocol.ts has none of these reductions. It also lacks the compact records of server.ts, which
- * store one acknowledged position per follower (not a set of servers per transaction), one set for the awaited quorum,
- * and only the parts of the followers' promises that the leader uses.
+ * specs/classic/zab-protocol.ts has none of these reductions. It also lacks the compact leader state of server.ts:
+ * - one acknowledged position per follower, instead of a set of servers per transaction;
+ * - one set of servers for the quorum of the current phase, instead of a set per phase;
+ * - only the highest epoch and the most recent history that followers reported, instead of all their replies.
  *
  * forgetting     A server that stops leading clears its data about followers, which nothing reads again. The model also
  *                omits the restart of a looking server that has no state to lose.
- * joining        A looking server becomes a follower in the step in which it connects to a leader. In a separate step,
- *                it would only wait for a leader that may never come, and then look again.
+ * joining        A looking server becomes a follower and connects to its leader in one step. If these were two steps,
+ *                the server could only wait between them, and look again if the leader never came.
  * payload        A transaction is represented by its zxid. Two leaders of one epoch could propose different
  *                transactions with the same zxid. The argument therefore depends on one leader per epoch, and on the
  *                rules for epochs that ensure it.
  * notifications  Applies to `election: "fast"`. Only the latest notification from one server to another is in flight,
  *                as in the send queue of ZooKeeper's QuorumCnxManager. Even that one is dropped if the receiver can
- *                never learn anything from it. A server that has found a leader replies in the step in which it is
- *                asked. A later reply would be the same, unless the server starts looking again, and then it notifies
- *                all servers.
+ *                never learn anything from it. A server that has found a leader replies to a vote in the step in which
+ *                the vote is sent. A later reply would be the same, unless the server has started to look again. In
+ *                that case it notifies all servers anyway.
  */
 import type { Model } from "dscheck";
 import { isBetter, type Notification, type Voter } from "./fast-election.ts";

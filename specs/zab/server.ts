@@ -55,7 +55,7 @@ export interface ServerFields {
   // Used by leaders in discovery: the highest epoch in any CEPOCH, and the most recent history in any ACKEPOCH.
   readonly heard: number;
   readonly best: Summary | null;
-  // Used by leaders only: how many transactions each follower has acknowledged, and how many have been proposed.
+  // Used by leaders only: how many transactions each follower has acknowledged, and how many the leader has proposed.
   readonly acked: Map<Node, number>;
   readonly proposed: number;
 }
@@ -136,8 +136,9 @@ export function isPrefix(start: History, history: History): boolean {
 }
 
 /**
- * The field values that all looking servers share. `looking` merges them into a server without reading its other
- * fields, so the checker caches one transition for all histories. Copying those fields would need one per history.
+ * The field values that all looking servers share. The function `looking` merges them into the server, and so does not
+ * read the server's history. The checker can then reuse one cached transition for every history. Building a new record
+ * would read the history, and would need a separate cached transition for each history.
  */
 const LOOKING = {
   role: "looking",

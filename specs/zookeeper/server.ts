@@ -12,7 +12,7 @@ export interface ServerFields {
   readonly acceptedEpoch: number;
   readonly currentEpoch: number;
   readonly log: Log;
-  /** The log on disk, while `log` holds a received snapshot that is not written yet. Null if `log` is on disk. */
+  /** Null if `log` is on disk. While `log` holds a snapshot that is not written yet, this is the old log on disk. */
   readonly disk: Log | null;
   /** Transactions that a restart does not replay, because the snapshot on disk wrongly claims to contain them. */
   readonly passedOver: Log;
@@ -33,7 +33,10 @@ export interface ServerFields {
   readonly queue: Log;
   readonly commits: Log;
   readonly done: number;
-  /** Transactions missing from the in-memory "committedLog", which a leader uses to sync followers (versions.ts). */
+  /**
+   * Transactions that a bug has left out of ZooKeeper's in-memory "committedLog" (see versions.ts). A leader uses that
+   * in-memory log to bring its followers up to date.
+   */
   readonly untold: Log;
   // Leaders:
   // followers  whether each connected follower has acknowledged NEWLEADER

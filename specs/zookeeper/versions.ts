@@ -27,9 +27,9 @@ export interface Version {
    */
   readonly marksAhead?: boolean;
   /**
-   * True if the version's bug shows only with snapshots, false if it shows only without them. Snapshots hide a bug that
-   * needs a committed transaction to arrive as a proposal: with snapshots, a follower gets all committed transactions
-   * in the snapshot, and writes it before it responds.
+   * True if the version's bug shows only with snapshots, false if it shows only without them. Some bugs need a
+   * committed transaction to arrive as a proposal. Snapshots hide these bugs, because the follower then gets all
+   * committed transactions in the snapshot, and writes the snapshot before it responds.
    */
   readonly needsSnapshots?: boolean;
 }

@@ -4,10 +4,10 @@
  * Frozen: this file is kept for compatibility and gets no new features. New specs should use ../modules (snapshots.ts,
  * leader-writes.ts; see docs/RAFT.md).
  *
- * Source: canonical/raft, src/uv_*.c as of 2021 to 2023. A server writes entries to an open segment, a file whose name
- * does not give its first index. The name of a closed segment does. A barrier closes the open segments in the
- * background. A truncation works only on closed segments, so it needs a barrier first. Since pull request #264, a
- * snapshot has a barrier too.
+ * Source: canonical/raft, src/uv_*.c as of 2021 to 2023. The log is stored in files, called segments. A server writes
+ * entries to an open segment. Only the file name of a closed segment says at which index the segment begins. A barrier
+ * is a background operation that closes the open segments. A truncation works only on closed segments, so it needs a
+ * barrier first. Since pull request #264, taking a snapshot also starts a barrier.
  *
  * Three defects, each fixed separately upstream:
  *   no-barrier         A snapshot closes no segment. After a crash, the server reads an open segment as if it began
@@ -194,7 +194,10 @@ export function declareDisks(m: Model, nodes: IdSet<Node>, options: DiskOptions)
   const storedOf = (mine: DiskRecord, size: number): number =>
     defect === "failed-write-kept" ? Math.min(size, storedIn(mine)) : size;
 
-  /** Writes an entry at the disk's own next index, which is lower than `index` if a failed write was kept in memory. */
+  /**
+   * Writes the entry that has this `index` in memory. If an earlier write failed and its entry stayed in memory, the
+   * disk is behind, and the new entry is stored at a lower index.
+   */
   const write = (mine: DiskRecord, index: number, entry: Entry): DiskRecord =>
     written(mine, storedOf(mine, index - 1) + 1, entry);
 

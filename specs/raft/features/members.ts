@@ -46,7 +46,10 @@ export interface MembersOptions {
   readonly does: readonly (keyof typeof ACTION_OF)[];
   readonly pending: "unlimited" | "one" | "one-after-own-entry";
   readonly effective: "append" | "commit";
-  /** A leader steps down once a configuration commits in which it is not a member, or ("no-voter") not a voter. */
+  /**
+   * When a leader steps down. With "no-member", once it has committed its own removal. With "no-voter", also once it
+   * has committed its own demotion to a spare.
+   */
   readonly leaves: "no-member" | "no-voter";
   /**
    * Which servers may start elections. With "voters", only voters may. With "removed-too" (the default), a removed

@@ -91,7 +91,8 @@ export const MODULE_BUGS = {
   "follower-reads-early": bug<FollowerReads>(["followerReads"], {
     rules: () => ({ hasApplied: () => true }),
   }),
-  // The leader ends its lease by a timer, without reading the clock. With `margin`, only a pause makes this unsafe.
+  // The leader does not read the clock before it answers a read, and relies on a timer to end its lease. If the lease
+  // has a safety `margin`, this is unsafe only when the leader pauses.
   "lease-ends-by-timer": bug<Leases>(["leases"], {
     rules: ({ hasLease }) => ({ hasLease: (me) => hasLease(me, 0) }),
     // All reductions stay sound, because the bug only makes the leader answer reads for longer.
@@ -104,7 +105,8 @@ export const MODULE_BUGS = {
   }),
   "change-before-own-entry": bug<Configurations>([CHANGING], {
     rules: () => ({ mayChange: isSettled }),
-    // `steps` stays sound: a membership change just before a commit could as well precede the deciding response.
+    // The reduction `steps` merges a commit with the response that completes its quorum. That stays sound: a membership
+    // change between the response and the commit could equally happen before the response.
     keeps: { ...allReductions(), entries: false },
   }),
   "concurrent-changes": bug<Configurations>([CHANGING], { rules: () => ({ mayChange: () => true }) }),

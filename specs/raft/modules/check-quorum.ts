@@ -53,9 +53,12 @@ export const checkQuorum = feature<CheckQuorum>({
       ? me.set("active", me.active.add(cause.from))
       : me;
   },
-  // The reductions `refusals` and `heartbeats` need every server to learn a term from its RequestVote. A follower can
-  // do so after MissLeader. A leader drops the request, so it learns the term in RefuseHeartbeat instead. An omitted
-  // heartbeat would only make a follower drop vote requests, which is no different from leaving them in flight.
+  // The reductions `refusals` and `heartbeats` assume that every server can learn a new term from the RequestVote of
+  // that term. Leader stickiness drops such requests, but both reductions stay sound:
+  // - A follower can handle the request after the action MissLeader.
+  // - A leader learns the term in the action RefuseHeartbeat instead.
+  // - A heartbeat that the reduction omits would only make a follower drop vote requests. That has the same effect as
+  //   leaving the requests in flight.
   keeps: { ...allReductions(), refusals: ["mayStand"], heartbeats: ["mayStand"] },
   declare(m, { nodes, server, rules, become, marked }) {
     // Server i has not heard from its leader for the minimum election timeout.
@@ -64,7 +67,7 @@ export const checkQuorum = feature<CheckQuorum>({
       return me.heardIn !== null && become(s, i, me.set("heardIn", null));
     });
 
-    // Server j rejects leader i's heartbeat with a later term. The leader steps down despite leader stickiness.
+    // Server j has a later term, and rejects leader i's heartbeat. The leader steps down despite leader stickiness.
     m.action(
       "RefuseHeartbeat",
       { i: nodes, j: nodes },

@@ -118,8 +118,9 @@ export const configurations = (outsiders: number, areLearners: boolean): AnyFeat
       },
       isQuorum: (me, test) => isQuorumOf(rules.configuration(me), test),
     }),
-    // Candidates still ask every server for its vote, so every server learns every term, as the reductions require. A
-    // replaced rule `configuration` might read the commit index, so it switches off the reductions that list it.
+    // Candidates still ask every server for its vote, so every server learns every term, as the reductions require.
+    // A replacement for the rule `configuration` might read the commit index. So if a feature without `keeps` replaces
+    // that rule, only `ignored` and `refusals` stay on.
     keeps: {
       ...allReductions("configuration"),
       ignored: [],

@@ -43,7 +43,8 @@ export const conflictHints = feature<ConflictHints>({
   settles: (me, { cause, rules }) => {
     if (cause?.type !== "AppendEntriesResponse" || me.role !== "leader") return me;
     const { from: j, hint = null } = cause;
-    // If the leader still awaits server j, then pipelining.ts has discarded this rejection as stale: skip its hint.
+    // Handling a rejection normally ends the leader's wait for server j. If the leader still waits, pipelining.ts has
+    // discarded the rejection as stale, so its hint must be ignored too.
     return hint === null || me.awaiting.has(j)
       ? me
       : me.setIn(["nextIndex", j], rules.nextAfterHint(me, j, hint));

@@ -23,7 +23,8 @@ export const followerReads = (readers: Readers): AnyFeature =>
     name: "follower reads",
     fields: { waitingReads: Map() },
     ownRules: () => ({ hasApplied: (me, index) => me.commitIndex >= index }),
-    // `heartbeats` stays sound: it may leave a server a candidate, but candidates serve reads as followers do.
+    // The reduction `heartbeats` omits heartbeats that would turn a candidate into a follower. That stays sound,
+    // because candidates and followers serve reads in the same way.
     keeps: allReductions(),
     declare(m, { nodes, server, net, rules, become, say }) {
       // A client sends a read to server i, which believes that server j is the leader.

@@ -39,7 +39,8 @@ export const leaderWrites = (failures: number): AnyFeature =>
       // Entries that a snapshot covers are on disk.
       return me.set("unwritten", Math.min(me.unwritten + appended, me.log.size - rules.offset(me)));
     },
-    // The reductions stay sound: terms and votes still persist, and a server never leads a term whose entries it lost.
+    // The reductions stay sound, because terms and votes still persist. A leader that loses entries also stops leading,
+    // and never leads that term again.
     keeps: restingOn("afterFailedWrite"),
     // These lemmas fail because an entry can commit on the followers' disks alone, and the leader can then lose it.
     waives: [

@@ -2,9 +2,10 @@
  * Lease reads (Ongaro's dissertation, section 6.4.1): a leader answers reads at once while a quorum has promised not to
  * elect another leader.
  *
- * `Renew` is a heartbeat that extends the lease. The lease lasts one tick from the time of sending, by the leader's
- * clock. A follower's promise lasts one tick plus `margin` from the time of arrival, by the follower's clock. The
- * promise survives a restart; this models a server that waits that long when it starts.
+ * `Renew` is a heartbeat that extends the lease. The lease ends one tick after the leader sent it, measured on the
+ * leader's clock. A follower's promise ends 1 + `margin` ticks after the follower received it, measured on the
+ * follower's clock. The promise survives a restart. This models a server that waits for a whole promise period when it
+ * starts.
  *
  * A leader that has sent TimeoutNow has no lease for the rest of its term, because that message may arrive at any time.
  */
@@ -25,7 +26,7 @@ export interface Leases {
   readonly fields: {
     /** Until this time the server neither campaigns nor votes; 0 if it has made no promise. */
     readonly promisedUntil: number;
-    /** Leader only: for each server, itself included, the time until which it relies on that server's promise. */
+    /** Used by leaders only. Maps each server, the leader included, to the time until which its promise counts. */
     readonly grants: Map<Node, number>;
     readonly isLeaseRevoked: boolean;
   };
@@ -62,9 +63,9 @@ export const leases = (
     },
     ignores: (me, { type, term }, isSilent) =>
       term < me.currentTerm && (type === "RenewResponse" || (type === "Renew" && isSilent)),
-    // The reductions `refusals` and `heartbeats` need every server to learn a term from its RequestVote. A server can
-    // do so once its lease promise has expired. Before that it neither campaigns nor votes, so learning the term sooner
-    // would only make it drop more messages.
+    // The reductions `refusals` and `heartbeats` assume that every server can learn a new term from the RequestVote of
+    // that term. Here a server can handle the request once its promise has expired. Until then the server neither
+    // campaigns nor votes, so learning the term sooner would only make it drop more messages.
     keeps: { ...allReductions(), refusals: ["mayStand"], heartbeats: ["mayStand"] },
     declare(m, { nodes, server, net, rules, become, say, fromLeader }) {
       const budget = m.budget("renewals", renewals);

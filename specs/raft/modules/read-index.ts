@@ -1,7 +1,7 @@
 /**
  * ReadIndex (Ongaro's dissertation, section 6.4): a leader saves its commit index, confirms its leadership with a
- * quorum, and answers the read. The answer is the state at the saved index, which is the oldest state that the protocol
- * allows.
+ * quorum, and answers the read. The protocol allows the state at the saved index or any later state. The model answers
+ * with the oldest of these states.
  *
  * `Confirm` is a heartbeat that carries the number of a read. Each read has its own round of heartbeats.
  */

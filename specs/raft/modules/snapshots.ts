@@ -1,10 +1,11 @@
 /**
  * Snapshots and log compaction (Ongaro, Ousterhout 2014, section 7 and figure 13).
  *
- * The first `snapshotIndex` entries of `log` represent the content of the snapshot, so every property of logs also
- * covers snapshots. A server neither sends nor compares these entries: it knows only the index and term of the last
- * one. (A heartbeat may refer to an earlier entry that its receiver has acknowledged.) A snapshot travels in one
- * message, and a follower installs it in one step.
+ * The model does not remove compacted entries: the first `snapshotIndex` entries of `log` stand for the snapshot. Every
+ * property of logs therefore also covers snapshots. A server neither sends these entries in an AppendEntries nor
+ * compares them; it uses only the index and term of the last one. One exception: a heartbeat may refer to an earlier
+ * entry, if the follower has acknowledged that entry. A snapshot travels in one message, and a follower installs it in
+ * one step.
  */
 import { type AnyFeature, feature, restingOn, type ServerWith } from "../feature.ts";
 import { type Header, type Log, lastTerm, termAt } from "../server.ts";
@@ -24,7 +25,7 @@ export interface Snapshots {
 interface OwnRules<Me> {
   /** Returns whether a leader has discarded the entry at this nextIndex. */
   readonly needsSnapshot: (me: Me, nextIndex: number) => boolean;
-  /** Returns whether a follower installs this snapshot. By default it does if the snapshot passes its commit index. */
+  /** Returns whether a follower installs this snapshot: by default, if it goes beyond the follower's commit index. */
   readonly installs: (me: Me, snapshot: Log) => boolean;
   /** Figure 13, steps 6 to 8: a follower keeps its later entries only if its log has the snapshot's last entry. */
   readonly installed: (me: Me, snapshot: Log) => Me;

@@ -1,5 +1,6 @@
 /**
- * openraft: after installing a snapshot, a follower keeps its old configuration if that has the higher log index.
+ * openraft: a follower installs a snapshot, but keeps its old configuration if that configuration had a higher log
+ * index than the one in the snapshot.
  */
 import { defineRaft } from "../define.ts";
 import { allReductions } from "../feature.ts";

@@ -1,4 +1,7 @@
-/** ScyllaDB: in a joint configuration, a candidate that is not a voter in C(new) does not vote for itself in C(old). */
+/**
+ * ScyllaDB: in a joint configuration, a candidate may be a voter in C(old) but not in C(new). Such a candidate does not
+ * count its own vote towards the quorum of C(old).
+ */
 import { defineRaft } from "../define.ts";
 import { type Configurations, configurationAt } from "../modules/configurations.ts";
 

@@ -1,5 +1,6 @@
 /**
- * TiKV: a leader checks a follower read against its latest commit index, but replies with its older, stored index.
+ * TiKV: a leader has two commit indexes: the latest one, and an older one that it has stored. It uses the latest
+ * to decide that it may serve a follower read, but sends the stored one as the read index.
  */
 
 import { changed } from "dscheck";
@@ -20,8 +21,8 @@ export default defineRaft<ReadIndex & { fields: { storedCommit: number } }>({
           ? one
           : changed(one, { index: me.storedCommit }),
       );
-      // The leader acknowledges a client's write only after it has stored the commit. Clients can therefore observe the
-      // lag only for the no-op entry, so the model lets `storedCommit` lag only there.
+      // The leader acknowledges a client's write only after it has stored the commit. So clients can notice an outdated
+      // `storedCommit` only if the last committed entry is the no-op. In all other cases the model updates it at once.
       const last = me.log.get(me.commitIndex - 1);
       const lags = me.role === "leader" && typeof last === "object" && "isNoOp" in last;
       return me.merge({ pendingReads, storedCommit: lags ? me.storedCommit : me.commitIndex });

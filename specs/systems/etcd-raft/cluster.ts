@@ -68,7 +68,10 @@ export function declareCluster(m: Model, p: Parameters) {
   /** Returns whether the application is processing a Ready. */
   const isBusy = (s: StateView, i: Node): boolean => s.get(unsaved, i) !== null || s.get(unsent, i) !== null;
 
-  /** Returns whether the library has anything to save or send. Log changes need no test: each one sends a message. */
+  /**
+   * Returns whether the library has anything to save or send. It need not compare the log with the disk, because every
+   * change of the log also puts a message into the outbox.
+   */
   const hasOutput = (s: StateView, i: Node): boolean =>
     !s.get(outbox, i).isEmpty() ||
     s.get(server, i).currentTerm !== s.get(disk, i).currentTerm ||

@@ -39,7 +39,10 @@ export function campaigning(node: Memory): Memory {
   );
 }
 
-/** Models `appendEntry`. The leader acknowledges to itself by message, so its copy counts only once it is on disk. */
+/**
+ * Models `appendEntry`. The leader sends an acknowledgement to itself. Messages leave only after the Ready is saved, so
+ * the leader's copy of the entry counts towards a commit only once it is on disk.
+ */
 export function appending(node: Memory, entry: Entry): Memory {
   const me = withEntry(node.me, entry);
   return sending({ ...node, me }, "MsgAppResp", node.i, { index: me.log.size });

@@ -112,14 +112,15 @@ export function declareLibrary(m: Model, p: Parameters, cluster: Cluster): void 
     return withMemory(s.spend(changes), appending(node, entry));
   });
 
-  // The application hands the library the next configuration change whose commit is saved on disk.
+  // The application passes the next configuration change to the library, once the commit index on disk covers it.
   m.action("ApplyChange", one, (s, { i }) => {
     const node = memoryOf(s, i);
     const { voters, votersIndex } = node.library;
     const next = nextChange(node.me.log, votersIndex, s.get(disk, i).commitIndex);
     if (next === null || !takesInput(s, i)) return;
     const become = (all: Set<Node>) => withMemory(s, configured(node, all, next.index, rules));
-    // Each founding entry adds one founder. Node ids are unordered, so the model tries each missing founder.
+    // Each founding entry adds one founder. Node ids are unordered, so the entry cannot say which one. The model has a
+    // successor for each founder that is not a voter yet.
     const missing = nodes.filter(
       (j) => next.entry.change === "found" && next.entry.nodes.has(j) && !voters.has(j),
     );
