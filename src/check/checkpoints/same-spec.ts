@@ -97,7 +97,7 @@ function linksOf(directory: string, { links }: BundleFile): string[] {
   );
 }
 
-/** Returns the text of each source file's nearest `tsconfig.json`, and of the files it extends by relative path. */
+/** Returns the text of the `tsconfig.json` nearest to each source file. Follows `extends` if it is a relative path. */
 function compilerSettings({ inputs }: BundleFile): string[] {
   const found = new Map<string, string>();
   const add = (file: string): void => {
@@ -118,7 +118,7 @@ function compilerSettings({ inputs }: BundleFile): string[] {
   return [...found.values()].sort();
 }
 
-/** Returns why a checkpoint cannot be resumed, and a remedy; null if it can. The reason continues "the checkpoint". */
+/** Returns null if a checkpoint can be resumed. Otherwise returns a phrase to follow "the checkpoint", and a remedy. */
 export function differenceFrom(
   about: SearchedSpec,
   now: SearchedSpec,
@@ -159,7 +159,7 @@ export function changedFile(about: SearchedSpec, now: SearchedSpec): string | nu
 
 export const IMPORT_DATA = 'import the data instead (import data from "./data.json")';
 
-/** If the spec may read data that no hash covers, returns a phrase for a message that says so; else null. */
+/** Returns a phrase for an error message if the spec may read data that no hash covers. Otherwise returns null. */
 export function readerOf({ path, readers }: Pick<SearchedSpec, "path" | "readers">): string | null {
   const [first] = readers;
   if (first === undefined) return null;

@@ -24,7 +24,7 @@ export interface BundleFile {
   readonly file: string;
   /** The absolute paths of the source files, sorted. */
   readonly inputs: readonly string[];
-  /** Files outside node_modules that import a Node.js module for file or network access, or by a computed name. */
+  /** Files outside node_modules that may read data: they import a file or network module, or use a computed import. */
   readonly readers: readonly string[];
   /** The imports of the spec's own files (not of packages), resolved to absolute paths. */
   readonly links: readonly Link[];
@@ -79,7 +79,7 @@ export async function bundle(
     ]);
     const inputs = filesOf(metafile);
     const text = readFileSync(file, "utf8");
-    // esbuild replaces invalid UTF-8 by U+FFFD. It drops comments, so invalid bytes in a comment are not refused.
+    // esbuild replaces invalid UTF-8 by U+FFFD. Invalid bytes in a comment are accepted, since esbuild drops comments.
     if (text.includes("\ufffd")) refuseEncoding(inputs);
     const own = inputs.filter((input) => !/[\\/]node_modules[\\/]/.test(input));
     if (sep === "/" && path.includes("\\") && !own.every((input) => texts.has(input) || existsSync(input)))

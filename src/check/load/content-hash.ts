@@ -33,8 +33,8 @@ export async function codeHash({ file }: Pick<BundleFile, "file">): Promise<stri
 
 /**
  * Guesses which environment variables a spec reads, and hashes their values. If the code mentions `process`, the guess
- * is every variable whose name occurs in the code. The guess only serves to cache results for different values side by
- * side. Whether a cached result is valid is decided by `variablesRead`.
+ * is every variable whose name occurs in the code. The guess only lets the cache keep separate results for different
+ * values. It need not be complete, because `variablesRead` decides whether a cached result is valid.
  */
 export function environmentHashes({ file }: Pick<BundleFile, "file">): [name: string, hash: string][] {
   const words = new Set(readPrinted(file).text.match(/[A-Za-z_]\w*/g));

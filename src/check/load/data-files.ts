@@ -70,7 +70,7 @@ export function pathOfRead(name: string, spec: string): string | null {
   return file === undefined ? null : resolve(base === "file" ? "." : dirname(spec), file);
 }
 
-/** Returns the files that the spec read but did not write (`all`), and those of them that changed since (`changed`). */
+/** `all` lists the files that the spec read but did not write. `changed` lists the files in `all` that now differ. */
 export function dataFiles(
   read: readonly (readonly [string, string])[],
   spec: string,

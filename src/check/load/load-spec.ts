@@ -129,7 +129,7 @@ function loadedFile(file: string, bundled: Bundle, spec: Spec): LoadedFile {
   };
 }
 
-/** Returns a one-line error with the location in the spec. `when` adds context unless the error is a SpecError. */
+/** Returns a one-line error with the spec location. `when` says what the spec was doing; a SpecError omits it. */
 function failure(file: string, bundled: Bundle, error: unknown, when: string): Error {
   if (error instanceof UserError) return error;
   const placed = placedError(error);

@@ -33,7 +33,7 @@ type Functions<Module> = {
     : never;
 };
 
-/** The running spec function is polled every POLL_MS, and counts as stuck after STUCK_MS. */
+/** Every POLL_MS, the parent looks which spec function is running. A call counts as stuck after STUCK_MS. */
 const POLL_MS = 250;
 const STUCK_MS = 1000;
 

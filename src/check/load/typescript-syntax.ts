@@ -1,4 +1,4 @@
-/** Parses TypeScript. The parser plugin is slow to load, so it is kept in this module, which a check never imports. */
+/** Parses TypeScript. This is a separate module because the parser plugin is slow to load, and checks never need it. */
 import { tsPlugin } from "@sveltejs/acorn-typescript";
 import { Parser } from "acorn";
 import type { Node } from "../../guard/lint/syntax.ts";

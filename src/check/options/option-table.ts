@@ -42,8 +42,11 @@ export interface OptionRow {
   /** The flag that sets the option to `false` or to an empty list. */
   readonly off?: Flag & { readonly name: string };
   /**
-   * What the option affects. `search`: the verdict and trace. `stopped`: the verdict and trace, but only if the search
-   * stopped at this limit. `ending`: only the exit code. `nothing`: only the output, or where and how fast it runs.
+   * What the option affects:
+   * - `search`: the verdict and the trace.
+   * - `stopped`: the option is a limit. It affects the verdict and the trace only if the search reaches it.
+   * - `ending`: only the exit code.
+   * - `nothing`: only the output, or where and how fast the search runs.
    */
   readonly decides: "search" | "stopped" | "ending" | "nothing";
   /** Whether a check in dscheck.config.ts has a field of this name. */

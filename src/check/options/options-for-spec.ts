@@ -73,7 +73,8 @@ export function checkAgainstModel(spec: Spec, model: Model, options: CheckedOpti
     );
   const seed = model.frontEnd?.seed ?? null;
   const drawsNothing = model.frontEnd === null ? "" : `: ${spec.name} draws nothing at random`;
-  // Do not refuse an unused seed from `dscheck tlc`, which accepts one for any spec, or from its resumed checkpoint.
+  // `dscheck tlc` accepts a seed even if the spec does not use one. Its checkpoint then has that seed too, so an unused
+  // seed is also accepted when resuming.
   const takesAny = options.command !== undefined || options.search.checkpoint?.resume === true;
   if (
     !takesAny &&

@@ -105,7 +105,8 @@ export async function runReplay(
     const exact = modelForScenario(instantiate(), instantiate, request);
     useNotation(declaredBy(exact).notation);
     checkNames(spec, exact, request);
-    // A new dscheck may change the state of a packaged spec. The user cannot undo that, so let recorded values differ.
+    // A new version of dscheck may change the variables of a packaged spec, and the user cannot undo that. So allow the
+    // recorded values to differ.
     const isUpgraded = request.isOfOtherVersion === true && loaded.bundle.inputs.some(isPackaged);
     const stepsOnly = (request.mayDiffer === true || isUpgraded) && !fitsExactly(exact, request.scenario);
     const followed = { ...request, scenario: { ...request.scenario, stepsOnly } };
@@ -176,7 +177,7 @@ export function checkParameters(
   for (const [parameter, value] of Object.entries(parameters)) {
     const place = placeOf({ parameter });
     try {
-      // Skip a parameter that the spec no longer has. `withoutRemoved` throws if the spec now contradicts `value`.
+      // Skip a parameter that was removed from the spec. `withoutRemoved` throws if `value` is no longer supported.
       if (!Object.hasOwn(spec.withoutRemoved({ [parameter]: value }), parameter)) continue;
       const declared = parameterOf(spec, parameter);
       if (declared === null)

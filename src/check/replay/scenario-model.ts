@@ -1,6 +1,6 @@
 /**
- * Decides on which networks `m.ignore` drops messages during a replay. A scenario does not record whether the original
- * check used that reduction, so the steps are tried both with and without it.
+ * Decides, for each network, whether a replay applies `m.ignore` to drop messages. A scenario does not record whether
+ * the original check used that reduction, so the steps are tried both with and without it.
  */
 import { supposing } from "../../engine/evaluation/evaluate-spec.ts";
 import { reducedNetworks } from "../../engine/ignore/ignore-off.ts";
@@ -55,7 +55,7 @@ export function modelForScenario(
   }
 }
 
-/** Whether a trace replays with exactly its recorded values. Also true if the spec throws; the replay reports that. */
+/** Whether a trace replays with exactly its recorded values. Also true if the spec throws, which is reported later. */
 export function fitsExactly(model: Model, scenario: Scenario): boolean {
   mute(true);
   try {
@@ -90,7 +90,8 @@ function showsMore(unreduced: ScenarioRun, reduced: ScenarioRun, claim: Claim | 
   const stepsOf = ({ trace }: ScenarioRun): string => JSON.stringify(trace.map((step) => step.arguments));
   if (stepsOf(unreduced) !== stepsOf(reduced))
     return claim !== null && judge(unreduced, claim) === null && judge(reduced, claim) !== null;
-  // Disregard a deadlock of the reduced replay: the unreduced one has it too, once the ignored messages are delivered.
+  // Do not count a deadlock of the reduced replay as a difference. The unreduced replay would reach the same deadlock
+  // later, after it has delivered the ignored messages.
   const isLater = reduced.findings.some(({ kind }) => kind === "deadlock");
   const resultOf = ({ findings, reached, outside }: ScenarioRun): string =>
     JSON.stringify([

@@ -23,7 +23,7 @@ export async function ignoringSearch(
   }
 }
 
-/** When resuming, adds to the options the networks on which the checkpointed search had turned `m.ignore` off. */
+/** When resuming, copies `ignoreOff` (the networks on which `m.ignore` is off) from the checkpoint to the options. */
 async function resumed(options: SearchOptions): Promise<SearchOptions> {
   const { checkpoint } = options;
   if (checkpoint?.resume !== true) return options;

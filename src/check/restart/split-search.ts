@@ -1,7 +1,7 @@
 /**
- * A search that splits slow Sets and Maps by key. It starts unsplit, and restarts when the workers ask for a split. The
- * split search may fail with an unsupported operation, a spec error or a failed cross-check. An unsplit search then
- * decides the verdict, and `whyWhole` in the result holds the failure.
+ * A search that can split a Set or Map by key, if storing it as one value is slow. The search starts unsplit, and
+ * restarts when the workers ask for a split. The split search may fail with an unsupported operation, a spec error or a
+ * failed cross-check. An unsplit search then decides the verdict, and `whyWhole` in the result holds the failure.
  */
 import type { Plans } from "../../engine/split/plan.ts";
 import { SplitWanted } from "../../engine/split/split-wanted.ts";
@@ -47,8 +47,8 @@ async function searchBy(
   const found = await orPlans(search(spec, { ...options, plans, splitFrom: VALUES_MIN }, hooks));
   if (found instanceof SplitWanted)
     return searchBy(found.plans, spec, await restartOptions(options, hooks), hooks);
-  // Only a system failure is final. Any other may come from the split (a larger model, or extra steps), so retry
-  // unsplit.
+  // The split itself can cause a failure, because it makes the model larger and may take extra steps. So retry without
+  // splitting, unless the failure is a system failure.
   if (found.failure === null || found.failure.kind === "system") return found;
   return {
     ...(await search(spec, stayingWhole(await restartOptions(options, hooks)), hooks)),

@@ -22,7 +22,8 @@ export async function unreducedIfAsymmetric(
   const found = await search(options, hooks);
   const why = found.failure?.symmetryOff;
   if (why === undefined) return found;
-  // Under --trust-symmetry, this point is reached only if symmetry cannot be applied, as when a trace fails to replay.
+  // Do not suggest --trust-symmetry if the user already gave it. Even with that flag, symmetry is turned off if it
+  // cannot be applied, for example if a trace fails to replay.
   const message = options.trustsSymmetry ? why.message : `${why.message}; --trust-symmetry applies it`;
   const again = await restartOptions(options, hooks, "rests on a SYMMETRY that the spec does not have");
   return unreduced(again, { ...why, message });

@@ -1,6 +1,6 @@
 /**
  * Runs one check, from options to report, for `dscheck check` and `check()`. The command searches in a child process.
- * `check()` does so only to get huge pages, and otherwise searches in this process.
+ * `check()` uses a child process only if that enables huge pages. Otherwise it searches in this process.
  */
 import type { CheckpointOptions } from "../../search/result.ts";
 import { specPath } from "../load/spec-path.ts";
@@ -28,7 +28,7 @@ export interface CommandHooks extends Pick<CheckHooks, "onEnding"> {
   readonly adjust?: ((options: CheckedOptions) => CheckedOptions) | undefined;
 }
 
-/** Runs a check: in the child process `started`, or here if that is null. Throws a UserError only for wrong inputs. */
+/** Runs a check. `started` is its child process, if already started. Throws a UserError only for wrong inputs. */
 export async function runCheck(
   specFileOrUrl: string | URL,
   raw: RawOptions,

@@ -48,7 +48,10 @@ export interface FinishedRun {
 export interface CheckHooks extends SearchHooks {
   /** Called at the end, even after an error, with the environment variables and data files that the spec read. */
   readonly onRead?: (read: VariablesRead) => void;
-  /** Called just before the child process sends its result. If set, an interrupt kills a child that stays silent. */
+  /**
+   * Called just before the child process sends its result. Setting this hook also enables a timeout: after an
+   * interrupt, the child is killed if it sends no message for a while (see process.ts).
+   */
   readonly onEnding?: () => void;
 }
 
@@ -174,7 +177,7 @@ function unloadedRun(file: string, { parameters, search }: CheckedOptions): RunI
   };
 }
 
-/** Returns the verdict of each property. If the workers failed without verdicts, each selected one is "undecided". */
+/** Returns the verdict of each property. If the search produced no verdicts, every selected property is "undecided". */
 function undecided(
   { properties }: SearchResult,
   { declared, selected: checked }: RunInfo,
@@ -191,7 +194,7 @@ function undecided(
     .map(({ name, kind }) => ({ name, kind, verdict: "undecided" }));
 }
 
-/** Maps the locations that the workers report from the bundle to the spec's source files. */
+/** The workers report locations in the bundle. This converts them to locations in the spec's source files. */
 function withSourcePlaces(
   result: SearchResult,
   run: RunInfo,
@@ -223,7 +226,7 @@ function withSourcePlaces(
   };
 }
 
-/** Maps a failure's location from the bundle to a source file, and starts the message with that file and line. */
+/** Converts a failure's bundle location to a source location, and starts the message with that file and line. */
 function placedFailure(failure: SearchFailure, bundled: Bundle): SearchFailure {
   const message = bundled.rewrite(failure.message).split("\n", 1)[0];
   const location = sourcePlace(failure.location, bundled);

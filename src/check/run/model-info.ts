@@ -62,7 +62,7 @@ export function frontEndInfo(
   const applied = appliedView(frontEnd, search.trustsView);
   return {
     files: storedFiles(file, files),
-    // Omit constants that are assigned the model value of the same name; they carry no information.
+    // Omit a constant that is declared as `C = C` (a model value), because its value says nothing.
     parameters: Object.fromEntries(
       Object.entries(parameters).filter(
         ([name, value]) => name !== value && (name !== SEED || frontEnd.seed !== null),
@@ -101,7 +101,10 @@ function viewRemarks(view: View | null, isApplied: boolean): Remark[] {
   return [{ name: "VIEW", message, location }];
 }
 
-/** Keeps the last property of each name. A TLA+ formula may yield several: invariant, step, temporal, in that order. */
+/**
+ * Keeps the last property of each name. One TLA+ formula may yield up to three kinds of properties with the same name.
+ * They are in this order: invariant, step property, temporal property.
+ */
 export function byName(properties: readonly PropertyDefinition[]): PropertyDefinition[] {
   return [...new Map(properties.map((property) => [property.name, property])).values()];
 }

@@ -14,7 +14,10 @@ interface Searched {
 
 type Search<Found> = (options: CheckedOptions, hooks: SearchHooks) => Promise<Found>;
 
-/** Runs the searches. Returns the first that finds something or is complete; else the last that finished in time. */
+/**
+ * Runs the searches, and returns the first one that finds something or covers the whole model. If time runs out before
+ * that, returns the last search that finished.
+ */
 export async function simulate<Found extends Searched>(
   options: CheckedOptions,
   seed: number,

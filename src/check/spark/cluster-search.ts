@@ -23,7 +23,10 @@ export interface Cluster {
   expand(level: Level): Promise<{ readonly counted: readonly Counted[]; readonly stateCount: number }>;
   /** Persists the progress, from which a resumed search continues. */
   commit(progressed: Progressed): Promise<void>;
-  /** Returns a level's states on shortest paths to violation `target`. `above` is the result for the next level. */
+  /**
+   * Returns the states of `level` that lie on a shortest path to violation number `target`. `above` is the result of
+   * this method for the next deeper level.
+   */
   mark(level: Level, target: number, above: readonly Marked[]): Promise<readonly Marked[]>;
 }
 

@@ -2,8 +2,9 @@
  * Expands blocks of states for a cluster, and partitions the successors by a hash of their content. The expander caches
  * transitions, but does not track which states it has emitted, so a retried task gets the same answer.
  *
- * The engine skips a property if a step changes nothing that the property has ever read (checks.ts). Those reads are
- * known only where the parent state was checked, which may be another process. So every incoming state is rechecked.
+ * The engine skips a property if a step changes nothing that the property has ever read (checks.ts). To do so, it must
+ * know what the property read in the parent state. Another process may have checked that state, so this process checks
+ * every incoming state again.
  */
 import type { Finding } from "../../engine/properties/findings.ts";
 import type { Pass } from "../../engine/state-space.ts";
@@ -60,7 +61,7 @@ export class Expander {
     return roots.idCount >= roots.room || inner.idCount >= inner.room;
   }
 
-  /** Yields the successors of `blocks`, grouped by partition. A successor that is itself an input may be omitted. */
+  /** Yields the successors of the states in `blocks`, by partition. May omit a successor that is itself in `blocks`. */
   *expand(blocks: Iterable<Uint8Array>, level: Level, partitions: number): Generator<Found, Counted> {
     const { engine, specErrors } = this.#tables;
     const { control, stats } = engine.memory;
@@ -93,7 +94,10 @@ export class Expander {
     findings.retire();
   }
 
-  /** Expands states until the tables are full, and returns the unexpanded ones. Successors are stored after inputs. */
+  /**
+   * Expands `states` until the tables are full, and returns the states that were not expanded. The state table then
+   * holds the input states first, followed by their successors.
+   */
   #expandSome(states: Int32Array): Int32Array {
     const tables = this.#tables;
     const { space, memory } = tables.engine;
@@ -150,7 +154,7 @@ export class Expander {
     }
   }
 
-  /** Yields this level's states on shortest paths to violation `target`. `above` is the result for the next level. */
+  /** Implements `Cluster.mark` (cluster-search.ts) for the states in `blocks`. */
   *mark(
     blocks: Iterable<Uint8Array>,
     level: Level,
@@ -164,7 +168,8 @@ export class Expander {
     const finding = engine.findings.violations()[target];
     const isLast = finding.levelDepth === level.depth;
     control[TRACE.targetDepth] = finding.levelDepth;
-    // Here a level is stored after the next deeper one. Marking expects that order on disk, so set the disk flag.
+    // The state table will hold the deeper level first, and this level after it. Marking expects that order only in a
+    // search on disk, so set the disk flag.
     control[DISK.onDisk] = 1;
     this.#marking.target = finding;
     const base = above.map(({ block, marks }) => ({ states: tables.read(block), marks }));
@@ -175,7 +180,7 @@ export class Expander {
     }
   }
 
-  /** Evaluates the violated property in `states`, which precede the violating step, to record what it reads. */
+  /** Evaluates the violated property to record what it reads. `states` are from the level before the violating step. */
   #noteReads({ check }: Finding, states: Int32Array): void {
     const { findings, space } = this.#tables.engine;
     const length = space.from.length;

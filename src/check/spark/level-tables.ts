@@ -60,7 +60,7 @@ export class LevelTables {
     this.engine.refresh();
   }
 
-  /** Decodes a block. Returns its state vectors one after another, with the local part id of the value in each slot. */
+  /** Decodes a block into concatenated state vectors. Each slot holds the id that this process uses for the value. */
   read(block: Uint8Array): Int32Array {
     const { parts, places } = new StateBlock(block);
     const store = this.engine.parts;

@@ -65,7 +65,7 @@ export class SparkDriver {
   #changed: () => void = () => {};
 
   constructor({ master, settings, node }: DriverOptions) {
-    // Test only the running Node.js binary. One that the user named may be built for a different kind of machine.
+    // Test `node` only if it is the running binary. A binary that the user named may be for another kind of machine.
     if (node === process.execPath) expectPortable(node, this.scratch);
     const path = master.startsWith(SESSION) ? master.slice(SESSION.length) : join(this.scratch, "socket");
     const ended = (why: string): void => {

@@ -107,8 +107,9 @@ async function searched(
 }
 
 /**
- * A search that restarted with `m.ignore` off has different states, so this gives it a subdirectory. On a resume, the
- * original search repeats its last level and restarts again, and so arrives at the same subdirectory.
+ * Returns the storage for a search. A search that restarted with `m.ignore` off has different states, so it gets its
+ * own subdirectory. A resume finds that subdirectory again: it first resumes the original search, which repeats its
+ * last level and then restarts in the same way.
  */
 function storageFor(storage: ClusterStorage, { ignoreOff = [] }: SearchOptions): ClusterStorage {
   if (ignoreOff.length === 0) return storage;

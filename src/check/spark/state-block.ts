@@ -1,6 +1,6 @@
 /**
  * A block encodes states for other processes. A part is the value in one slot of a state, and part ids are local to a
- * process. So a block lists each distinct part once, in canonical encoding, and each state as indices into that list.
+ * process. So a block lists each distinct part once, in canonical encoding. A state is a row of indices into that list.
  *
  * Layout, in little-endian words: the state count, part count and slot count; the state variable of each part; the end
  * offset of each part; the bytes of all parts, padded to a word. The states follow, with 1, 2 or 4 bytes per index.

@@ -20,7 +20,8 @@ export function controlGroups(controller: string, root = "/"): ControlGroup[] {
   });
 }
 
-// Includes the mount's root. In a container, `path` may exist only on the host, and the root is then the actual group.
+// Returns the group at `path` and its ancestors, including the root of the mount. In a container, `path` may exist only
+// on the host. The root of the mount is then the container's own group.
 function groupsFrom(mount: string, path: string, version: 1 | 2): ControlGroup[] {
   const names = path.split("/").filter((name) => name !== "" && name !== "..");
   return Array.from({ length: names.length + 1 }, (_, depth) => {

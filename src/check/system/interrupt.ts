@@ -19,10 +19,10 @@ const INTERRUPT = new AbortController();
 /** Aborted by the first interrupt. */
 export const interrupted: AbortSignal = INTERRUPT.signal;
 
-/** Signals within this many ms count as one interrupt, since `timeout` signals a child and then the child's group. */
+/** Signals within this many ms count as one interrupt. The `timeout` command signals a process, and then its group. */
 const SAME_MS = 50;
 
-/** After an interrupt, writing the report is abandoned once both REPORT_MS and REPORT_PROCESSOR_MS are exceeded. */
+/** After an interrupt, the process is killed if its report exceeds both limits: elapsed time and processor time. */
 const REPORT_MS = 1500;
 const REPORT_PROCESSOR_MS = 500;
 
@@ -45,7 +45,8 @@ export function interruptible(): void {
 
 /**
  * Removes the signal handlers, so that a signal kills the process at once, without running exit handlers. Call this
- * before long synchronous work, such as formatting a report, which would block them. `interruptible` restores them.
+ * before long synchronous work, such as formatting a report, because no signal handler can run during such work.
+ * `interruptible` restores the signal handlers.
  */
 export async function stopHandlingInterrupts(): Promise<void> {
   // Let pending signals reach the handlers first, or they would be lost. The event loop polls between two immediates.

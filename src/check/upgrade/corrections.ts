@@ -1,6 +1,6 @@
 /**
- * Lists the bug fixes ("corrections") of each engine version (src/formats.ts). Each has a test, `affects`, of whether
- * the bug may have affected a checkpoint.
+ * Lists the bug fixes ("corrections") of each engine version (src/formats.ts). Each correction has a function `affects`
+ * that says whether the bug may have affected a checkpoint.
  *
  * A resumed search never re-evaluates the spec on expanded states. So `affects` may return false only if it is certain
  * that the corrected engine would have had the same result in all those states, and would have rejected none.
@@ -37,7 +37,7 @@ export const CORRECTIONS: Readonly<Record<number, readonly Correction[]>> = {
   4: [{ subject: "the choice of representatives", affects: always }],
   5: [{ subject: "representatives under m.ignore, split variables and update()", affects: always }],
   6: [
-    // A TypeScript spec may do either, and only evaluating it would show that. A TLA+ spec can do neither.
+    // Only evaluating a TypeScript spec would show whether it compares by identity or reads a clock. TLA+ does neither.
     { subject: "comparisons by identity and clocks", affects: ({ tla }) => tla === null },
     {
       subject: "the audit",
@@ -69,8 +69,9 @@ function hasOption(words: readonly string[], name: string, value: string): boole
 }
 
 /**
- * Returns the subjects of the corrections that may affect a search written by `engine`. It lists only those of the
- * first later engine that has any. If `evidence` is null, every correction is assumed to affect the search.
+ * Returns the subjects of the corrections that may affect a search written by `engine`. It goes through the later
+ * engines in order, and stops at the first engine that has such corrections. If `evidence` is null, every correction is
+ * assumed to affect the search.
  */
 export function correctionsSince(engine: number, evidence: Evidence | null): string[] {
   for (let later = engine + 1; later <= ENGINE; later++) {

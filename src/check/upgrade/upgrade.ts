@@ -63,7 +63,7 @@ export function upgrade(
     );
   const own = ownDirectory(directory);
   const why = whyOutdated(found, now);
-  // A restart uses no stored state, so it allows a changed spec. In that case, compare only the options.
+  // If the checkpoint is outdated, the search restarts. The spec may then have changed, so compare only the options.
   const before = why === null ? about : { ...now.about, words: about.words };
   expectSameSearch(directory, before, now.about);
   const damage = damageIn(place, manifest);

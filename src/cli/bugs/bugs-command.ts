@@ -10,7 +10,7 @@ import { type Pattern, readPatterns } from "./patterns.ts";
 import { type BugRun, matching, readBugs } from "./registry.ts";
 import { searchPatterns } from "./symptom-search.ts";
 
-/** Returns what a run violates, or null. If the run checks no property, the name in `expect` is that of an action. */
+/** Returns what a run violates, or null. If the run checks no property, `expect` names an action with an assertion. */
 function propertyOf({ expect, properties }: BugRun): string | null {
   const name = /^violated:(.+)$/.exec(expect)?.[1] ?? null;
   return properties?.length === 0 ? `an assertion in ${name}` : name;

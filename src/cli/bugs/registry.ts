@@ -28,7 +28,7 @@ export interface PublishedBug {
   /** The details that the spec assumes because they were not published; null if there are none. */
   readonly inference: string | null;
   readonly sources: readonly string[];
-  /** The trace length and search time that were published for another model checker on this bug. */
+  /** The published trace length and search time of another model checker for this bug. */
   readonly elsewhere?: { readonly steps: number; readonly seconds: number };
   /** The run that shows the bug best comes first. */
   readonly runs: readonly BugRun[];
@@ -62,7 +62,7 @@ export function matching(bugs: readonly PublishedBug[], words: readonly string[]
 
 /** `dscheck suite` without --all includes the runs that take at most this long. */
 const SMALL_SECONDS_MAX = 5;
-/** A lower limit applies to runs of a repaired spec. They are worth less, as they cannot expose a missed violation. */
+/** The limit for runs of a repaired spec. It is lower, as such a run cannot show that dscheck misses a violation. */
 const SMALL_REPAIR_SECONDS_MAX = 1;
 
 /** Converts a run of a bug into a check of the suite. */

@@ -27,7 +27,7 @@ const FORMS: ReadonlyMap<string, string> = new Map(
 );
 
 export interface Found {
-  /** The patterns that contain every query word. Those with more of the words in their id and symptom come first. */
+  /** The patterns that contain every query word. They are ranked by how many of the words their id and symptom have. */
   readonly all: readonly Pattern[];
   /** The patterns that match the most query words. Empty if no pattern matches at least half of the words. */
   readonly most: readonly Pattern[];

@@ -24,7 +24,10 @@ export interface Breaking {
 }
 
 export interface MinimalFaults {
-  /** The minimal violating combinations of each property, in declaration order. Deadlocks and assertions come last. */
+  /**
+   * Maps each property to its minimal violating combinations. The properties are in declaration order, followed by
+   * deadlock and assertions.
+   */
   readonly breaking: ReadonlyMap<string, readonly Breaking[]>;
   /** The properties that at least one combination declares. Does not include DEADLOCK. */
   readonly declared: readonly string[];
@@ -41,7 +44,7 @@ export interface MinimalFaults {
    * limit, or when a reduction of the spec relies on a property that is violated.
    */
   readonly undecided: Budgets | null;
-  /** The first combination with a possible deadlock: a state that only a further fault could leave. Else null. */
+  /** The first combination with a possible deadlock, in which only one more fault would allow a step; null if none. */
   readonly waiting: Budgets | null;
 }
 

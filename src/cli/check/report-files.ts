@@ -84,7 +84,7 @@ export async function writeReports(targets: readonly Target[], given: ReportInpu
   return printed;
 }
 
-/** Returns a function that maps an output file to the spec's path relative to that file's directory. */
+/** Returns a function that takes an output file, and returns the path from that file's directory to the spec. */
 export function specFrom({ run }: { readonly run: Pick<RunInfo, "file"> }): (file: string) => string {
   return (file) => {
     const path = slashed(relative(dirname(resolve(file)), resolve(run.file)));

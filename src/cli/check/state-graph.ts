@@ -10,7 +10,7 @@ export interface GraphState {
   readonly depth: number;
   /** The number of the state from which this state was first reached; null for an initial state. */
   readonly from: number | null;
-  /** What fails in this state: false or throwing invariants, such as `Agreement(n1)`, and throwing actions. */
+  /** The invariants that are false or throw in this state, such as `Agreement(n1)`, and the actions that throw. */
   readonly violated: readonly string[];
   readonly deadlock: boolean;
   /** Whether the state has no successor and the spec declares it final. */

@@ -1,9 +1,9 @@
 /**
- * Finds the checks that have changed since a base revision, whose files are written to a temporary directory.
+ * Finds the checks that have changed since a base revision. The base is checked out into a temporary directory.
  *
- * A check is unchanged if its cache key (result-cache.ts), which covers imported files too, is the same in the base.
- * Its expected counts, allowances and budgets are not in the key, and are compared separately. A spec always counts as
- * changed if it may read data files, or if it imports an npm package, since git does not track packages.
+ * A check is unchanged if it has the same cache key (result-cache.ts) in the base. The key covers imported files too.
+ * The check's expected counts, allowances and budgets are not in the key, and are compared separately. A spec always
+ * counts as changed if it may read data files. So does a spec that imports an npm package, which git does not track.
  */
 import { dirname, relative, resolve } from "node:path";
 import { EXIT, UserError } from "../../check/errors.ts";
@@ -31,7 +31,7 @@ export function baseOfEnvironment(environment: NodeJS.ProcessEnv): string | null
   return github || gitlab || null;
 }
 
-/** Reads the base revision. If it is missing, throws if --base named it (`given`), and otherwise only warns. */
+/** Reads the base revision. A missing revision is an error if --base named it (`given`), and otherwise a warning. */
 export async function readBase(
   config: LoadedConfig,
   revision: string,
@@ -88,7 +88,10 @@ function expectationsOf({ counts = {}, allow = {}, maxSeconds, maxMemory }: CiCh
   return JSON.stringify([Object.entries(counts).sort(), Object.entries(allow).sort(), maxSeconds, maxMemory]);
 }
 
-/** Returns the merge base of HEAD and the first name that git knows (or its commit, if they have none); else null. */
+/**
+ * Finds the first of `names` that git knows, and returns its merge base with HEAD. If there is no merge base, returns
+ * the named commit itself. Returns null if git knows none of the names.
+ */
 function commitOf(names: readonly string[], directory: string): string | null {
   for (const name of names.filter((name) => !name.startsWith("-"))) {
     const commit = git(["rev-parse", "--verify", "--quiet", `${name}^{commit}`], directory);

@@ -124,7 +124,7 @@ export class CiCheckpoints {
     };
   }
 
-  /** Copies a checkpoint of another dscheck version into `own`, if it is of the same search and not outdated. */
+  /** Copies another dscheck version's checkpoint into `own`, if it belongs to the same search and is not outdated. */
   #upgrade(check: CiCheck, own: string, now: PresentSpec): void {
     let line: string | null = null;
     for (const name of this.#names(this.#startOf(check)))
@@ -156,8 +156,9 @@ export class CiCheckpoints {
   }
 
   /**
-   * Removes the check's checkpoints for other versions of the spec, except the base revision's. Another build of
-   * dscheck may have stored the current search under a different name. That directory is renamed to `own` instead.
+   * Removes the check's checkpoints for other versions of the spec, but keeps the checkpoint of the base revision.
+   * Another build of dscheck may have stored the current search under a different name. Such a directory is not
+   * removed, but renamed to `own`.
    */
   async #settleOthers(check: CiCheck, about: SearchedSpec, own: string): Promise<void> {
     const others = this.#names(this.#startOf(check)).filter((name) => name !== own);
@@ -190,7 +191,7 @@ export class CiCheckpoints {
     }
   }
 
-  /** Renames a directory to `own`. Returns false if `own` exists, or if another version or process uses the old one. */
+  /** Renames directory `name` to `own`. Returns false if `own` exists, or if another version or process uses `name`. */
   #rename(name: string, own: string): boolean {
     const [from, to] = [name, own].map((one) => join(this.#directory, one)) as [string, string];
     if (existsSync(to) || otherSearches(from).length > 0) return false;
@@ -285,7 +286,7 @@ function takeOver(directory: string, own: string, now: PresentSpec): string | nu
   }
 }
 
-/** Whether to discard the checkpoint. True after an internal error too, as the checkpoint might cause it every time. */
+/** Whether to discard the checkpoint. This includes internal errors, which could otherwise recur on every resume. */
 function isOver(result: SearchResult): boolean {
   // Pass keepGoing = false: in `dscheck ci`, one violation decides the check, so there is no need to resume.
   const { failure } = result;

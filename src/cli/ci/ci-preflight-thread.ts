@@ -1,4 +1,4 @@
-/** The thread program of ci-preflight.ts: loads each spec, and returns the checks with options that it rejects. */
+/** The thread program of ci-preflight.ts: loads each spec, and returns the checks whose options do not fit the spec. */
 import { EXIT } from "../../check/errors.ts";
 import { exitCodeOfError } from "../../check/exit-code.ts";
 import { type LoadedFile, loadSpec } from "../../check/load/load-spec.ts";

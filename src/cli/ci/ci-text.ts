@@ -105,7 +105,7 @@ export function ciEnd(rows: readonly CiRow[], paint: Paint): string {
   return colour(parts.join(", "));
 }
 
-/** Counts the checks. Each check is exactly one of good, failed, unfinished and not run, and may also be `cached`. */
+/** Counts the checks. The counts `good`, `failed`, `unfinished` and `notRun` are disjoint; `cached` overlaps them. */
 function totals(
   rows: readonly CiRow[],
 ): Readonly<Record<"good" | "failed" | "unfinished" | "notRun" | "cached", number>> {

@@ -121,7 +121,7 @@ function expectUserError(error: unknown): null {
   throw error;
 }
 
-/** Caches a result, unless a source file changed during the search, since `key` may then not describe the result. */
+/** Caches a result. Does nothing if a source file changed during the search, because `key` may then be wrong. */
 async function cacheResult(
   found: ReportInput,
   check: CiCheck,
@@ -164,7 +164,7 @@ function rowFrom(
     resumed.statesKept === 0 ? differencesOf(check, input) : unfinished(check, input, resumed);
   const coverage = coverageOf(check, input);
   const counts = Object.entries(check.counts ?? {}).map(([name, count]) => `, ${name} ${count}`);
-  // Omit the plain expectation "holds" from reports if the only difference is a violation that they already show.
+  // Reports need not say that "holds" was expected if the only difference is a violation, which they show anyway.
   const isShown = found.violations.length > 0 || found.verdict === "unreached";
   const expected =
     check.expect === "holds" && isShown && differences.length === 1
@@ -185,7 +185,7 @@ function rowFrom(
   };
 }
 
-/** Returns the messages for a check that stopped early. They are shown instead of differences from its expectation. */
+/** Returns the messages for a check that stopped early. They replace the messages about an unmet expectation. */
 function unfinished(
   { maxSeconds }: CiCheck,
   { run, result, report }: ReportInput,

@@ -178,7 +178,10 @@ class Reader {
     return new UserError(EXIT.option, `${this.#shown(value)}: ${what}: ${message}`, this.#place(value));
   }
 
-  /** Guesses the location of `value`: the only line with it as a string or field name, else that of `defineConfig`. */
+  /**
+   * Guesses where `value` is in the file. If exactly one line has it as a string or a field name, returns that line.
+   * Otherwise returns the line of the `defineConfig` call.
+   */
   #place(value: unknown): Place {
     let found: number[] = [];
     if (typeof value === "string") {

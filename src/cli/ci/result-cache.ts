@@ -79,7 +79,7 @@ function name(root: string, file: string): string {
   return inside.startsWith("../") ? file : inside;
 }
 
-/** Whether a result may be cached: the search ran to its end or to maxDepth, and did not use TLC's search order. */
+/** Whether a result may be cached. The search must be complete (up to maxDepth), and must not be in TLC's order. */
 export function isCacheable({ result }: ReportInput): boolean {
   return (
     result.failure === null &&

@@ -25,7 +25,8 @@ export function __listenToConditions(listener) { __conditionListener = listener;
 
 /** The bundler's lint rule that wraps each condition in a call of `__condition`. */
 export const reportConditions: Rule = (module) => {
-  /** `refusal`: the value of `node` that disables the action. Null if unknown, undefined if `node` is no condition. */
+  // `refusal` is the truth value of `node` that disables the action. It is null if that value is unknown, and undefined
+  // if `node` is not a condition.
   const visit = (node: Node, refusal: boolean | null | undefined, next?: Node): void => {
     const isJoint = node.type === "LogicalExpression" && node.operator !== "??";
     if (refusal !== undefined && !isJoint && module.isOwn(node))
@@ -43,7 +44,7 @@ export const reportConditions: Rule = (module) => {
   };
 };
 
-/** Returns the `refusal` (see `visit` above) of `part`, a child of `node`. `next` is the statement after `node`. */
+/** Returns `refusal` (see `visit` above) for `part`, a child of `node`. `next` is the statement after `node`. */
 function refusalOf(node: Node, part: Node, next: Node | undefined): boolean | null | undefined {
   if (node.type === "LogicalExpression")
     return node.operator === "&&" && part === node.left ? false : undefined;

@@ -72,7 +72,7 @@ function sarif({ report, sourceRoot, category }: FormatInput): string {
   return jsonText({ $schema: SARIF_SCHEMA, version: "2.1.0", runs: [run] });
 }
 
-/** Returns the values that explain a failure, each with the step that wrote it (0 if that is not among `steps`). */
+/** Returns the values that explain a failure. `writtenAt` is the step that wrote a value, or 0 if `steps` lacks it. */
 function readsOf({ mismatches: [first], violation }: LogResult, steps: readonly TraceStep[]): ReadValue[] {
   const values = first?.cause === "state" ? first.differences : (first ?? violation)?.reads;
   return (values ?? []).map(({ what, spec: value, written }) => {

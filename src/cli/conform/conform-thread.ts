@@ -55,7 +55,7 @@ class Judge {
   readonly #notes: string[] = [];
   /** The log line that the search reached last. */
   #at: LogPlace;
-  /** A snapshot of the search from when every candidate behaviour had violated a property; null until then. */
+  /** Null until every behaviour that explains the log has violated a property. Then a snapshot of the search. */
   #violated: Ending | null = null;
 
   constructor(files: readonly string[]) {

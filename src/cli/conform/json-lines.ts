@@ -126,7 +126,7 @@ function* split(chunks: Iterable<Buffer>): Generator<Buffer> {
   yield Buffer.concat(pieces);
 }
 
-/** Decompresses gzip and rejects UTF-16. The first byte identifies both, since UTF-8 JSON never starts with it. */
+/** Decompresses gzip and rejects UTF-16. Both are detected by a first byte that cannot begin JSON in UTF-8. */
 function* unpacked(file: string, chunks: Iterable<Buffer>): Generator<Buffer> {
   const packed: Buffer[] = [];
   let first: number | undefined;

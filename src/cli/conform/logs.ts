@@ -7,7 +7,7 @@ import { type JsonLine, LogError } from "./json-lines.ts";
 export interface FileLog extends Log {
   /** The indexes of merged files that have no line to check. */
   readonly emptySources: readonly number[];
-  /** Returns hints that misordered lines may have caused a mismatch. `positions` has each machine's next line. */
+  /** Returns hints if lines in the wrong order may explain a mismatch. `positions` has each machine's next line. */
   doubts(positions: readonly number[]): string[];
 }
 

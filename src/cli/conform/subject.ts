@@ -1,4 +1,4 @@
-/** Loads a spec and the map from log events to its actions. Validates them against each other and the options. */
+/** Loads a spec and its event map, which maps log events to actions. Checks that spec, map and options fit together. */
 import { describeThrown, EXIT, UserError } from "../../check/errors.ts";
 import { type Bundle, type BundleFile, openBundle } from "../../check/load/bundle.ts";
 import { openSpec } from "../../check/load/load-spec.ts";

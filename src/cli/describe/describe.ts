@@ -93,7 +93,7 @@ export async function describe(spec: string, raw: RawOptions): Promise<Descripti
   }
 }
 
-/** Describes a TLA+ spec by its declared variables and action arguments, not by dscheck's split form of them. */
+/** Describes a TLA+ spec's variables and action arguments as the spec declares them, before dscheck splits them. */
 function inOwnTerms(described: Description, model: Model): Description {
   const { idSets, variables } = declaredBy(model);
   return {

@@ -16,7 +16,7 @@ import { type TextOptions, violationLines } from "../../report/text/trace-text.t
 import type { PropertyVerdict, Verdict } from "../../search/result.ts";
 import type { TraceStep } from "../../walk/trace.ts";
 
-/** The maximum number of steps to list as the other version's alternatives to a step that it cannot take. */
+/** If one version cannot take a step, the text lists at most this many steps that it can take instead. */
 const INSTEAD_MAX = 8;
 
 export function behaviourDiffText(input: DiffInput, report: DiffReport, options: TextOptions): string {
@@ -121,7 +121,7 @@ export function changeGroups({ old, new: now }: DiffInput, { changes }: DiffRepo
 /** How many changed functions the text names. The JSON document lists them all. */
 const FUNCTIONS_MAX = 20;
 
-/** Lists the functions whose source differs. This reveals a weakened property, which the verdicts would not. */
+/** Lists the functions whose source differs. The verdicts alone would not show that a property was weakened. */
 function codeText({ functions }: CodeChanges): string {
   if (functions.length === 0) return "differs outside of actions, properties and helpers";
   const listed = functions.slice(0, FUNCTIONS_MAX).map(({ kind, name, change }) => {

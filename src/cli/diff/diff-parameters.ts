@@ -50,7 +50,7 @@ export function sidesParameters(
   return { old: [...forOld, ...filled], new: forNew };
 }
 
-/** Returns the parameters that only one version has, or whose default or used value differs. */
+/** Returns the parameters that were added or removed, that have a new default, or that run with different values. */
 export function parameterChanges(
   older: DeclaringSide & { readonly values: Readonly<Record<string, ParameterValue>> },
   newer: DeclaringSide & { readonly values: Readonly<Record<string, ParameterValue>> },

@@ -63,7 +63,7 @@ export class VersionThread {
     const { values: set, code } = await this.#thread.call("declare", given);
     const raw = { ...options, set, continue: true, signal: interrupted };
     const { run, result, internalError } = await runCheck(this.source.path, raw, "program");
-    // A failed search ends the diff, as there are no behaviours to compare. A violation is only a verdict to compare.
+    // If the search failed, there are no behaviours to compare, so the diff ends. A violation does not end the diff.
     if (internalError !== null) throw new InternalError(internalError);
     if (result.failure !== null) throw new UserError(exitCodeOf(result), result.failure.message);
     if (interrupted.aborted) throw new UserError(EXIT.interrupted, result.stopped?.message ?? "interrupted");

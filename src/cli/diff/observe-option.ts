@@ -88,7 +88,7 @@ function redundant(item: string, because: string): Error {
   return wrongOption(`--observe ${item} has no effect beside ${because}; remove one`);
 }
 
-/** Throws a UserError if `--observe` names an action that both versions lack, or a variable that either lacks. */
+/** Throws a UserError unless each observed action is in at least one version, and each observed variable is in both. */
 export function checkObservation(
   observed: Observation,
   sides: readonly { label: string; declared: Names }[],
@@ -112,7 +112,7 @@ interface Names {
   readonly variables: readonly string[];
 }
 
-/** Throws a UserError if an observed field is missing from either version, or an observed message type from both. */
+/** Throws a UserError unless each observed field occurs in both versions, and each message type in at least one. */
 export function checkSeen(explored: readonly ExploredVersion[], labels: readonly [string, string]): void {
   if (explored.some(({ system }) => !isComplete(system))) return;
   const [inOld, inNew] = explored.map(({ unseen }) => unseen) as [readonly string[], readonly string[]];

@@ -37,7 +37,7 @@ export interface Loading {
   readonly ignoreOff?: readonly IgnoreOff[];
 }
 
-/** Loading tests this many states for whether `m.ignore` must be off. The background search tests the rest. */
+/** The number of states in which loading tests whether `m.ignore` must be off. The background search tests the rest. */
 const PROBED_STATES = 20;
 
 /** Loads a spec for `command`. Throws a UserError or a SpecError if the spec cannot be explored. */

@@ -100,7 +100,7 @@ export function wrongDependency(
     : null;
 }
 
-/** Whether a registry is known to have the project's dscheck: it was installed from one, or the lock file has it. */
+/** Whether the project's dscheck came from a registry. An entry for dscheck in the lock file counts as proof. */
 function isFromRegistry(project: string, lockFile: string): boolean {
   const textOf = (file: string): string => {
     const path = join(project, file);

@@ -36,7 +36,8 @@ export async function initCommand({ spec: given, values }: Arguments): Promise<n
   // If an existing package.json already has a working dependency on dscheck, the tarball is not needed.
   const isAdded = left.every(({ path, lacks }) => path !== "package.json" || lacks !== null);
   const written = files.filter(({ path }) => !isLeft(path) && (isAdded || path !== dscheck.file));
-  // Build all contents before writing any file. If packing the tarball fails, no package.json is left that names it.
+  // Build all contents before writing any file. Otherwise a failure to pack the tarball could leave a package.json that
+  // refers to a missing tarball.
   const contents = written.map(({ path, content }) => [path, content()] as const);
   for (const [path, content] of contents)
     attempt(`cannot write ${path}`, () => {

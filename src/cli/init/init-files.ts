@@ -1,4 +1,4 @@
-/** The files that `dscheck init` writes. Each has a path, a content, and a test of what an existing file lacks. */
+/** The files that `dscheck init` writes. If a file already exists, its `lacks` function says what is missing. */
 
 import { shellWord } from "../../check/system/shell.ts";
 import { jsonText } from "../terminal.ts";
