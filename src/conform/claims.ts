@@ -26,7 +26,7 @@ export interface Claim {
   readonly action: ActionDefinition | null;
   /** The instances of the action that match `argument`. */
   readonly instances: readonly Instance[];
-  /** The pattern for the arguments by name, or for the message. */
+  /** The pattern for the action's named arguments. If the action receives a message, the pattern for that message. */
   readonly argument: unknown;
   /** The pattern for the sent messages; null if the line does not show them. */
   readonly sends: unknown;
@@ -224,7 +224,7 @@ function instancesFor(
     if (!Object.hasOwn(argument, name)) continue;
     const pattern = argument[name];
     const fitting = values.filter((value) => fits(pattern, value));
-    // Do not filter links by `from` here: a sender that is not a node of the network does not identify a link.
+    // A sender need not be a node of the network. So keep all links if `from` is a predicate or matches no node.
     if (receive !== null && name === "from" && (fitting.length === 0 || typeof pattern === "function"))
       continue;
     if (fitting.length === 0 && typeof pattern !== "function" && values.length > 0 && values.every(isId))

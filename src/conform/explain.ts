@@ -1,4 +1,4 @@
-/** Explains a mismatch or a violated property: finds the failed guard, the values and the log lines that wrote them. */
+/** Explains a mismatch or a violation. Finds the failed guard, the values read, and the log line that wrote each. */
 
 import { evaluateAction, supposing } from "../engine/evaluation/evaluate-spec.ts";
 import { fieldOf, isFielded, partsOf, type Read, Recorder, SHAPE } from "../engine/evaluation/observe.ts";
@@ -196,7 +196,7 @@ export class Explainer {
   }
 }
 
-/** Scores how likely a machine is only waiting for another stuck machine, rather than at fault. 0 is least likely. */
+/** Ranks a stuck machine. A low score suggests that it is at fault; a high score, that it waits for another machine. */
 function waits({ cause, claim, differences }: Attempt): number {
   if (cause !== "message") return Number(cause === "guard");
   if (differences.length === 0) return Number.MAX_SAFE_INTEGER;
@@ -213,7 +213,7 @@ function valueAt(parts: Parts, { slot, field, path = [] }: SlotField): unknown {
   return field !== null && isFielded(part) ? fieldOf(part, field) : valueAtPath(part, path);
 }
 
-/** Returns slots that block a step although it did not read them: its link, or the slot of a failed operation. */
+/** Returns the slots that block a step without being read: the slot of a failed operation, or a message's link. */
 function slotsBehind({ cause, claim, refused }: Attempt): SlotField[] {
   if (refused !== undefined) return [{ slot: refused.slot, field: null }];
   return cause === "message" ? claim.instances.map(({ slot }) => ({ slot, field: null })) : [];

@@ -27,7 +27,7 @@ export const UNSEEN_MACHINE = -1;
 
 type Access = "read" | "write" | "send" | "take" | "add";
 
-/** The access by another machine that each access commutes with. "add" is any change of a history or budget. */
+/** Maps an access to the access that commutes with it on the same slot. "add" changes a history or budget. */
 const COMMUTES_WITH: Readonly<Record<Access, Access | null>> = {
   read: "read",
   write: null,
@@ -36,10 +36,13 @@ const COMMUTES_WITH: Readonly<Record<Access, Access | null>> = {
   add: "add",
 };
 
-/** Networks on which sends commute with receives. The others drop a duplicate only while the first copy is queued. */
+/**
+ * The kinds of network on which a send commutes with a receive. Other kinds drop a sent message if an equal message
+ * is still queued, so the order matters there.
+ */
 const COUNTING_NETWORKS: readonly unknown[] = ["bag", "fifo", "sent-bag", "sent-set"];
 
-/** A log line that was ordered before other machines' lines, and the messages on a link that matched it then. */
+/** A log line that was ordered before other machines' lines. `offered`: the messages that matched it at that time. */
 interface Choice {
   readonly line: Line;
   readonly claim: Claim;
@@ -65,7 +68,7 @@ export class Independence implements Watcher {
     this.#touchesContested = false;
   }
 
-  /** Whether `line`, which has just matched, can be ordered before all other machines' lines without trying others. */
+  /** Whether `line`, which has just matched, may go before all other machines' lines without trying other orders. */
   goesFirst(line: Line, parts: Parts): boolean {
     if (this.#touchesContested || this.#ambiguous.has(line)) return false;
     for (const claim of line.claims)

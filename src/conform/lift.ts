@@ -2,7 +2,7 @@
 import type { Model } from "../spec/model/model.ts";
 import { State } from "../spec/state/state.ts";
 
-/** After this many tests of a bound in one evaluation, assume a loop that only the lifted bound would have ended. */
+/** If one evaluation tests bounds more often than this, it is assumed to loop forever because a bound was lifted. */
 const QUESTIONS_MAX = 1_000_000;
 
 /**

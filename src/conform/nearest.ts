@@ -25,7 +25,7 @@ export interface Attempt {
   readonly assertion?: AssertionFailure;
 }
 
-/** Returns the attempt that fails at the latest stage of CAUSES, then has the fewest differences; the first if tied. */
+/** Returns the attempt whose cause comes last in CAUSES. Ties go to the smallest `distance`, then to the first. */
 export function nearestAttempt(steps: Steps, behaviours: readonly Behaviour[], line: Line): Attempt {
   return behaviours
     .flatMap((behaviour) => line.claims.flatMap((claim) => attempts(steps, behaviour, claim)))

@@ -21,7 +21,7 @@ export interface Failure {
 interface Question {
   readonly property: PropertyDefinition;
   readonly bound: Record<string, unknown>;
-  /** The reads of the last evaluation that returned true, each with the slot's value then. Null before the first. */
+  /** The reads of the last evaluation that returned true; null if none has. `part` is the value that the slot held. */
   held: { readonly read: Read; part: unknown }[] | null;
 }
 

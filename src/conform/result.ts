@@ -51,7 +51,7 @@ export interface Mismatch extends LogPlace {
   readonly reads: readonly SpecValue[];
   /** The steps without a log line that were assumed to happen just before this line. */
   readonly assumed: readonly string[];
-  /** The enabled steps, starting with those of the line's nodes. Only one value of a computed range is listed. */
+  /** The enabled steps. Steps of the nodes that the line names come first. A computed range contributes one value. */
   readonly enabled: readonly string[];
 }
 

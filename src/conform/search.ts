@@ -62,11 +62,11 @@ export interface Ending {
   readonly lineCount: number;
   /** The behaviours that explain the first `lineCount` lines, the most plausible first. */
   readonly frontier: readonly Behaviour[];
-  /** The behaviours that failed to explain the next line, including those extended by unseen steps; empty if none. */
+  /** The behaviours that cannot explain the next line, with or without further unseen steps. Empty if none is stuck. */
   readonly stuck: readonly Behaviour[];
   /** Whether the limit `unseenMax` may have cut off a behaviour. */
   readonly isCut: boolean;
-  /** A violation found in the interleavings that were tried. It is uncertain, as another one may avoid it. */
+  /** A violation found in the interleavings that were tried. It is uncertain: an untried interleaving may avoid it. */
   readonly suspected?: Behaviour["broken"];
   readonly widest: { readonly states: number; readonly line: Line | null };
 }
@@ -74,8 +74,9 @@ export interface Ending {
 interface Effort {
   /** The maximum number of behaviours in the frontier. */
   readonly width: number;
-  /** Limits on states reached by unseen steps: `enough` once the line is explained, `hopeless` while it is not. */
+  /** Once the line is explained, the pass stops trying unseen steps when they have reached this many states. */
   readonly enough: number;
+  /** The limit that replaces `enough` while the line is still unexplained. */
   readonly hopeless: number;
   /** Which interleavings of the machines' lines to try: the first that matches, the non-equivalent ones, or all. */
   readonly orders: "one" | "different" | "all";
@@ -106,7 +107,7 @@ export function search(problem: Problem): Ending {
   return farthest!;
 }
 
-/** Repeats a pass until it finds no new budget reads or interference. `isProof`: the ending is the final verdict. */
+/** Repeats a pass until it finds no new interference and no newly read budget. `isProof`: the verdict is final. */
 function settledPass(problem: Problem, effort: Effort): { ending: Ending; isProof: boolean } {
   const independence = effort.orders === "different" ? new Independence() : null;
   for (;;) {
@@ -146,7 +147,10 @@ class Pass {
   #lineCount = 0;
   #stateCount = 0;
   #isCut = false;
-  /** Whether an error ended a behaviour that had no violation. It might have conformed, so no violation is certain. */
+  /**
+   * Whether the spec threw in a behaviour without a violation. That behaviour might have explained the whole log,
+   * so the violations in the other behaviours are not certain.
+   */
   #hasLostClean = false;
   #widest: Ending["widest"];
 

@@ -1,6 +1,6 @@
 /**
- * Computes the states in which a log may begin. Model checking lets the one order that `arrange` gives stand for all
- * orders, but a log names real nodes. So this file applies every permutation of the arranged scalarsets.
+ * Computes the states in which a log may begin. In `m.initial`, `arrange` returns a scalarset's members in just one
+ * order. By symmetry, that is enough for model checking. A log names real nodes, so this file adds all permutations.
  */
 import { SpecError } from "../spec/errors.ts";
 import { type IdSet, membersOf } from "../spec/values/ids.ts";

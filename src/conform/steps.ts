@@ -81,7 +81,6 @@ export class Steps {
       if (variable.role === "budget") this.#budgetAt[variable.firstSlot] = variable;
   }
 
-  /** Returns the slots that are compared to distinguish states. */
   comparedSlots(): number[] {
     return this.#budgetAt.flatMap((budget, at) =>
       budget === undefined || this.budgetsRead.has(budget) ? [at] : [],
@@ -136,7 +135,7 @@ export class Steps {
       .flatMap((call) => guard(() => this.evaluate(call, parts).moves) ?? []);
   }
 
-  /** Returns the calls whose message or arguments match `pattern`, using at most `membersMax` values of each range. */
+  /** Returns the calls whose message or arguments match `pattern`. Tries at most `membersMax` values per range. */
   calls(instances: readonly Instance[], parts: Parts, pattern: unknown = {}, membersMax = Infinity): Call[] {
     const calls: Call[] = [];
     const reader = this.reader(parts);

@@ -103,7 +103,7 @@ export function behavioursOf(stepper: Stepper, observer: Observer, statesMax: nu
   };
 }
 
-/** Replays a path of step indexes from BEFORE. Returns the initial state and the successors, stopping at ENDED. */
+/** Replays step indexes from the root state. Returns the initial state and each successor. Omits a step to ENDED. */
 export function replay(
   stepper: Stepper,
   system: TransitionSystem,

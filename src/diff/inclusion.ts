@@ -4,8 +4,8 @@
  * behaviour into a step (behaviours.ts).
  *
  * The search is breadth-first over pairs (a, S): a state a of A, and the set S of all states that B can be in after the
- * same observations. It stops at an observed step of a that no state in S can take; that step completes a shortest
- * sequence that A has and B lacks. Hidden steps have length 0, so each level is closed under them. The sets are built
+ * same observations. It stops if state `a` has an observed step that no state in S can take. That step ends a shortest
+ * sequence that A has and B lacks. Hidden steps have length 0, so they stay within a level. The sets are built
  * on demand. This subset construction can be exponential in the size of B, hence `pairsMax`.
  *
  * A pair (a, S) is skipped if (a, T) with a subset T of S was already explored: every difference that is reachable from
@@ -128,7 +128,7 @@ class Pairs {
   }
 }
 
-/** For each state of A, the sets of B's states that it was paired with. A superset of a recent set is skipped. */
+/** Remembers the explored pairs (state of A, set of B's states), to skip redundant pairs; see the file header. */
 class Antichains {
   /** A new set is compared with at most this many earlier sets, so that the test costs less than it saves. */
   static readonly #LOOKED_AT_MAX = 16;
@@ -140,7 +140,7 @@ class Antichains {
     this.#sets = sets;
   }
 
-  /** Registers a pair. Returns false if `state` was already paired with `set` or with a recent subset of it. */
+  /** Records a pair. Returns false if `state` was already paired with `set`, or recently with a subset of `set`. */
   take(state: number, set: number): boolean {
     const seen = this.#seen.get(state);
     if (seen === undefined) {

@@ -1,7 +1,7 @@
 /**
  * Computes the same successors as the Stepper, but memoized; on Raft this is about four times as fast. An action's
- * outcomes are cached by the values that it read. An operation's result is cached by the value that it changes. Values
- * are interned, so equal states are equal lists of numbers. Nothing is ever evicted, which limits this to models of
+ * outcomes are cached under the values that it read. An operation's result is cached under the value it is applied to.
+ * Values are interned, so equal states are equal lists of numbers. Nothing is ever evicted, so a model can have only
  * some 100,000 states. Single-threaded.
  */
 
@@ -44,7 +44,7 @@ export class MemoizedSteps {
   readonly #numbers = new Map<string, number>();
   /** The cache of each action instance, indexed by the instance's ordinal. */
   readonly #trees: readonly ReadTree<Memoized>[];
-  /** Caches the effect of `m.ignore`, by the values of a link and its receiver: the new link and dropped messages. */
+  /** Caches `m.ignore`. The key is a link's content and its receiver's state; `number` is the link's new content. */
   readonly #withoutIgnored = new Map<
     string,
     { readonly number: number; readonly ignored: readonly TraceMessage[] }

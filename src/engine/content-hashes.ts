@@ -69,7 +69,7 @@ export class ContentHashes {
     for (let n = wordStart[word]; n < wordStart[word + 1]; n++) {
       const at = byWord[n];
       const hash = this.#parts.of(at, (value >> shiftOf[at]) & maskOf[at]);
-      // The slot is hashed too, or swapping two parts would not change the sum.
+      // Mix in the slot's index. Otherwise two slots could swap their values without changing the sum.
       sum = (sum + avalanche(hash ^ Math.imul(at + 1, 0x85ebca6b))) | 0;
     }
     return sum;

@@ -41,12 +41,11 @@ export class Engine {
   readonly findings: Findings;
   readonly wholeReads: WholeReads;
   readonly space: StateSpace;
-  /**
-   * `findingsAt`: the offset of the findings in `memory.tables`. `spareTables`: the first offset there that is free for
-   * the engine's callers. `spareRoot`: the first decision tree root that is free for them.
-   */
+  /** The offset of the findings in `memory.tables`. */
   readonly findingsAt: number;
+  /** The first offset in `memory.tables` that the engine's callers may use. */
   readonly spareTables: number;
+  /** The first decision tree root that the engine's callers may use. */
   readonly spareRoot: number;
   readonly #selected: EngineOptions["properties"];
   #ignoreWatch: IgnoreWatch | null = null;
@@ -61,7 +60,7 @@ export class Engine {
     );
   }
 
-  /** Returns the words of `memory.tree` that the roots take, `spareRoot` included. */
+  /** Returns how many words of `memory.tree` are needed for all decision tree roots, including `spareRoot`. */
   static rootWords(model: Model): number {
     return DecisionTree.rootWords(spareRootOf(model));
   }
@@ -156,7 +155,8 @@ export class Engine {
     const { length } = this.model.actions;
     this.transitions.onSpecError = (action, error) => specErrors.note(2 * action, error);
     this.checks.onSpecError = ({ ordinal }, error) => specErrors.note(2 * (length + ordinal), error);
-    // IgnoreWatch may take the `onReads` hooks: only split variables use them, and `m.ignore` rules out splitting.
+    // IgnoreWatch overwrites the `onReads` hooks. That is safe: only models with split variables also use these hooks,
+    // and a model with `m.ignore` is never split.
     if (this.model.ignores.length > 0) this.#ignoreWatch = new IgnoreWatch(this, specErrors, this.#selected);
   }
 

@@ -1,4 +1,4 @@
-/** Converts values to ITF (Apalache ADR-015), with plain numbers and with model values by name. */
+/** Converts values to ITF (Apalache ADR-015). Numbers stay plain JSON numbers, and model values become their names. */
 import { isCollection, isList, isMap, isRecord, isSet } from "immutable";
 import { isId, nameOfId } from "../spec/values/ids.ts";
 import { Unordered } from "../spec/values/unordered.ts";

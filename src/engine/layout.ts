@@ -1,10 +1,12 @@
 /**
  * The layout of a state vector: which bits of which 31-bit word hold the part id of each slot.
  *
- * Each state variable has a bit width. The slots of one node are adjacent, in one word if they fit, so that states that
- * differ in other nodes share pairs of words. A network's links have width 0 until they carry a message; links from a
- * node to itself have their own width, as most protocols never use them. When ids outgrow a width, a barrier makes a
- * new layout and re-encodes all states. The layout depends only on the widths, so each worker computes it.
+ * Each state variable has a bit width. The slots of one node are adjacent, in one word if they fit. So states that
+ * differ only in other nodes have these words in common, and the state table stores them once.
+ *
+ * A network's links have width 0 until they carry a message. Links from a node to itself have their own width, as most
+ * protocols never use them. When ids outgrow a width, a new layout is made at a barrier and all states are re-encoded.
+ * The layout depends only on the widths, so each worker computes it.
  */
 import type { Model } from "../spec/model/model.ts";
 import type { StateVariable } from "../spec/state/state-variable.ts";
@@ -51,7 +53,7 @@ function isSmallBudget({ role, limit }: StateVariable): boolean {
 /** A bit width is too narrow when more than this share of its ids is in use. */
 const FULL = 0.9;
 
-/** A variable gets at most this many bits more than it needs, and only if the state does not grow by a word. */
+/** A variable gets at most this many spare bits. It gets a spare bit only if the state then needs no extra word. */
 const SPARE_MAX = 3;
 
 /**
@@ -110,7 +112,7 @@ export function layoutFor(model: Model, bits: Int32Array): Layout {
   const place = (unit: readonly number[], firstWord = 0): void => {
     const size = unit.reduce((sum, slot) => sum + widths[slot], 0);
     if (size > WORD_BITS) {
-      // The slots span several words. Use new words, so that these words stay equal when only other nodes change.
+      // The unit needs several words. Share none with earlier units, so that their changes do not affect these words.
       const own = used.length;
       for (const slot of unit) place([slot], own);
       return;

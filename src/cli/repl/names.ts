@@ -72,7 +72,7 @@ function partsOf(kind: StateVariable, state: StateView): unknown {
   }
 }
 
-/** Returns a Map from the next owner to its value, or to a nested Map. `given` holds the owners chosen so far. */
+/** Returns a Map by owner, nested if the variable has two owners. `given` holds the keys of the enclosing Maps. */
 function byOwner(kind: StateVariable, state: StateView, given: readonly Id[]): object {
   const entries = membersOf(kind.owners[given.length]).map((id): [Id, unknown] => {
     const owners = [...given, id];

@@ -9,7 +9,7 @@ import type { Violation } from "../../walk/trace.ts";
 
 const DIFFERENCES_MAX = 5;
 
-/** `ending` holds the trace and the violation in its last state, if any. */
+/** `ending` holds the trace. If the last state of the trace has a violation, `ending` also describes that. */
 export function replayText(
   run: RunInfo,
   report: ReplayReport,

@@ -19,13 +19,12 @@ import type { ParameterValue } from "../../spec/parameters.ts";
 import type { ScenarioStep } from "../../walk/scenario.ts";
 import type { Itf, ItfState } from "../../walk/trace.ts";
 
-/** The part of a replay request that a file provides. */
+/** The fields of a replay request that are read from the file. */
 export type FileRequest = Omit<ReplayRequest, "fullStates">;
 
 const FIELDS = ["format", "spec", "parameters", "initial", "steps", "expect", "config", "library"] as const;
 const STEP_FIELDS = ["action", "message", "arguments", "choice"] as const;
 
-/** Parses `text`. `file` is its path as shown to the user. */
 export function readScenario(file: string, text: string): FileRequest {
   const lines = new LineCounter();
   const document = parseDocument(text, { lineCounter: lines, prettyErrors: false });

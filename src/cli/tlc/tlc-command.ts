@@ -13,7 +13,7 @@ import { closingLines } from "./closing-lines.ts";
 import { dumpOf, traceWriter } from "./dumps.ts";
 import { numberOf, type TlcRun, translate, wrongFlag } from "./flags.ts";
 
-/** Incompatible options. Each pattern matches the options that its key excludes; the key `tlc` always applies. */
+/** Maps an option to a pattern for the options that cannot be used with it. The `tlc` pattern applies to all runs. */
 const EXCLUDED: Readonly<Record<string, RegExp>> = {
   tlc: /^--(watch|minimal-faults|simulate|seed)$/,
   "-simulate":
@@ -95,13 +95,14 @@ function walksOf(run: TlcRun, seed: number): Walks {
   return { count: Number(setting?.slice("num=".length) ?? Number.POSITIVE_INFINITY), depth, seed };
 }
 
-/** Returns TLC's exit code. It differs from dscheck's for an error in an initial state, and when walks or time end. */
+/** Converts dscheck's exit code to TLC's. They differ for an error in an initial state, and for some stopped runs. */
 function exitCodeOf(
   { report: { exitCode }, result: { stopped, properties, violations } }: FinishedRun,
   { given }: TlcRun,
 ): number {
   if (exitCode === EXIT.propertyThrew && violations[0]?.trace.length === 1) return EXIT.actionThrew;
-  // At its time limit, TLC still checks liveness and the POSTCONDITION. dscheck does not, so exit 0 only without them.
+  // At its time limit, TLC still checks temporal properties and the POSTCONDITION, but dscheck does not.
+  // So a run that reaches the time limit exits with 0 only if it has no such property to check.
   const isTimeUp =
     stopped?.by === "seconds" &&
     given.has("-dstopafter") &&

@@ -167,7 +167,7 @@ class Watch {
 
   /** Prints the number of watched files, the first time and whenever it changes. */
   async #reportFiles(): Promise<void> {
-    // Do not count the missing files that are watched because an import would resolve to them if they existed.
+    // Count only existing files. The list also has missing paths, where an imported file might be created later.
     const count = this.#files.files.filter((file) => existsSync(file)).length;
     if (count === this.#filesReported) return;
     this.#filesReported = count;

@@ -3,18 +3,19 @@
  *
  * A function's next read depends on its earlier reads, so there is no flat key. A node holds 0 if it is unknown, a
  * positive number for the next read, or a negative number for a result; the caller defines their meaning. An edge is
- * labelled with the id that the read found. A node holds its first edge, which saves a cache miss, and a memo holds the
- * rest. The trees are sound because a function is deterministic in its reads (observe.ts).
+ * labelled with the id that the read found. A node's first edge is stored in the node, which saves a cache miss. Its
+ * other edges are in a shared memo. The trees are sound because a function depends only on its reads (observe.ts).
  *
- * Threads: a worker writes the target of a word or an edge before the word or the edge. If two workers create a node
+ * Threads: a worker writes a node or result completely before it stores a reference to it. If two workers create a node
  * for the same path, one node is lost and its result is computed again. A barrier may clear all trees.
  */
 import { Memo } from "../store/memo.ts";
 import { headerOf, type SharedMemory } from "../store/memory.ts";
 
 /**
- * Added to the number of a read that only the audit's symmetry proof made; the memoized result does not depend on it.
- * If such a read finds a new id, the audit must run again; see guard/audit/audit.ts.
+ * Marks a read that the audit made for its symmetry proof, but the function itself did not make. The constant is added
+ * to the read's number. The memoized result does not depend on such a read. But if the read finds a new id, the audit
+ * must run again; see guard/audit/audit.ts.
  */
 export const BEYOND = 2 ** 30;
 
@@ -166,7 +167,7 @@ export class DecisionTree {
     }
   }
 
-  /** Replaces a node by the leaf `end`. This is safe because only the audit made the reads at and below the node. */
+  /** Replaces a subtree by the leaf `end`. This is safe because the subtree holds only audit reads (see BEYOND). */
   #cut(node: number, end: number): number {
     // Pairs with the load in `at`: the row that `end` refers to is complete.
     Atomics.store(this.words, node * NODE_WORDS, end);

@@ -44,7 +44,7 @@ export type Question =
 
 const dropMade = ({ source }: Made): void => source.drop();
 
-/** Calls a function on the fast path of plain-evaluations.ts. Null if it threw or may depend on the order of ids. */
+/** Calls a spec function for plain-evaluations.ts. Returns null if it threw or may depend on the order of ids. */
 export function plainly<T>(kind: FunctionKind, name: string, body: () => T): T | null {
   const made = call(kind, name, [], body);
   return made instanceof Thrown || (readsOrder() && kind !== "initial") ? null : made;
@@ -92,7 +92,7 @@ export interface ActionResult<Stored = ActionOutcome> {
   readonly argument: unknown;
   /** Whether the action depended on the order of an unordered collection. */
   readonly readsOrder: boolean;
-  /** Whether the action looks for its own message in the network, and would act differently if it were there. */
+  /** Whether the action looked for the received message in the network, and would act differently if it found it. */
   readonly missesMessage: boolean;
 }
 
@@ -253,7 +253,7 @@ function stateFor({ action, slot }: Instance, message: unknown, source: Observed
   return State.after(source, { slot, kind: receive.network, code: "remove", operand: message });
 }
 
-/** Runs `body`, which evaluates the spec on a possibly unreachable state. Errors prove nothing there: returns null. */
+/** Runs `body` on a state that may be unreachable. Returns null if it throws, as an error there proves nothing. */
 export function supposing<T>(body: () => T): T | null {
   try {
     return body();

@@ -8,8 +8,9 @@ import type { DecisionTree } from "./decision-tree.ts";
 
 /**
  * Word offsets in the row of a memoized evaluation. `outcomes` is a count, and `error` is 1 if the action threw.
- * `knownAt` is 1 + the version of the action groups at which the group's key was found to cover these reads. The
- * outcomes follow the reads. Each is a fault flag, a count, and that many (slot, code) pairs.
+ * The outcomes follow the reads. Each outcome is a fault flag, a count, and that many (slot, code) pairs.
+ * `knownAt` caches the test whether the action group's key covers all reads of the row. It is 1 + the version of the
+ * action groups in which that test last passed.
  */
 export const ROW = { outcomes: 0, boundsHit: 1, error: 2, knownAt: 3, readCount: 4, reads: 5 } as const;
 

@@ -46,7 +46,7 @@ export function instancesOf(actions: readonly ActionDefinition[]): Instance[] {
   return instances;
 }
 
-/** Returns the messages that an instance can receive. Returns [null] if it receives none, so it is evaluated once. */
+/** Returns the messages that an instance can receive. A non-receiving action gets [null], so it is evaluated once. */
 export function messagesFor({ action, slot }: Instance, partAt: PartAt): unknown[] {
   if (action.receive === null) return [null];
   const { network, type, delivered } = action.receive;
@@ -60,7 +60,7 @@ export function messagesFor({ action, slot }: Instance, partAt: PartAt): unknown
   return type === null ? messages : messages.filter((m) => (m as { type?: unknown }).type === type);
 }
 
-/** Converts a parameter to a value that can be encoded: subsets of ids, arrays and plain objects cannot be. */
+/** Converts a parameter to an encodable value. The codec rejects subsets of ids, arrays and plain objects. */
 export function boundValue(bound: unknown, ofArray: (items: unknown[]) => unknown = List): unknown {
   if (bound instanceof Unordered) {
     const items = Unordered.itemsOf(bound).map((item) => boundValue(item, ofArray));

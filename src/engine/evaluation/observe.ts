@@ -14,7 +14,7 @@ import { type RecordType, recordTypeOf } from "../../spec/values/record-types.ts
 import { isValueObject } from "../../spec/values/value.ts";
 import { type FieldReader, proxyOf, RecordProxy } from "./record-proxy.ts";
 
-/** A pseudo-field for a value's shape (record type or field names). It is read first, since the shape can vary. */
+/** A pseudo-field for a value's record type or field names. These can vary, so SHAPE is read before any field. */
 export const SHAPE = "\u0000shape";
 
 /** A read of a slot in the state before (0) or after (1) a step. `field` is null for the whole part. */
@@ -55,13 +55,16 @@ export type PartAt = (slot: number) => unknown;
 /** The parts of a state, for a function whose reads are observed. */
 export interface ObservedParts {
   readonly value: (slot: number) => unknown;
-  /** Returns a part's record type, or null if it is no record. Without this function, reads are not field-level. */
+  /** Returns a part's record type; null for a non-record. If this member is absent, parts are read as a whole. */
   readonly recordType?: (slot: number) => RecordType | null;
   /** Returns one field of a part without decoding the others. */
   readonly field?: (slot: number, field: string) => unknown;
   /** Called with each proxy that the function is given. */
   readonly noteProxy?: (proxy: object, slot: number) => void;
-  /** Set if the model splits variables, into slots from `firstPart` on. `proxy` gives undefined for an unsplit slot. */
+  /**
+   * Set if the model has split variables. Their pieces are stored in the slots from `firstPart` on.
+   * `proxy` returns undefined if the variable in the slot is not split.
+   */
   readonly split?: {
     readonly proxy: (slot: number, source: ObservedSource) => unknown;
     readonly firstPart: number;

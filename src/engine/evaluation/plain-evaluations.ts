@@ -14,7 +14,7 @@ import { plainly, type Question, stateOver } from "./evaluate-spec.ts";
 import type { Instance } from "./instances.ts";
 import type { Read } from "./observe.ts";
 
-/** Size limit of a worker's cache of value ids, counted as the characters of each value plus 32. */
+/** Size limit of a worker's cache from values to ids. `#idOf` estimates the size of each value. */
 const CACHED_SIZE_MAX = 2 ** 24;
 
 /** Gives a compiled function access to one state. Records each slot's first read as `first + step * slot`. */
@@ -32,7 +32,7 @@ class PlainSource implements Source {
   readonly #step: number;
   #ids: Int32Array = new Int32Array(0);
   /**
-   * Set only for the state after a step. Returns whether the step left a slot unchanged. A call is not recorded as a
+   * Set only for the state after a step. Returns whether the step left a slot unchanged. Calling `isKept` records no
    * read, because the memo key of a step property already includes the set of changed slots.
    */
   isKept: ((slot: number) => boolean) | undefined;
@@ -96,7 +96,7 @@ export class PlainEvaluations {
     return made?.map((next) => this.#stepsTo(next)) ?? null;
   }
 
-  /** Evaluates a predicate, or returns null to take the normal path. Adds to `reads`, in the numbering of Checks. */
+  /** Evaluates a predicate; null means "take the normal path". Appends to `reads`, encoded as in `Checks.#whatOf`. */
   answer(
     question: Question,
     bound: Record<string, unknown>,

@@ -31,7 +31,7 @@ type Target = new (proxy: RecordProxy) => { readonly proxy: RecordProxy };
 
 const targets = new WeakMap<RecordType, Target>();
 
-/** The key that gives a proxied record's RecordProxy. A WeakMap is not used, as it would slow garbage collection. */
+/** Reading this key of a proxied record returns its RecordProxy. A WeakMap would slow garbage collection. */
 const PROXY = Symbol("the view behind a record");
 
 function targetOf(type: RecordType): Target {

@@ -19,7 +19,10 @@ export class SpecErrors {
     this.#control = control;
   }
 
-  /** Keeps the error with the lowest `place`: 2 * the index of its spec function, or 1 more to sort it later. */
+  /**
+   * Keeps the error with the lowest `place`. A spec function's errors have the place 2 * (index of the function).
+   * The audit adds 1 for an asymmetry, so that other errors of the same function come first.
+   */
   note(place: number, error: RuleError): void {
     const { first } = this;
     if (

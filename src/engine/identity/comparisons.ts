@@ -1,12 +1,14 @@
 /**
  * Defines `a === b` for two records, collections or value objects inside a spec function.
  *
- * The author may mean "equal" or "the same place", and a state keeps no identity. The answer is false if the contents
- * differ, and true if both are known to be one value. Otherwise it is ambiguous: the function is evaluated with both
- * answers, and is refused unless the results agree. Outside of evaluations, `===` keeps its JavaScript meaning.
+ * The author may mean "equal" or "from the same place in the state", but a state does not store object identity. The
+ * answer is false if the contents differ. It is true if both sides come from the same place, or if one is an update of
+ * the other. Otherwise it is ambiguous: the function is evaluated with both answers, and is refused unless the results
+ * agree. Outside of evaluations, `===` keeps its JavaScript meaning.
  *
- * The first attempt uses the engine's shared objects, and is final if it compares no equal values. Otherwise each
- * sequence of answers gets an attempt on copies (copies.ts), so no result depends on which objects a worker shares.
+ * Each call of the function is an "attempt". The first attempt uses the engine's objects, where equal values may be one
+ * object. Its result is final if it compares no equal values. Otherwise the function is called once for each sequence
+ * of answers, on copies of the values (copies.ts). So no result depends on which objects a worker happens to share.
  */
 import { isImmutable } from "immutable";
 import { callSite } from "../../spec/call-site.ts";
@@ -32,7 +34,7 @@ export class Attempt {
   readonly copies: Copies | null;
   /** Set if the first attempt may depend on object identity. Its stack trace shows where. */
   cause: Error | null = null;
-  /** Whether the attempt has compared equal values, and whether any such pair were two different objects. */
+  /** `hasCompared`: the attempt compared two equal values. `hasComparedCopies`: they were different objects. */
   hasCompared = false;
   hasComparedCopies = false;
   readonly choices: Choice[];

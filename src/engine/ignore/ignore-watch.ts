@@ -21,7 +21,7 @@ import {
 } from "./ignore-off.ts";
 import type { IgnoredMessages } from "./ignored.ts";
 
-/** The first word of a note that says "this action changes this network". The audit's notes use higher tags. */
+/** Tags a note (see `saveNote`) that says "this action changes this network". The audit's notes use higher tags. */
 const CHANGES_LINKS = -5;
 
 /** The sort position of a reason to restart. It precedes all spec errors, which the restarted search finds again. */
@@ -53,7 +53,10 @@ export class IgnoreWatch {
     };
   }
 
-  /** Notes the networks that an action changes without spending a budget, as it may touch only ignored messages. */
+  /**
+   * Saves a note for each network that an action changes without spending a budget.
+   * Such a step might change only ignored messages; see `checkSteps`.
+   */
   #noteLinks(action: number, { outcomes }: ActionEvaluation): void {
     const { model, parts, ignored } = this.#engine;
     for (const { steps } of outcomes) {

@@ -5,8 +5,8 @@
  * ignored messages is an operation on a link. The operation is keyed by the receiver's projection onto all fields that
  * any test has read, so it is computed once for all receivers that agree on those fields.
  *
- * Threads: a worker records a test's reads in shared memory before it uses the answer. So an operation is memoized only
- * under a projection that has every field read for it.
+ * Threads: a worker records a test's reads in shared memory before it uses the answer. So the projection in the key of
+ * a memoized operation includes every field that the tests read to compute that operation.
  */
 import { isMap } from "immutable";
 import { RuleError } from "../../spec/errors.ts";
@@ -34,14 +34,18 @@ interface Rule {
   readonly root: number;
   /** Offset in `memory.tables` of the mask of all fields that the tests have read. */
   readonly readsAt: number;
-  /** Maps the id of a receiver's value to 1 + the id of its "drop ignored" operation. `stamp`: the read mask used. */
+  /** By the id of a receiver's value: 1 + the id of the operation that drops the messages which it ignores. */
   operations: Int32Array;
+  /** The mask of read fields for which `operations` is valid. */
   stamp: number;
 }
 
 /** One evaluation of an `m.ignore` predicate, for one message and one receiver. */
 export interface Asked {
-  /** The slot of the message's link. The audit computes symmetry signatures for this slot; the search reuses them. */
+  /**
+   * The slot of the message's link. The audit needs it to compute the message's symmetry signatures, because the
+   * search reuses the cached signatures.
+   */
   readonly link: number;
   readonly message: number;
   /** The id of the receiver's value. */
@@ -54,7 +58,7 @@ export interface Asked {
 export class IgnoredMessages {
   /** By slot of a link: the slot of its receiver's variable; -1 if `m.ignore` does not apply to the link. */
   readonly receiverAt: Int32Array;
-  /** By slot: the links that may hold ignored messages after the slot has changed. */
+  /** By slot: the links in which a change of that slot can cause messages to be ignored. */
   readonly linksAt: readonly (readonly number[])[];
   /** The audit's hook, called for each new evaluation of a predicate; see ActionEvaluations.onEvaluation. */
   onAsked: ((asked: Asked) => readonly Read[]) | null = null;

@@ -16,9 +16,11 @@ export interface Batch {
   readonly parentCount: number;
   readonly parents: Int32Array;
   readonly parentValues: Int32Array;
-  /** `count` successors: their packed `words`, and their representatives' `values` (words and inner pair ids). */
+  /** The number of successors. */
   readonly count: number;
+  /** The packed words of each successor. */
   readonly words: Int32Array;
+  /** For each successor's representative: its packed words, then the ids of its inner pairs in the state table. */
   readonly values: Int32Array;
   /** By successor: the index of its parent in `parents`. */
   readonly parentOf: Int32Array;
@@ -34,7 +36,7 @@ export interface Batch {
   readonly targets: Int32Array;
   /** By successor, after `store`: 1 if its representative is new. */
   readonly isNew: Uint8Array;
-  /** The bounds and budgets that blocked a step in this batch, as bits. */
+  /** A bit mask of the bounds and budgets that blocked a step in this batch. */
   readonly boundsHit: number;
   /** By action: the number of parents in which it is enabled, and the number of its successors. */
   readonly enabled: Int32Array;

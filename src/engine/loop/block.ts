@@ -4,10 +4,13 @@ import type { StateTable } from "../state-table.ts";
 import type { Canonicalizer } from "../symmetry/canonicalizer.ts";
 import { BLOCK_SIZE, fixedWords, type OpenBatch } from "./batch.ts";
 
-/** Log2 of the slots in the cache of signature sums by state word. A hit saves one cache miss for each part in it. */
+/**
+ * The signature cache has 2^SIGNED_BITS slots. It maps a packed word of a state to the summed signatures of the parts
+ * in that word. A hit avoids one processor cache miss per part.
+ */
 const SIGNED_BITS = 13;
 
-/** Offset of the sums in a cache slot. They follow the key: the word's position in the state + 1, and the word. */
+/** A cache slot holds the word's position in the state + 1, then the word itself, then the sums from this offset on. */
 const SLOT_SUMS = 2;
 
 export interface Block {

@@ -55,13 +55,15 @@ export function createEntries(
     effectIndex: memory.effectIndex,
     found: fixedWords(BLOCK_SIZE * stride),
     ends: fixedWords(BLOCK_SIZE),
-    /** By state: which of the current 32 groups are disabled, as bits. */
+    /** By state: a bit mask of the disabled groups, among the 32 groups that `find` is working on. */
     disabled: fixedWords(BLOCK_SIZE),
-    /** `chosen`: states to look up for this group. `bases`: their offsets in `parentValues`. `entries`: cache hits. */
+    /** The states for which the current group must be looked up. */
     chosen: fixedWords(BLOCK_SIZE + 1),
+    /** By chosen state: its offset in `parentValues`. */
     bases: fixedWords(BLOCK_SIZE + 1),
+    /** By chosen state: the result from the cache of recent entries, or -1 for a miss. */
     entries: fixedWords(BLOCK_SIZE),
-    /** The keys of the chosen states, stored by key position, and the hashes of the keys. */
+    /** Word `i` of the key of chosen state `c` is at `i * BLOCK_SIZE + c`. `hashes` holds the hash of each key. */
     keys: fixedWords(BLOCK_SIZE * slotCount),
     hashes: fixedWords(BLOCK_SIZE),
     /** Receives prefetched words, so that V8 does not eliminate the loads. */
@@ -111,7 +113,8 @@ export function createEntries(
     findRecent(group.ordinal, count);
     let left = 0;
     let ahead = 0;
-    // Branch-free: write to both lists, then advance `found` if the entry is above 0, or `chosen` if it is -1 (a miss).
+    // To avoid branches, write each state to both `found` and `chosen`, but advance at most one of these lists.
+    // `found` advances for a hit with effects (entry > 0). `chosen` advances for a miss (entry = -1).
     for (let c = 0; c < count; c++) {
       const n = chosen[c];
       const entry = entries[c];

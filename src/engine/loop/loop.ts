@@ -2,9 +2,9 @@
  * The hot loop of a search: from stored states to their stored successors, on integers only.
  *
  * It has five stages, one file each: block, entries, successors, representatives, stored. Each is a closure over typed
- * arrays, created once per worker, so that V8 compiles the arrays as constants. An innermost loop covers many states
- * for one slot or group: the layout stays in registers, branches repeat, and cache misses overlap. Results that are not
- * cached yet come from Transitions and Canonicalizer, which cache them.
+ * arrays, created once per worker, so that V8 compiles the arrays as constants. Each innermost loop handles one slot or
+ * action group for many states. So the layout stays in registers, branches are predictable, and cache misses overlap.
+ * Transitions and Canonicalizer compute and cache any result that is not cached yet.
  *
  * A function must copy its arrays into locals before its first loop. If a closure variable is first read in or after a
  * loop, V8 does not treat it as a constant, and checks the array's kind, length and address at each access.

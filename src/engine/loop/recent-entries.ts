@@ -1,7 +1,9 @@
 /**
- * A worker's cache in front of the shared cached transitions ("entries"), keyed by the state bits that a group reads.
- * Neighbouring states share most parts, so most look-ups end here, without part ids, projections or the index. Entries,
- * groups and the layout change only at barriers, where each group gets a new tag that invalidates its slots.
+ * A worker's cache in front of the shared cached transitions ("entries"). Its key is the bits of a packed state that an
+ * action group reads. Neighbouring states share most parts, so most look-ups hit here and need no shared key or index.
+ *
+ * Entries, groups and the layout change only at barriers. Each cache slot holds the tag of its group. At a barrier each
+ * group gets a new tag, which invalidates the old cache slots.
  */
 import type { ActionGroup } from "../transitions/action-groups.ts";
 import { fixedWords, type OpenBatch } from "./batch.ts";
@@ -53,7 +55,7 @@ export function createRecentEntries(
     const { wordOf, shiftOf, maskOf } = batch;
     const read = new Map<number, number>();
     for (const place of key) {
-      // A key element for a channel's head is slot + slotCount. Use the bits of the whole channel for it.
+      // In a key, `slot + slotCount` stands for the head of a channel. Treat that as a read of the whole channel.
       const at = place % wordOf.length;
       if (maskOf[at] !== 0) read.set(wordOf[at], (read.get(wordOf[at]) ?? 0) | (maskOf[at] << shiftOf[at]));
     }

@@ -15,7 +15,7 @@ import { fixedCopy, fixedWords, type OpenBatch } from "./batch.ts";
 const RECENT_BITS = 13;
 const RECENT_WORDS = 2 ** 17;
 
-/** Slot mappings are kept for all permutations only if (permutations * slots) is at most this. */
+/** `sources` is filled only if the number of permutations times the number of slots is at most this limit. */
 const RANKED_PLACES_MAX = 2 ** 22;
 
 /** Returned in place of a rank if two scalarset members have the same signature. */
@@ -50,7 +50,10 @@ export function createRepresentatives(
     sources: fixedWords(permutations.length * slotCount),
     /** The successors that `renameAll` still has to permute. */
     waiting: fixedWords(batch.capacity),
-    /** For each successor in `fresh`: the offset of its slot in `recent`. One extra word keeps the prefetch alive. */
+    /**
+     * For each successor in `fresh`: the offset of its slot in `recent`.
+     * The word after them receives the prefetched data, so that V8 does not eliminate the loads.
+     */
     places: fixedWords(batch.capacity + 1),
     unpacked: fixedWords(slotCount),
     representative: fixedWords(slotCount),
@@ -71,7 +74,7 @@ export function createRepresentatives(
     slots.generation++;
   }
 
-  /** Finds the slots in `recent` of the first `count` fresh successors, and prefetches them. */
+  /** For each of the first `count` fresh successors, finds its slot in `recent` and prefetches that slot. */
   function findSlots(of: Int32Array, stride: number, count: number): void {
     const { fresh } = batch;
     const { recent, places } = own;
@@ -127,7 +130,7 @@ export function createRepresentatives(
     return true;
   }
 
-  /** Fills `fresh` with the successors that, before renaming, are not in `recent`. Returns their count. */
+  /** Fills `fresh` with the successors that are not in `recent`, and returns their count. They are not renamed yet. */
   function listFresh(skipsRecent: boolean): number {
     const { words, outside, fresh } = batch;
     const { wordCount } = table;

@@ -40,7 +40,10 @@ export function createResults(transitions: Transitions, ignored: IgnoredMessages
     return true;
   }
 
-  /** Uses a cache slot to return a new result, but leaves the key empty: the memo may use another operation id. */
+  /**
+   * Puts a new result into a cache slot, only so that the caller can read it there.
+   * The key stays empty, because the memo may have stored the result under another operation id.
+   */
   function lend(slot: number, values: Int32Array): void {
     words[slot] = 0;
     words.set(values, slot + KEY_WORDS);

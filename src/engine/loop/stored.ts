@@ -11,7 +11,7 @@ export interface Stored {
   readonly reserve: () => boolean;
   /** Stores the representatives in `batch.fresh`, except those that a constraint excludes. Returns how many are new. */
   readonly store: () => number;
-  /** Fills `batch.targets`, with -1 where a constraint excludes. `batch.fresh` must list all successors. */
+  /** Fills `batch.targets`, with -1 if a constraint excludes the successor. `batch.fresh` must list all successors. */
   readonly lookUp: () => void;
 }
 
@@ -126,7 +126,7 @@ export function createStored(batch: OpenBatch, table: StateTable): Stored {
     readSlots(rootPairs, rootIndex, roots.mask, freshCount);
   }
 
-  /** Prefetches the first index slot of each hash, and its pair if the tag matches, so that cache misses overlap. */
+  /** Prefetches each hash's first index slot, so cache misses overlap. If the tag matches, prefetches the pair too. */
   function readSlots(pairs: Int32Array, index: Int32Array, mask: number, count: number): void {
     const { hashes, readAhead } = own;
     let ahead = 0;

@@ -39,7 +39,7 @@ const MET_STUTTERING = 2;
 export interface LoopEvents {
   /** Whether stuttering steps may be left out of the batch. `generated` and `enabled` still count them. */
   readonly skipsStuttering?: boolean;
-  /** Called for a state without successors. `boundsHit`: the bounds and budgets that blocked a step there, as bits. */
+  /** Called for a state without successors. `boundsHit` is a bit mask of the bounds and budgets that blocked steps. */
   readonly onEnd: (slot: number, ids: Int32Array, boundsHit: number) => void;
   /** Called for a state in which only faults are enabled. */
   readonly onFaultsAlone?: (ids: Int32Array, boundsHit: number) => void;
@@ -180,7 +180,10 @@ export function createSuccessors(
     return true;
   }
 
-  /** Returns the budget's bit if too little of it is left, else 0. Testing this first saves building a successor. */
+  /**
+   * Tries a step's budget operation early, to avoid building the successor of a disabled step.
+   * Returns the budget's bit if too little of the budget is left, else 0.
+   */
   function refusalOf(pending: number, n: number): number {
     const { effects, bitOfBudget } = own;
     const { ids } = block;
@@ -199,7 +202,8 @@ export function createSuccessors(
     for (let next = first; next < end; next += 2) {
       const slot = effects[next];
       const operation = effects[next + 1];
-      // Even for a disabled step, try all budgets (they come first), so that those reported do not depend on grouping.
+      // Budget operations come first. Try all of them even if the step is already disabled.
+      // Otherwise the list of exhausted budgets in the report would depend on how actions are grouped.
       if (concerned === DISABLED && (isBudget[slot] === 0 || transitions.overflow)) break;
       if (operation === DROP_IGNORED) {
         concerned |= dropIgnored(slot, base, ownSums);

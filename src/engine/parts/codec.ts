@@ -200,7 +200,7 @@ export class Codec {
         return this.#string(value.toString());
       case "object":
         if (value === null) return this.#byte(TAG.null);
-        // Not a ValueError, because its message would list the whole path of a thousand steps.
+        // Throw a RuleError, because the message of a ValueError would list a path with a thousand levels.
         if (++this.#nesting > NESTING_MAX)
           throw new RuleError(
             `is nested more than ${NESTING_MAX} levels deep; use a List for what is a list`,

@@ -20,7 +20,7 @@ export function mistakenMessage(network: StateVariable): RuleError {
   );
 }
 
-/** Says which messages in the network the operation compares with its own: any, the first equal one, or none. */
+/** Returns which queued messages an operation looks for: any equal to its operand, only the first such, or none. */
 export function looksFor(network: StateVariable, code: OperationCode): "any" | "first" | "nothing" {
   if (code !== "remove" && !SENDING.has(code)) return "nothing";
   if (network.role === "mailbox") return "any";

@@ -28,7 +28,10 @@ interface KindForm {
   readonly declared: StateVariable | null;
   /** The kind of the part's members (fields or messages); -1 if the part has no members. */
   readonly members: number;
-  /** Lists of symmetry signatures per part: one per slot that can hold it, or 1 for a message, which names its link. */
+  /**
+   * The number of symmetry signature lists per part. Signatures depend on the slot, so there is one list for each
+   * slot that can hold the part. A message needs only one list, because its content determines its link.
+   */
   readonly signatureLists: number;
 }
 

@@ -57,7 +57,7 @@ export class PartStore extends PartValues {
     return this.rename(this.kinds[this.kindAt[link]].members, message, permutation);
   }
 
-  /** Renames the field that a function read. Only a bucket's fields change, since they stand for collection keys. */
+  /** Renames the field that a function read. Only a bucket's fields are affected, as they stand for collection keys. */
   renameField(kind: number, field: string | null, permutation: Permutation): string | null {
     const key = this.isBucket(kind) ? keyOfField(field) : -1;
     return key < 0 ? field : fieldOfKey(this.rename(this.keyKindOf(kind), key, permutation));
@@ -125,8 +125,9 @@ export class PartStore extends PartValues {
   }
 
   /**
-   * Returns the arena offset of a part's signatures: for each scalarset member, a hash of how it occurs in the part,
-   * and of whether it owns `slot`. Renaming a state permutes the signatures but does not change their values.
+   * Returns the arena offset of a part's signatures. Each scalarset member has one signature. It is a hash of where the
+   * member occurs in the part, and of whether the member owns `slot`. Renaming a state permutes the signatures but does
+   * not change their values.
    */
   signaturesAt(kind: number, id: number, slot: number): number {
     const stored = this.kinds[kind];
@@ -172,7 +173,7 @@ export class PartStore extends PartValues {
       arena[signatures + name] = (sums[name] & mask) + (ranking?.of(name) ?? 0);
   }
 
-  /** Returns the scalarset members that own a slot, in role order; -1 for an owner that is not permuted. */
+  /** Returns the scalarset members that own a slot, in the order of `owners`. An owner that is not permuted is -1. */
   #ownerNames(slot: number): number[] {
     const declared = this.#declared[this.kindAt[slot]];
     return declared.ownersAt(slot).map((position, at) => {

@@ -29,7 +29,10 @@ const HEADER = { top: 0, slots: 1, entries: 2, spilled: 3 } as const;
 /** Word offsets in a part's row. The signatures are followed by the renamings, then by the content. */
 export const ROW = { kind: 0, id: 1, hashLow: 2, hashHigh: 3, length: 4, names: 5, signatures: 6 } as const;
 
-/** In ROW.kind, marks a row that another worker inserted first. As a length in a checkpoint, marks an unused id. */
+/**
+ * Has two uses. At ROW.kind, it marks a duplicate row: another worker inserted the same part first.
+ * In a checkpoint, it is the length that is written for an unused id.
+ */
 export const UNUSED = -1;
 
 /** With up to this many permutations, renamings are cached in each part's row. With more, in a shared memo. */
@@ -105,7 +108,10 @@ export class PartTable {
     this.refresh();
   }
 
-  /** Drops this worker's spare ids before a barrier, so that no id in a savepoint can change its meaning later. */
+  /**
+   * Forgets the ids that this worker allocated but did not use. Called before a barrier that may take a savepoint.
+   * If such an id were reused later, the saved id would refer to a different part.
+   */
   release(): void {
     for (const { freeIds } of this.kinds) freeIds.length = 0;
   }

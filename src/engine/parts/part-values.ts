@@ -59,7 +59,7 @@ export class PartValues extends PartTable {
     return this.internCollection(stored, stored.form === "unordered" ? sortPairs(words) : words);
   }
 
-  /** Returns a value's cached id. Of objects, only those that this worker decoded are cached: others may be mutable. */
+  /** Returns a value's cached id. An object is cached only if this worker decoded it, as other objects may change. */
   #knownId(stored: StoredKind, value: unknown): number | undefined {
     return typeof value === "object" && value !== null
       ? stored.objects.get(value)
@@ -90,7 +90,7 @@ export class PartValues extends PartTable {
     } else words.push(this.#internValue(members, WHOLE), this.#internValue(members, value));
   }
 
-  /** Returns the id of a shape. It is interned like a field value, as a List: type name (or null), then field names. */
+  /** Returns the id of a shape. A shape is interned like a field value, as the List [type name or null, ...fields]. */
   #shapeId(members: StoredKind, type: RecordType | null, fields: readonly string[]): number {
     const key = type ?? fields;
     let id = members.shapeIds.get(key);
@@ -243,7 +243,10 @@ export class PartValues extends PartTable {
     return count > max ? null : Array.from({ length: count }, (_, id) => this.value(of, id));
   }
 
-  /** Returns the ids of a channel's first message or of a mailbox's messages. `delivered` includes count 0. */
+  /**
+   * Returns the ids of all messages in a mailbox, or the id of the first message in a channel.
+   * With `delivered`, it includes the messages of a mailbox that have no copies left.
+   */
   messagesIn(kind: number, id: number, delivered: boolean): number[] {
     const stored = this.kinds[kind];
     const row = this.rowOf(kind, id);

@@ -2,8 +2,8 @@ import { CapacityError } from "./capacity-error.ts";
 import { avalanche } from "./words.ts";
 
 /**
- * The number of index slots to probe in one table before moving to the next overflow table. All workers move on for the
- * same hashes, because an index slot is never emptied between barriers.
+ * The number of index slots to probe in one table before moving to the next overflow table. An index slot is never
+ * emptied between barriers. So if one worker has to move on for a hash, every later probe for that hash moves on too.
  */
 const PROBES_MAX = 64;
 

@@ -95,7 +95,7 @@ export class StateValues {
       ids[write.slot] = parts.intern(write.kind.ordinal, write.operand);
   }
 
-  /** Returns the writes that store a split variable's value. Throws SplitWanted if the value cannot be split so. */
+  /** Returns the writes that store a split variable's value. Throws SplitWanted if the value does not fit the split. */
   #writes(slot: number, value: unknown, reader: PartReader | null): Write[] {
     const writes: Write[] = [];
     try {
@@ -150,7 +150,7 @@ export class StateValues {
   }
 }
 
-/** Caches the last result of `entries` for each split collection (keyed by its slots), with the bucket ids it read. */
+/** Maps a split collection's slots to its last result of `entries`. `buckets`: the ids that gave that result. */
 const lastEntries = new WeakMap<
   readonly number[],
   { readonly parts: PartStore; readonly buckets: string; readonly entries: readonly Entry[] }
@@ -192,7 +192,7 @@ class StateReader implements PartReader {
     try {
       return this.#parts.intern(this.#parts.keyKindOf(kind), key);
     } catch (error) {
-      // A RuleError gets past any `try` in the running spec function, and is not reported as thrown by it.
+      // Use a RuleError: a `try` in the spec cannot suppress it, and it is not reported as an exception of the spec.
       throw error instanceof CapacityError ? new RuleError(`finds ${error.message}`) : error;
     }
   }

@@ -2,9 +2,12 @@
  * Groups of property instances that read the same slots, so that one look-up answers all of them.
  *
  * Raft has about thirty properties, most with an instance for each pair of servers, so one step affects hundreds of
- * instances. A group caches the values for which all its members hold, keyed by the slots and fields they ever read. On
- * a miss, each property is looked up under its own fields, and only then are its instances evaluated. Each worker has
- * its own groups and rebuilds them at a barrier if reads have grown. A reached reachability property drops out.
+ * instances. A group's cache key is the values of all slots and fields that its instances have ever read. The cache
+ * holds the keys for which all instances are true. On a miss, each property of the group is looked up in a cache of its
+ * own, which has a smaller key. Instances are evaluated only if that look-up misses too.
+ *
+ * Each worker has its own groups. It rebuilds them at a barrier if an instance has read a new slot or field. A
+ * reachability property leaves its group once its goal is reached.
  */
 
 import { KeySet } from "../key-set.ts";
@@ -19,7 +22,10 @@ export interface Memoized {
   /** The slots that the members read and, for each of these slots, the fields that they read. */
   readonly slots: Int32Array;
   readonly projections: readonly Projection[];
-  /** The values read (for a step: before, then after) for which all members hold and no reachability goal is met. */
+  /**
+   * The keys for which all members hold and no reachability goal is met. A key consists of the values read.
+   * For a step, it has the values before the step, followed by the values after it.
+   */
   readonly known: KeySet;
 }
 
@@ -36,7 +42,7 @@ export interface CheckGroup extends Memoized {
   readonly bits: number;
   /** The ordinals of the actions to which the group's step properties do not apply; null if there are none. */
   readonly except: ReadonlySet<number> | null;
-  /** The serial number of the last successor that looked up this group, so that it does so only once. */
+  /** The serial number of the last successor for which this group was looked up. Prevents a second look-up. */
   seen: number;
   /** The bits of a packed state that the group reads, or null; see search/bfs/recent-answers.ts. */
   packed: Int32Array | null;

@@ -138,10 +138,13 @@ export class Checks {
     return this.#parts.kindAt.length;
   }
 
-  /** A mask of the step properties to evaluate on every step. A state's bits are set before the state is expanded. */
+  /**
+   * A mask of the step properties that no step may skip, such as those that fail on a stuttering step.
+   * Each state is tested for such failures before it is expanded, so the mask is up to date for its steps.
+   */
   get irreflexiveBits(): number {
     if (this.plain === null) return this.reads.irreflexiveBits;
-    // Include inactive checks too, because the marking of paths to a violation still evaluates them.
+    // Include inactive checks: they are still evaluated when the paths to a violation are marked.
     return this.all.reduce((bits, check) => (this.#knowsChanges(check) ? bits | check.bit : bits), 0);
   }
 
@@ -212,7 +215,10 @@ export class Checks {
     return kind === "step" && this.plain !== null;
   }
 
-  /** Returns an instance's tree root, or 0 if memory is full. With #knowsChanges, it depends on the changed slots. */
+  /**
+   * Returns the root of an instance's decision tree, or 0 if memory is full.
+   * If `#knowsChanges` is true for the check, there is a separate root for each set of changed slots.
+   */
   #rootOf(check: Check, { root }: CheckInstance, before: Int32Array, after: Int32Array): number {
     if (!this.#knowsChanges(check)) return root;
     let node = root;
@@ -256,7 +262,7 @@ export class Checks {
     const beyond = this.onEvaluation?.({ check, instance, before, after, answer, reads }) ?? [];
     const numberOf = (read: Read): number => this.#whatOf(read, read.side === 0 ? before : after);
     const audited = mapped(beyond, (read) => BEYOND + numberOf(read));
-    // If the fast path gave up, its reads still come first in the path, because they decide that it gives up.
+    // If the fast path was abandoned, its reads still come first: their values determine that it is abandoned.
     return [answer, [...path, ...mapped(reads, numberOf), ...audited]];
   }
 
@@ -317,8 +323,8 @@ export class Checks {
   }
 
   /**
-   * Evaluates a check for the audit, on plain values whose unordered collections are filled in reverse order. Equal
-   * parts are then the same object, whereas their proxies in a normal evaluation never are.
+   * Evaluates a check for the audit, without proxies and with unordered collections filled in reverse order. Here equal
+   * parts are the same object. In a normal evaluation they are not, because each slot has its own proxy.
    */
   answerUnobserved(
     check: Check,
