@@ -28,8 +28,9 @@ export interface Pass extends LoopEvents {
   /** Set if the pass only stores successors. Recently stored successors then get no representative. */
   readonly skipsKnown?: true;
   /**
-   * Whether to expand a state; the default is true. `isKnown` is true if the pass has already accepted the state, in a
-   * batch that was deferred or by returning it from `next`. An accepted state gets index `parentCount` in the batch.
+   * Whether to expand a state; the default is true. If so, the state gets index `parentCount` in the batch.
+   * `isKnown` is true if the pass has accepted the state before: either the state's batch was deferred, or `next`
+   * returned the state.
    */
   readonly wants?: (state: number, isKnown: boolean) => boolean;
   /** Returns an extra state to expand once the range is used up, such as one skipped earlier; -1 if there is none. */

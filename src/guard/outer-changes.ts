@@ -17,7 +17,10 @@ export interface OuterChange {
   readonly location: SourceLocation;
 }
 
-/** The objects and scopes created outside evaluations. A package's scope maps to the location of the spec's call. */
+/**
+ * The objects and scopes that were created outside evaluations. The scope of a package's function maps to the place
+ * where the spec called the package. All other keys map to null.
+ */
 const outer = new WeakMap<object, SourceLocation | null>();
 const changes = new Map<string, OuterChange>();
 let depth = 0;

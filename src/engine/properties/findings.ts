@@ -1,8 +1,9 @@
 /**
  * Records the depth at which each check was first decided, and the depth of the first deadlock and errors.
  *
- * Shared memory holds the depth of the level being expanded plus 2 (1 for initial states, 0 for no finding), so all
- * workers store the same value. search/trace/counterexample.ts finds the trace later, by expanding the levels again.
+ * Depths are stored in shared memory; 0 means no finding. A finding in an initial state is stored as 1, and one made
+ * while level d is expanded as d + 2. So all workers store the same value. No trace is stored:
+ * search/trace/counterexample.ts finds it later, by expanding the levels again.
  */
 
 import { isTemporal } from "../../spec/model/definitions.ts";

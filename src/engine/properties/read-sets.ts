@@ -1,11 +1,11 @@
 /**
- * Records in shared memory what checks have read: the fields per check and state variable, and the slots per instance.
+ * Records in shared memory which fields of each state variable a check has read, and which slots each instance read.
  *
- * This allows the skip rule. A successor skips a check that held in its parent if the step changed no field that the
- * check ever read in that variable: the check would read the same values and give the same answer. The rule is sound
- * because all reads in the states of a level are recorded before that level is expanded.
+ * This allows the skip rule. Suppose that a check held in a state, and a step changes no field that the check has ever
+ * read. The successor then skips the check, which would read the same values and give the same answer. The rule is
+ * sound because all reads in the states of a level are recorded before that level is expanded.
  *
- * A step property is also evaluated on (s, s) in every new state. Only those reads make the rule valid for steps.
+ * For the rule to cover step properties, they are also evaluated on the stuttering step (s, s) of every new state.
  */
 
 import { rangesNotClosed } from "../../spec/errors.ts";
@@ -38,8 +38,9 @@ export class ReadSets {
   /** Offset in `memory.tables` of `irreflexiveBits`. It is followed by one flag word for each check. */
   readonly #irreflexiveAt: number;
   readonly #fieldsAt: number;
-  /** Masks of checks, by state variable: those that read its whole value, any of it, and each of its fields. */
+  /** By state variable: a mask of the checks that read its whole value. */
   readonly #wholeMasks: Int32Array;
+  /** By state variable: a mask of the checks that read it at all. `#fieldMasks` has such a mask for each field. */
   readonly #allMasks: Int32Array;
   readonly #fieldMasks: { position: number; mask: number }[][] = [];
   #masksStamp = -1;
@@ -207,8 +208,9 @@ export class ReadSets {
   }
 
   /**
-   * Calls `note`, which sets bits in the read sets, and changes the stamp before and after. The change before is needed
-   * because another worker that sees a new bit skips recording it, and must then not see the old stamp.
+   * Calls `note`, which sets bits in the read sets. Changes `readsStamp` before and after the call. The first change
+   * is needed because another worker may see a new bit at once, and skip recording that read. That worker must not see
+   * the old stamp afterwards.
    */
   #noting(note: () => void): void {
     const { control } = this.#memory;

@@ -25,7 +25,10 @@ export function isName(value: unknown): value is Name {
 }
 
 export interface Buckets {
-  /** The bucket variables. A member uses the first for which it has an id of each owner set. The last has no owners. */
+  /**
+   * The bucket variables, each indexed by some id sets (its owners). A member goes to the first variable for which it
+   * contains an id from every owner set. The last variable has no owners, so it accepts any member.
+   */
   readonly variables: readonly StateVariable[];
   /** `named` has a bucket variable for each (receiver, sender) pair of `names`. It is tried before `variables`. */
   readonly names: readonly Name[];

@@ -81,7 +81,10 @@ function planForSets(all: readonly ImmutableSet<unknown>[], sets: readonly IdSet
   };
 }
 
-/** Returns the owner sets of each bucket variable to create: the sets of a key's first two ids, and [] for the rest. */
+/**
+ * Returns the bucket variables to create, each as the list of id sets that index it. Each key asks for a variable that
+ * is indexed by the sets of its first two ids. The last list is empty: that variable takes all other keys.
+ */
 function bucketsFor(keys: readonly unknown[], sets: readonly IdSet[]): number[][] {
   const found = new Map<string, number[]>([["", []]]);
   for (const key of keys) {

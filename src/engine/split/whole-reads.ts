@@ -6,7 +6,7 @@ import type { Model } from "../../spec/model/model.ts";
 import type { Read } from "../evaluation/observe.ts";
 import type { PartStore } from "../parts/part-store.ts";
 
-/** Words per spec function: its count, and the ordinal of the bucket variable that it most recently read whole. */
+/** Each spec function has two words: its count, and the ordinal of the bucket variable in its latest whole read. */
 const WORDS = 2;
 
 /** A spec function that often reads all members of a split collection. */

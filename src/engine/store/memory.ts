@@ -80,7 +80,7 @@ export function headerOf(
   return headers.subarray(at, at + HEADER_WORDS);
 }
 
-/** The offsets in a worker's row of `stats`. From `first` on, each action has two counters: enabled and generated. */
+/** The offsets in a worker's row of `stats`. Two counters per action (enabled, generated) begin at `STATS.first`. */
 export const STATS = {
   generated: 0,
   distinct: 1,
@@ -125,7 +125,7 @@ export interface SharedMemory {
   readonly treeEdges: Int32Array;
   readonly operations: Int32Array;
   readonly renames: Int32Array;
-  /** By state: 1 + the fewest faults on a shortest path through it to the violation; 0 if it is on no such path. */
+  /** By state: 0 if no shortest path to the violation visits it; else 1 + the fewest faults left on such a path. */
   readonly marks: Uint8Array;
   /** The liveness data of each state; see search/liveness/nodes.ts. Small if the model has no temporal property. */
   readonly nodes: Int32Array;
@@ -137,7 +137,7 @@ export interface SharedMemory {
   readonly saved: Int32Array;
   /** The list of state files, as doubles; see search/disk/state-files.ts. */
   readonly files: Int32Array;
-  /** For each worker: where each partition starts in the states that the worker is about to write to a state file. */
+  /** Each worker groups its states by partition before it writes a state file. These are the groups' start offsets. */
   readonly groupStarts: Int32Array;
   /** Hashes of the evaluations that the audit has counted; see guard/audit/audit-plan.ts. */
   readonly audited: Int32Array;

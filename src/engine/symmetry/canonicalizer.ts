@@ -41,11 +41,11 @@ export class Canonicalizer {
   readonly #to: Int32Array;
   readonly #permutations = new Map<number, CachedPermutation>();
   readonly #swaps: (CachedPermutation | undefined)[] = [];
-  /** By state variable, at `part * order + rank`: the id of the renamed part + 1, or 0 if it is not computed yet. */
+  /** One table per state variable. Entry `part * order + rank` is 1 + the renamed part's id; 0 if not computed yet. */
   readonly renamed: Int32Array[];
   /** A direct-mapped cache of renamings for the parts that do not fit into `renamed`. */
   #cache: Int32Array = new Int32Array(0);
-  /** By slot: part ids up to this one need no renaming, as they contain no scalarset member (budgets, empty links). */
+  /** By slot: an id limit. Parts up to it contain no scalarset member (budgets, empty links) and need no renaming. */
   readonly namelessUpTo: Int32Array;
   /** For the benchmark: the states that needed tie breaking, and the total number of orders tried. */
   tiesSeen = 0;

@@ -1,4 +1,7 @@
-/** A worker's cache of part signatures by colouring of the scalarset members. Tie breaking recomputes them often. */
+/**
+ * A worker's cache of the signatures of parts, which tie breaking needs again and again. Signatures depend on the
+ * colouring, which gives each scalarset member the number of its class of tied members. So it is part of the cache key.
+ */
 import type { PartStore } from "../parts/part-store.ts";
 
 /** The cache is emptied when it holds more than this many numbers. */

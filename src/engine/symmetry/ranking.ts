@@ -2,9 +2,9 @@
  * Weights the signatures by which scalarset members are sorted. Every weighting gives the same orbits. A good one makes
  * representatives similar, so that they share cached results and stored pairs.
  *
- * The part that distinguishes members most weighs most, such as a leader's record about its followers. That record then
- * occurs in one arrangement instead of 120. Other variables come next, and messages last. A lighter part cannot
- * overturn the order, unless a state has very many parts.
+ * The heaviest part is the one that best tells members apart, such as a leader's record about its followers. Members
+ * are then sorted by that record, so it is stored in one arrangement only (5 members have 120). Other variables weigh
+ * less, and messages least. Lighter parts cannot overturn the order, unless a state has very many parts.
  */
 import type { ScalarsetMembers } from "./permutation.ts";
 
@@ -12,7 +12,7 @@ import type { ScalarsetMembers } from "./permutation.ts";
 export const VARIABLE_MASK = 2 ** 19 - 1;
 export const LINK_MASK = 2 ** 11 - 1;
 
-/** How far a member's rank is shifted left in its signature, by the number of fields that tell members apart. */
+/** A member's rank is shifted left by SHIFTS[n] bits in its signature, where n fields tell members apart. */
 const SHIFTS = [0, 21, 23, 25, 27];
 
 /** Orders the scalarset members in one record, by the fields that contain several members and tell them apart. */
@@ -27,7 +27,10 @@ export class Ranking {
     this.#owners = owners;
   }
 
-  /** Keeps a field if it tells members apart. `held`: a mask of its members. `arena[at..]`: their signatures. */
+  /**
+   * Adds a field of the record to the ranking, if the field tells scalarset members apart. `held` is a mask of the
+   * members that occur in the field. Their signatures in this field start at `arena[at]`.
+   */
   addField(held: number, arena: Int32Array, at: number): void {
     if ((held & (held - 1)) === 0) return;
     const row = arena.subarray(at, at + this.#names.nameCount);

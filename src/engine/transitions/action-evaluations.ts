@@ -123,8 +123,9 @@ export class ActionEvaluations {
   }
 
   /**
-   * Returns the id that the encoded read `at` finds in a state. With n slots, `at` is slot + k * n. k = 0 reads the
-   * whole part, k = 1 the head of a channel, and k >= 2 the field at position k - 2. The audit's reads add BEYOND.
+   * Performs the encoded read `at` in a state, and returns the id that it finds. `at` is slot + k * slotCount, where
+   * k = 0 reads the whole part, k = 1 the head of a channel, and k >= 2 the field at position k - 2.
+   * If only the audit made the read, the constant BEYOND is added to `at`.
    */
   idAt(at: number, ids: Int32Array): number {
     const count = this.#slotCount;
@@ -288,7 +289,8 @@ export class ActionEvaluations {
     );
     let boundsHit = 0;
     for (const bound of evaluation.boundsHit) boundsHit |= this.boundBit(bound.name);
-    // Events appended in set order may give an order-dependent result for some old values only, so record a read.
+    // The action may have appended events to a history in a Set's iteration order. Whether that order matters depends
+    // on the old history, so record a read of the history.
     if (evaluation.readsOrder)
       for (const { steps } of evaluation.outcomes)
         for (const slot of this.recordedOften(steps)) recorder.note(0, slot, null);

@@ -1,12 +1,13 @@
 /**
  * Groups action instances, so that one look-up finds the cached transitions ("entries") of a whole group.
  *
- * Workers record the slots that each instance reads in shared memory, the "notes". Instances that read parts of the
- * same nodes form a group. When an instance reads a new slot, all workers regroup at the next barrier, from the same
- * copy of the notes. The key of a group is everything that its instances have ever read.
+ * The "notes" in shared memory record which slots each instance reads. Instances that read parts of the same nodes
+ * form a group. When an instance reads a new slot, all workers regroup at the next barrier, from the same copy of the
+ * notes. The key of a group is everything that its instances have ever read.
  *
- * A key starts with whole parts. If the group misses often, the key holds only the fields that are read. If it still
- * misses often, each instance is looked up alone. Instances that read only whole parts are regrouped by those parts.
+ * At first, a key consists of whole parts. If the group's look-ups often miss, the key is narrowed to the fields that
+ * are read. If they still miss often, each instance is looked up alone. A key cannot be narrowed if the instances read
+ * only whole parts. Such a group is instead divided into groups of instances that read the same slots.
  */
 import type { Model } from "../../spec/model/model.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
@@ -32,8 +33,9 @@ const MISS_RATE_MAX = 0.05;
 const MISS_RATE_TOGETHER_MAX = 0.2;
 
 /**
- * An instance has 4 masks of read fields per variable, chosen by the node that owns the slot: its first parameter, its
- * second, a later one, or none. For example, Restart(i) reads much of server i but only the role of the others.
+ * For each variable, an instance has 4 masks of the fields that it has read. The node that owns the slot selects the
+ * mask: that node is the instance's first parameter, its second, a later one, or not a parameter. They are separate
+ * because, for example, Restart(i) reads much of server i but only the role of the other servers.
  */
 const PLACES = 4;
 
@@ -234,7 +236,7 @@ export class ActionGroups {
       const variable = this.#model.variables[this.#parts.kindAt[slot]];
       const owners = variable.ownersAt(slot);
       const last = owners.length - 1;
-      // Group by the instance's own bucket, so that reading different other buckets does not separate instances.
+      // If an instance ranges over a bucket, only that bucket decides its group. Other buckets that it reads do not.
       if (variable.isBucket && last > 0)
         nodes.add(`link ${instance.slot < 0 ? `read ${slot}` : instance.slot}`);
       else if (last >= 0) nodes.add(`${variable.owners[last].ordinal}:${owners[last]}`);
@@ -259,7 +261,8 @@ export class ActionGroups {
 
   /**
    * Handles an instance that reads no node's state and only assigns a primitive to one node's variable. Records a read
-   * of that slot, so that it joins the node's group, where the write is a fast bit flip. `steps`: its one outcome.
+   * of the assigned slot, so that the instance joins that node's group. There the write is a fast bit flip.
+   * `steps` holds the writes of the instance's only outcome.
    */
   noteAssignment(instance: Instance, reads: readonly number[], steps: Int32Array): void {
     if (steps.length !== 2 || steps[1] >= 0 || instance.slot >= 0) return;

@@ -1,19 +1,24 @@
 /**
  * The memory layout of a cached transition ("entry"): the effects of a group of action instances under one key.
- * transitions.ts writes entries and the loop reads them. Offsets are constants, as V8 reloads object fields in loops.
+ * transitions.ts writes entries, and the search loop reads them. The offsets are constants and not fields of an object,
+ * because V8 would reload such fields in every iteration.
  */
 
-// Word offsets in an entry; its effects follow the key. ENTRY_EFFECTS is their count. ENTRY_DISABLED_BY is 1 + the slot
-// whose value alone disables the group, 0 if no single slot does, or -1 if the group is always disabled.
+// Word offsets in an entry. The entry's effects come after its key, and ENTRY_EFFECTS holds their number.
+// ENTRY_DISABLED_BY holds 1 + the slot whose value alone disables the group. It holds 0 if there is no such slot, and
+// -1 if the group is always disabled.
 export const ENTRY_GROUP = 0;
 export const ENTRY_EFFECTS = 1;
 export const ENTRY_BOUNDS_HIT = 2;
 export const ENTRY_DISABLED_BY = 3;
 export const ENTRY_KEY = 4;
 
-// Word offsets in an effect. COUNTS has the numbers of changed words and of operations, 16 bits each. CHECKS is a mask
-// of properties to recheck. CHANGES starts the (word, bits to flip) pairs. Then come (slot, operation) pairs, with
-// budgets first and DROP_IGNORED last. Under symmetry, a signature delta for each scalarset member ends the effect.
+// Word offsets in an effect. After its flags, an effect holds:
+// - at EFFECT_COUNTS, the number of changed words and the number of operations, 16 bits each;
+// - at EFFECT_CHECKS, a mask of the properties to recheck;
+// - from EFFECT_CHANGES on, one pair (word, bits to flip) for each changed word;
+// - then one pair (slot, operation) for each operation, with budgets first and DROP_IGNORED last;
+// - then, under symmetry, a signature delta for each scalarset member.
 export const EFFECT_FLAGS = 0;
 export const EFFECT_COUNTS = 1;
 export const EFFECT_CHECKS = 2;

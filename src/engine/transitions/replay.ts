@@ -95,8 +95,9 @@ export class Replay {
   }
 
   /**
-   * Says why a state has no successor. "bounds": a bound or a non-fault budget blocked a step. "faults": otherwise, a
-   * fault budget did. "nothing": no limit did. `boundsHit` is the mask of limits that its expansion hit, if known.
+   * Says why a state has no successor. Returns "bounds" if a bound or a non-fault budget blocked a step, "faults" if
+   * only fault budgets blocked steps, and "nothing" if no limit blocked any. `boundsHit` is the mask of the limits that
+   * were hit when the state was expanded, if the caller knows it.
    */
   cutBy(ids: Int32Array, boundsHit = ~this.#bitsOfBounds): Limit {
     if ((boundsHit & this.#bitsOfBounds) !== 0) return "bounds";

@@ -292,7 +292,7 @@ export class Transitions extends ActionEvaluations {
     const { rows } = this.trees;
     let at = evaluation + ROW.reads;
     const readsEnd = at + rows[evaluation + ROW.readCount];
-    // An outcome also depends on the slots that it writes, so no single slot that was read can disable it.
+    // Whether an outcome is possible also depends on the slots that it writes. So no single slot disables the group.
     if (rows[evaluation + ROW.outcomes] !== 0) this.#onlyRead = SEVERAL_READ;
     for (let read = at; read < readsEnd && this.#onlyRead !== SEVERAL_READ; read++)
       this.#noteOnlyRead((rows[read] & (BEYOND - 1)) % this.#slotCount);

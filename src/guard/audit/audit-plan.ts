@@ -7,15 +7,16 @@
  * - an evaluation that is the first of its function to read or write some combination of variables and fields;
  * - one in 32 of the rest, by a hash of its content.
  *
- * Whether an evaluation is among the "first" depends only on the counts at the start of the level, which are shared and
- * keyed by content up to symmetry. So timing cannot affect the choice, unless the result cache overflows.
+ * Whether an evaluation is among the "first" depends only on the counts at the start of the level. All workers share
+ * these counts, and evaluations with the same content up to symmetry count once. So timing cannot affect the choice,
+ * unless the result cache overflows.
  */
 
 import type { DecisionTree } from "../../engine/evaluation/decision-tree.ts";
 import { avalanche } from "../../engine/parts/words.ts";
 import { AUDITED_SLOTS, CONTROL, type SharedMemory } from "../../engine/store/memory.ts";
 
-/** The first this many evaluations of actions get the full audit, and so do the first this many of other functions. */
+/** This many evaluations get the full audit at the start of a search. Actions and other functions count separately. */
 const FIRST_AUDITED = 500;
 const FIRST_AUDITED_EACH = 16;
 

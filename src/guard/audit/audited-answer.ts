@@ -93,7 +93,7 @@ export class AuditedAnswer implements AuditedEvaluation<CheckAnswer> {
     return textOf(this.made);
   }
 
-  /** Describes the combined result of a property's instances: whether all are true or, for some kinds, any is. */
+  /** Describes the combined result of all instances. For a reachable, premise or final check, one true is enough. */
   #wholeIn(states: readonly [Int32Array, Int32Array]): Whole {
     const { check } = this.#evaluation;
     const evaluations = check.instances.map(({ bound }) =>

@@ -29,12 +29,12 @@ const STATES_PER_CALL = 15;
 const CHOSEN = 300;
 const STORED_PER_CHOSEN = 50_000;
 
-/** In each state, only a random one in this many properties is evaluated, which leaves time to test more states. */
+/** Each state evaluates a random 1 / PROPERTIES_PER_ASKED of the properties. That leaves time to test more states. */
 const PROPERTIES_PER_ASKED = 4;
 
 /**
- * Sampling a level means hashing all its states. To save time, only one in LEVELS_PER_HASHED of the levels wider than
- * this is hashed. For the other wide levels, the sample consists of successors of the previous level's sample.
+ * Sampling a level means hashing all its states. A level with more than HASHED_WIDTH_MAX states is "wide". To save
+ * time, only one wide level in LEVELS_PER_HASHED is hashed. The others use successors of the previous level's sample.
  */
 const HASHED_WIDTH_MAX = 20_000;
 const LEVELS_PER_HASHED = 6;
@@ -271,7 +271,10 @@ export class CrossCheck {
     return reached;
   }
 
-  /** Recomputes the standard faults' steps in the state without ignored messages, which must not enable e.g. a loss. */
+  /**
+   * Replaces the steps of standard faults in `successors` by those from `settled`, the state without ignored messages.
+   * An ignored message must not enable a fault, such as the loss of that message.
+   */
   #withFaultsOf(settled: Parts, from: Parts, successors: readonly Successor[]): readonly Successor[] {
     const isFault = ({ instance }: Successor): boolean => isOfFaults(instance);
     if (!successors.some(isFault) || settled.every((part, at) => part === from[at])) return successors;

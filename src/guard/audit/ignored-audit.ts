@@ -235,7 +235,7 @@ export class IgnoredAudit {
    */
   #expectNoEffect(receiver: number, one: Sent, deliveries: IgnoredDeliveries): string | "unknown" | null {
     const { message, link } = one;
-    // Maps a mask of the fields that a delivery read to the values of those fields for which it had no effect.
+    // For each mask of fields that a delivery has read: the values of these fields for which the delivery did nothing.
     const noEffect = new Map<number, Set<number>>();
     const project = (looked: number, value: number): number =>
       this.#chosen.projectionsOf(this.#parts.kindAt[receiver], looked).of(value);
@@ -334,7 +334,7 @@ export class IgnoredAudit {
     return `but not any more after ${action ?? "a later step"}; there ${variable.describe(receiver)} goes from ${from} to ${to}`;
   }
 
-  /** Returns the receiver's changes that affect the fields in mask `seen`, one per distinct (old, new) pair of them. */
+  /** Returns the receiver's changes to the fields in mask `seen`. Changes equal in these fields are listed once. */
   #changesIn(receiver: number, seen: number): readonly Change[] {
     const key = `${receiver} ${seen}`;
     let different = this.#differentChanges.get(key);

@@ -186,7 +186,10 @@ export class IgnoredLooks {
     return this.#values.forAll(attempt, read.slot, looked, () => this.#more(attempt));
   }
 
-  /** Evaluates the action once. Queries to links get `answers` in order; further queries append and get a "no". */
+  /**
+   * Evaluates the action once. Its queries to links get their answers from `answers`, in order. When `answers` is used
+   * up, each further query gets "no", and that answer is appended to `answers`.
+   */
   #evaluateWith(
     { instance, message, ids, others }: Attempt,
     answers: { isYes: boolean; because: unknown }[],

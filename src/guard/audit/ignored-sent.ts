@@ -25,9 +25,11 @@ interface Waiting {
 }
 
 /**
- * A note is an array of words that the audit saves. Its first word is a changed slot, or one of these tags. `state`: a
- * state of the model. `look`: an evaluation to retry at the end. `network`: a network that an action reads. `sentOnce`:
- * a message that is sent with `sendOnce` by an outcome that also does something else.
+ * A note is an array of words that the audit saves. Its first word is a changed slot, or one of these tags:
+ * - `state`: a state of the model
+ * - `look`: an evaluation to retry at the end
+ * - `network`: a network that an action reads
+ * - `sentOnce`: a message that is sent with `sendOnce` by an outcome that also does something else
  */
 export const NOTE = { state: -1, look: -2, network: -3, sentOnce: -4 } as const;
 
@@ -57,7 +59,8 @@ export function sentOn(
     // Faults are irrelevant here: a fault that blocks this message also blocks the later ones on its channel.
     if (network.role === "channel")
       waiting.push({ text: "and what comes after it waits", withFaults: false });
-    // Faults matter only if the sending outcome has another effect, because a mere resend would give no new state.
+    // While a fault blocks the delivery, the message stays in the network and blocks `sendOnce`. That matters only if
+    // the sending outcome has another effect too, because merely sending the message again would give no new state.
     if (sentOnce.has(message))
       waiting.push({
         text: "and sendOnce waits until it is gone",

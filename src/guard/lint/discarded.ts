@@ -36,7 +36,7 @@ const LOOPS = ["ForStatement", "ForInStatement", "ForOfStatement", "WhileStateme
  */
 type Fate = "used" | "dropped" | "unread" | "overwritten";
 
-/** Arguments of these node types are not passed to the run-time check: they cannot be state data or be wrapped. */
+/** Arguments of these node types skip the run-time check. Either they are never state data, or wrapping them fails. */
 const NOT_BOXED = [
   "Literal",
   "TemplateLiteral",
@@ -86,15 +86,15 @@ export const discarded: Rule = (module) => {
       const { object } = call.callee as NodeOf<"MemberExpression">;
       if (object.type !== "Identifier" && lastOptionalLink(object) === null)
         return pass(check, whole, [object]);
-      // Wrapping the object would end its optional chain, or change its name in a TypeError. So if the object is an
-      // identifier, evaluate it a second time, which is safe. Otherwise pass the method's name instead.
+      // The object cannot be wrapped here. A wrapper would end an optional chain, or hide an identifier's name in a
+      // TypeError. So an identifier is evaluated a second time, which is safe. For a chain, pass the method's name.
       const operand = object.type === "Identifier" ? object.name : `"${propertyName(call.callee)}"`;
       edits.wrap(whole, `${RUNTIME}.${check}(${RUNTIME}.box(${whole.end}, ${operand}), `, ")");
     },
   };
 };
 
-/** Returns the method, such as `push`, that made a returned value, directly or through a local variable; else null. */
+/** If `value` comes from a method such as `push`, directly or via a local variable, returns its name; else null. */
 function copyingMethodOf(module: ParsedModule, value: Node | null | undefined): string | null {
   if (value?.type === "ChainExpression") return copyingMethodOf(module, value.expression);
   if (value?.type === "CallExpression") {
@@ -102,7 +102,7 @@ function copyingMethodOf(module: ParsedModule, value: Node | null | undefined): 
     return isChange(value) && !DERIVES.has(method) ? method : null;
   }
   const uses = (value && module.variableOf(value)?.references) ?? [];
-  // A variable that is passed on or put into an object may be stored there.
+  // If the variable is passed to a call or put into a literal, its value may be stored, so the copy need not be lost.
   const mayBeStored = uses.some(({ identifier }) =>
     /^(Call|New|Array)Expression$|^Property$/.test(module.parentOf(identifier as Node)!.type),
   );

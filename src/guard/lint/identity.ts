@@ -92,7 +92,8 @@ export const identity: Rule = (module) => {
       if (wanted !== undefined && isPrimitive(module, wanted)) return;
       const dot = tokenAfter(module, node.object.end);
       const link = node.optional ? null : lastOptionalLink(node.object);
-      // The wrapper call ends the optional chain, so make the next `.` optional. `linked` keeps any TypeError.
+      // The wrapper call ends the optional chain, so make the next `.` optional. That `?.` could hide a TypeError of
+      // the original code, so `linked` throws the error instead.
       if (link !== null) edits.replace({ start: dot, end: dot + 1 }, node.computed ? "?.[" : "?.");
       if (link?.type !== "MemberExpression")
         return edits.wrap({ start: node.start, end: dot }, `${RUNTIME}.${wrapper}(`, ")");

@@ -86,7 +86,8 @@ function isChangingCall(node: NodeOf<"CallExpression">, module: ParsedModule, pa
     isMadeInPlace(object, module) ||
     // An array's push() returns a number, so a member access on the result means that the object is immutable.
     (CHANGES_ITEMS.has(name) && parent?.type !== "MemberExpression");
-  // The callback of withMutations() calls set() and delete() on its parameter, which is not a side effect.
+  // A parameter may come from outside, so a statement such as `list.push(x);` on it is a side effect. Methods such as
+  // set() and delete() are exempt, because the callback of withMutations() calls them on its parameter.
   const isShared =
     parent?.type === "ExpressionStatement" && CHANGES_ITEMS.has(name) ? mayBeOutside : isOutside;
   return (CHANGES_ITEMS.has(name) || CHANGES_MEMBERS.has(name)) && isInPlace && isShared(object, module);

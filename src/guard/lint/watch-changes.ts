@@ -110,20 +110,21 @@ class Watcher {
   #object(object: Node, at: Node, isCall: boolean): void {
     const { edits } = this.#module;
     const root = rootOf(object);
-    // Only a plain path such as `a.b` belongs to its root variable, because a call may return a new object.
+    // The root variable owns the object only in a plain path such as `a.b`. In `a.f().b`, the object may be new.
     const report = root.type === "Super" ? null : this.#report(root, isPath(object));
     if (report === null) return;
     const rest = `${report}, ${isCall})`;
     const member = this.#module.parentOf(object)!;
     const base = isPath(object) ? optionalBaseOf(object) : null;
     if (object.type === "Identifier" || object.type === "ThisExpression")
-      // Read the variable again instead of wrapping it, so that errors still name it. It cannot have a getter.
+      // Read the variable a second time, which is safe as it has no getter. A wrapper would hide its name in errors.
       edits.wrap(at, `(__changed(${this.#module.textOf(object)}, ${rest}, `, ")");
     else if (at.start >= object.end)
       // A logical assignment: the change is reported only if its right side is evaluated.
       edits.wrap(at, `(__changed(${this.#hold(object)}, ${rest}, `, ")");
     else if (base !== null && member.type === "MemberExpression" && !member.optional) {
-      // The wrapper call ends the optional chain, so make the next `.` optional. `__linked` keeps any TypeError.
+      // The wrapper call ends the optional chain, so make the next `.` optional. That `?.` could hide a TypeError of
+      // the original code, so `__linked` throws the error instead.
       const link = `${this.#hold(base)}, ${JSON.stringify(propertyName(member))})`;
       edits.wrap(object, "__linked(__changed(", `, ${rest}, ${link}${member.computed ? "?." : "?"}`);
     } else edits.wrap(object, "(__changed((", `), ${rest})`);

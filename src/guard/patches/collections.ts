@@ -48,7 +48,7 @@ function isLiteral(value: unknown): boolean {
   );
 }
 
-/** Throws unless the collection is empty or itself holds literals, which is possible in a temporary collection. */
+/** Refuses the look-up of a literal, unless the collection is empty or holds literals (as a temporary one may). */
 function expectLiterals(collection: Iterated, method: string): void {
   let first: unknown = null;
   collection.__iterate((item, key) => {

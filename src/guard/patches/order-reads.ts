@@ -117,8 +117,9 @@ function noting(original: Method): Method {
 }
 
 /**
- * Wraps an order-independent method so that only its callbacks can record a read of order. The wrapper does nothing if
- * the result depends on an argument's order: if `this` is ordered, or is a Map and gets a collection without keys.
+ * Wraps an order-independent method so that only its callbacks can record a read of order. In two cases the result does
+ * depend on an argument's order, and the method is called unchanged: `this` is ordered, or `this` is a Map and the
+ * argument is a collection without keys.
  */
 function ignoring(original: Method): Method {
   return function (...given) {

@@ -44,7 +44,7 @@ function closing(check: (operands: readonly unknown[], result: unknown) => void)
 
 let lastKept: unknown = null;
 
-/** Records a result that its function has also stored, as in `(next = next.set(x, 1))`, so callers may discard it. */
+/** Records a return value that was also stored, as in `return (next = next.set(x, 1))`. The caller may discard it. */
 export function kept<T>(result: T): T {
   lastKept = result;
   return result;
@@ -52,7 +52,7 @@ export function kept<T>(result: T): T {
 
 let lastCopy: unknown = null;
 
-/** Records a result that its function created with a method such as `push`, and did not store. */
+/** Records a return value that was made by a method such as `push` and was not stored. The caller must use it. */
 export function returnedCopy<T>(method: string, result: T): T {
   if (isCopyBy(method, result)) lastCopy = result;
   return result;
@@ -71,7 +71,7 @@ function checkState(given: readonly unknown[], result: unknown): void {
   if (result instanceof State && result !== lastKept && !given.includes(result)) State.noteDiscarded(result);
 }
 
-/** Checks the result of a method such as `push`. After `?.` the operand is the method's name, not its object. */
+/** Checks the result of a method such as `push`. The operand is the method's object, or its name in a `?.` chain. */
 function checkChange([object]: readonly unknown[], result: unknown): void {
   if (Array.isArray(object)) return;
   if (typeof object === "string" && isCopyBy(object, result) && isValue(result) && result !== lastKept)
@@ -97,7 +97,7 @@ function checkDropped(given: readonly unknown[], result: unknown): void {
 /** Checks the discarded result of a method such as `push`. The operand is the method's object, if that is known. */
 export const droppedChange = closing(checkChange);
 
-/** Checks a constant that is never read. Allows it outside evaluations, as a module may define it for other specs. */
+/** Checks an updated copy in an unread constant. This is allowed outside evaluations, as other specs may use it. */
 export const unreadChange = closing((operands, result) =>
   currentAttempt() !== null && isValue(operands[0])
     ? checkChange(operands, result)

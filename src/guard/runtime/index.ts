@@ -118,7 +118,10 @@ export function searched(given: unknown): unknown {
   return Array.isArray(given) ? new Searched(given) : given;
 }
 
-/** Returns `object` in a rewritten `base?.object.name`. Throws the usual TypeError if only `object` is nullish. */
+/**
+ * Returns `object`, which is the value of `base?.x` in a rewritten `base?.x.name`. If `object` is nullish but `base` is
+ * not, throws the TypeError that the original expression would have thrown.
+ */
 export function linked(object: unknown, base: unknown, name: string): unknown {
   const isMissing = (value: unknown): boolean => value === null || value === undefined;
   if (isMissing(object) && !isMissing(base))

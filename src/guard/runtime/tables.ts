@@ -31,9 +31,9 @@ class Keys {
 }
 
 /**
- * Finds a table's keys by content. A table that outlives an evaluation may be a constant or a cache. Keys are permanent
- * if they were added while the spec loaded, or by the evaluation attempt that created the table. Any other key is found
- * by content only during the attempt that added it.
+ * Finds a table's keys by content. A table that outlives an evaluation may be a constant or a cache, so there are two
+ * kinds of keys. A key can always be found by content if it was added while the spec loaded, or by the evaluation
+ * attempt that created the table. Any other key can be found by content only during the attempt that added it.
  */
 class Index {
   readonly #creator = currentAttempt();
