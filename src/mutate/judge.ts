@@ -64,14 +64,17 @@ export function changesOf(tried: readonly Tried[]): TriedChange[] {
       outcome,
       noticedBy,
       states: outcome === "noticed" ? null : (searched?.states ?? null),
-      // `like` names the earlier survivor that makes this one redundant. If that is redundant too, use its `like`.
+      // `other` is the earlier survivor that makes this mutant redundant. If `other` has a `like` itself, use that.
       like: other === -1 ? null : (changes[other].like ?? other),
     });
   }
   return changes;
 }
 
-/** Whether `one` makes `other` redundant: it survived earlier, and removes `other`'s code or has the same graph. */
+/**
+ * Whether `one` makes `other` redundant. `one` must be an earlier mutant that survived. It must also either remove the
+ * code that `other` changes, or yield the same state graph as `other`.
+ */
 function subsumes(one: Tried, other: Tried): boolean {
   if (one.outcome !== "survived" || one.at >= other.at) return false;
   const { source, mutant } = one.placed;

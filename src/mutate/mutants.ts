@@ -40,7 +40,7 @@ export function mutantsIn(source: string): Mutant[] {
   return finder.found.sort((a, b) => a.start - b.start || b.end - a.end);
 }
 
-/** Methods whose calls can be removed, as they return their receiver's type. Bounds and histories are not mutated. */
+/** Removable methods: each returns its receiver's type. The methods of bounds and histories are left out on purpose. */
 const UPDATES: ReadonlySet<string> = new Set(
   [
     "set setIn update updateIn merge mergeIn delete deleteIn remove add push union subtract intersect insert concat",
@@ -67,7 +67,7 @@ class Finder {
     this.#source = source;
   }
 
-  /** Finds the mutants in `node`. `isCovered` means that mutants of the parent already try each value of `node`. */
+  /** Finds the mutants in `node`. `isCovered`: the parent's mutants already have the effect of forcing its value. */
   visit(node: Node, isCovered = false): void {
     switch (node.type) {
       case "IfStatement": {
@@ -155,7 +155,8 @@ class Finder {
 
   #add(operator: Operator, { start, end }: Node, text: string, shown?: Edit): void {
     const isStatement = start === this.#statement?.start;
-    // Skip an expression that is only the start of a statement: its switch would put a parenthesis first on the line.
+    // Skip an expression that begins a longer statement. The switch around the mutant would start the line with a
+    // parenthesis, which could continue the previous line.
     if (isStatement && end !== this.#statement!.end) return;
     this.found.push({ operator, start, end, text, isStatement, ...(shown === undefined ? {} : { shown }) });
   }

@@ -28,7 +28,7 @@ export interface ValueChange {
   readonly after: Itf | undefined;
 }
 
-/** The members that a set gained and lost. Also used for a list if items were added or removed before its end. */
+/** The members that a set gained and lost. Also describes a list in which additions or removals shifted other items. */
 export interface SetChange {
   readonly path: string;
   readonly added: readonly Itf[];
@@ -228,7 +228,7 @@ function compare(
 
 type Entries = readonly (readonly [Itf, Itf])[];
 
-/** Returns the entries of a map, or null. In TLA+, `<<>>` is also the empty map, so it counts if `other` is a map. */
+/** Returns a map's entries, or null. The TLA+ value `<<>>` is treated as an empty map if `other` is a map. */
 function entriesBeside(value: Itf, other: Itf): Entries | null {
   const isEmpty = notation() !== undefined && listItems(value)?.length === 0 && mapEntries(other) !== null;
   return isEmpty ? [] : mapEntries(value);
@@ -280,7 +280,10 @@ function comparePositions(
     );
 }
 
-/** Lists removed, added and replaced items. Falls back to `comparePositions` if no item shifted, or it is shorter. */
+/**
+ * Reports the removed, added and replaced items of a list. Uses `comparePositions` instead if no item has shifted, or
+ * if the lists are equally long and comparing by position needs no more entries.
+ */
 function compareItems(path: string, before: readonly Itf[], after: readonly Itf[], changes: Change[]): void {
   const removed: number[] = [];
   const added: number[] = [];

@@ -58,7 +58,7 @@ export function same(a: Itf, b: Itf): boolean {
   );
 }
 
-// The size limit of the table in `commonItems`. For longer lists, it matches only the common prefix and suffix.
+// The size limit of the table in `commonItems`. Above it, that function matches only the common prefix and suffix.
 const PAIRS_MAX = 10_000;
 
 /** Returns the lengths of the common prefix and suffix of two lists. The two do not overlap. */

@@ -26,7 +26,7 @@ export interface MessageCopy {
   readonly discarded: boolean;
   /** The id of the original, if this copy is a duplicate or a redelivery. */
   readonly duplicateOf: number | null;
-  /** If the network holds a set of messages and an equal one was already in flight: that copy's id. Else null. */
+  /** Set if the network is a set that already held an equal message: the id of that earlier copy. Otherwise null. */
   readonly mergedInto: number | null;
 }
 
@@ -77,7 +77,7 @@ type Mutable<T> = { -readonly [Field in keyof T]: T[Field] };
 
 class Copies {
   readonly all: Mutable<MessageCopy>[] = [];
-  /** The copies in flight, by mailbox or channel. A channel's are in queue order, and a mailbox's oldest first. */
+  /** The copies in flight, by mailbox or channel. They are in queue order for a channel, else oldest first. */
   readonly #flying = new Map<string, Mutable<MessageCopy>[]>();
 
   begin(network: string, step: TraceStep): void {

@@ -17,7 +17,7 @@ export function useNotation(next: Notation | undefined): void {
   current = next;
 }
 
-/** Calls `print` with the notation of `run`. Null selects TypeScript notation, which paths in JSON reports use. */
+/** Calls `print` with the notation of `run`. Pass null for TypeScript notation, as needed for paths in JSON reports. */
 export function inNotation<T>(
   run: { readonly declared?: { readonly notation?: Notation } } | null,
   print: () => T,

@@ -55,7 +55,7 @@ export interface FaultScope {
   readonly corrupts?: readonly string[];
   /** Set for a restart in a model with clocks: the restart takes no time. */
   readonly instant?: true;
-  /** Set if the model's clocks do not advance while a node is busy, even during this fault. */
+  /** Set if the clock has the option `busy`. Time then stands still while a node is busy, even during this fault. */
   readonly waitsForBusy?: true;
   /** The largest jump of a clock, in ticks. */
   readonly jump?: number;
@@ -174,7 +174,7 @@ export function isComplete(result: SearchResult): boolean {
 /** Whether the search explored every state within the bounds, with or without violations. */
 export function sawAll(result: SearchResult): boolean {
   const { stopped, failure, states, properties, violations } = result;
-  // "bounds" does not cut a search short. It is set after a full search, if bounds leave a temporal property open.
+  // A stop by "bounds" comes after a full search. It only means that the bounds leave a temporal property undecided.
   const isUndecidable = stopped?.by === "bounds";
   return (
     isComplete(result) ||

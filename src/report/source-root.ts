@@ -20,7 +20,7 @@ export function repositoryPath(file: string, source: SourceRoot | undefined): st
   return folded(absolute).startsWith(folded(`${root}/`)) ? absolute.slice(root.length + 1) : path;
 }
 
-/** Returns a path with slashes as a URI: a `file:` URL if it is absolute, else a relative reference. */
+/** Converts a path to a URI: a `file:` URL if it is absolute, else a relative URI. `path` must use forward slashes. */
 export function uriOf(path: string): string {
   const escaped = path.split("/").map(encodeURIComponent).join("/");
   if (DRIVE.test(path)) return `file:///${escaped.replace("%3A", ":")}`;

@@ -101,7 +101,7 @@ function faults(
   });
 }
 
-/** Describes a change, by the innermost value if only one changed: `server[n1].log[1] became {term: 2}`. */
+/** Describes a change: `server[n1].log[1] became {term: 2}`. If only one nested value changed, names that value. */
 function changeOf({ what, before, after }: Cause): string {
   const changes = changesOf({ [what]: before }, { [what]: after });
   const [change] = changes;

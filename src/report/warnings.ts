@@ -88,8 +88,8 @@ function unjudgedRuns({ bounds, properties }: SearchResult, declared: Declared):
 type Declared = readonly { readonly name: string; readonly location: Place | null }[];
 
 /**
- * For `dscheck ci`: maps a kind of warning to the actions or properties for which it is allowed. For any other name, a
- * warning of that kind is an error. A kind that is not in the map stays a warning.
+ * For `dscheck ci`: maps a kind of warning to the names of the actions or properties that may have such a warning.
+ * If the kind is in the map but the name is not, the warning is an error. If the kind is missing, it stays a warning.
  */
 export type AllowedWarnings = Readonly<Partial<Record<WarningKind, readonly string[]>>>;
 

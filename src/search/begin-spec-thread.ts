@@ -8,7 +8,7 @@ import { callBegins, callEnds, publishCalls } from "./spec-calls.ts";
 import "../guard/patches/index.ts";
 import { refuseExit, replaceConsole } from "../guard/patches/spec-console.ts";
 
-/** Call this before loading the spec. `thread` is the index at which the thread publishes its calls in `calls`. */
+/** Call this before loading the spec. `calls` shows which spec function each thread runs; `thread` is our index. */
 export function beginSpecThread(calls: SharedArrayBuffer, thread: number): void {
   publishCalls(calls, thread);
   watchCalls({

@@ -26,7 +26,7 @@ import type { Phase, PhaseId, Phases } from "./phase.ts";
 import type { SearchOptions } from "./result.ts";
 import { type Outcomes, ResultData } from "./result-data.ts";
 
-/** Sends a worker's results to the main thread. `place` is a violation's final index, whichever worker reports it. */
+/** Sends a worker's results to the main thread. `place` is the index of a violation in the search's final result. */
 export interface Reporter {
   /** Reports the variables that keep growing in a long search; "" for none. */
   readonly growing: (growing: string) => void;

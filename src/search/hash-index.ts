@@ -8,7 +8,7 @@ export function hashOfIds(ids: Int32Array): number {
 }
 
 export class HashIndex {
-  /** Two words a slot: the item's number plus 1 (0 if the slot is free), and its hash. */
+  /** Each slot has two words: the item's number plus 1 (0 if the slot is free), and the item's hash. */
   #slots = new Int32Array(1024);
   #count = 0;
   #last = 0;
@@ -29,7 +29,7 @@ export class HashIndex {
     return slots[at] - 1;
   }
 
-  /** Replaces the item that the last call of `add` found or added with the item `number`. */
+  /** Puts the item `number` in place of the item that the last call of `add` returned. */
   replace(number: number): void {
     this.#slots[this.#last] = number + 1;
   }

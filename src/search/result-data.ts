@@ -21,7 +21,7 @@ import type { Undecided } from "./stopped.ts";
 const SLOW_VALUES_MIN = 20_000;
 const STATES_PER_SLOW_VALUE = 10;
 
-/** A function that reads a whole split collection is reported as slow from this many evaluations on. */
+/** A function that reads a whole split collection is reported as slow only after at least this many evaluations. */
 const SLOW_EVALUATIONS_MIN = 5000;
 
 /** Collecting the values of a split variable reads all states, so it is skipped above this number of states. */
@@ -71,10 +71,10 @@ export interface Outcomes {
   readonly failure?: SearchFailure;
 }
 
-/** A TLA+ formula gets the first of these verdicts that any of its conjuncts has. */
+/** Verdicts by priority, highest first. A TLA+ formula gets the verdict of highest priority among its conjuncts. */
 const PASSED_ON: readonly PropertyResult["verdict"][] = ["violated", "undecided", "vacuous"];
 
-/** Merges the results of a TLA+ formula's conjuncts, which all have its name. `kind` comes from the last conjunct. */
+/** Merges the results of the conjuncts of each TLA+ formula. They share its name. The last conjunct supplies `kind`. */
 function joinedByName(results: readonly PropertyResult[]): PropertyResult[] {
   const joined = new Map<string, PropertyResult>();
   for (const result of results) {
@@ -85,7 +85,7 @@ function joinedByName(results: readonly PropertyResult[]): PropertyResult[] {
   return [...joined.values()];
 }
 
-/** Merges the conjuncts of a TLA+ constraint, which all have its name. The constraint is hit if any conjunct is. */
+/** Merges the conjuncts of each TLA+ constraint. They share its name. The constraint is hit if any conjunct is. */
 function joinedBounds(bounds: readonly BoundResult[]): BoundResult[] {
   return [...new Map([...bounds, ...bounds.filter(({ hit }) => hit)].map((one) => [one.name, one])).values()];
 }
@@ -99,7 +99,7 @@ export class ResultData {
   readonly #options: SearchOptions;
   readonly #seesAllEvaluations: boolean;
 
-  /** `seesAllEvaluations`: false if the spec's functions were also evaluated outside this shared memory. */
+  /** `seesAllEvaluations`: false if some evaluations of the spec ran elsewhere: in the ordered search, or on Spark. */
   constructor(engine: Engine, options: SearchOptions, seesAllEvaluations = true) {
     this.#engine = engine;
     this.#options = options;

@@ -11,7 +11,10 @@ import type { Place, Violation } from "../walk/trace.ts";
 export interface SearchOptions {
   /** The maximum number of worker threads; at least 1. */
   readonly workers: number;
-  /** When workers after the first one join: at the start, once loaded, or (default) once there is enough work. */
+  /**
+   * When the other workers join the first one. "together": at the start of the search. "ready": as soon as each has
+   * loaded the spec. "needed" (the default): when there is enough work.
+   */
   readonly others?: "together" | "ready" | "needed";
   readonly symmetry: boolean;
   readonly deadlock: boolean;
@@ -57,7 +60,7 @@ export interface CheckpointOptions {
   readonly everySeconds: number;
   /** Whether the search resumes the checkpoint in the directory. */
   readonly resume: boolean;
-  /** State files numbered up to this (default 0) are an older search's. They stay until a new checkpoint exists. */
+  /** State files up to this number (default 0) belong to an older search. They stay until a new checkpoint exists. */
   readonly filesBefore?: number;
   /** Set if splitting variables has failed. Checkpoints record it, so that a resumed search does not try again. */
   readonly staysWhole?: true;
@@ -94,7 +97,7 @@ export interface PropertyResult {
   readonly name: string;
   readonly kind: PropertyKind;
   readonly verdict: PropertyVerdict;
-  /** Why a property is vacuous, e.g. `its range q has no members`. Absent if its `premise` never held. */
+  /** Why a property is vacuous, e.g. `its range q has no members`. Absent if the reason is an always-false premise. */
   readonly why?: string;
   /** Set for a state predicate under PROPERTY in TLA+: it is checked in the initial states only. */
   readonly isInitial?: true;
@@ -143,7 +146,7 @@ export interface SearchResult {
     readonly boundTerminal: number;
     readonly depth: number;
   };
-  /** The number of non-final states that only another fault can leave; absent if 0. */
+  /** The number of non-final states in which only faults are enabled; absent if 0. */
   readonly waitingForFaults?: number;
   /** The number of non-final states that have steps, but only stuttering steps; absent if 0. */
   readonly idle?: number;
@@ -169,7 +172,7 @@ export interface SearchResult {
   readonly secondOpinion?: { readonly states: number } | null;
   /** Variables that have so many values that memoized evaluations are seldom reused. */
   readonly slowVariables?: readonly string[];
-  /** Variables split by node in which the bucket for elements that mention no node has very many values. */
+  /** Variables that are split by node, but whose elements that mention no node still form very many distinct values. */
   readonly crowdedVariables?: readonly string[];
   /** Functions that read a whole split variable in many states; absent if none. */
   readonly wholeReaders?: readonly WholeReader[];
@@ -216,7 +219,7 @@ export interface SearchResult {
     readonly growing: string;
     /** For `bounds`: the temporal properties that might be violated without the listed bounds and constraints. */
     readonly undecided?: readonly { readonly property: string; readonly bounds: readonly string[] }[];
-    /** The spec's function that did not return, so that its thread was terminated: `action Timeout`, `model()`. */
+    /** Names a spec function that never returned, such as `action Timeout` or `model()`. Its thread was terminated. */
     readonly unended?: string;
     /** The networks whose `m.ignore` the audit had no time to check. */
     readonly unshown?: readonly string[];
@@ -248,8 +251,8 @@ export interface LoadedSpec {
 }
 
 /**
- * A spec that the first worker has yet to load, so that its thread can start before the spec is ready. The worker calls
- * the function `prepare` of a module with the value of `ask`; see worker-thread.ts.
+ * A spec that the first worker has yet to load. This lets the worker's thread start before the spec is ready. When
+ * `ask` resolves, the worker passes its value to the function `prepare`; see worker-thread.ts.
  */
 export interface UnloadedSpec {
   /** The URL of the module that exports `prepare`. */

@@ -29,7 +29,7 @@ export function annotationsOf(input: ReportInput): Annotation[] {
   return remarksOf(input).flatMap((remark) => annotationsFor(remark, input));
 }
 
-/** Returns an annotation at the failed property. Unless the trace is a lasso, adds a notice at the last action. */
+/** Returns an annotation located at the failed property. Adds a notice at the last action, except for a lasso. */
 function annotationsFor(remark: Remark, { run, sourceRoot }: ReportInput): Annotation[] {
   const { level, place, message, violation } = remark;
   const title = `${remark.title} (${run.spec})`;

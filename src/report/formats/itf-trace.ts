@@ -28,7 +28,7 @@ export function itfTrace(run: RunInfo, violation: Violation): string {
       property: violation.property + violation.instance,
       name: violation.property,
       kind: violation.kind,
-      // ITF's `params` is not used: it needs extra fields in the first state, and parsers expect all states alike.
+      // ITF's `params` would need extra fields in the first state, but parsers expect the same fields in every state.
       parameters: Object.entries(run.parameters)
         .map(([name, value]) => `${name}=${value}`)
         .join(" "),

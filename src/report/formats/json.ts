@@ -42,7 +42,7 @@ export interface ReportedStep {
   readonly arguments?: Readonly<Record<string, Itf>>;
   readonly fault?: boolean;
   readonly faultKind?: string;
-  /** Whether this step was the last to write something that the failed property read. */
+  /** Whether the failed property read a value that was last written by this step. */
   readonly relevant?: boolean;
   readonly sent?: readonly TraceMessage[];
   readonly received?: readonly TraceMessage[];
@@ -64,7 +64,7 @@ export interface ReportedStep {
 export interface ReportedViolation {
   readonly kind: ViolationKind;
   readonly property: string;
-  /** Set if the exception came from a constraint or from the property's `premise` function, not the property. */
+  /** Set if the property itself did not throw. Names the function that did: a constraint or the property's premise. */
   readonly question?: "constraint" | "premise";
   /** The arguments for which the property failed, such as `(n1, n2)`; or empty. */
   readonly instance: string;
@@ -80,11 +80,11 @@ export interface ReportedViolation {
   /** Length of the trace in steps. */
   readonly steps: number;
   readonly trace: readonly ReportedStep[];
-  /** For a lasso, the step whose state the loop returns to; the last step if the behaviour stutters. Otherwise null. */
+  /** The step whose state a lasso's loop returns to. It is the last step if the lasso stutters. Null if no lasso. */
   readonly loopTo: number | null;
   /** Only for a lasso: the fair actions, and why the loop is fair to each. */
   readonly fair?: readonly FairProcess[];
-  /** For `leadsTo(P, Q)`: the step at which P is true, and from which on Q is never true. */
+  /** For `leadsTo(P, Q)`: a step at which P is true. Q is false at this step and at all later steps. */
   readonly dueAt?: number;
   /** The steps and changes that caused the failure, latest first. */
   readonly causes?: Violation["causes"];

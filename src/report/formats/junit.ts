@@ -94,7 +94,8 @@ function parametersText({ parameters }: RunInfo): string {
 
 /**
  * Returns a JUnit class name. It includes the parameters, because some tools identify a case by class and name alone.
- * Dots in them are replaced, as tools read dots as package separators. `before` counts earlier suites of this name.
+ * Dots in the parameters are replaced, because tools read dots as package separators.
+ * `before` is the number of earlier suites with the same name.
  */
 function className(run: RunInfo, before: number): string {
   const parameters = parametersText(run).replaceAll(".", "_");

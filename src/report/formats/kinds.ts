@@ -35,7 +35,7 @@ interface RunKind {
 interface TraceKind {
   readonly of: "trace";
   readonly summary: string;
-  /** `specPath` is the spec's path from the report's directory. It uses forward slashes, and begins with "." or "/". */
+  /** `specPath` is relative to the report's directory if possible. It uses forward slashes and starts with . or /. */
   readonly write: (input: ReportInput, violation: Violation, specPath: string) => Promise<string>;
 }
 

@@ -160,7 +160,8 @@ function violationBlock(violation: Violation, input: ReportInput, room: number):
   const after = ending === undefined ? [] : ["", `After step ${last}: ${afterLast(ending, last)}.`];
   let left = room - bytesOf([...lines, legend, ...why].join("\n")) - NOTES_BYTES;
   const stepBytes = bytesOf(rows.map(rowText).join("\n"));
-  // The steps have priority. Keep another block only if it fits beside them, or takes at most a quarter of the room.
+  // The table of steps has priority. Another block is kept only if the block and all steps fit together, or if the
+  // block needs at most a quarter of the remaining room.
   const beside = (block: readonly string[], otherwise: string): readonly string[] => {
     const bytes = bytesOf(block.join("\n"));
     if (bytes > left / 4 && bytes + stepBytes > left) return [otherwise];

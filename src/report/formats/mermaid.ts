@@ -24,7 +24,7 @@ export function mermaidDiagram(run: RunInfo, violation: Violation): string {
   return full.length <= DIAGRAM_MAX ? full : new Diagram(run, violation, false).text();
 }
 
-/** The label for what became of a sent message. It is printed before the message, so truncation cannot remove it. */
+/** Labels for the fate of a sent message. The label is printed first, so that it survives if the line is truncated. */
 const END_OF_SENT: Readonly<Record<MessageFate, string>> = {
   received: "",
   lost: " (lost)",
@@ -100,7 +100,7 @@ class Diagram {
   #noteLines(step: TraceStep, before: TraceStep): string[] {
     const lines = [`${step.step} ${step.action ?? ""}${step.fault ? " (fault)" : ""}`];
     for (const copy of this.#sentAt.get(step.step) ?? []) {
-      // A redelivery is not a new send; the arrow of the delivery shows it.
+      // Do not list a redelivery as a send. The diagram already has an arrow for that delivery.
       if (copy.duplicateOf !== null && !step.fault) continue;
       const verb = copy.duplicateOf === null ? "sends" : "doubles";
       const fate = fateOf(copy);

@@ -26,7 +26,7 @@ export interface ReplayFinding {
   readonly kind: Exclude<ViolationKind, "scenario">;
   /** The name of the property, or of the action that threw, or "deadlock". */
   readonly property: string;
-  /** Set if the exception came from a constraint or from the property's `premise` function, not the property. */
+  /** Set if the property itself did not throw. Names the function that did: a constraint or the property's premise. */
   readonly question?: "constraint" | "premise";
   /** The arguments for which the property failed, such as `(n1, n2)`; or empty. */
   readonly instance: string;
@@ -66,9 +66,9 @@ export interface ReplayReport extends TlaFiles {
   readonly findings: readonly ReplayFinding[];
   /** Reachability properties that are true at the end. */
   readonly reached: readonly string[];
-  /** The steps whose state a constraint excludes. A check would not expand those states. */
+  /** The steps that lead to a state outside a constraint. A check would not expand such a state. */
   readonly outside: readonly { readonly step: number; readonly constraint: string }[];
-  /** Set if the replay tolerated differences from a recorded trace. Lists each value where it first differs. */
+  /** Set if the replay tolerated differences from a recorded trace. Each value is listed at its first difference. */
   readonly differences?: readonly StepDifference[];
   readonly expected: ReplayExpected | null;
   readonly error: ReportedError | null;

@@ -63,7 +63,7 @@ export function clockedEvents(run: RunInfo, trace: readonly TraceStep[]): Clocke
   return events;
 }
 
-/** Maps each step to the earlier steps that sent the messages that it received, lost or duplicated. */
+/** For each step that receives, loses or duplicates messages, returns the earlier steps that sent those messages. */
 function sendsBefore(
   copies: readonly MessageCopy[],
   isEnvironment: (step: number) => boolean,
@@ -82,7 +82,7 @@ function sendsBefore(
   return before;
 }
 
-/** Returns the node that takes a step, or null. Of several changed nodes, the first in the arguments is chosen. */
+/** Returns the node that takes a step, or null. If several nodes change, picks the first one named in the arguments. */
 export function actorOf(run: RunInfo, before: TraceStep, step: TraceStep): string | null {
   if (isTransport(before, step, run)) return null;
   const [received] = step.received;

@@ -97,7 +97,7 @@ function stepLiteral({ action, choice }: TraceStep): string {
   return choice === null ? text(action ?? "") : literal({ action, ...choiceFields(choice) });
 }
 
-/** Returns the extra fields with which a scenario picks one of several enabled steps that have the same name. */
+/** Several enabled steps may have the same name. Returns the extra fields that a scenario needs to pick one of them. */
 export function choiceFields({
   arguments: given,
   place,

@@ -3,8 +3,8 @@
  *
  * While levels grow, no estimate is possible. Once levels shrink, most models shrink faster with every level, because
  * only the orderings of the last few steps remain. The logarithm of the ratio of consecutive widths then falls about
- * linearly, and the estimate extrapolates that trend. The high end assumes that the last ratio stays constant. Both
- * ends are widened to cover the errors seen on recorded models (docs/PERFORMANCE.md).
+ * linearly, and the estimate extrapolates that trend. The result is a range, whose high end assumes that the last ratio
+ * stays constant. The range is widened to cover the errors seen on recorded models (docs/PERFORMANCE.md).
  *
  * An estimate needs several shrinking levels in a row, no recent mispredicted level, and a total that is not too
  * sensitive to the trend. The estimate is not a bound: a model may have a second peak.
@@ -27,7 +27,10 @@ const MORE = 1.4;
 const SURPRISE = 1.5;
 /** Differences of up to this many states are ignored, because small levels vary by chance. */
 const SURPRISE_STATES = 20;
-/** No estimate is given if changing the slope by TREND_DOUBT or more changes the total by a factor over DOUBT_MAX. */
+/**
+ * The total is computed twice: with a slope of 0, and with a steeper slope than was measured (at least TREND_DOUBT).
+ * If the two totals differ by a factor of more than DOUBT_MAX, no estimate is given.
+ */
 const TREND_DOUBT = 0.05;
 const DOUBT_MAX = 3;
 const LEVELS_AHEAD_MAX = 10_000;
@@ -63,7 +66,10 @@ function isSurprise(found: number, foreseen: number): boolean {
   );
 }
 
-/** Returns the last log ratio of consecutive levels and its least-squares slope; null unless the levels shrink. */
+/**
+ * Computes log(width / previous width) for recent levels. Returns the last of these values and their least-squares
+ * slope. Returns null unless the levels shrink.
+ */
 function trendAt(levels: readonly number[], at: number): { last: number; slope: number } | null {
   let shrinking = 0;
   while (at - shrinking > 0 && levels[at - shrinking] < levels[at - shrinking - 1]) shrinking++;

@@ -43,7 +43,7 @@ export function textReport(
   return `${blocks.map((lines) => lines.join("\n")).join("\n\n")}\n`;
 }
 
-/** If the traces have more steps than this in total, their explanations scroll off screen and so are repeated. */
+/** If the traces have more steps than this in total, the causes of the failures are repeated next to the verdict. */
 const STEPS_SEEN = 8;
 const STORIES_MAX = 3;
 
@@ -378,7 +378,7 @@ function boundInWords({ name, kind, limit }: BoundResult): string {
   return `${name}${limit === null ? "" : `=${grouped(limit)}`}${what}`;
 }
 
-/** Returns the "Coverage" lines: what the verdict does not cover (unless a warning says so), and the goals reached. */
+/** Returns the "Coverage" lines: the goals reached, and any gaps in the verdict that no warning already reports. */
 function coverage(run: RunInfo, result: SearchResult): string[] {
   const named = (verdict: PropertyResult["verdict"]): string[] =>
     result.properties.filter((property) => property.verdict === verdict).map((property) => property.name);

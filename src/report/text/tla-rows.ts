@@ -2,7 +2,7 @@
 import type { Itf, ItfState } from "../../walk/trace.ts";
 import { format, listItems, mapEntries, recordFields, setMembers } from "../itf.ts";
 
-/** A longer path is split between the two columns; see `narrowRow`. */
+/** A path with more characters than this is split between the two columns; see `narrowRow`. */
 const PATH_MAX = 36;
 
 /** Formats a state as a TLA+ conjunction. A value that is too wide for one row gets a row for each member. */

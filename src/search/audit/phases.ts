@@ -14,7 +14,7 @@ export function auditPhases(context: WorkerContext): Phases {
   return { [PHASE.audit]: { work, next: () => afterAudit(context), keepsCache: true } };
 }
 
-/** Moves the stop reason from `interrupt` to `stoppedBy`, so that later phases can be interrupted separately. */
+/** Ends the exploration. Saves its stop reason in `stoppedBy` and clears `interrupt` for use by later phases. */
 export function endExploration(context: WorkerContext): PhaseId {
   const { control } = context;
   expectSameAsWhole(context.engine, context.options.keepGoing);

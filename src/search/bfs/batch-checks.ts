@@ -25,8 +25,9 @@ export class BatchChecks {
   readonly #stateGroups: CheckGroups;
   readonly #stepGroups: CheckGroups;
   readonly #recent: RecentAnswers;
-  /** Bit sets of properties: all that are evaluated on states, the ungrouped ones among them, and step properties. */
+  /** Three bit sets of properties. This one has all properties that are evaluated on states. */
   #stateBits = 0;
+  /** The premises and temporal properties, which belong to no group. */
   #otherBits = 0;
   #stepBits = 0;
   /** For each bit of a packed state: the slot that the bit belongs to. */
@@ -39,7 +40,7 @@ export class BatchChecks {
   readonly #waitingSuccessors = new Int32Array(WAITING_MAX);
   /** The cache look-ups for the individual properties of one group. */
   readonly #ofMembers: KnownAnswers;
-  /** Increases with each successor. A group stores it in `seen`, so that it is looked up once per successor. */
+  /** Increases with each successor. A group saves the round in its field `seen`, to avoid a second look-up. */
   #round = 0;
   /** The index of the successor that `space.loadStep` loaded last, or -1. */
   #loaded = -1;
@@ -129,7 +130,7 @@ export class BatchChecks {
     return this.#space;
   }
 
-  /** Queues a cache look-up for each group of properties that reads a field that step `k` has changed. */
+  /** Queues a cache look-up for each group of properties that depends on a field changed by step `k`. */
   #askGroups(k: number, groups: CheckGroups, concerned: number, action: number): void {
     const { parentValues, parentOf, words, table } = this.#space;
     const { wordCount, valueCount, shiftOf, maskOf } = table;

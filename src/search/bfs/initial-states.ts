@@ -13,13 +13,13 @@ import type { StateVariable } from "../../spec/state/state-variable.ts";
 import { type Parts, type PropertyInstance, Stepper } from "../../walk/stepper.ts";
 
 /**
- * Returns the initial states as part ids, in the spec's order. With `reversed`, for the audit, the initializers get
- * collections that were built in reverse order.
+ * Returns the initial states as part ids, in the spec's order. The audit sets `reversed`: the collections that are
+ * passed to the initializers are then built in reverse order.
  */
 export function initialStates(engine: Engine, reversed = false): Int32Array[] {
   const { model, parts, ignored } = engine;
   const { variables, initializers, slotCount, givenSteps } = model;
-  // Split variables ignore `reversed`, because the earlier search without splitting audited the initial states.
+  // With split variables, `reversed` is ignored: the earlier, unsplit search has already audited the initial states.
   if (givenSteps.length > 0 || engine.values.isSplit)
     return givenStates(engine).map((values) => {
       const ids = new Int32Array(slotCount);

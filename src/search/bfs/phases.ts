@@ -114,7 +114,7 @@ function saveWithinLevel(context: WorkerContext): void {
   // A search on disk takes its savepoints after it has written all states to files.
   if (context.isOnDisk || control[BFS.isTorn] === 1) return;
   if (reason === STOP.none && control[CHECKPOINT.savepointWanted] === 0) return;
-  // Skip after a full table (the batch may be half stored) and after a spec error (a checkpoint cannot store it).
+  // Take no savepoint if a table is full, as a batch may be half stored. A checkpoint cannot hold a spec error either.
   if (reason !== STOP.capacity && !context.specErrors.any) context.savepoint?.takeWithin();
 }
 
@@ -206,7 +206,7 @@ export function mustEndLevels({ engine, control, options, resultData }: WorkerCo
   return true;
 }
 
-/** Continues after the last level: with the temporal properties if the state graph is complete, else with the audit. */
+/** Chooses the phase after the last level: temporal properties if the state graph is complete, otherwise the audit. */
 export function endLevels(context: WorkerContext): PhaseId {
   const isOpen = context.options.keepGoing || context.engine.findings.violations().length === 0;
   const isComplete = !context.mustStop && !context.resultData.isSampled;

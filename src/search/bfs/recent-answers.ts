@@ -1,6 +1,7 @@
 /**
- * A worker's first-level cache of property results. Properties are cached in groups, keyed by the bits that the group
- * reads in a packed state or step. A hit means that every property of the group holds. No state needs to be unpacked.
+ * A worker's first-level cache of property results. Properties are cached in groups. The key consists of the bits of a
+ * packed state or step that the group reads, so no state is unpacked. A hit means that all of the group's properties
+ * hold.
  */
 import type { CheckGroup } from "../../engine/properties/check-groups.ts";
 import type { StateSpace } from "../../engine/state-space.ts";
@@ -11,7 +12,10 @@ const SLOT_BITS = 12;
 const WORDS = 3;
 const SLOT_WORDS = 1 + WORDS;
 
-/** A group that reads selected fields of more slots than this is not cached: keys hold whole slots and rarely recur. */
+/**
+ * A group is not cached if it reads more slots than this, and reads only some fields of a slot. A key here contains
+ * whole slots, including the fields that the group ignores, so the same key would rarely occur twice.
+ */
 const VIEWED_MAX = 3;
 
 export class RecentAnswers {

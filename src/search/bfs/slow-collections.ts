@@ -26,7 +26,10 @@ export interface Level {
   readonly states: () => Iterable<Int32Array>;
 }
 
-/** Returns plans that split the slow variables further, or null. Fewer than `valuesMin` values are not slow. */
+/**
+ * Returns plans that split the slow variables further, or null. Variables count as slow only if they have at least
+ * `valuesMin` distinct values in the level. Symmetry lowers this threshold.
+ */
 export function finerPlans(engine: Engine, level: Level, valuesMin: number): Plans | null {
   const { model, parts, values } = engine;
   const least = Math.max(
@@ -35,7 +38,7 @@ export function finerPlans(engine: Engine, level: Level, valuesMin: number): Pla
   );
   // A model with `m.ignore` is never split, because the audit of `m.ignore` replaces the values of single slots.
   if (level.width < least || model.ignores.length > 0) return null;
-  /** Returns an unsplit variable itself. For a split variable, returns the pieces that are not indexed by an id. */
+  /** Returns the pieces of a split variable that are not indexed by an id. If `cell` is not split, returns `[cell]`. */
   const globalParts = (cell: StateVariable): StateVariable[] =>
     model.variables.filter(
       (variable) => (variable.partOf ?? variable) === cell && variable.owners.length === 0,

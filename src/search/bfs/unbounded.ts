@@ -28,7 +28,7 @@ const LOOKS = [0.5, 0.625, 0.75, 0.875, 1];
 /** The message shows a growing quantity at this many depths. */
 const LISTED = 3;
 
-/** With `isExact`, whole levels of up to STATES_MAX states are measured; without it, SAMPLE states per level. */
+/** The most states that are measured in one level: STATES_MAX with `isExact`, and SAMPLE without it. */
 const STATES_MAX = 2 ** 20;
 const SAMPLE = 2 ** 12;
 

@@ -1,7 +1,7 @@
 /**
  * Applies the VIEW of a TLA+ spec. When a level is complete, one worker removes each new state that has the same view
- * as another state. Within a level, the least state by content stays, so the result is the same for any number of
- * workers. A removed state has already been checked. It becomes a hole in the table, like an unused id.
+ * as another state. Among such states of one level, the one whose content sorts first is kept, so the result does not
+ * depend on the workers. A removed state has already been checked. It becomes a hole in the table, like an unused id.
  */
 import type { Engine } from "../../engine/engine.ts";
 import { look } from "../../engine/evaluation/evaluate-spec.ts";

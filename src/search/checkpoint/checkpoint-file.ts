@@ -28,7 +28,7 @@ import { type Checkpoint, CheckpointError, type StoredSearch } from "./checkpoin
 
 export const MANIFEST = "checkpoint.json";
 const WORDS = /^states-[\w-]+\.bin$/;
-/** The temporary files that remain if a process is killed while it puts the manifest or its lock in place. */
+/** Matches the temporary files of the manifest and of the lock file. A killed process may leave them behind. */
 const PARTIAL = /^checkpoint\.(json|lock)\./;
 
 /** The number of bytes copied at once. Copying that many takes a few milliseconds. */
@@ -273,7 +273,7 @@ export function removeCheckpoint(directory: string): void {
   }
 }
 
-/** Returns whether a file name is that of a checkpoint's data or temporary files. */
+/** Returns whether `name` is a data file or a temporary file of a checkpoint. */
 export function isOurs(name: string): boolean {
   return WORDS.test(name) || PARTIAL.test(name) || numberInName(name) !== null;
 }

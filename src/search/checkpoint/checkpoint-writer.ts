@@ -22,7 +22,7 @@ import {
 import { CHECKPOINT } from "./control.ts";
 import { replaceFile } from "./replace-file.ts";
 
-/** How long the writer waits for the workers to take a new in-memory savepoint, before it writes an older one. */
+/** How long the writer waits for a new in-memory savepoint. After that, it writes the existing savepoint. */
 const MEETING_MS = 5000;
 
 /** The interval at which the writer checks whether a checkpoint is due. */
@@ -134,7 +134,7 @@ export class CheckpointWriter {
     const { control } = this.#memory!;
     const { version } = this.#savepoint!;
     if (this.#asked === null) {
-      // Ask for a savepoint at the next barrier. After the exploration, workers take none, so the wait times out.
+      // Ask for a savepoint at the next barrier. Once the exploration has ended, no worker answers, and we time out.
       this.#asked = { at: now, version };
       control[CHECKPOINT.savepointWanted] = 1;
       Atomics.store(control, CONTROL.pause, 1);
@@ -174,7 +174,7 @@ export class CheckpointWriter {
     await rm(join(this.#directory, name), { force: true }).catch(() => {});
   }
 
-  /** Writes a checkpoint. Returns false if the workers re-encoded the states meanwhile, or it is no longer wanted. */
+  /** Writes a checkpoint. Returns false if the workers re-encoded the states meanwhile, or if writing was cancelled. */
   async #writeFiles(file: string, words: Int32Array): Promise<boolean> {
     const memory = this.#memory!;
     const savepoint = this.#savepoint!;

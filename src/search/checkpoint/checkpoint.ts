@@ -157,7 +157,7 @@ export function isUnderstood({ search }: Checkpoint, { model, tables }: Checkpoi
   );
 }
 
-/** Returns whether a missing table may start empty. Only "slips" (TLA+ warnings) may: older checkpoints lack it. */
+/** Returns whether a missing table may start empty. This is for "slips" (TLA+ warnings), which old checkpoints lack. */
 function isAdded({ tables }: StoredSearch, name: string): boolean {
   return name === "slips" && tables[name] === undefined;
 }

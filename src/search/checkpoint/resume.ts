@@ -45,8 +45,8 @@ export function resume(context: WorkerContext, schema: CheckpointSchema, checkpo
 }
 
 /**
- * Loads the checkpoint and rebuilds the derived data. The checkpoint records the slots that properties and actions have
- * read; without that record, the search would skip checks in states that affect them.
+ * Loads the checkpoint and rebuilds the derived data. The checkpoint also records which slots each property and action
+ * has read. Without this record, the search would wrongly skip checks after a step changes one of those slots.
  */
 function restoreEngine(context: WorkerContext, schema: CheckpointSchema, checkpoint: Checkpoint): void {
   const { engine, control } = context;
@@ -66,8 +66,9 @@ function restoreEngine(context: WorkerContext, schema: CheckpointSchema, checkpo
 }
 
 /**
- * Throws if a sampled state of the last level is not its own representative: the search would not find it again.
- * An engine that chooses other representatives must have another ENGINE number (src/formats.ts).
+ * Tests that a sample of the restored states are still their own representatives, and throws if one is not. The search
+ * would not recognize such a state when it reaches the state again. So any change to the choice of representatives
+ * requires a new ENGINE number (src/formats.ts).
  */
 function expectRepresentatives(context: WorkerContext): void {
   const { space, memory } = context.engine;

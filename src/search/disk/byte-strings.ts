@@ -30,7 +30,7 @@ export class ByteStrings {
     return start;
   }
 
-  /** Adds the string that the caller has written between the offset from `room` and `end`. */
+  /** Adds a string that the caller has written into `bytes`. It starts where `room` said, and ends at offset `end`. */
   add(end: number): void {
     if (this.count + 2 > this.starts.length) {
       const grown = new Int32Array(this.starts.length * 2);

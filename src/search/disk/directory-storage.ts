@@ -5,7 +5,7 @@ import { type Storage, StorageError } from "./storage.ts";
 
 export class DirectoryStorage implements Storage {
   readonly #directory: string;
-  /** The files that this worker has written to. Before that, a file of the same name is left from a killed run. */
+  /** The files that this worker has written to. Before the first write, a killed run may have left such a file. */
   readonly #begun = new Set<string>();
   readonly #reading = new Map<string, number>();
 
@@ -16,7 +16,7 @@ export class DirectoryStorage implements Storage {
   append(file: string, bytes: Uint8Array): void {
     this.#tried("write to", () => {
       const path = join(this.#directory, file);
-      // Unlink a leftover file instead of truncating it: it may be a hard link to a file of another version.
+      // Unlink a leftover file instead of truncating it. It may be a hard link that another checkpoint shares.
       if (!this.#begun.has(file)) rmSync(path, { force: true });
       const handle = openSync(path, "a");
       this.#begun.add(file);

@@ -1,6 +1,6 @@
 /**
- * Monitors the directory of a search on disk, from the main thread. Removes unused state files, and stops the search
- * while the disk still has room for the states in memory.
+ * Monitors the directory of a search on disk, from the main thread. Removes unused state files. If the disk is filling
+ * up, stops the search early enough that the states in memory can still be saved.
  */
 import { readdir, rm, statfs } from "node:fs/promises";
 import { join } from "node:path";
@@ -19,7 +19,7 @@ export class DirectoryWatch {
   readonly #memory: SharedMemory;
   readonly #savepoint: Savepoint;
   #lookedAt = 0;
-  /** The version of the in-memory savepoint at the last removal of unused files. */
+  /** The version that the in-memory savepoint had when unused files were last removed. */
   #tidied = 0;
   #looking: Promise<void> | null = null;
 

@@ -1,10 +1,11 @@
 /**
  * Marks all shortest paths to a finding, like trace/marking.ts, when the states do not fit in memory.
  *
- * Memory holds a "base" (as many marked states of level d + 1 as fit) and a portion of level d. Each portion is
- * expanded once per base, and its states with a successor in the base are marked and written to a file. Those files
- * supply the bases for marking level d - 1. The methods that return the next phase run in the serial section; they
- * return null when all levels are marked.
+ * Level d is marked from the marked states of level d + 1. Memory holds as many of those states as fit, called the
+ * "base", and a portion of level d. Every portion is expanded against every base. A state of the portion is marked if
+ * it has a successor in the base. The marked states are written to files, which supply the bases for level d - 1.
+ *
+ * The methods that return the next phase run in the serial section. They return null when all levels are marked.
  */
 import { CONTROL } from "../../engine/store/memory.ts";
 import { takeRange } from "../bfs/levels.ts";
@@ -58,7 +59,7 @@ export class DiskMarks {
     return PHASE.take;
   }
 
-  /** Starts to load the level's first portion, behind the marked states of the next level that are in memory. */
+  /** Starts to load the first portion of the level. The states already in memory stay there, and form the base. */
   #firstPart(): PhaseId {
     const { files } = this.#disk;
     const depth = this.#depth;
@@ -116,7 +117,10 @@ export class DiskMarks {
     return this.#nextBase();
   }
 
-  /** Returns the files of marks to join: this level's if it has several, else the other levels' if there are many. */
+  /**
+   * Returns the files of marks to join. If the current level has several files, returns those. Otherwise returns the
+   * files of all other levels, but only if there are at least FILES_JOINED.
+   */
   filesToJoin(): StateFile[] {
     const parts = this.#markedAt(this.#depth);
     if (parts.length > 1) return parts;

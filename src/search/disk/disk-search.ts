@@ -2,9 +2,10 @@
  * Breadth-first search with the states on disk. Memory holds a portion of the current level, and its successors.
  *
  * When the tables are full or the portion is expanded, the successors are sorted and written, and the tables are
- * emptied. At the end of the level they are merged with all known states (delayed duplicate detection), and the new
- * ones form the next level. Files are read only sequentially. States are partitioned by a hash, and workers claim one
- * partition at a time. Parts and cached transitions stay in memory, since there are far fewer of them than states.
+ * emptied. At the end of the level, the written successors are merged with all known states (delayed duplicate
+ * detection). The new states form the next level. Files are read only sequentially. States are partitioned by a hash,
+ * and workers claim one partition at a time. Parts and cached transitions stay in memory, since there are far fewer of
+ * them than states.
  *
  * All workers call `write`, `merge` and `take` together. The other methods run in the serial section.
  */
@@ -20,7 +21,7 @@ import { HOLDS, type StateFile } from "./state-files.ts";
 /** The states to expand fill at most this share of the tables. The rest is for their successors. */
 export const SOURCE_SHARE = 0.35;
 
-/** Files of successors, or of known states, are joined when there are this many, because each one slows the merge. */
+/** Each file slows the merge. So this many files of one kind (successors or known states) trigger a join. */
 const FILES_JOINED = 16;
 
 /** The value in `marks` for a state whose expansion was deferred. */

@@ -30,7 +30,7 @@ const STATE_BYTES = 24;
 /** The partition number of a state that is not written. */
 const NOT_WRITTEN = 255;
 
-/** The size of the sample from which `partsInOrder` counts the distinct parts in each slot. */
+/** The number of states that `partsInOrder` samples. */
 const STATES_LOOKED_AT = 2 ** 14;
 
 /** Returned instead of a mark for a state that must not be loaded. */
@@ -85,7 +85,7 @@ export class DiskStates {
     return this.#storage.free() > SPARE_BYTES + STATE_BYTES * this.space.table.roots.idCount;
   }
 
-  /** Reads the order of slots in files from shared memory. Call it before reading or writing files. */
+  /** Updates this worker's copy of `#order` from shared memory. Call it before reading or writing files. */
   refresh(): void {
     this.#order = this.files.order.subarray(0, this.#ids.length);
   }
@@ -119,7 +119,7 @@ export class DiskStates {
 
   /**
    * Sorts and writes the wanted states of a range. Each worker first groups its share of the states by partition. The
-   * groups are stored in the memory of the states' hash index, so that index must be rebuilt afterwards.
+   * groups overwrite the hash index of the state table, so that index must be rebuilt afterwards.
    */
   write(
     file: StateFile,
@@ -210,7 +210,7 @@ export class DiskStates {
       while (merged.next()) {
         const { bytes, length, shared } = merged;
         let isKnown = false;
-        // Ask every reader, even after a hit, because `has` assumes that it was also asked for the previous state.
+        // Ask every reader, even after a hit. `has` is correct only if the reader was asked about the previous state.
         for (const reader of readers) if (reader.has(bytes, length, shared)) isKnown = true;
         if (!isKnown) writer.add(bytes, 0, length);
       }

@@ -23,7 +23,7 @@ export function diskPhases(context: WorkerContext): Phases {
     const current = () => (control[CONTROL.explored] === 0 ? searching : marking);
     return {
       work() {
-        // The main thread (watch.ts) then waits longer before it terminates workers, so they can finish their files.
+        // This flag makes watch.ts wait longer before it terminates the workers, so that they can finish their files.
         control[CONTROL.makingRoom] = 1;
         states.refresh();
         current().work();

@@ -1,5 +1,5 @@
 /**
- * Encodes a state for files, as a sequence of part ids of variable length. Smaller ids take fewer bytes.
+ * Encodes a state for files, as a sequence of part ids. Each id takes one to five bytes; smaller ids take fewer.
  *
  * The byte strings sort in the same order as the ids, and do not depend on the bit layout of states in memory. No
  * string is a prefix of another, so a prefix comparison finds a state even if a label follows it.

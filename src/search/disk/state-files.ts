@@ -2,8 +2,9 @@
  * The list of state files, with their contents and the position of each partition. It is stored as numbers in shared
  * memory, so that all workers see it and a savepoint can copy it.
  *
- * A state file is sorted within each partition. All workers write it in parallel, each to its own physical file. The
- * list changes only in the serial section, except for the fields of a partition, which one worker owns at a time.
+ * A state file is sorted within each partition. All workers write it in parallel, each to its own physical file.
+ * The list changes only in the serial section. The exception is the entry of a partition: the one worker that has
+ * claimed the partition may change that entry.
  */
 import type { SharedMemory } from "../../engine/store/memory.ts";
 import { PARTITIONS } from "./state-bytes.ts";
@@ -40,7 +41,10 @@ export interface CheckpointFiles {
   readonly files: readonly CheckpointStateFile[];
 }
 
-/** `next`: the last file number used. `rootCount`, `innerCount`: the size of the base in the tables (disk-marks.ts). */
+/**
+ * `next`: the last file number used.
+ * `rootCount`, `innerCount`: how many entries of the two state tables belong to the "base" (see disk-marks.ts).
+ */
 const HEADER = { next: 0, rootCount: 1, innerCount: 2, end: 8 } as const;
 
 const MARK_BYTES = 4;

@@ -1,6 +1,6 @@
 /**
- * Reads the sorted states of a segment, or searches it for states in ascending order. The file records the prefix
- * length that each string shares with the previous one, so a search skips most strings without comparing them.
+ * Reads the sorted states of a segment, or looks up a series of ascending states in it. For each string, the file
+ * records how long a prefix it shares with the previous string. So a look-up skips most strings without comparing them.
  */
 import type { Storage } from "./storage.ts";
 
@@ -101,15 +101,16 @@ export class StateReader {
   }
 
   /**
-   * Returns whether some string in the segment starts with `wanted`. `wanted` must be greater than in the previous
-   * call; `sharedBefore` is the length of the prefix that it shares with that call's `wanted`.
+   * Returns whether some string in the segment starts with `wanted`. Each call must pass a greater `wanted` than the
+   * previous call. `sharedBefore` is the length of the common prefix of the new and the previous `wanted`.
    */
   has(wanted: Uint8Array, length: number, sharedBefore: number): boolean {
     if (this.isOver) return false;
     if (this.#common >= 0 && sharedBefore > this.#common) return false;
     let common = this.#common < 0 ? 0 : sharedBefore;
-    // Invariant: current string >= previous `wanted`. If the current string shares more bytes with the previous
-    // `wanted` than the new `wanted` does, it is too small and is skipped. If equally many, compare the bytes.
+    // Invariant: the current string is >= the previous `wanted`, and shares `#common` bytes with it.
+    // If sharedBefore < #common, the current string is less than the new `wanted`, so it is skipped.
+    // If sharedBefore === #common, the remaining bytes must be compared.
     if (sharedBefore === this.#common) {
       common = this.#alike(wanted, length, common);
       if (!this.#isLess(wanted, length, common)) {

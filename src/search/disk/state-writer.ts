@@ -1,7 +1,7 @@
 /**
  * Writes sorted states to a file, segment by segment, with prefix compression. Each state is written as the number of
- * bytes that it shares with the previous one, the number of remaining bytes, and those bytes. A label, if the file has
- * any, counts as part of the state; see StateFile.labelBytes.
+ * bytes that it shares with the previous one, the number of remaining bytes, and the remaining bytes themselves. If the
+ * file has labels, a state's label counts as part of the state; see StateFile.labelBytes.
  */
 import type { Storage } from "./storage.ts";
 

@@ -1,7 +1,7 @@
 /**
- * Computes, for a violated property, each node's distance to a node where the violation can last for ever. A path
- * counts only if the obligation stays pending along it. Of equally long paths, the one with fewer faults is shorter.
- * The pass sweeps over the levels backwards until no distance shrinks, which usually takes two sweeps.
+ * For a violated property, computes how far each node is from the nearest node where the violation can last for ever.
+ * A path counts only if the obligation stays pending along it. Among paths with equally many steps, the one with fewer
+ * faults counts as shorter. The pass sweeps backwards over the levels until no distance shrinks, usually twice.
  */
 import { LIVENESS } from "./control.ts";
 import type { TemporalProperty } from "./nodes.ts";
@@ -31,7 +31,8 @@ export class Distances extends TemporalPass {
       this.#open = larger;
     }
     this.#open.fill(0, at, at + instances.length);
-    // Under symmetry, the path decides which instance is pending here. So if any instance is, consider them all.
+    // Under symmetry, which instance of the property is pending depends on the path to this state. So if any instance
+    // is pending, compute distances for all instances.
     if (!instances.some(({ ordinal }) => nodes.isPending(property, state, ordinal))) return false;
     space.table.load(state, this.#ids);
     let isOpen = false;

@@ -1,9 +1,11 @@
 /**
  * Finds the components of a graph in which a fair behaviour can stay for ever.
  *
- * The graph holds only representatives, so each step renames the processes by a permutation. Within a strongly
- * connected component, the processes that cycles rename into each other form a thread. The component is fair if each
- * weakly fair thread is taken or is somewhere disabled, and each strongly fair thread is taken or is nowhere enabled.
+ * The graph holds only representatives, so each step renames the processes by a permutation. Going around a cycle may
+ * thus turn one process into another. Within a strongly connected component, processes related in this way form a
+ * "thread". The component is fair if both of these hold:
+ * - Each weakly fair thread takes a step, or is disabled somewhere.
+ * - Each strongly fair thread takes a step, or is enabled nowhere.
  * If a strongly fair thread is enabled but never taken, the states that enable it are removed, and the rest is searched
  * again.
  *
@@ -43,7 +45,7 @@ export interface Sought {
   readonly region: Uint8Array;
   /** The behaviour must visit one of these nodes infinitely often; null for no such condition. */
   readonly recurring: Uint8Array | null;
-  /** Whether a process that only a bound blocks counts as enabled. */
+  /** Whether a process counts as enabled if it is blocked only by a bound. */
   readonly refusedCounts: boolean;
 }
 
@@ -56,7 +58,7 @@ export class FairComponents {
   #part = new Int32Array(0);
   #index = new Int32Array(0);
   #low = new Int32Array(0);
-  /** By node: the rank of the permutation along a path from the first node of its component. */
+  /** For each node: the rank of the permutation that accumulates on a path from the component's first node to it. */
   #tau = new Int32Array(0);
 
   constructor(graph: FairGraph, renamings: Renamings, isStrong: (process: number) => boolean) {
@@ -195,8 +197,8 @@ export class FairComponents {
   }
 
   /**
-   * Returns a function that finds a process's thread: the processes into which the component's cycles rename it. `key`
-   * is the least of those processes, as named in the component's first node, and `size` is their number.
+   * Returns a function that finds the thread of a process (see the top of this file). `size` is the number of processes
+   * in the thread. `key` identifies the thread: it is the least process, by the naming of the component's first node.
    */
   #threadsOf(
     component: readonly number[],

@@ -2,9 +2,10 @@
  * Decides temporal properties. Earlier passes have found the states where a behaviour may end, and the states that may
  * lie on cycles.
  *
- * A fair behaviour violates a property if an obligation stays pending for ever. It may end in a state where no fair
- * process is enabled, or stay in a component of the graph. A process that only a bound blocks counts as enabled,
- * because the real system would continue. If a property holds only for that reason, it is undecided.
+ * A fair behaviour violates a property if an obligation stays pending for ever. Such a behaviour either ends in a state
+ * where no fair process is enabled, or stays in a component of the graph. A process counts as enabled if it is blocked
+ * only by a bound, because the real system would continue. If the property would be violated without this rule, the
+ * property is undecided.
  */
 
 import type { Engine } from "../../engine/engine.ts";
@@ -20,8 +21,9 @@ export interface Decision {
   readonly verdict: TemporalDecision;
   /** For an undecided property: the bounds that keep it from being violated, as bits. */
   readonly refusedBy: number;
-  /** `ends`: the nodes (see `nodeOf`) where a violation can end. `componentOf`: the SCC of each node where it loops. */
+  /** The nodes (see `nodeOf`) in which a violating behaviour can end. */
   readonly ends: ReadonlySet<number>;
+  /** Maps each node in which a violating behaviour can loop to its strongly connected component. */
   readonly componentOf: ReadonlyMap<number, number>;
 }
 
@@ -98,8 +100,8 @@ export class FairSccCheck {
   }
 
   /**
-   * Extends `ends` with every property instance that is false in one of their states. In a symmetric state, several
-   * instances are equivalent and the path decides which one a trace reaches, so all must count as ends.
+   * For each state in `ends`, returns the nodes of all property instances that are false in that state. In a symmetric
+   * state, several instances are equivalent. Which of them a trace reaches depends on the path, so all must be ends.
    */
   #underAllNames(property: TemporalProperty, ends: ReadonlySet<number>): Set<number> {
     const { instances } = property.check;
@@ -113,7 +115,7 @@ export class FairSccCheck {
     return all;
   }
 
-  /** Maps each node of a component, and each node symmetric to it, to that component. Overlapping components merge. */
+  /** Maps each node to its component. Symmetric nodes get the same component; components that then overlap merge. */
   #componentsUnderAllNames(property: TemporalProperty, components: readonly number[][]): Map<number, number> {
     const valueCount = property.check.instances.length;
     const componentOf = new Map<number, number>();

@@ -1,10 +1,11 @@
 /**
  * Lists the steps of a state, with the fair processes that take them.
  *
- * A process is a unit of fairness of `m.fair`: an action with its arguments (for a delivery, the message), a whole
- * action, or a group of actions. Each has a number, and a permutation may map it to another process. A process is
- * possible (enabled) if one of its steps changes the state. It is refused if only a bound, a budget or a constraint
- * blocks it: the real system would continue, but the search does not know how.
+ * A process is the unit to which `m.fair` applies. It is an action with its arguments, a whole action, or a group of
+ * actions. For a delivery, the message counts as the argument. Each process has a number, and a permutation may map one
+ * process to another. A process is "possible" (enabled) if one of its steps changes the state. A process is "refused"
+ * if it is blocked only by a bound, a budget or a constraint. The real system would then continue, but the search does
+ * not know how.
  */
 
 import type { Engine } from "../../engine/engine.ts";
@@ -36,7 +37,7 @@ export interface StateSteps {
   readonly changes: readonly Change[];
   /** The enabled processes. */
   readonly possible: ReadonlySet<number>;
-  /** The processes that only bounds block, each with those bounds as bits. */
+  /** The processes that are blocked only by bounds. Maps each one to the bit set of those bounds. */
   readonly refused: ReadonlyMap<number, number>;
 }
 

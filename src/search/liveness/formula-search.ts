@@ -23,7 +23,7 @@ import { Ended, type FirstLevels, WholeGraph } from "./whole-graph.ts";
 
 /** The first levels are checked when the search has stored this many states, and after each fourfold increase. */
 const EARLY_FROM = 1_000_000;
-/** An early check covers 1/8 of the stored states, so all early checks cost under a sixth of the final check. */
+/** An early check covers 1/8 of the stored states. Together, the early checks cost under 1/6 of the final check. */
 const STORED_PER_CHECKED = 8;
 
 export class FormulaSearch {

@@ -1,6 +1,7 @@
 /**
- * Builds the counterexample of a temporal property, with the real scalarset members: a shortest path to a node where
- * the obligation can stay pending for ever, then a fair loop. There is no loop if no fair process must take a step.
+ * Builds the counterexample of a temporal property: a shortest path to a node where the obligation can stay pending for
+ * ever, then a fair loop. The loop is omitted if fairness lets the behaviour stop at that node. The lasso consists of
+ * actual states, not of their representatives under symmetry.
  *
  * Steps are chosen only by content, so the lasso does not depend on the order of the search. The loop is the shortest
  * one through its first state, if that is cheap to find. Otherwise the loop repeatedly goes to the nearest step or
@@ -104,7 +105,7 @@ export class LassoSearch {
       : this.#nodes.words[this.#nodes.distanceAt(Math.floor(node / valueCount), node % valueCount)];
   }
 
-  /** Returns the property instance that is triggered in a state and has the shortest path to a lasting violation. */
+  /** Among the property instances triggered in a state, returns the one with the least distance (see distances.ts). */
   #brokenIn(ids: Int32Array): CheckInstance {
     const { check, trigger } = this.#property;
     let best: CheckInstance | null = null;

@@ -1,7 +1,8 @@
 /**
  * The data that deciding temporal properties needs for each state, in shared memory.
  *
- * A node is a stored state together with an instance (`value`) of a property, both as the representative names them.
+ * A node is a pair of a stored state and an instance of a property. The code calls the instance's ordinal `value`.
+ * Under symmetry, the state is a representative, and the instance refers to the scalarset members of that state.
  * Each state has three fields: its in-degree, one "obligation pending" bit per node, and one distance per node. The
  * distances are used only while the trace of a property is built (distances.ts).
  */
@@ -25,7 +26,7 @@ export interface TemporalProperty {
   readonly firstBit: number;
 }
 
-/** Returns whether this kind of property has an obligation in only some states, so that a bit must record which. */
+/** Returns whether this kind of property needs obligation bits, because only some states have its obligation. */
 function isPending(kind: string): boolean {
   return kind === "eventually" || kind === "leadsTo";
 }
@@ -82,7 +83,7 @@ export class Nodes {
     return state * this.stride + 1 + this.bitWords + value;
   }
 
-  /** Returns whether an obligation reaches a node, whether or not the node's own state fulfils it. */
+  /** Returns whether an obligation reaches a node. This is true even if the node's own state fulfils the obligation. */
   isPending({ firstBit }: TemporalProperty, state: number, value: number): boolean {
     if (firstBit < 0) return true;
     const bit = firstBit + value;

@@ -1,16 +1,16 @@
 /**
  * The phases that decide temporal properties after all states are stored:
  *
- *   count, trim   find the states on cycles; most protocols have none, since each step uses something up
+ *   count, trim   find the states on cycles; most protocols have no cycles, since each step uses something up
  *   follow        propagates the pending obligations
  *   fairScc       decides whether a fair behaviour can leave an obligation pending for ever
  *
  * and the phases that build the lasso of a violated property:
  *
  *   target        sets distance 0 on the nodes where the violation can last for ever
- *   distances     computes the distance of all other nodes from those
+ *   distances     computes how far every other node is from the nodes with distance 0
  *   begin         chooses the states where the shortest violation begins; PHASE.mark then marks the paths to them
- *   lasso         builds the lasso, with the real scalarset members
+ *   lasso         builds the lasso from actual states, not from their representatives
  *
  * All workers take part in the passes over states. The remaining work is small, and the worker of rank 0 does it and
  * keeps the results. A TLA+ spec needs only fairScc and lasso; see formula-search.ts.

@@ -37,7 +37,7 @@ export abstract class TemporalPass implements Pass {
 
   clear(): void {}
 
-  /** Returns whether a worker has already claimed a state of the range. */
+  /** Returns whether the pass has reached `state`, that is, whether some worker has already claimed it. */
   protected hasPassed(state: number): boolean {
     // This load pairs with the Atomics.add that claims states, so a worker that claims `state` later sees our writes.
     return state < Atomics.load(this.memory.control, CONTROL.levelNext);

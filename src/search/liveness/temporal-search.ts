@@ -113,8 +113,8 @@ export class TemporalSearch {
   }
 
   /**
-   * Marks the states where the shortest violation begins, and stores their depth in TRACE.targetDepth. These states
-   * have the least sum of depth and distance; ties go to the least depth.
+   * Marks the states where the shortest violation begins, and stores their depth in TRACE.targetDepth. These are the
+   * states that minimize depth + distance. If they lie at different depths, only those at the least depth are marked.
    */
   markBeginnings(target: Finding): void {
     const property = this.propertyOf(target);
@@ -143,7 +143,7 @@ export class TemporalSearch {
     control[TRACE.targetDepth] = chosenDepth;
   }
 
-  /** Returns the least distance over the property instances whose violation can begin in a state; else Infinity. */
+  /** Returns the least distance of any property instance whose violation can begin in `state`; Infinity if none can. */
   #distanceFrom(property: TemporalProperty, state: number, depth: number, ids: Int32Array): number {
     const { kind, check, trigger } = property;
     let least = Number.POSITIVE_INFINITY;

@@ -60,7 +60,7 @@ export class WholeGraph {
     this.#initial = [...initial].filter((state) => this.#standsFor.items[state] === state);
   }
 
-  /** Excludes the states from `first` on, unless a state has the same VIEW as a state before `first`. */
+  /** Excludes every state whose number is `first` or more, unless it has the same VIEW as a state below `first`. */
   #leaveOut(first: number): void {
     const { items, length } = this.#standsFor;
     for (let state = first; state < length; state++) if (items[state] >= first) items[state] = -1;

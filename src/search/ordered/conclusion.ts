@@ -39,7 +39,7 @@ export function concluded(engine: Engine, options: SearchOptions, searched: Outc
   return outcomes;
 }
 
-/** Repeats a small search in TLC's order for the output of Print. The memoizing search would print too seldom. */
+/** Repeats a small search in TLC's order to get the output of Print. Reusing a cached evaluation prints nothing. */
 function printed({ model, memory }: Engine, options: SearchOptions, outcomes: Outcomes): Outcomes {
   const { stop, distinct, symmetry, specWarnings } = outcomes;
   const others = specWarnings.filter(({ name }) => name !== "Print");

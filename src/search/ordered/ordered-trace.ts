@@ -26,7 +26,10 @@ export function violationOf(model: Model, { steps, ...finding }: OrderedFinding)
   };
 }
 
-/** Replays a trace without effects, to add scenario data and the property's reads. Throws if a step is not found. */
+/**
+ * Replays a trace, without side effects. Adds the data that a scenario file needs, and the values that the property
+ * read. Throws if a step cannot be replayed.
+ */
 function retraced(
   stepper: Stepper,
   steps: readonly TraceStep[],
