@@ -268,7 +268,7 @@ class Search {
         return;
       case "reported":
         this.#changes.push(...message.changes);
-        // Until all workers have reported, one of them may still report a spec error.
+        // Wait for all workers before ending early: a worker that has not reported may still send a spec error.
         if (this.#reported.add(message.worker).size >= this.#taking) this.#watch.explaining = this.#reported;
         return;
       case "violation":
@@ -293,10 +293,10 @@ class Search {
     }
   }
 
-  /** Ends the search once the verdict is reported. `atLimit`: a limit stopped the analysis of violations' causes. */
+  /** Ends the search after the verdict is reported. `atLimit` is true if a limit cut the analysis of causes short. */
   #conclude(atLimit = false): void {
     if (atLimit) this.#cutShort();
-    // Pick the first spec error in a fixed order. All workers saw the same levels, so timing does not affect it.
+    // Report the first spec error in a fixed order. All workers saw the same levels, so every run picks the same error.
     this.#failure ??= this.#refusals.sort(byPlace)[0]?.failure ?? null;
     this.#end();
   }

@@ -19,7 +19,7 @@ interface Stop {
   readonly isTla?: boolean;
 }
 
-/** A temporal property, and the bounds, budgets and constraints without which it might be violated. */
+/** An undecided temporal property. `bounds` names the bounds, budgets and constraints that may hide a violation. */
 export interface Undecided {
   readonly property: string;
   readonly bounds: readonly string[];

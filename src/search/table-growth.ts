@@ -88,7 +88,7 @@ function relayout(context: WorkerContext): void {
     }
     inner.release();
   };
-  // The savepoint of a search on disk has no states in the tables, so the rewrite does not affect it.
+  // With states on disk, the savepoint does not refer to any state in these tables, so the rewrite cannot affect it.
   if (savepoint === null || context.isOnDisk) rewrite();
   else savepoint.rewriting([bits, bitsUsed, places, headerOf(memory, "inner")], rewrite);
   roots.rebuild(roots.slotCount);

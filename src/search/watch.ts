@@ -2,8 +2,8 @@
  * Monitors a search from the main thread: the limits of time and memory, the caller's signal, progress, and whether
  * there is enough work for more workers. The main thread never evaluates the spec, so the spec cannot block it.
  *
- * A limit or a signal asks the workers to stop, which they do at their next barrier, with all their results. If they do
- * not, the watch gives up on them: soon if a spec's function does not return, otherwise after a grace period.
+ * A limit or a signal asks the workers to stop. They normally stop at their next barrier and report all their results.
+ * Workers that do not stop are terminated: soon if a spec's function is stuck, and otherwise after a grace period.
  */
 
 import { STOP } from "../engine/stop.ts";
@@ -17,7 +17,7 @@ import { CallReader } from "./spec-calls.ts";
 const LOOK_MS = 50;
 const PROGRESS_MS = 250;
 
-/** The search gets one more worker per this many seconds of remaining work, which repays the worker's start-up. */
+/** The search gets one more worker per this many seconds of remaining work. Less work would not repay the start-up. */
 const WORKER_SECONDS = 4;
 
 /** The approximate JIT warm-up time of a search. It is left out when the remaining work is estimated. */
@@ -28,17 +28,18 @@ const WIDE = 1000;
 
 const DECIDING: ReadonlySet<number> = new Set([PHASE.count, PHASE.trim, PHASE.follow, PHASE.fairScc]);
 
-/** The time that workers get to stop by themselves, and the time after which a spec's function counts as stuck. */
+/** The time that workers get to stop by themselves. */
 const END_MS = 500;
+/** The time after which a spec's function counts as stuck. */
 const CALL_GRACE_MS = 1000;
 
 /** The time after which the engine counts as stuck, e.g. on a state with very many permutations to try. */
 const ENGINE_GRACE_MS = 2000;
 
-/** The grace period after an interrupt, which must end the process within 2 s unless a checkpoint is written. */
+/** The grace period after an interrupt. Unless a checkpoint is written, the process must end within 2 s. */
 const INTERRUPT_GRACE_MS = 1250;
 
-/** While tables are rebuilt, workers get the longer of ROOM_GRACE_MS and ROOM_GRACE_SHARE of the run time to stop. */
+/** The grace period while tables are rebuilt is the longer of a fixed time and a share of the run time so far. */
 const ROOM_GRACE_MS = 10_000;
 const ROOM_GRACE_SHARE = 0.25;
 
@@ -70,7 +71,7 @@ export class Watch {
   growing = "";
   /** The time that the search took in earlier processes, before it was resumed. */
   secondsBefore = 0;
-  /** The workers that took part in the search. Null until all have reported and only look for violations' causes. */
+  /** The workers that are looking for the causes of violations. Null until every worker has reported its results. */
   explaining: ReadonlySet<number> | null = null;
   /** When the watch first saw the audit phase. */
   #auditedAt: number | null = null;
@@ -78,7 +79,7 @@ export class Watch {
   #explainingSince: number | null = null;
   /** When the search was first asked to stop. */
   #askedAt: number | null = null;
-  /** The last limit that was reached. It is kept here because a limit does not interrupt the building of traces. */
+  /** The last limit that was reached. The control words may lack it, because limits do not interrupt trace building. */
   #limit: number = STOP.none;
 
   constructor(watched: Watched, options: SearchOptions, hooks: SearchHooks) {
@@ -144,8 +145,8 @@ export class Watch {
   }
 
   /**
-   * Estimates the remaining processor time from the number of queued states. While levels are wide and growing, adds
-   * the time spent so far. Processor time is used, so that the load on the machine does not affect the estimate.
+   * Estimates the remaining processor time from the number of queued states. While levels are wide and growing, the
+   * estimate also includes the time spent so far. Unlike wall time, processor time ignores the load on the machine.
    */
   #secondsLeft(memory: SharedMemory): number {
     const expanded = total(memory, STATS.expanded);
@@ -181,7 +182,7 @@ export class Watch {
     this.#askedAt ??= now;
     this.#limit = reason;
     if (control[CONTROL.interrupt] !== STOP.none) return;
-    // After the exploration, a limit does not stop the building of traces. It stops the audit after a grace period.
+    // Once all states are explored, a limit stops only the audit, after a grace period. Traces are still built.
     if (control[CONTROL.explored] === 0 || this.#auditedFor(now) > CALL_GRACE_MS)
       control[CONTROL.interrupt] = reason;
   }

@@ -65,7 +65,7 @@ export interface FirstLoaded {
 }
 
 export interface WorkerData {
-  /** Only the first worker may get an unloaded spec. Its first message is then the argument for `prepare`. */
+  /** Only the first worker may get an unloaded spec. It then waits for a message with the argument for `prepare`. */
   readonly spec: LoadedSpec | Pick<UnloadedSpec, "preparedBy">;
   readonly options: SearchOptions;
   readonly worker: number;

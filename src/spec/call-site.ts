@@ -15,12 +15,12 @@ export const COPY = "?copy";
 const OWN_DIRECTORY = pathOf(new URL("..", import.meta.url).href);
 const IMMUTABLE = /[\\/]node_modules[\\/]immutable[\\/]/;
 
-/** Matches `at name (path)` or `at path`. A path may have brackets, a drive or a server, but not be `<anonymous>`. */
+/** Matches `at name (path)` or `at path`. The path may have brackets or be a Windows path, but not `<anonymous>`. */
 const FRAME = /(?:\(|^at (?:async )?)((?:file:\/\/|\/|[A-Za-z]:[\\/]|\\\\)[^<>]*?):(\d+):(\d+)\)?$/;
 
 let placed: SourceLocation | null = null;
 
-/** Calls `declare` and gives its declarations this location. TLA+ specs need it, as they have no stack frames. */
+/** Calls `declare` and gives its declarations this location. A TLA+ spec has no stack frames to take one from. */
 export function placing<T>({ file, line, column }: SourceLocation, declare: () => T): T {
   const outer = placed;
   placed = { file, line, column };

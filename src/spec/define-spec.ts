@@ -15,7 +15,7 @@ import {
 } from "./parameters.ts";
 import { isOptional } from "./source-facts.ts";
 
-/** Describes the budget of a standard fault that the spec does not have as a parameter (faults/index.ts). */
+/** The parameter definition for a standard fault (faults/index.ts) whose budget the spec does not declare itself. */
 export const STANDARD_FAULT = faultBudget({ default: 0, meaning: "" });
 
 export interface Assumption<P extends Parameters> {
@@ -33,11 +33,11 @@ export interface SpecDefinition<P extends Parameters, Variables = unknown> {
   readonly source?: string;
   readonly parameters: P;
   /**
-   * Removed parameters, each with the value that matches the spec's present behaviour: `{ retries: 0 }`. Scenarios,
-   * reports and commands that still give this value continue to work.
+   * Parameters that the spec no longer has. Each maps to the value that matches how the spec behaves now, as in
+   * `{ retries: 0 }`. Scenarios, reports and commands that still give this value continue to work.
    */
   readonly removed?: Readonly<Record<string, ParameterValue>>;
-  /** Maps other values of removed parameters to their present equivalents: `{ "retries=1": { retry: true } }`. */
+  /** Translates a removed parameter's value into current parameters: `{ "retries=1": { retry: true } }`. */
   readonly replaced?: Readonly<Record<string, Readonly<Record<string, ParameterValue>>>>;
   readonly assumptions?: readonly Assumption<P>[];
   /** Declares the model. It may return its variables by name; `defineMap` takes its types from them. */
@@ -133,8 +133,9 @@ export class Spec<P extends Parameters = Parameters, Variables = unknown> {
     const model = new Model();
     model.lookahead = lookahead;
     const own = Object.fromEntries(Object.keys(this.parameters).map((name) => [name, values[name]]));
-    // Expose the faults added by --faults, so that the spec can switch off a reduction that is unsound with them. They
-    // are not enumerable, or a spec that passes all its parameters to `m.faults()` would declare them a second time.
+    // Let the spec read the budgets from --faults, so that it can switch off a reduction that those faults break.
+    // The added properties are not enumerable. Otherwise a spec that passes all its parameters to `m.faults()` would
+    // declare these faults a second time.
     for (const [name, value] of Object.entries(values))
       if (!Object.hasOwn(own, name)) Object.defineProperty(own, name, { value });
     const returned: unknown = this.#definition.model(model, this.#declared(own));

@@ -1,18 +1,19 @@
 /**
- * `update(key, otherwise, change)` of Immutable.js leaves a missing key missing if `change` returns the very object
- * `otherwise`, but adds the key if `change` returns an equal copy. The engine's proxies can turn the first case into
- * the second, because they do not preserve identity. So an equal copy is refused whenever a proxy may have caused it.
+ * In Immutable.js, `update(key, otherwise, change)` on a missing key depends on object identity. If `change` returns
+ * the object `otherwise` itself, the key stays missing. If it returns an equal copy, the key is added. The engine's
+ * proxies do not preserve identity, so they can turn the first case into the second. An equal copy is therefore refused
+ * whenever it may be due to a proxy.
  */
 import { is, isCollection, isImmutable, isList } from "immutable";
 import { RuleError } from "./errors.ts";
 import { isValueObject } from "./values/value.ts";
 
-/** Tests on the result of an `update` callback. True means that, without proxies, it might be the default object. */
+/** Each test gets the result of an `update` callback, and returns true if a proxy may have changed its identity. */
 const doubts: ((made: unknown) => boolean)[] = [];
 
 let onEqualDefault = (): void => {};
 
-/** Sets a listener for each `update` callback that returns the default value or an equal one. */
+/** Sets the listener that is called whenever an `update` callback returns the default value or an equal one. */
 export function watchEqualDefaults(listener: () => void): void {
   onEqualDefault = listener;
 }

@@ -111,7 +111,7 @@ export function rangesNotClosed(name: string, culprit: string): AsymmetryError {
   return new AsymmetryError(finding, "; range over the whole scalarset", culprit);
 }
 
-/** The ends of the message "X gave different ...", for a function whose repeated evaluation had another result. */
+/** Endings for the message "X gave different ...". It is shown when two evaluations of a function disagree. */
 export const IMPURITY = {
   action:
     "successors for the same state; actions must not read time, Math.random, module variables, object identity or the order of unordered collections",

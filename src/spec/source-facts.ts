@@ -19,9 +19,12 @@ export interface SourceFacts {
   readonly callsWithUndefined: readonly CallRange[];
   /** The first location of each field name, and of each message type in the form `type: "Ask"`. */
   readonly words: readonly (readonly [word: string, at: Point])[];
-  /** When a function's side effects may reveal iteration order: always, only with split variables, or never. */
+  /**
+   * Whether side effects in the spec's functions may reveal the order in which a collection is iterated. With
+   * "ifSplit", they may do so only if the search splits variables.
+   */
   readonly recordsCalls: "always" | "ifSplit" | "never";
-  /** The variables whose changes the bundle reports, by number (see guard/outer-changes.ts). */
+  /** The variables that the bundle watches for changes. It identifies them by index (guard/outer-changes.ts). */
   readonly watched: readonly (readonly [name: string, kind: "module" | "closure" | "package", at: Point])[];
   /** The first line of each source file in the bundle. `isOwn` is null for a module that the loader generated. */
   readonly files: readonly (readonly [line: number, isOwn: boolean | null])[];

@@ -1,8 +1,8 @@
 import { controlRange } from "../../engine/store/memory.ts";
 
 export const TRACE = controlRange(1, {
-  /** The target is the finding whose trace is being built. This is its index in `Findings.violations()`. */
+  /** The index in `Findings.violations()` of the target, which is the finding whose trace is being built. */
   targetIndex: 0,
-  /** The depth at which the backward marking of the target starts. */
+  /** The depth at which the target occurs. Marking starts at this level and moves back to the initial states. */
   targetDepth: 1,
 });

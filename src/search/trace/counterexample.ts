@@ -2,10 +2,11 @@
  * Builds the trace of a finding.
  *
  * The marking pass has given a cost to every state on a shortest path: the fewest faults from there to the violation.
- * The trace starts in a real initial state, not a representative, and always takes a successor with the least cost.
- * Ties go to the step that is easiest to read, and then are broken by content. So the trace is a behaviour of the spec
- * as written, no node changes its name, and every run prints the same trace. Each step is replayed through the spec's
- * functions before it is printed.
+ * The trace always takes a successor with the least cost. Among those, it takes the step that is easiest to read, and
+ * breaks remaining ties by content. So every run prints the same trace.
+ *
+ * The trace starts in a real initial state, not in its representative under symmetry. So it is a behaviour of the spec
+ * as written, and no node changes its name. Each step is replayed through the spec's functions before it is printed.
  */
 
 import type { Engine } from "../../engine/engine.ts";
@@ -156,8 +157,9 @@ export class TracePrefix {
   }
 
   /**
-   * Returns a function that rates how hard a next step is to follow for a reader: 0 if it delivers a message that was
-   * just sent, 1 if the same node takes it, 2 if its node has taken an earlier step, and 3 otherwise.
+   * Returns a function that rates a possible next step. The lower the rating, the easier the step is for a reader:
+   * 0 if it delivers a message that was just sent, 1 if its node also took the last step, 2 if its node took an earlier
+   * step, and 3 otherwise.
    */
   leap(): (step: Step) => number {
     const last = this.steps.at(-1);

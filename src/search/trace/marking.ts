@@ -1,7 +1,7 @@
 /**
  * The pass that marks all shortest paths to a finding. It expands the levels again, from the last to the first, and
- * marks each state where the finding occurs or that has a marked successor in the next level. A mark is 1 + the fewest
- * faults from the state to the finding; 0 means unmarked. counterexample.ts follows the marks.
+ * marks a state if the finding occurs in it, or if it has a marked successor in the next level. A mark is 1 + the least
+ * number of faults on a path from the state to the finding; 0 means unmarked. counterexample.ts follows the marks.
  */
 
 import type { Engine } from "../../engine/engine.ts";
@@ -76,7 +76,7 @@ export class Marking implements Pass {
     space.lookUp();
     for (let k = 0; k < space.count; k++) {
       const found = space.targets[k];
-      // Only successors in the next level count. Their ids are above this level's ids, or below them with --disk.
+      // Only successors in the next level count. That level has higher state ids than this one; with --disk, lower ids.
       if (found < 0 || (isOnDisk ? found >= first : found < end) || marks[found] === 0) continue;
       this.#mark(space.parentOf[k], marks[found] - 1 + (space.isFault(k) ? 1 : 0));
     }

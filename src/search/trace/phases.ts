@@ -55,7 +55,8 @@ export function nextTarget(context: WorkerContext): PhaseId {
     if (at >= targets.length) return finish(context);
     const { kind, levelDepth } = targets[at];
     if (kind === "temporal") {
-      // An early violation leaves a level unexpanded. Clear the range, or the next phase would wait for that level.
+      // If the violation was found before the exploration ended, a level is still queued for expansion.
+      // Clear the range of states to expand, or the next phase would wait for that level.
       takeRange(engine.memory, 0, 0);
       return PHASE.target;
     }

@@ -1,7 +1,7 @@
 /**
- * Shortens a path to a failure by leaving out steps: first half of them, finally single steps, until none can be left
- * out (Zeller, Hildebrandt, "Simplifying and Isolating Failure-Inducing Input", TSE 2002). The result may not be a
- * shortest path, but each of its steps is needed.
+ * Shortens a path to a failure by leaving out blocks of steps. The blocks start at half of the path and shrink to one
+ * step (Zeller, Hildebrandt, "Simplifying and Isolating Failure-Inducing Input", TSE 2002). The result may not be a
+ * shortest path, but none of its steps can be left out.
  */
 
 /** `follow` replays steps and returns them up to the failure, or null if the failure does not occur. */

@@ -59,9 +59,11 @@ export function possibleFaults(model: Declarations): StandardFaultName[] {
 }
 
 /**
- * Returns the id set that faults apply to, or null. The candidates, in order, are: the set given to `m.faults()`; a set
- * whose members send to each other; senders or receivers with persistent variables; the owners of the clocks; the
- * receivers of the first network; the owners of the first per-node variable.
+ * Returns the id set that faults apply to, or null. It is the first of these that exists:
+ * - the set given to `m.faults()`
+ * - a set whose members send to each other
+ * - a set of senders or receivers that has persistent variables
+ * - the owners of the clocks, the receivers of the first network, or the owners of the first per-node variable
  */
 function nodesOf({ variables, building: { faults, owned, clocks } }: Declarations): IdSet | null {
   const networks = variables.filter(({ rules }) => rules !== null);

@@ -9,7 +9,7 @@ export interface AppliedFault {
   readonly nodes?: string;
   /** The affected networks. */
   readonly networks?: readonly string[];
-  /** The variables that a node loses, wholly or except for their persistent fields. */
+  /** The variables that a node loses. It keeps their persistent fields, if they have any. */
   readonly forgets?: readonly string[];
   /** The variables and fields that survive. */
   readonly keeps?: readonly string[];
@@ -21,7 +21,7 @@ export interface AppliedFault {
   readonly corrupts?: readonly string[];
   /** Set for a restart in a model with clocks, so that the report can say that a restart takes no time. */
   readonly instant?: true;
-  /** Set if the fault lasts and the clock has the option `busy`, so that busy nodes stop time during the fault too. */
+  /** Set for a lasting fault if the clock has the option `busy`. Time waits for busy nodes even during the fault. */
   readonly waitsForBusy?: true;
   /** The largest jump of a clock, in ticks. */
   readonly jump?: number;

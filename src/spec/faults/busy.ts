@@ -1,10 +1,11 @@
 /**
  * Decides whether a busy node stops time (the option `busy` of `m.clock`).
  *
- * A node that waits for a paused, crashed or unreachable peer would stop time while that fault lasts, so the fault
- * would seem to take no time. The spec is therefore refused unless, during a fault, a busy node can finish by its own
- * steps. The test is skipped if `busy` itself asks about the fault, e.g. with `isDown`. A node that may give up waiting
- * passes the test, and is then assumed to give up within the tick (docs/LIMITS.md).
+ * Suppose that a busy node waits for a paused, crashed or unreachable peer. Time would stop while that fault lasts, so
+ * the fault would seem to take no time. During a fault, a busy node must therefore be able to finish by its own steps,
+ * or the spec is refused. This test is skipped if `busy` itself asks about the fault, e.g. with `isDown`.
+ *
+ * A node that can give up waiting passes the test. It is then assumed to give up within the tick (docs/LIMITS.md).
  */
 import { Map as ImmutableMap, Set as ImmutableSet, List } from "immutable";
 import { RuleError, takeFailedAssertion, takeSpecError } from "../errors.ts";
@@ -18,7 +19,7 @@ import { type Environment, endsOf } from "./environment.ts";
 
 type Busy = (state: StateView) => boolean;
 
-/** The test whether a busy node can finish tries at most this many states, because its steps may repeat for ever. */
+/** `canFinish` explores at most this many states, because the steps of a busy node may repeat for ever. */
 const TRIED_MAX = 200;
 
 export function holdsTimeUp(s: State, i: Id, busy: Busy, environment: Environment | null): boolean {
@@ -71,7 +72,7 @@ function changesOf(s: State): ImmutableMap<number, List<unknown>> {
   );
 }
 
-/** Returns the successors by an action that node `i` takes alone. Budgets are ignored; the report lists spent ones. */
+/** Returns the successors in which node `i` takes `action` alone. Budgets are ignored: the report lists spent ones. */
 function stepsOf(s: State, i: Id, action: ActionDefinition, environment: Environment): State[] {
   const { receive, by } = action;
   if (by?.length === 0) return [];

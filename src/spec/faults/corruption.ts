@@ -119,7 +119,7 @@ function stored(s: State, { kind, field }: Item, i: Id): unknown {
   return ImmutableMap(partsOf(kind, i).map((pair) => [pair[1], read(pair)]));
 }
 
-/** Restores a persistent item's old value, in its synced copy too, so that a power loss cannot undo the corruption. */
+/** Restores an item's old value. Also overwrites the synced copy, so that a power loss cannot undo the corruption. */
 function putBack(s: State, { kind, field }: Item, i: Id, copied: unknown): State {
   return partsOf(kind, i).reduce((next, owners) => {
     const old = owners.length === 1 ? copied : (copied as ImmutableMap<Id, unknown>).get(owners[1]);

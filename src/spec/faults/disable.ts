@@ -3,9 +3,11 @@
  *
  * The "actors" of a step are the nodes that take it. The option `by` names them. By default, the actor of a delivery is
  * the receiver. For other actions it is the first argument that is a node or a client; in a list or pair, the first
- * member counts. The spec is refused if the actor is ambiguous. It is also refused if a step changes a variable of a
- * down node that is not an actor, or reads a variable of such a node that is a parameter. Allowing that step could hide
- * a deadlock, and disabling it could hide any violation.
+ * member counts. The spec is refused if the actor is ambiguous.
+ *
+ * The spec is also refused if a step involves a node that is down but is not an actor. A step involves a node if it
+ * changes the node's variables, or if it has the node as a parameter and reads the node's variables. Allowing such a
+ * step could hide a deadlock, and disabling it could hide any violation.
  *
  * Steps of the network itself (partitions, losses, broken connections) have no actor, whichever nodes they name.
  */
@@ -142,7 +144,10 @@ function unclearRead({ variable, parameter }: OtherRead, why: string): RuleError
   );
 }
 
-/** Lists, for the report, the actions that a crash disables and those it does not. Computed ranges count as nodes. */
+/**
+ * Lists, for the report, which actions a crash disables and which it does not. The values of a computed range are not
+ * known here, so they are assumed to be nodes.
+ */
 export function stoppedBy(context: FaultContext): Pick<AppliedFault, "stops" | "spares" | "waitsForBusy"> {
   const { actions, nodes } = context;
   const ends = endsOf(context);

@@ -8,7 +8,7 @@ import type { Id, IdSet } from "../values/ids.ts";
 import type { Value } from "../values/value.ts";
 import type { AppliedFault, FaultScope } from "./applied.ts";
 
-/** A variable that belongs to nodes: a per-node variable, or a per-pair variable, which the first member owns. */
+/** A per-node or per-pair variable. The value for a pair belongs to the first node of the pair. */
 export interface OwnVariable {
   readonly kind: StateVariable;
   /** Returns the possible initial values. */
@@ -30,7 +30,7 @@ export interface FaultContext {
   readonly nodes: IdSet;
   /** Whether the spec names the nodes with `m.faults()`. */
   readonly areNodesNamed: boolean;
-  /** The variables of other id sets that have persistent data. */
+  /** The variables that have persistent data but belong to an id set other than `nodes`. */
   readonly storedElsewhere: readonly StateVariable[];
   /** The steps of m.startAfter(). */
   readonly givenSteps: readonly string[];

@@ -23,7 +23,7 @@ export function addTransport(
     throw new SpecError(`${kind.name}: ${does} has no effect on a ${kind.network}; ${refusal}`);
   if (budget.limit === 0) return;
   kind.faultBudgets.push(budget.kind);
-  // If the name is taken, append the network's. Even one network can have two such actions, with different budgets.
+  // If the name is taken, append the network's name. That may be taken too: a network can have several budgets.
   const verb = isLoss ? "Lose" : "Duplicate";
   const name = model.actions.some(({ name }) => name === verb)
     ? freeName(model, `${verb} ${kind.name}`)
@@ -53,7 +53,7 @@ function changeChannel(
 ): State {
   let next = state.clear(network, from, to);
   const queue = change(state.channel(network, from, to));
-  // Rebuilding with `send` is safe: it drops repeats only on a fifo-no-repeat queue, which has none to begin with.
+  // `send` restores every message. It would drop a duplicate on a fifo-no-repeat queue, but such a queue has none.
   for (const message of queue) next = next.send(network, message);
   return next;
 }

@@ -64,7 +64,7 @@ export class Declarations {
   readonly ignoreOff: IgnoreOff[] = [];
   /** The steps of `m.startAfter()`. @internal */
   readonly givenSteps: string[] = [];
-  /** The id sets given to `arrange` of `m.initial()`. Filled when the initial states are computed. @internal */
+  /** The id sets that `m.initial()` callbacks passed to `arrange`. Filled as initial states are computed. @internal */
   readonly arrangedSets = new Set<IdSet>();
   /** Null unless the spec is written in TLA+. @internal */
   frontEnd: FrontEnd | null = null;
@@ -73,8 +73,8 @@ export class Declarations {
   /** @internal */
   slotCount = 0;
   /**
-   * Whether the spec read the order of interchangeable ids while it declared the model. Any of its functions may then
-   * single out an id, and the function's reads do not show that. @internal
+   * Whether the spec read the order of interchangeable ids while it declared the model. If so, any function of the spec
+   * may single out an id, even if that function reads no order when it is evaluated. @internal
    */
   picksByOrder = false;
   /** @internal */

@@ -23,7 +23,7 @@ export interface ComputedBinding {
 /** Set on an action whose only computed parameter ranges over a collection that is split into buckets. */
 export interface MemberRange {
   readonly buckets: readonly StateVariable[];
-  /** Yields the key of `entry` if it is in the range. `isWhole`: whether `state` returns whole, unsplit values. */
+  /** Yields the key of `entry`, if that key is in the range. `isWhole` is true if the values in `state` are unsplit. */
   readonly range: (
     state: State,
     fixed: Record<string, unknown>,
@@ -130,7 +130,7 @@ export interface PropertyDefinition {
   readonly only: readonly string[] | null;
   /** The name of the `m.feature()` that declared the property, or null. */
   readonly feature: string | null;
-  /** For reachability: false if the parameters are too small for the goal. It is then listed as not checked. */
+  /** For reachability: false if the parameters are too small to reach the goal. The property is then not checked. */
   readonly expected: boolean;
   /** Returns the printed form of an instance of the property. */
   readonly call?: ActionDefinition["call"];

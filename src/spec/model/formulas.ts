@@ -23,7 +23,10 @@ export interface StateGraph {
   readonly first: Int32Array;
   /** For each step: the successor state. */
   readonly made: Int32Array;
-  /** Maps a state to itself or, under a VIEW, to the first state with the same view; -1 outside the constraints. */
+  /**
+   * For each state: the state that represents it. Without a VIEW, that is the state itself. With a VIEW, it is the
+   * first state with the same view. The entry is -1 if the state violates a constraint.
+   */
   readonly standsFor: Int32Array;
   /** For each step: the index of its action in `instances`; -1 for a stuttering step. */
   readonly by: Int32Array;

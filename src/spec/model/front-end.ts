@@ -32,13 +32,13 @@ export interface FrontEnd {
   readonly checksDeadlock: boolean;
   /** False if the spec has only ASSUMEs. It then has one dummy state for evaluating expressions, and no search. */
   readonly hasBehaviour: boolean;
-  /** The location of a SYMMETRY that cannot be applied because it lacks some permutations of its sets; or null. */
+  /** The location of a SYMMETRY that is unusable because it lacks some permutations. Otherwise null. */
   readonly partialSymmetry: SourceLocation | null;
-  /** Where the spec asks for the checker's mode and is told "breadth-first", which rules out simulation; or null. */
+  /** Where the spec asks for the checker's mode, or null. The answer is "breadth-first", so simulation is refused. */
   readonly modeAskedAt: SourceLocation | null;
   /** Null if no formula draws at random. */
   readonly seed: number | null;
-  /** One phrase for the report per operator, such as a random choice, that yields only some of its possible values. */
+  /** Caveats for the report. Each names an operator, such as a random choice, whose values are not all explored. */
   readonly uncovered: readonly string[];
   readonly view: View | null;
   /** Likely mistakes, and the parts of the configuration that have no effect on a check. */
@@ -68,7 +68,7 @@ export interface View {
   readonly location: SourceLocation;
   /** Why the view may hide a violation; null if it cannot. */
   readonly doubt: string | null;
-  /** The slots that the view omits, if it keeps all other slots unchanged; otherwise null. */
+  /** The slots that the view omits. Null if the view does more than omit slots. */
   readonly hidden: readonly number[] | null;
   /** Returns a text that is equal for equal views, and for no others. */
   readonly keyOf: (state: StateView) => string;
@@ -80,7 +80,7 @@ export function appliedView(frontEnd: FrontEnd | null, isTrusted = false): View 
   return view !== null && (view.doubt === null || isTrusted) ? view : null;
 }
 
-/** Returns the VIEW that the search uses. If the spec reads a state's BFS level, the VIEW also hides that slot. */
+/** Returns the VIEW that the search uses. If a slot holds the state's BFS level, the result also hides that slot. */
 export function searchedView(frontEnd: FrontEnd | null, isTrusted = false): View | null {
   const view = appliedView(frontEnd, isTrusted);
   const level = frontEnd?.run.level ?? null;

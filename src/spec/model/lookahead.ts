@@ -7,7 +7,7 @@ import { SpecError } from "../errors.ts";
 export type Question = "hasProperty" | "hasFault";
 export type Answers = (question: Question, name: string) => boolean;
 
-/** The limit on redeclarations. A round corrects all answers so far, but a new answer may lead to a new question. */
+/** How often a model may be declared again. A corrected answer can make the spec ask a new question, and so on. */
 const ROUNDS_MAX = 8;
 
 /** Calls `declare` repeatedly, until its result confirms every answer that it was given. */

@@ -214,9 +214,9 @@ export class Model extends Declarations {
 
   /**
    * Declares which messages a receiver ignores now and for ever: delivering them would change nothing, whatever happens
-   * to the receiver later. A message is dropped as soon as `test` holds for it and the receiver's `variable`, so states
-   * that differ only in such messages are merged. The search verifies that they have no effect and stay ignored. If a
-   * verdict could depend on these messages, the search keeps them and the report says so.
+   * to the receiver later. `test` gets the receiver's value of `variable` and a message. The message is dropped as soon
+   * as `test` is true, so states that differ only in such messages are merged. The search verifies that dropped
+   * messages have no effect and stay ignored. If a verdict could depend on them, it keeps them and the report says so.
    */
   ignore<M extends Addressed, Owner extends Id, T>(
     network: Network<M>,
@@ -245,8 +245,9 @@ export class Model extends Declarations {
   }
 
   /**
-   * Starts the search after these steps, named as in a trace: `Timeout(n1)`, `Vote(n2->n1)`. They are taken from each
-   * initial state in which they are possible. Other behaviours are not explored, and traces are shortest from there on.
+   * Starts the search after these steps, named as in a trace: `Timeout(n1)`, `Vote(n2->n1)`. The steps are taken from
+   * each initial state in which they are possible. Behaviours that begin differently are not explored. A trace is the
+   * shortest among those that begin with these steps.
    */
   startAfter(steps: readonly string[]): void {
     expectDeclaring(this, "given steps");
@@ -409,7 +410,7 @@ export class Model extends Declarations {
     return this.#ask("hasFault", name);
   }
 
-  /** States a claim that the model relies on and that no property checks. The report prints it if properties hold. */
+  /** States a claim that the model relies on but no property checks. The report prints it when the properties hold. */
   assume(claim: string): void {
     expectDeclaring(this, "an assumption");
     if (typeof claim !== "string" || claim === "")

@@ -14,9 +14,9 @@ export interface ActionOptions {
   /** Marks the steps as faults, optionally of a kind. The printed trace has as few faults as possible. */
   readonly fault?: boolean | FaultKind;
   /**
-   * The parameter whose node takes the step; the step is disabled while that node is down. Give several if the nodes
-   * take the step together, or null if no node takes it. Default: the first argument that is a node, or `to` of a
-   * message.
+   * Names the parameter that holds the node which takes the step. The step is disabled while that node is down. Give
+   * several names if the nodes take the step together, or null if no node takes it. By default, the first argument that
+   * is a node takes the step, and the receiver takes a delivery.
    */
   readonly by?: string | readonly string[] | null;
 }

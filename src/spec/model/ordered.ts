@@ -26,7 +26,10 @@ export interface Use {
 export interface OfRun {
   /** The first construct that needs the ordered search: one worker, no cache, and the order of TLC. */
   readonly order: Use | null;
-  /** Where the spec first reads a state's BFS level, or null. Slot `at` holds it, and is ignored in comparisons. */
+  /**
+   * Where the spec first reads a state's BFS level; null if it never does. The level is stored in slot `at`. That slot
+   * is ignored when states are compared.
+   */
   readonly level: (Use & { readonly at: number }) | null;
   search(options: OrderedOptions): OrderedResult;
   /** Evaluates a POSTCONDITION, or tests that a _POSSIBLE was satisfied. Returns the failure message, or null. */

@@ -34,7 +34,8 @@ export function fixedAndCells(action: string, ranges: CellRanges): [Ranges, Comp
   for (const [name, range] of Object.entries(ranges))
     if (isCell(range)) cells.push({ name, values: (state) => membersIn(state.get(range)) });
     else if (cells.length === 0) fixed.push([name, range]);
-    // Cells must come last, or traces and the faults' choice of the acting node would see another parameter order.
+    // Cell ranges are moved behind the fixed ranges, so the spec must already list them last. Otherwise the order of
+    // parameters would change. Traces show that order, and faults use it to decide which node takes the step.
     else
       throw new SpecError(
         `${action}: ${cells[0].name} ranges over a cell and stands before ${name}; write it last, and say with the option by if it takes the step`,

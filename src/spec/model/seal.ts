@@ -24,7 +24,7 @@ export function seal(model: Declarations): void {
       tests: [...(network.ignoring?.tests ?? []), test],
       isApplied: !building.forgets,
     };
-  // A fault that erases a node's memory makes dropping messages unsafe. The rules then serve only `s.unignored()`.
+  // Dropping messages is unsafe if a fault erases a node's memory. Only `s.unignored()` then uses the `m.ignore` rules.
   if (building.forgets) model.ignores.length = 0;
   if (model.actions.length > ACTIONS_MAX)
     throw new SpecError(

@@ -31,8 +31,8 @@ export function locateMessage(variable: StateVariable, message: Addressed): numb
 }
 
 /**
- * Wraps a collection of messages so that the methods in `lookUps` convert an object literal to a value object, as
- * `send` does. Otherwise a look-up with a literal would compile, but never find a message.
+ * Wraps a collection of messages. The methods named in `lookUps` then convert an object literal to a value object, as
+ * `send` does. Without this, a look-up with a literal would compile, but never find a message.
  */
 export function findingLiterals<C extends object>(messages: C, lookUps: readonly (keyof C & string)[]): C {
   const known = finding.get(messages);

@@ -2,12 +2,12 @@
  * State variables, and the operations on them.
  *
  * A state is a fixed list of slots, and the value in a slot is called a part. A variable (a cell, a record per node, a
- * budget, a network) has one slot for each owner. An operation changes a part without the action reading it, so sending
- * a message or spending a budget does not make the action depend on earlier messages or spending.
+ * budget, a network) has one slot for each owner. An action can apply an operation to a part without reading the part.
+ * So sending a message or spending a budget does not make the action depend on earlier messages or spending.
  *
- * A network has a mailbox or channel for each link from a sender to a receiver, because one link has far fewer
- * different values than all messages to a node. A message whose sender is missing, or is not a node of the network, is
- * stored on the link from the receiver to itself.
+ * A network has a mailbox or channel for each link from a sender to a receiver. One mailbox per receiver would take far
+ * more distinct values. A message whose sender is missing, or is not a node of the network, is stored on the link from
+ * the receiver to itself.
  */
 import { Map as ImmutableMap, is, List } from "immutable";
 import type { SourceLocation } from "../call-site.ts";
@@ -92,7 +92,7 @@ export class StateVariable {
   readonly initial: (owners: readonly Id[]) => unknown;
   /** Fields that survive a crash. */
   readonly persistent: readonly string[];
-  /** True if the whole value survives a crash, false if nothing does. Null if `persistent` is absent or partial. */
+  /** True if the whole value survives a crash, false if nothing does. Null if `persistent` says neither. */
   readonly survives: boolean | null;
   /** Computes the value after a restart, if the option `persistent` is a function; otherwise null. */
   readonly afterCrash: ((before: unknown) => unknown) | null;
@@ -177,8 +177,8 @@ export class StateVariable {
   }
 
   /**
-   * Whether `undefined` is a legal value of the variable, which requires it to be an initial value. Otherwise an
-   * `undefined` is taken for a missing `return` and refused, because it could make properties hold wrongly.
+   * Whether `undefined` is a legal value of the variable. It is legal only if it is one of the initial values.
+   * Otherwise it is refused as the sign of a missing `return`, because it could make properties hold wrongly.
    */
   get holdsUndefined(): boolean {
     this.#holdsUndefined ??= Array.from({ length: this.slotCount }).some((_, n) =>

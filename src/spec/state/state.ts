@@ -44,7 +44,7 @@ export interface Operation {
 export interface Source {
   /** Returns the whole value in a slot. */
   read(slot: number): unknown;
-  /** Called when a function asks for the messages of a network, ignored ones included. */
+  /** Called when a function reads the messages of a network in a way that includes the ignored messages. */
   noteListed?(network: StateVariable): void;
   /** Called when `within` returns false. */
   hitBound(bound: Bound): void;
@@ -92,7 +92,8 @@ export interface StateView {
   mailbox<M extends Addressed>(network: Network<M>, to: M["to"], from?: End<M>): ImmutableMap<M, number>;
   /**
    * Like `mailbox`, but without the messages that the receiver ignores by `m.ignore`. A property that calls `mailbox`
-   * switches `m.ignore` off; one that calls only this method does not. In an action, both are audited alike.
+   * switches `m.ignore` off. A property that calls only `unignored` leaves it on. In an action, the audit treats the
+   * two methods alike.
    */
   unignored<M extends Addressed>(network: Network<M>, to: M["to"], from?: End<M>): ImmutableMap<M, number>;
   /**
@@ -148,7 +149,8 @@ export class State implements StateView {
     this.#noteLook(network.kind, to, from);
     const messages = this.#messages(network, to, from, false);
     const { ignoring } = network.kind;
-    // Only a property can skip the filter: an action may have sent a message or changed the receiver in this step.
+    // A property sees a state whose ignored messages are already dropped, so it needs no filter. An action does,
+    // because it may have sent a message or changed the receiver earlier in this step.
     if (ignoring === null || (ignoring.isApplied && this.#source.isProperty)) return messages;
     const { by, tests } = ignoring;
     const isIgnored = (message: M): boolean => {
@@ -281,12 +283,15 @@ export class State implements StateView {
     return this.#sendAll(network.kind, "send", messages);
   }
 
-  /** Sends messages. The outcome is dropped if the network holds one of them, or held it (`sent-bag`, `sent-set`). */
+  /**
+   * Sends messages, but drops the outcome if one of them is already in the network. On `sent-bag` and `sent-set`
+   * networks, a message that has been delivered counts too.
+   */
   sendOnce<M extends Addressed>(network: Network<M>, ...messages: readonly NoInfer<Sent<M>>[]): State {
     return this.#sendAll(network.kind, "sendOnce", messages);
   }
 
-  /** Sends the messages, except those that the network holds, or held (`sent-bag`, `sent-set`). */
+  /** Sends only the messages that are not in the network. On `sent-bag` and `sent-set`, skips delivered ones too. */
   sendIfNew<M extends Addressed>(network: Network<M>, ...messages: readonly NoInfer<Sent<M>>[]): State {
     return this.#sendAll(network.kind, "sendIfNew", messages);
   }
@@ -357,7 +362,7 @@ export class State implements StateView {
     return this.#last === null ? new State(this.#source, null, kind) : this.#make(this.#last, kind);
   }
 
-  /** Makes console.log print a hint instead of the state, which would count as reading every slot. @internal */
+  /** Makes console.log print a hint. Printing the state itself would count as reading every slot. @internal */
   [INSPECT](): string {
     return "(a state: print what you want to see of it, such as s.get(variable))";
   }

@@ -16,7 +16,7 @@ export interface Doubts {
   readonly giveUp: () => never;
 }
 
-/** A test on a possible extra message is tried with each of these numbers as its count or queue position. */
+/** The count or queue position of an extra message is unknown, so a test on it is tried with each of these numbers. */
 const COUNTS = [1, 2, 3];
 
 const contents = new WeakMap<object, Contents>();
@@ -107,7 +107,7 @@ function linkOf(made: Contents): unknown {
       ? {
           includes: (message: unknown) => made.holds(message),
           contains: (message: unknown) => made.holds(message),
-          // Supports only the call with which State.mailbox counts the messages in a queue.
+          // State.mailbox calls `countBy(...).toMap()` to count the messages in a queue. Only that call is supported.
           countBy: (of: (message: unknown) => unknown) => ({
             toMap: () => {
               const counted = (known as List<unknown>).countBy(of).toMap();

@@ -3,8 +3,8 @@
  *
  * A scalarset holds interchangeable model values. A spec can compare them with `===` and use them in Sets and as Map
  * keys. Ordering, arithmetic and string conversion throw, because they would silently make symmetry reduction unsound.
- * The sets single out no member either (unordered.ts). Ids that need an order form an ordered id set, which has no
- * symmetry.
+ * A scalarset's own methods do not single out a member either (unordered.ts). Ids that need an order form an ordered id
+ * set, which has no symmetry.
  */
 import { ModelValueMisuse, SpecError } from "../errors.ts";
 import { INSPECT, printedId } from "./printing.ts";
@@ -166,7 +166,8 @@ export class IdSet<Member extends Id = Id> extends Unordered<Member> {
   }
 
   override subsets(size?: number): Unordered<Unordered<Member>> {
-    // A too large quorum is a mistake, but pairs are exempt: a claim about all pairs rightly holds for one node.
+    // Asking for subsets larger than the set is a mistake, such as a wrong quorum size. Sizes up to 2 are allowed,
+    // because a claim about all pairs is rightly true when there is only one node.
     return size !== undefined && Number.isInteger(size) && size > Math.max(this.size, 2)
       ? new NoSubsets(`the subsets of ${this.name} with ${size} members, which has ${this.size}`)
       : super.subsets(size);

@@ -2,10 +2,10 @@
  * Notes when a function of a spec reads the iteration order of an unordered collection.
  *
  * `votes.first()`, `votes.find(...)`, a loop over `votes`, or a tie in `maxBy` can single out one of several
- * interchangeable ids. Most such code is symmetric (it computes a sum, or another Set), but one result cannot show
- * that. So the read is noted, and the audit repeats the evaluation with the ids in other orders
- * (guard/audit/audit-plan.ts). The methods of Immutable.js (guard/patches/order-reads.ts) and the arrays of
- * unordered.ts note the reads.
+ * interchangeable ids. Most such code is symmetric: it computes a sum, or another Set. But a single evaluation cannot
+ * prove that. So the read is noted, and the audit repeats the evaluation with the ids in other orders
+ * (guard/audit/audit-plan.ts). Reads are noted by the patched methods of Immutable.js (guard/patches/order-reads.ts)
+ * and by the arrays of unordered.ts.
  */
 import type { OrderSite } from "../errors.ts";
 

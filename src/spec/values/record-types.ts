@@ -113,7 +113,7 @@ export function recordTypeOf(record: AnyRecord): RecordType {
   return registerRecordType(record);
 }
 
-/** Returns whether any record type has this field. Reading it from another type is then not taken for a typo. */
+/** Returns whether any record type has this field. If so, reading it from other records is not taken for a typo. */
 export function isFieldOfAny(field: string): boolean {
   return allFields.has(field);
 }

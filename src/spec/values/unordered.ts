@@ -191,7 +191,7 @@ export class Unordered<T> extends Guarded<T> {
   /** Returns a Map with a value for each item, which can be part of a state. */
   toMap<V>(make: (one: T) => V): ImmutableMap<T, V> {
     const made = Unordered.itemsOf(this).map((item): [T, V] => [item, make(item)]);
-    // With no state to read, different values suggest that `make` numbers the ids in call order.
+    // During the declaration `make` has no state to read. If its results differ, it may be numbering the ids in order.
     if (isDeclaring && made.some(([, one]) => !is(one, made[0][1]))) noteOrderRead();
     return ImmutableMap(made);
   }
@@ -305,8 +305,8 @@ function asksForPositions(run: unknown): boolean {
 }
 
 /**
- * The empty result of asking a declared set for subsets larger than itself. Its methods throw, because a quorum that is
- * too large would make `every` true and `some` false. As the range of a property, it is reported as vacuous.
+ * The empty result of `subsets(size)` when `size` exceeds the size of a declared set. Its methods throw, because
+ * `every` would silently be true and `some` false. A property that ranges over it is reported as vacuous.
  */
 export class NoSubsets<T> extends Unordered<T> {
   readonly #what: string;

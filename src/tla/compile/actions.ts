@@ -26,7 +26,8 @@ import {
 import { ExpressionWriter, NO_ARM } from "./expressions.ts";
 import type { Mode, Unit } from "./unit.ts";
 
-/** The arguments of a recursive action are only evaluated, so they cannot assign variables. */
+// These phrases name unsupported constructs in the errors of `assigning` (runtime.ts).
+/** The arguments of a recursive action are evaluated as values, not solved, so they cannot assign variables. */
 const BY_ARGUMENT = "an assignment by an argument of a RECURSIVE operator";
 const OPEN_STEP = "an operand of \\cdot that uses a variable which is left open";
 
@@ -191,7 +192,7 @@ export class ActionWriter {
     return `{const ${name}=()=>{${then}};{${write(`if(${name}())return true;`)}}}`;
   }
 
-  /** Returns code that enumerates the solutions of `term`, or merely tests `term` when the code `condition` is true. */
+  /** Returns code that evaluates `condition`. If it is true, the code only tests `term`; otherwise it solves `term`. */
   #unless(condition: string, term: Term, then: string): string {
     if (!this.#branches(term)) return this.write(term, then);
     return this.#hoisting(
@@ -256,7 +257,7 @@ if(forAll(${rows},(${row},${go})=>{const[${names}]=${row};${body}},()=>{${then}}
     }
   }
 
-  /** Replaces names by their definitions. Stops at an instance's variable to which ENABLED assigns directly. */
+  /** Replaces names by their definitions. An instance's variable is not replaced if ENABLED assigns it directly. */
   #plain(written: Term): Term {
     const term = meant(written);
     if (term.kind === "let") return this.#plain(unfold(term)!);

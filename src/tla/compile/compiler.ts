@@ -203,7 +203,8 @@ export class Compiler implements Linker {
   constant(written: Term): Constant {
     const term =
       written.kind === "call" && isDrawnOnce(written.definition) ? written.definition.body : written;
-    // Enable effects such as Print even during sampling, because a constant is never computed a second time.
+    // Let side effects such as Print happen even if they are off at the moment. A constant is computed only once, so
+    // its effects would otherwise be lost.
     const compute = (): Result => this.host.run.during({ isLive: !this.isTraced }, () => this.#compute(term));
     const constant =
       this.#constants.get(term) ??

@@ -145,7 +145,7 @@ export class ExpressionWriter {
   }
 
   function(term: TermOf<"binder">, isLazy: boolean): string {
-    // If a recursive function returns functions (rows), keep those lazy, because a row may read its own entries.
+    // A recursive function may return functions, called rows here. Rows stay lazy, because a row may read itself.
     const rows = appliesItself(term) ? functionsGivenBy(term.body) : [];
     for (const row of rows) {
       this.#lazy.add(row);
@@ -207,7 +207,10 @@ export class ExpressionWriter {
     return sieve === null ? this.result(set) : `sift(${this.result(set)},${sieve})`;
   }
 
-  /** Returns code that filters set members by their known fields (see sieve.ts). The code yields null if undecided. */
+  /**
+   * Returns the code of a filter for set members, or null if there is no filter (see sieve.ts). The filter gets only
+   * some fields of a member. It returns null if these fields do not decide whether the member passes.
+   */
   #sieve(term: TermOf<"binder">, bound: Bound): string | null {
     const { level, carried } = factsOf(bound.set!);
     if (level === LEVEL.constant && carried.size === 0) return null;

@@ -61,9 +61,9 @@ export class Frame {
   }
 
   /**
-   * Returns this partly built state as the intermediate state of `A \cdot B`. A variable that `A` leaves unassigned
-   * keeps its old value if `whole`, the next state of the enclosing action, already has a value for it. TLC does the
-   * same.
+   * Returns this partly built state as the intermediate state of `A \cdot B`. `whole` is the next state of the
+   * enclosing action. If `A` leaves a variable unassigned and `whole` has a value for it, the variable keeps the
+   * value that it had before `A`. TLC does the same.
    */
   between(variables: readonly Variable[], whole: Frame): Frame {
     const [open, kept] = [this.copy(variables), this.before!.copy(variables)];

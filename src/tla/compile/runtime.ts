@@ -102,7 +102,7 @@ function writtenIfPossible(f: Result): Result {
   return f instanceof DefinedFunction && isListable(f.domain()) ? attempt<Result>(() => f.force(), f) : f;
 }
 
-/** Calls `run`. Reports a read of an unassigned variable as the unsupported `construct`, not as a spec error. */
+/** Calls `run`. If it reads an unassigned variable, reports that `construct` is unsupported instead of a spec error. */
 function assigning(construct: string, run: Continuation): boolean | undefined {
   try {
     return run();

@@ -1,7 +1,8 @@
 /**
- * Finds the leading conditions of a quantifier that use only fields of its bound name, such as `m.type = "1b"`. A
- * member that fails them cannot affect the result, so the stored buckets of such members need not be read. The list
- * ends at the first condition of any other form, because testing a later condition ahead of it could hide an error.
+ * Finds the leading conditions in a quantifier's body that use the bound name only through its fields, such as
+ * `m.type = "1b"`. A member that fails one of them cannot affect the result, so the buckets that store such members
+ * need not be read. The search for conditions stops at the first one of any other form. Testing a later condition
+ * before that one could hide an error.
  */
 import { capturedBy, factsOf, LEVEL } from "../terms/level.ts";
 import { unfolded } from "../terms/substitute.ts";

@@ -51,7 +51,7 @@ const COMMUTING: readonly (readonly [any: string, left: string])[] = [
   ["", "BagRemoveAll"],
 ];
 
-/** Whether a fold's operator changes the accumulator (parameter `at`) only by operators from one row of COMMUTING. */
+/** Whether a fold's lambda updates the accumulator, its parameter `at`, only with operators of one COMMUTING row. */
 export function commutes({ parameters, body }: TermOf<"lambda">, at: number): boolean {
   return COMMUTING.some((operators) => joins(body, parameters[at], operators));
 }

@@ -46,7 +46,7 @@ export function write(host: Host, name: Result, text: string, options: readonly 
   );
 }
 
-/** Memoizes the value that `parse` makes of a file, because a formula may read the file in every state. */
+/** Returns `parse()`, memoized per file and format, because a formula may read the file in every state. */
 export function parsed<T extends Value>(content: Content, form: string, parse: () => T): T {
   if (!content.values.has(form)) content.values.set(form, parse());
   return content.values.get(form) as T;

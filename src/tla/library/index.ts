@@ -102,8 +102,8 @@ export function definitionsOf(module: string, place: Place): Definition[] {
 }
 
 /**
- * Returns the built-in body that replaces a definition in the user's copy of a library module, in the cases where TLC
- * would use its Java implementation. Returns null if the user's TLA+ definition applies.
+ * A user may have a file for a library module. TLC still computes some of that file's operators in Java. Returns the
+ * built-in body for such an operator, or null if the definition in the file applies.
  */
 export function overrideOf(
   module: ModuleSyntax,

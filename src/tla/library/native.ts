@@ -87,7 +87,7 @@ export interface LibraryModule {
   readonly operators?: Readonly<Record<string, Entry>>;
   /**
    * The operators whose result in TLC differs from their TLA+ definition; `*` for all. They stay built in even if the
-   * user has a file for the module. The list is minimal, because that file may be an unrelated module of the same name.
+   * user has a file for the module. Keep the list short: that file may be an unrelated module with the same name.
    */
   readonly overridden?: string;
   /**
@@ -95,7 +95,7 @@ export interface LibraryModule {
    * defines most of this module's operators, and so is likely to be a copy of the module.
    */
   readonly hastened?: string;
-  /** Maps a reason to the operators that are refused for it. `Op/020` lists the arities of the parameters of `Op`. */
+  /** Maps a reason to the operators refused for that reason. `Op/020` has three parameters, of arities 0, 2 and 0. */
   readonly refused?: Readonly<Record<string, string>>;
 }
 

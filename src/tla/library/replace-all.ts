@@ -27,9 +27,9 @@ export function replaceAll(this: Host, by: Result, old: Result, within: Result):
 }
 
 /**
- * Returns the start positions of the occurrences to replace. The TLA+ definition cuts the sequence into pieces so that
- * as many pieces as possible are occurrences, each preceded by as few pieces as possible. CHOOSE then takes the
- * partition with the fewest pieces, and among those the leftmost.
+ * Returns the start positions of the occurrences to replace. The TLA+ definition partitions the sequence into pieces,
+ * which are occurrences or gaps. It requires as many occurrences as possible, and as few pieces as possible before each
+ * occurrence. Of these partitions, CHOOSE takes the one with the fewest pieces. On a tie, it takes the leftmost.
  */
 function chosenAmong(starts: readonly number[], length: number, total: number): readonly number[] {
   const cuts = longestSelections(starts, length).map((chosen) => {

@@ -30,7 +30,7 @@ function joined({ names }: Host, s: Result, t: Result): Value {
   return isString(s) && isString(t) ? names.string(s.text + t.text) : tupleOf(itemsOf(s).concat(itemsOf(t)));
 }
 
-/** Sorts by insertion. Keep this algorithm: if `isBefore` is not a strict order, another gives a different result. */
+/** Sorts by insertion. Do not change the algorithm: the result depends on it if `isBefore` is not a strict order. */
 export function sorted(items: readonly Value[], isBefore: Callback): Value {
   const done: Value[] = [];
   for (const item of items)

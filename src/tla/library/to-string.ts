@@ -1,6 +1,6 @@
 /**
  * ToString. TLC's output depends on how a value was built: `1..2` differs from `{1, 2}`, and a record keeps its written
- * field order until TLC sorts it. Such values are refused, except in messages, which cannot affect a verdict.
+ * field order until TLC sorts it. ToString of such a value is refused, except in a message, which affects no verdict.
  */
 import { BeyondLimits } from "../errors.ts";
 import { unfolded } from "../terms/substitute.ts";

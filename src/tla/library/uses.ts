@@ -1,6 +1,6 @@
 /**
- * In TLC, replacing an operator in the configuration also affects the library operators that are defined with it.
- * dscheck implements library operators natively, so it cannot pass the replacement on and refuses those operators.
+ * A configuration can replace an operator. In TLC, this also changes every library operator whose definition uses it.
+ * dscheck's library operators are native and would not see the replacement, so dscheck refuses the affected ones.
  */
 import { USES } from "./module-facts.ts";
 

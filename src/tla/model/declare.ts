@@ -108,7 +108,8 @@ class Declaration implements TlaModel {
     const whole = this.program.compiler.predicate(term);
     const pieces = this.#division.predicate(term);
     const choices = choicesOf(pieces, 0);
-    // A piece may fail only because it lacks the conjuncts before it, so let the whole invariant decide.
+    // A piece is evaluated without the conjuncts before it, so it may fail although the invariant holds.
+    // If a piece fails, the whole invariant decides.
     const test: Compiled<boolean> = (frame, [at, ...row]) =>
       attempt(() => pieces[at as number].run(frame, row), false) || whole(frame, []);
     placing(place, () => {
@@ -149,7 +150,8 @@ class Declaration implements TlaModel {
   }
 
   #evaluate<T>(before: StateView, after: StateView | null, run: (access: Access) => T): T {
-    // `accessing` may retry after reading wrong values, so keep only the last attempt's misses (see misses.ts).
+    // `accessing` may discard an attempt and evaluate again. Keep only the misses (values/misses.ts) of the last
+    // attempt, because an earlier one may have read wrong values.
     let misses: Place[] = [];
     const watched = (access: Access): T => {
       misses = [];
@@ -195,7 +197,10 @@ class Declaration implements TlaModel {
     });
   }
 
-  /** Declares a constraint, piece by piece. Rows with symmetric values form one test, so that it stays symmetric. */
+  /**
+   * Declares a constraint as several tests, one for each row of each piece. If a piece's rows contain symmetric values,
+   * they share one test, because a test for a single row would not be symmetric.
+   */
   #constraint({ name, term }: Named): void {
     const whole = this.program.compiler.predicate(term);
     for (const { run: holds, rows } of this.#division.predicate(term)) {
@@ -208,7 +213,10 @@ class Declaration implements TlaModel {
   }
 }
 
-/** Returns the values of the PIECE parameter. Each is a tuple: a piece's index, then one row from column `shown` on. */
+/**
+ * Returns the values of the PIECE parameter, which selects a piece and one of its rows. Each value is a tuple of the
+ * piece's index and the row. The first `shown` columns of the row are left out: they are parameters of their own.
+ */
 function choicesOf(pieces: readonly Piece[], shown: number): Value[] {
   return distinct(pieces.flatMap(({ rows }, at) => rows.map((row) => tupleOf([at, ...row.slice(shown)]))));
 }
