@@ -1,7 +1,7 @@
 /**
  * Prints a step as a call of the operator that names its action: `Send(n1, 7)`. Names that `\E` binds inside that
- * operator are appended: `Send(n1, 7, to = n2)`. An argument that is not constant is printed as source text, and then
- * the names that are bound outside the operator are appended as well.
+ * operator are appended: `Send(n1, 7, to = n2)`. An argument that is not constant is printed as source text. If a call
+ * has such an argument, the names that `\E` binds outside the operator are appended too.
  */
 import type { ActionDefinition } from "../spec/model/definitions.ts";
 import type { Shown } from "../spec/model/formulas.ts";

@@ -9,7 +9,10 @@ import type { SourceText } from "./syntax/lexer.ts";
 import { parseModule } from "./syntax/parser.ts";
 import type { Name } from "./syntax/tree.ts";
 
-/** Returns the parameters. A model value or unset constant has its own name as its default. Reports omit those. */
+/**
+ * Returns the spec's parameters. If a constant is a model value or has no value, its default is its own name. Reports
+ * omit a parameter whose value is its own name.
+ */
 export function parametersOf(modules: readonly SourceText[], config: SourceText): Record<string, Parameter> {
   const parameters = new Map<string, Parameter>();
   const add = ({ name, place }: Name, text: string): void => {

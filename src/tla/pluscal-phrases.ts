@@ -34,7 +34,7 @@ function tokensOf(text: string): string[] {
   );
 }
 
-/** Replaces each macro call by the macro's body, split at its parameters. Drops the arguments, which may be unused. */
+/** Replaces each macro call by the macro's body. Drops the arguments, because the macro may not use them. */
 function withMacrosExpanded(tokens: readonly string[], macros = new Map<string, string[]>()): string[] {
   const result: string[] = [];
   for (let at = 0; at < tokens.length; at++) {
@@ -44,7 +44,8 @@ function withMacrosExpanded(tokens: readonly string[], macros = new Map<string, 
       const end = tokens[start] === "{" ? closing(tokens, start, "}") : tokens.indexOf("macro", start);
       if (end < 0) break;
       const parameters = tokens.slice(at + 3, start - 1).filter((one) => one !== ",");
-      // The argument may be `self`, so replace each parameter by `self`. Then `p` and `[p]` both end a phrase.
+      // A phrase must end at a parameter `p`, because the translator substitutes the argument there. It must also end
+      // at `[p]`, because the argument may be `self`. So replace `p` by `self`: `self` and `[self]` are separators.
       const body = tokens.slice(start, end).map((one) => (parameters.includes(one) ? "self" : one));
       macros.set(tokens[at + 1], withMacrosExpanded(tokensOf(body.join(" ")), macros));
       result.push(";");

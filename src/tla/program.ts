@@ -84,7 +84,10 @@ export class Program {
   readonly permutations: Named | null;
   /** The place of a SYMMETRY that is not applied because it lacks some permutations of its sets; else null. */
   readonly partialSymmetry: Place | null;
-  /** Whether a formula besides Init and ASSUME is random. If so, SYMMETRY is off: symmetric states draw differently. */
+  /**
+   * Whether a formula other than Init and ASSUME draws random values. If so, SYMMETRY is not applied, because two
+   * symmetric states would draw different values.
+   */
   readonly drawsInSearch: boolean;
   readonly compiler: Compiler;
   readonly run = new Run();

@@ -20,7 +20,10 @@ export function* textsInOrder(
   ]);
   const root = files[0].module.name;
   const parsed = new Set([root]);
-  /** Returns the next module that SANY parses: the first unparsed one in the `among` list of `name` or its imports. */
+  /**
+   * Returns the next module that SANY parses. This is the first unparsed module in the list `among` of module `name`.
+   * If there is none, the search continues in the parsed modules that `name` imports.
+   */
   const missed = (
     name: string,
     among: "extended" | "imports",

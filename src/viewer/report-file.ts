@@ -111,7 +111,7 @@ function traceOf(violation: ReportedViolation): ShownTrace {
   };
 }
 
-/** Returns the messages of a trace, keyed by the text that represents them in the path of a change. */
+/** Returns the messages of a trace, keyed by their printed text. The paths of changes name messages by that text. */
 function messagesOf(trace: readonly ReportedStep[]): Map<string, Itf> {
   const all = trace.flatMap(({ sent = [], received = [], lost = [], doubled = [], discarded = [] }) => [
     ...sent,
@@ -221,7 +221,7 @@ function withItems(items: readonly Itf[], changes: Changes, messages: ReadonlyMa
     changes.filter(isNew).map(([path, change]) => [Number(path.slice(1, -1)), afterOf(change)]),
   );
   const made = items.flatMap((item, at) => {
-    // A change at this index describes an inserted item, so it does not apply to the old item.
+    // If an item was inserted at this index, the changes at the index describe the new item and not the old item.
     const here = places.has(at) ? [] : below(changes, `[${at}]`);
     if (here.length === 0) return [item];
     return isGone(here) ? [] : [withChanges(item, here, messages)];

@@ -136,7 +136,10 @@ class Causes {
     this.#examine(recorder.reads, step - 1, differs, step);
   }
 
-  /** Finds which `reads` mattered to step `by` (null: the failure), by undoing the last write to each in turn. */
+  /**
+   * Finds which `reads` mattered to step `by`, or to the failure if `by` is null. For each value that was read, undoes
+   * the last write to it and tests whether the result differs.
+   */
   #examine(reads: readonly Read[], state: number, differs: Differs, by: number | null): void {
     const parts = this.#states[state];
     const found: (Difference & { readonly item: Item; readonly writer: number })[] = [];
@@ -192,7 +195,8 @@ class Causes {
       const [one, other] = [valueAt(a, slot, field), valueAt(b, slot, field)];
       return one === other || isEqual(this.#stepper, one, other);
     }
-    // For a message, test only whether it is on the link in `a`, because other steps change the link too.
+    // The item is a message that was sent on this link in `b`. Test only whether `a` has the message too. Comparing
+    // whole links would be too strict, because other steps also change the link.
     const link = a[slot] as Mailbox | Channel;
     return isList(link) ? link.includes(message) : link.has(message);
   }

@@ -61,7 +61,10 @@ function placeIn(keys: readonly string[], stepper: Stepper, parts: Parts): numbe
 
 type Arguments = Readonly<Record<string, Itf>>;
 
-/** Returns a pattern, of one field if possible, that matches `given` but not the rest of `all`; null if all match. */
+/**
+ * Returns a pattern that matches `given` but no different arguments in `all`. Prefers a pattern with a single field.
+ * Returns null if `given`, used as a pattern, matches everything in `all`.
+ */
 function distinguishingPattern(given: Arguments, all: readonly Arguments[]): Arguments | null {
   const others = all.filter((one) => !matches(given, one));
   if (others.length === 0) return null;

@@ -87,7 +87,7 @@ function* actionReasons({ model, instances }: Stepper, parts: Parts): Generator<
   }
 }
 
-/** Evaluates a predicate and yields any reasons to switch `m.ignore` off. Returns whether it always held. */
+/** Evaluates a predicate and yields any reasons to switch `m.ignore` off. Returns whether it holds for all bindings. */
 function* asked(
   model: Model,
   question: Question,

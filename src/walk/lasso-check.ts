@@ -129,7 +129,7 @@ function processesOf(stepper: Stepper, { states, steps, loopTo }: LassoTrace): F
 
 /**
  * Returns the fair actions that are enabled in no state of the loop. If only some instances of an action are never
- * enabled, lists those instances, unless they depend on messages or computed ranges and so cannot be enumerated.
+ * enabled, lists those instances. It cannot list them if the action receives messages or has computed ranges.
  */
 function neverPossible(stepper: Stepper, able: ReadonlySet<Instance>, loopTo: number): FairProcess[] {
   const never = (name: string, strength: FairProcess["strength"]): FairProcess => ({

@@ -17,8 +17,8 @@ export class Recording {
   }
 
   /**
-   * Returns the candidates that are closest to the recording: the first with the fewest differences, and all with
-   * identical differences. Appends those differences to `differences`. `compare` returns null to exclude a candidate.
+   * Finds the first candidate with the fewest differences from the recording. Returns all candidates that have exactly
+   * the same differences, and stores these in `this.differences`. `compare` returns null to exclude a candidate.
    */
   nearest<T>(step: number, candidates: readonly T[], compare: (one: T) => ValueDifference[] | null): T[] {
     const all = candidates.map(compare);

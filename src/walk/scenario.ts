@@ -29,7 +29,10 @@ export interface ScenarioStep {
     after: ItfState,
     networks: readonly string[],
   ) => ValueDifference[];
-  /** With `stepsOnly`, used instead of `arguments` to compare arguments with the recording. Null rejects the step. */
+  /**
+   * Compares a candidate step's arguments with the recorded arguments. Returns null to reject the candidate. It is used
+   * only with `stepsOnly`, and then replaces the pattern `arguments`.
+   */
   readonly argumentDifferences?: (given: Readonly<Record<string, Itf>>) => ValueDifference[] | null;
 }
 
@@ -247,7 +250,7 @@ function successorFor(
   });
 }
 
-/** Returns the candidates that match the recording. If none does, throws or, with `stepsOnly`, returns the closest. */
+/** Returns the candidates that match the recording. If none does: returns the closest if `stepsOnly`, else throws. */
 function asRecorded<T>(
   recording: Recording,
   step: number,

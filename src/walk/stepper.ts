@@ -67,7 +67,7 @@ export interface Expansion {
   readonly errors: readonly StepError[];
   /** Whether some step was blocked only by a bound or a budget. */
   readonly cut: boolean;
-  /** The steps that a bound or budget blocked. Omits bounds hit in a parameter range, as the arguments are unknown. */
+  /** The steps that a bound or budget blocked. A bound that is hit while computing a parameter's range adds no step. */
   readonly refused: readonly Refused[];
 }
 

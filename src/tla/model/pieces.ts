@@ -1,7 +1,7 @@
 /**
  * Divides formulas into pieces that each read few parts of the state. The engine evaluates a formula once for each
- * combination of values of the parts that it reads. So if two pieces cost m and n evaluations, together they cost m +
- * n, while the undivided formula costs m * n.
+ * combination of values of the parts that it reads. So if two pieces cost m and n evaluations, together they cost
+ * m + n, while the undivided formula costs m * n.
  *
  * The pieces of an action yield the same successors as the action, equally often. A predicate holds if all pieces hold.
  */
@@ -60,7 +60,8 @@ export class Divider {
       const before = term.args
         .slice(0, at)
         .reduce((sum, arg) => sum + (isOperation(arg, "UNCHANGED") ? itemsIn(arg.args[0]) : 0), assignedMax);
-      // Once all variables are assigned, TLC only tests a conjunct, so dividing it would add duplicate successors.
+      // Once all variables are assigned, TLC treats a conjunct as a mere test and does not branch on its disjuncts.
+      // Dividing such a conjunct would add duplicate successors.
       if (at >= 0 && before < this.#splits.length)
         return this.action(
           term.args[at],
@@ -115,7 +116,10 @@ export class Divider {
     return pieces !== null && this.#isWorth(whole, pieces) ? pieces : [whole];
   }
 
-  /** Divides a quantifier by its first set: one row per member if the set is constant, else one per stored bucket. */
+  /**
+   * Divides a quantifier by splitting its first set. For a constant set, the table gets one row per member. For a set
+   * that is stored in buckets, the table gets one row per bucket. Returns null if neither is possible.
+   */
   #quantified(
     term: TermOf<"binder">,
     table: Table,

@@ -18,7 +18,7 @@ export interface TlaAction {
   readonly name: string;
   readonly definitionName: string;
   readonly place: Place;
-  /** The free locals of `term`, with their names in the Model. The action may also have the parameter PIECE. */
+  /** The free locals of `term`, with their names in the Model. Omits the hidden parameter PIECE. */
   readonly parameters: readonly { readonly name: string; readonly local: Local }[];
   /** The valid combinations of parameter values. The action is disabled for any other combination. */
   readonly rows: readonly (readonly Value[])[];
@@ -49,7 +49,10 @@ export interface TlaModel {
   fromStored(stored: unknown): Value;
   /** Returns the values of all variables in a state, by their index. */
   join(partAt: (slot: number) => unknown): Value[];
-  /** Returns the engine's state variables that store a TLA+ variable. They may store others, unless it is `apart`. */
+  /**
+   * Returns the engine's state variables that store a TLA+ variable. The result may include storage that other TLA+
+   * variables share, unless `variable` is listed in `DeclareOptions.apart`.
+   */
   kindsOf(variable: Variable): readonly StateVariable[];
   /** Returns the variable and the keys that a slot belongs to, or null if the slot belongs to no single variable. */
   pathAt(slot: number): { readonly variable: Variable; readonly keys: readonly Value[] } | null;

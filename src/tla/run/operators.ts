@@ -38,7 +38,8 @@ function keyOf(given: Result): Value {
 function read(host: Host, key: Result): Value | undefined {
   if (host.run.writesRegisters) expectKnown(host, `register ${textOf(keyOf(key))}`);
   const value = host.run.registers.get(keyOf(key));
-  // A symmetric model value in a register breaks symmetry. `readsOrder` ignores a single value, so pass it twice.
+  // Reading a symmetric model value from a register breaks symmetry, and `readsOrder` reports that. It ignores a list
+  // with only one item, so pass the value twice.
   if (value !== undefined) host.readsOrder([value, value]);
   return value;
 }

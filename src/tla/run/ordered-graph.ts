@@ -26,7 +26,7 @@ interface Lasso {
   readonly about: Pick<OrderedFinding, "message" | "ending">;
 }
 
-/** Labels the artificial edge from a state's earlier vertex to its vertex for the moment of its expansion. */
+/** Labels an artificial edge between two vertices of one state. The target is the vertex of the state's expansion. */
 const WAITING = 1;
 
 const STOPPED = new Error("the search must end");
@@ -145,7 +145,7 @@ export class OrderedGraph {
       made: Int32Array.from(made),
       by: Int32Array.from(by),
       instances: [],
-      // Pretend that each vertex has different contents, so that a result memoized for one is not reused for another.
+      // Give each vertex unique contents, so that no vertex reuses the memoized results of another vertex.
       partAt: (vertex) => vertex,
       heed,
       ask: (test, before, after, onRead) => {

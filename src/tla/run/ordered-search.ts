@@ -38,7 +38,8 @@ export function searchInOrder(tla: TlaModel, options: OrderedOptions): OrderedRe
     Object.assign(run, { registers, mustExit, counterexample: [], now: Date.now() });
     return run.during(LIVE, () => new OrderedSearch(tla, options, isSymmetric).search());
   };
-  // If symmetry proves invalid, the search restarts without it. Do not risk that if prints or writes would repeat.
+  // If the spec turns out to be asymmetric, the search restarts without symmetry. A restart would repeat the spec's
+  // prints and writes, so a spec that has any uses symmetry only if the option is "trusted".
   const mayTry = options.symmetry === "trusted" || !useOf(searchedIn(tla.program), ["print", "write"], true);
   const isSymmetric =
     symmetry !== null && options.symmetry && !options.properties.some(({ decide }) => decide);
@@ -259,7 +260,10 @@ class OrderedSearch {
     if (isQueued && parent !== null && !this.#isOver) counts.queue++;
   }
 
-  /** Whether all `constraints` hold. If they do, evaluates the _POSSIBLE formulas of the TLA+ `level`, as TLC does. */
+  /**
+   * Whether all `constraints` hold. If they do, also evaluates the _POSSIBLE formulas, as TLC does. `level` selects
+   * which of those formulas: LEVEL.state for state predicates, LEVEL.action for actions.
+   */
   #allows(constraints: readonly Test[], frame: Frame, node: Node, level: number): boolean {
     const rejecting = constraints.find(
       (test) => this.#answer(test, frame, node, { question: "constraint" }) !== true,

@@ -41,7 +41,8 @@ export class Seen {
     isSymmetric: boolean,
   ) {
     this.#renamings = isSymmetric ? symmetry!.renamings() : [(value) => value];
-    // Even with `usesView` off, include a VIEW that reads the level or a register: it can tell equal states apart.
+    // A VIEW that reads TLCGet("level") or a register can distinguish states whose variables are equal. So such a VIEW
+    // is part of a state's key even if `usesView` is off.
     const compiled = view && (usesView || factsOf(view.term).hasEffect) ? compiler.value(view.term) : null;
     this.#viewOf = (node) => [
       ...(usesView ? [] : node.values),

@@ -119,8 +119,8 @@ export class Access implements Parts {
         fallbacks[index] = store.encode(force(value));
       }
     }
-    // Under symmetry, keep even the writes that change nothing. The audit compares the writes of a state and its
-    // permuted copy, and the two may have read different parts, so they would drop different writes.
+    // Under symmetry, keep even the writes that change nothing. The audit compares the writes made in a state with the
+    // writes made in its permuted copy. The two evaluations may read different parts, and so drop different writes.
     if (store.sets.length > 0) return { writes, fallbacks };
     return { writes: writes.filter((write) => this.known[write[0]] !== write[1]), fallbacks };
   }
@@ -179,7 +179,10 @@ interface StepSource {
   isKept?(slot: number): boolean;
 }
 
-/** Returns the next state as changes to the current one, so that UNCHANGED reads nothing. Null if they are unknown. */
+/**
+ * Returns the next state as changes to the current state, so that UNCHANGED needs no reads. Returns null if the changed
+ * slots are unknown, or if the fallback cell changed.
+ */
 function changesFrom(first: Access, second: Access, after: StateView | null): Frame | null {
   const source = after instanceof State ? (State.sourceOfReturned(after) as StepSource) : {};
   const { splits, parts, fallbacks } = first.layout;

@@ -5,7 +5,7 @@ import { Access, assigned, readerOf, taken } from "./access.ts";
 import type { Layout } from "./layout.ts";
 import { addWrites, type Write } from "./views.ts";
 
-/** Yields the initial states. Each reuses the previous state's writes for the leading variables that are equal. */
+/** Yields the initial states. If two consecutive states agree on their first variables, those are written only once. */
 export function* initialStates(
   layout: Layout,
   blank: State,

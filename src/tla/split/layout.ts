@@ -1,6 +1,7 @@
 /**
- * Declares the parts of all variables in a Model. Symmetric model values among a part's keys become its owner ids, so
- * that symmetry reduction moves the part. Otherwise the first key is the owner, since the engine groups parts by owner.
+ * Declares the parts of all variables in a Model. If a part's keys contain symmetric model values, these values become
+ * the part's owner ids. Symmetry reduction then moves the part when it permutes the ids. Any other part is owned by its
+ * first key, because the engine groups parts by owner.
  *
  * A value that does not fit its variable's shape (shape.ts) is a *fallback value*. All parts of the variable are then
  * null, and the whole value is stored in the fallback cell, which all split variables share. So every state has exactly
@@ -61,7 +62,7 @@ export class Layout {
       : null;
   }
 
-  /** Declares the parts for the value at the path `keys`. `domain` is the variable's DOMAIN, or null at the top. */
+  /** Declares the parts for the value at the path `keys`. `domain` is the variable's DOMAIN, or null for no keys. */
   #split(variable: Variable, shape: Shape, keys: readonly Value[], domain: readonly Value[] | null): Split {
     if (shape.kind === "whole") return { kind: "whole", part: this.#part(variable, keys, null, domain) };
     if (shape.kind === "sorted")

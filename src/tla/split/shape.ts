@@ -48,7 +48,7 @@ const FEW_VALUES = 10;
 /** A collection with fewer distinct members in the sample is not worth splitting. */
 const MEMBERS_MIN = 6;
 
-/** Returns the symmetric model values in a key, in order. Null if permuting them may reorder them, as in a set. */
+/** Lists the symmetric model values in a key, in order. Null if a permutation may change that order, as in a set. */
 export function symmetricIn(key: Value): Atom[] | null {
   if (!hasSymmetric(key)) return [];
   if (key instanceof Atom) return [key];
@@ -140,7 +140,7 @@ export class Shaper {
       .map(({ field }) => field);
   }
 
-  /** Returns the bucket labels of `members`, plus their images under symmetry until there are PARTS_MAX labels. */
+  /** Returns the bucket labels of `members`. Adds their images under symmetry, but stops at about PARTS_MAX labels. */
   #labels(members: readonly Mapping[], fields: readonly Value[]): Mapping[] {
     const labels = new Map<string, Mapping>();
     for (const member of members) {

@@ -4,7 +4,8 @@
  * much faster. Numbers and booleans are stored unchanged.
  *
  * A symmetric model value is stored as an id. A set that contains ids is a Set, and a function with ids in its keys is
- * a Map. A function with ids only in its values is a List: its code with those values left out, then those values.
+ * a Map. A function with ids only in its values is a List. The first item is the function's code, with a placeholder
+ * for each value that contains ids. The remaining items are those values.
  */
 import { Map as ImmutableMap, Set as ImmutableSet, isList, isSet, List } from "immutable";
 import { type Id, type IdSet, indexOfId, isId, membersOf } from "../../spec/values/ids.ts";

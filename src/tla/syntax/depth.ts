@@ -3,7 +3,7 @@ import { type Place, type TlaError, unsupported } from "../errors.ts";
 import type { SourceText } from "./lexer.ts";
 import { parseModule } from "./parser.ts";
 
-/** If no syntax tree is deeper than this, nested definitions are blamed for the overflow instead. */
+/** A syntax tree up to this depth is harmless. If no tree is deeper, the error blames nested definitions. */
 const HARMLESS_MAX = 500;
 
 /** Returns the error for a specification that overflowed the stack while it was loaded. */

@@ -165,7 +165,7 @@ class CycleSearch {
     return false;
   }
 
-  /** Returns a cycle through the region's first node that has an edge for each goal, visiting the nearest goal next. */
+  /** Returns a cycle from the region's first node. It meets each goal on some edge, going to the nearest goal first. */
   #loop({ nodes, passes }: Region, goals: readonly EdgeTest[]): number[] {
     const { to } = this.#product;
     this.#mark(nodes);

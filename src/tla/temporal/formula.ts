@@ -7,7 +7,7 @@ import type { StateGraph, StepTest } from "../../spec/model/formulas.ts";
 export interface Atom {
   readonly isStep: boolean;
   readonly test: StepTest;
-  /** Set for <<A>>_v or its ENABLED if A is made of actions of Next. The graph's edges then give the atom's value. */
+  /** Set for <<A>>_v and ENABLED <<A>>_v if A is a disjunction of Next's actions. Graph edges then decide the atom. */
   readonly shortcut?: Shortcut;
 }
 

@@ -66,7 +66,10 @@ export class Labelling {
     };
   }
 
-  /** Evaluates an atom about action A from the graph's edges. A step is an A step if an A edge has the same target. */
+  /**
+   * Evaluates <<A>>_v or ENABLED <<A>>_v from the graph's edges. A step satisfies A if some edge of action A connects
+   * the same two states.
+   */
   #bySteps({ isStep, test }: Atom, { isOfAction, changes }: Shortcut): Truth {
     const { first, made, by, instances, partAt, ask } = this.#graph;
     const isOwn = instances.map(isOfAction);

@@ -57,7 +57,10 @@ export class Tableau {
     this.#stateOf(formula.op === "and" ? formula.of : [formula]);
   }
 
-  /** Whether no accepted cycle can include this state, because it has a pending <>F that is never required again. */
+  /**
+   * Whether the state has a pending obligation <>F that is not under a []. Once fulfilled, such an obligation never
+   * returns. So a cycle through this state never fulfils it, and cannot be accepted.
+   */
   isPassing(state: number): boolean {
     return this.acceptanceConditions[state].some(
       (condition) => isObligation(condition) && !this.#recurring.has(condition),

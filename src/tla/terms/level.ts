@@ -8,7 +8,7 @@ export interface Facts {
   readonly level: number;
   /** The free locals, including the locals that the term uses through called definitions and through other locals. */
   readonly free: ReadonlySet<Local>;
-  /** The free parameters whose argument's level counts toward this term's level, unlike one under ENABLED. */
+  /** The free parameters whose arguments can raise this term's level. A use under ENABLED does not count. */
   readonly carried: ReadonlySet<Local>;
   /** Whether the term contains ENABLED or `\cdot`. Calls must then be inlined, since an argument may be an action. */
   readonly hasEnabled: boolean;

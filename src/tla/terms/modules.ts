@@ -299,7 +299,8 @@ class Instance implements Environment {
       return [local];
     } else {
       const meaning = this.#all.meaningOf({ name, place, parameters, body }, unit, "defined");
-      // Record the operator as built in, so that configure.ts refuses it if an operator that it uses is replaced.
+      // Record the operator as built in. Its built-in code cannot follow a replacement of an operator that it depends
+      // on, so configure.ts refuses it in that case.
       if (body.kind === "native" && module !== null && !LIBRARY.get(module.name)?.isStandard)
         this.#all.builtIn.set(meaning.definition, module.name);
       scope.add(unit, { ...meaning, source: { body: unit.body, scope: inner } }, unit.isLocal);
@@ -363,7 +364,10 @@ class Instance implements Environment {
     if (unit.name !== null) scope.add(unit.name, { kind: "instance", parameters, scope: target }, isLocal);
   }
 
-  /** Copies a definition for an unnamed INSTANCE, so that replacing the copy does not affect the module's own uses. */
+  /**
+   * Copies a definition that an unnamed INSTANCE imports. If the configuration replaces the copy, the instantiated
+   * module still uses the original.
+   */
   #renewed(meaning: Meaning): Meaning {
     if (meaning.kind !== "definition" || meaning.role !== "defined" || !this.#all.dependent.has(meaning))
       return meaning;

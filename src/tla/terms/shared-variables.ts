@@ -1,7 +1,7 @@
 /**
- * Finds the uses of ENABLED and `\cdot` in an instance that cannot be evaluated on the spec's variables. With `WITH p
- * <- z`, dscheck gives p and z the same next value. In TLA+ the two are independent if the instance primes p and an
- * argument from outside primes z. See Lamport, Specifying Systems, section 17.8.
+ * Finds the uses of ENABLED and `\cdot` in an instance that cannot be evaluated on the spec's variables.
+ * With `WITH p <- z`, dscheck gives p and z the same next value. But in TLA+, the next values are independent if the
+ * instance primes p while an argument from outside primes z. See Lamport, Specifying Systems, section 17.8.
  */
 import { marked } from "./givers.ts";
 import { LEVEL, levelOf } from "./level.ts";
@@ -26,8 +26,8 @@ export interface Sharing {
 }
 
 /**
- * Returns a variable that both an instance and an outside argument prime under this ENABLED, or null. If there is none,
- * dscheck evaluates the ENABLED exactly. If there is one, only a result of TRUE can be trusted.
+ * Returns a variable that is primed twice under this ENABLED: by the instance, and by an argument from outside. If such
+ * a variable exists, the ENABLED can be trusted only when it is TRUE. Returns null if dscheck evaluates it exactly.
  */
 export function sharingIn(enabled: TermOf<"operator">): Sharing | null {
   if (!hasMarks(enabled)) return null;
@@ -43,7 +43,10 @@ export function sharingIn(enabled: TermOf<"operator">): Sharing | null {
   return null;
 }
 
-/** Returns an instance's variable whose value between the two steps of `\cdot` the spec cannot store, or null. */
+/**
+ * `A \cdot B` passes through an intermediate state. Returns a variable of an instance whose intermediate value cannot
+ * be stored in the spec's variables. Returns null if there is none.
+ */
 export function unrepresentedIn(composition: TermOf<"operator">): Variable | null {
   const { own = [], args } = composition;
   for (const one of termsIn(...args))

@@ -138,7 +138,7 @@ class Substitution {
     return false;
   }
 
-  /** Returns the substitution for an inner scope, and a function that gives a local a fresh copy in that scope. */
+  /** Opens an inner scope. Returns its substitution, and a function that replaces a local there by a fresh copy. */
   #within({ place }: Term | Definition): [Substitution, (local: Local) => Local] {
     const replacements = new Map(this.#replacements);
     const rename = (local: Local): Local => {

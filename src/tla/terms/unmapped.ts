@@ -1,7 +1,7 @@
 /**
  * In an argument, replaces each variable of an instance by the term that WITH substitutes for it. This is needed
- * because an ENABLED in an instance assigns only the variables in its own text. It must not assign those in an argument
- * from outside, even if that argument is a definition of the same instance.
+ * because an ENABLED in an instance assigns only the variables in the instance's own text. It must not assign variables
+ * in an argument from outside. That holds even if the argument refers to a definition of the same instance.
  */
 import { childrenOf, type Term, type Variable } from "./term.ts";
 
@@ -39,7 +39,7 @@ export function unmapped(
   return visit(argument);
 }
 
-/** Whether a term uses a mapped variable that is not in `kept`, except under an ENABLED that binds the variable. */
+/** Whether a term uses a mapped variable that is not in `kept`. Ignores uses under an instance's own ENABLED. */
 function hasOthers(term: Term, kept: readonly Variable[]): boolean {
   const all = new Set([term]);
   for (const one of all) {

@@ -70,8 +70,10 @@ export function drawing<T>(key: () => string, run: () => T): T {
 
 /**
  * Wraps a lazily called function so that its random draws depend only on its argument, not on when or how often it is
- * called. If `draws` is false, the current stream is not forked. A fork inside a constant would happen only in a
- * thread's first evaluation, so that evaluation would draw differently from later ones.
+ * called. To do so, it forks the current stream.
+ *
+ * If `draws` is false, it must not fork. A constant is computed only in a thread's first evaluation. A fork inside the
+ * constant would make that evaluation draw different numbers than later evaluations.
  */
 export function settled<A, T>(
   draws: boolean | undefined,

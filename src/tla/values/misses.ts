@@ -17,7 +17,10 @@ export function collectingMisses<Given, T>(into: Place[], run: (given: Given) =>
   }
 }
 
-/** Stores the misses from constants and Init until a listener exists. A thread evaluates those formulas only once. */
+/**
+ * Stores the misses from constants and Init, and forwards them once a listener exists. They must be stored because a
+ * thread evaluates those formulas only once, possibly before the listener is set.
+ */
 export class LastingMisses {
   readonly #places = new Set<Place>();
   #listener: ((place: Place) => void) | null = null;

@@ -13,7 +13,7 @@ import { Atom, FiniteSet, keysOf, Mapping, tupleOf, type Value } from "./value.t
 
 type Pair = readonly [Atom, Atom];
 
-/** Returns two strings whose order in TLC is unknown and may decide which of `a` and `b` comes first, or null. */
+/** Returns two strings that may decide the order of `a` and `b`, but whose own order in TLC is unknown. Else null. */
 function openBetween(a: Value, b: Value): Pair | null {
   if (a instanceof Atom && b instanceof Atom)
     return ((a.rank === COMPUTED && b.rank === COMPUTED) || a.isUnplaced || b.isUnplaced) &&

@@ -155,7 +155,7 @@ export function union(a: Result, b: Result): Result {
   return changed(a, b, true) ?? changed(b, a, true) ?? unionOf([a, b], (member) => isInEither(member, a, b));
 }
 
-/** Tests `member \in a \cup b`. Ignores an error in `a` if `b` is an explicit set with the member, as TLC does. */
+/** Tests `member \in a \cup b`. As in TLC, an error from `a` is ignored if `b` is explicit and contains `member`. */
 function isInEither(member: Result, a: Result, b: Result): boolean {
   try {
     if (isIn(member, a)) return true;
@@ -191,7 +191,7 @@ function merged(a: readonly Value[], b: readonly Value[]): FiniteSet {
 
 type Unsorted = "union" | "kSubset";
 
-/** The sets that TLC may iterate in another order than dscheck. For a lazy union, that affects only folds. */
+/** The sets that TLC may iterate in a different order than dscheck. The order of a "union" matters only to folds. */
 export const UNSORTED = new WeakMap<FiniteSet | LazySet, Unsorted>();
 
 export function unsorted(set: FiniteSet | LazySet, kind: Unsorted | undefined): Result {

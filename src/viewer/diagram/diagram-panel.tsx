@@ -21,7 +21,10 @@ const TEXT_MAX = 420;
  */
 const LANE_MIN = 92;
 const LANE_MAX = 230;
-/** Below this width, or with too many lanes, each row's text moves above the lanes and NARROW_LANE_MIN applies. */
+/**
+ * The narrow layout is used below this width, or if the lanes do not fit. It puts each row's text above the lanes, and
+ * lets the distance between lanes shrink to NARROW_LANE_MIN.
+ */
 const NARROW = 600;
 const NARROW_LANE_MIN = 62;
 /** The width before an action's name: a step number of up to three digits, and the icons. */
@@ -63,7 +66,8 @@ export function DiagramPanel({ ui }: { readonly ui: UiState }) {
     const room = element.clientHeight - head;
     const wanted = scrollFor(row, element.scrollTop, room, look.height, rowCount);
     if (wanted !== element.scrollTop) element.scrollTop = wanted;
-    // Scroll the page to the selected row too, but only when the selection changes, so that it opens at the top.
+    // When the selection changes, scroll the whole page to the selected row too. Skip this on the first render, so that
+    // the page opens at its top.
     if (last.current !== null && last.current !== position)
       scrollIntoWindow(element.getBoundingClientRect().top + head + row * look.height - wanted, look.height);
     last.current = position;

@@ -17,7 +17,10 @@ export interface Lane {
 /** The maximum number of variable lanes. More would leave too little room for the nodes. */
 const VARIABLES_MAX = 4;
 
-/** Returns the nodes: all senders and receivers, plus the ids that index networks, or else per-node variables. */
+/**
+ * Returns the nodes: all senders and receivers, plus the ids that index a network variable. If no network variable is
+ * indexed by ids, uses the ids that index the per-node variables instead.
+ */
 export function nodesOf({ declared }: Subject, copies: readonly MessageCopy[]): string[] {
   const { idSets, variables } = declared;
   const ownersOf = (roles: readonly string[]): string[] =>
@@ -31,8 +34,8 @@ export function nodesOf({ declared }: Subject, copies: readonly MessageCopy[]): 
 
 /**
  * Returns the shared variables that get a lane: those that changed and mattered to the failure. If there are too many,
- * variables that the failure read come first, then those of the latest causes. If the causes are unknown, any cell that
- * changed qualifies.
+ * the variables that the failure read are preferred, and then the variables that its latest causes changed. If the
+ * causes are unknown, any `cell` variable that changed qualifies.
  */
 export function sharedVariables(
   steps: readonly TraceStep[],
