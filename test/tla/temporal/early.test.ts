@@ -45,7 +45,7 @@ test("a search of a million states ends at a counterexample, and leaves the inva
 });
 
 test("the search continues with the same counts if the first levels have no counterexample", () => {
-  const result = explore(waiting("WF_vars(Serve)"), { statesMax: 1_004_000 });
+  const result = explore(waiting("WF_vars(Serve)"), { statesMax: 1_060_000 });
   expect(result.violations).toEqual([]);
   // Level d has d + 1 states in which the client waits, and d - 2 in which it is served.
   expect(result.levels.slice(999, 1003)).toEqual([1997, 1999, 2001, 2003]);
