@@ -88,6 +88,7 @@ export const SLOW_FILES: readonly string[] = [
   "test/tla/product/seed.test.ts",
   "test/tla/product/settings.test.ts",
   "test/tla/product/symmetry.test.ts",
+  "test/tla/temporal/early.test.ts",
 ];
 
 /** Slow files that `.ci/run` leaves out, to end in time. The nightly workflow runs them, and so does `npm run test:slow`. */
