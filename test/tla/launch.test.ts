@@ -90,3 +90,11 @@ test.each([
 ])("a file that %s is refused", (_, text) => {
   expect(errorOf(() => modelOfText(text))).toContain("expected a model as the TLA+ Toolbox writes it");
 });
+
+test("an invariant whose name is a keyword of a configuration is checked", () => {
+  const model = modelOf({
+    modelParameterNewDefinitions: "INVARIANT == next < 1",
+    modelCorrectnessInvariants: ["1INVARIANT"],
+  });
+  expect(model.properties.map(({ name }) => name)).toEqual(["model_invariant_1"]);
+});

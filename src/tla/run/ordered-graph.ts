@@ -68,7 +68,7 @@ export class OrderedGraph {
 
   /** Adds an initial state, or a successor of the state that is being expanded. */
   add(node: Node, stored: Node): void {
-    this.#hasTwoLevels ||= node.level !== stored.level && node.parent !== stored;
+    this.#hasTwoLevels ||= node.level !== stored.level;
     const step = { node: this.#usesView ? node : { ...node, values: stored.values }, stored };
     if (node.parent !== null) this.#steps.push(step);
     else this.#initial.push(...this.#numbered([step]));

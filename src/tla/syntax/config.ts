@@ -54,7 +54,7 @@ const SECTIONS = new Map<string, Section>([
   ...[...SINGLE, ...SEVERAL].map((section) => [section, section] as const),
   ...SEVERAL.map((section) => [`${section.replace(/Y$/, "IE")}S`, section] as const),
 ]);
-const KEYWORDS = [...SECTIONS.keys(), "CONSTANT", "CONSTANTS", "CHECK_DEADLOCK", ...UNSUPPORTED];
+export const KEYWORDS = [...SECTIONS.keys(), "CONSTANT", "CONSTANTS", "CHECK_DEADLOCK", ...UNSUPPORTED];
 
 const INTEGER_MAX = 2 ** 31 - 1;
 

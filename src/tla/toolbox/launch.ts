@@ -4,7 +4,7 @@
  * file are ignored.
  */
 import { TlaError } from "../errors.ts";
-import { DEFINING_MODULE } from "../syntax/config.ts";
+import { DEFINING_MODULE, KEYWORDS } from "../syntax/config.ts";
 import type { SourceText } from "../syntax/lexer.ts";
 import { attributesOf, type Entry } from "./attributes.ts";
 
@@ -119,7 +119,7 @@ class ModelWriter {
   }
 
   formula(section: string, one: Entry): void {
-    const isName = /^\s*\w*[A-Za-z]\w*\s*$/.test(one.text);
+    const isName = /^\s*\w*[A-Za-z]\w*\s*$/.test(one.text) && !KEYWORDS.includes(one.text.trim());
     this.config(one, `${section} ${isName ? one.text : this.define(section, one)}`);
   }
 
