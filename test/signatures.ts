@@ -41,9 +41,14 @@ const SHORTER: readonly (readonly [RegExp, string])[] = [
   [/; \}/g, " }"],
 ];
 
-const FILES = ["spec/model", "spec/state", "spec/unordered", "spec/ids", "spec/parameters", "spec/value"];
-const MORE_FILES = ["spec/restart", "spec/errors", "spec/any-of", "spec/define-spec", "check", "replay"];
-const declarations = [...FILES, ...MORE_FILES, "spec/clock", "engine/identity/same", "cli/ci/config"]
+const FILES = [
+  ...["model", "options", "clock"].map((name) => `spec/model/${name}`),
+  ...["unordered", "ids", "value", "any-of"].map((name) => `spec/values/${name}`),
+  "spec/state/state",
+  "spec/state/restart",
+];
+const MORE_FILES = ["spec/parameters", "spec/errors", "spec/define-spec", "check", "replay"];
+const declarations = [...FILES, ...MORE_FILES, "engine/identity/same", "cli/ci/config"]
   .map((name) =>
     readFileSync(join(ROOT, "dist", `${name}.d.ts`), "utf8")
       .replaceAll(/^ *\/\*\* @deprecated .*\*\/\n(?: {4}\S.*\{\n(?: {5}.*\n)* {4}\}.*;| {4}[^;]*;)\n/gm, "")

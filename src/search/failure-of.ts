@@ -23,7 +23,9 @@ const SITES_MAX = 3;
 
 function symmetryRemark({ finding, sites }: AsymmetryError, { location }: SearchFailure): Remark {
   const sorted = sites.toSorted((a, b) => a.place.line - b.place.line || a.place.column - b.place.column);
-  const named = sorted.map(({ construct, place }) => `${construct} at ${place.file.split(/[\\/]/).at(-1)}:${place.line}`);
+  const named = sorted.map(
+    ({ construct, place }) => `${construct} at ${place.file.split(/[\\/]/).at(-1)}:${place.line}`,
+  );
   const causes = [...new Set(named)].slice(0, SITES_MAX);
   const cause = causes.length === 0 ? "" : `, because of ${causes.join(" or ")}`;
   return {

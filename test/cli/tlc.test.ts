@@ -188,7 +188,7 @@ Falls == <>(x < 0)
 
   test("has a liveness counterexample within --max-depth", () => {
     const { code, stdout } = tlc("Up --max-depth 2");
-    expect([code, stdout.includes("Stuttering")]).toEqual([13, true]);
+    expect([code, stdout]).toEqual([13, expect.stringContaining("VIOLATED: temporal property Falls")]);
   });
 
   test("does not pass at the time limit while liveness is undecided", () => {

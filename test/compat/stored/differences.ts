@@ -16,7 +16,7 @@ export const DIFFERENCES: readonly Difference[] = [
     stored: "kept",
     now: "the search begins anew",
     reason:
-      'corrections of 0.2.0 may change which states are stored ("Verdicts that were wrong" in CHANGELOG.md), and format 1 is a copy of the memory of the build that wrote it',
+      'corrections of 0.2.0 may change which states are stored ("Corrected verdicts" in CHANGELOG.md), and format 1 is a copy of the memory of the build that wrote it',
   },
   {
     releases: ["990d50c", "1ed564e"],
