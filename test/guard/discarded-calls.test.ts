@@ -73,6 +73,7 @@ const FORMS: readonly (readonly [statement: string, refusal: string | null])[] =
     COLLECTION,
   ],
   ["const add = (e) => e > 0 && log.push(e); add(1);", COLLECTION],
+  ["const all = List([List([7])]); const find = (at) => all.get(at); List([0]).forEach(find);", null],
   ["bump(me);", COLLECTION],
   ["append(log);", COLLECTION],
   ["bump([me][0]);", COLLECTION],

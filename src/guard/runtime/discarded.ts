@@ -110,7 +110,8 @@ export function discarding(callback: unknown): unknown {
   return function (this: unknown, ...given: unknown[]): unknown {
     lastCopy = null;
     const result: unknown = Reflect.apply(callback, this, given);
-    checkDropped(given, result);
+    // The last argument of forEach is the collection itself, which most callbacks do not take.
+    checkDropped(given.slice(0, Math.max(1, callback.length)), result);
     return result;
   };
 }
