@@ -1,5 +1,6 @@
 // @ts-check
 /** Compares the models of tlaplus/Examples with the results that its manifests record. */
+import { resolve } from "node:path";
 import { commandFor, examplesIn } from "../../bench/tla-models.js";
 
 const RECORDED_SECONDS_MAX = 30;
@@ -19,12 +20,12 @@ const EXIT_CODES = {
  * @returns {import("./compare.js").Comparison[]}
  */
 export function exampleComparisons(checkout, secondsMax) {
-  return examplesIn(checkout)
+  return examplesIn(resolve(checkout))
     .filter((example) => example.seconds <= RECORDED_SECONDS_MAX)
     .map((example) => ({
       name: example.name,
       command: commandFor(example, secondsMax),
-      cwd: ".",
+      cwd: checkout,
       judge: (run) => judge(example, run),
     }));
 }
