@@ -54,6 +54,10 @@ Next == Early \/ (~ENABLED Early /\ Down)`),
 Seen == <<x, TLCGet("level")>> Low == x < 2`,
     "VIEW Seen INVARIANT Low",
   ),
+  "a property that reads the queue counts states by their VIEW": ring(
+    raw`Next == x < 3 /\ y < 9 /\ x' = x + 1 /\ y' \in {0, 1} Seen == <<x>> Alone == TLCGet("queue") <= 1 /\ TLCGet("distinct") <= x + 1`,
+    "VIEW Seen INVARIANT Alone",
+  ),
   "keywords as model values": ring(
     "CONSTANTS Phase, First Known == First \\in Phase",
     "CONSTANTS Phase = {INIT, VIEW} First = INIT INVARIANT Known",

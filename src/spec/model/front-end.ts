@@ -68,6 +68,8 @@ export interface View {
   readonly location: SourceLocation;
   /** Why the view may hide a violation; null if it cannot. */
   readonly doubt: string | null;
+  /** Whether a property reads statistics of the search. The view defines those, so it is applied despite a doubt. */
+  readonly isCounted?: boolean;
   /** The slots that the view omits. Null if the view does more than omit slots. */
   readonly hidden: readonly number[] | null;
   /** Returns a text that is equal for equal views, and for no others. */
@@ -77,7 +79,7 @@ export interface View {
 /** Returns the view that a search applies, or null. */
 export function appliedView(frontEnd: FrontEnd | null, isTrusted = false): View | null {
   const view = frontEnd?.view ?? null;
-  return view !== null && (view.doubt === null || isTrusted) ? view : null;
+  return view !== null && (view.doubt === null || view.isCounted || isTrusted) ? view : null;
 }
 
 /** Returns the VIEW that the search uses. If a slot holds the state's BFS level, the result also hides that slot. */

@@ -5,6 +5,7 @@
 import type { View } from "../../spec/model/front-end.ts";
 import type { TlaModel } from "../model/tla-model.ts";
 import type { Program } from "../program.ts";
+import { useOf } from "../terms/effects.ts";
 import { factsOf } from "../terms/level.ts";
 import { unfolded } from "../terms/substitute.ts";
 import { childrenOf, isOperation, type Term, type TermOf, termsIn, type Variable } from "../terms/term.ts";
@@ -20,7 +21,7 @@ export function hiddenVariables({ view, variables }: Program): Variable[] | null
 
 /** Returns the spec's view. Returns null if there is none, or if it cannot change which states are distinct. */
 export function viewOf(tla: TlaModel): View | null {
-  const { view } = tla.program;
+  const { view, invariants, properties, postconditions } = tla.program;
   const hidden = hiddenVariables(tla.program);
   if (view === null || hidden?.length === 0) return null;
   // A VIEW that lists every variable merges no states. It still matters if it has an item such as TLCGet("level").
@@ -32,6 +33,7 @@ export function viewOf(tla: TlaModel): View | null {
     name: view.name,
     location: view.place,
     doubt: showsAll ? null : hidden === null ? "it is not a tuple of variables" : doubtAbout(tla, hidden),
+    isCounted: useOf([...invariants, ...properties, ...postconditions], ["count"]) !== null,
     hidden: hidden && slotsOf(tla, hidden),
     keyOf: (state) => textOf(valueIn(state)),
   };
