@@ -80,9 +80,11 @@ export function watchLiterals(): void {
     watch(prototype, "equals", refuseNative);
   // Patching Map also covers Set, which stores its members in a Map.
   for (const name of ["get", "remove", "delete"])
-    watch(ImmutableMap.prototype, name, (map: ImmutableMap<unknown, unknown>, literal) =>
-      map.some((_, key) => refuseLookalikes(key, literal)),
-    );
+    watch(ImmutableMap.prototype, name, (map: ImmutableMap<unknown, unknown>, literal) => {
+      // The error is thrown after the iteration, whose frames would push the spec's line out of the stack trace.
+      const key = currentAttempt() && map.findKey((_, one) => isLiteralOf(one, literal));
+      if (key) refuseLookalikes(key, literal);
+    });
 }
 
 /** Checks the result of a spread, a rest pattern or `Object.assign`. Throws if it copied Immutable.js internals. */
