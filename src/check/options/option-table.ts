@@ -42,7 +42,7 @@ export interface OptionRow {
   /** The flag that sets the option to `false` or to an empty list. */
   readonly off?: Flag & { readonly name: string };
   /**
-   * What the option affects:
+   * The effect of the option:
    * - `search`: the verdict and the trace.
    * - `stopped`: the option is a limit. It affects the verdict and the trace only if the search reaches it.
    * - `ending`: only the exit code.

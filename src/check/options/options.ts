@@ -20,7 +20,7 @@ const SEED_MAX = 2 ** 31 - 1;
 
 const CHECKPOINT_MINUTES = 10;
 
-/** Who passed the options: the command line, or a program. Messages name an option by its flag or field accordingly. */
+/** The source of the options: command line or program. Messages name an option by its flag or field accordingly. */
 export type Caller = "command" | "program";
 
 /** Unvalidated options. Numbers may still be strings. */

@@ -33,6 +33,6 @@ export interface ReplayOptions {
 }
 
 export interface Replay extends ReplayReport {
-  /** What failed at the last step. Each item is a property's name, the name of an action that threw, or `deadlock`. */
+  /** The failures of the last step. Each item is a property's name, the name of an action that threw, or `deadlock`. */
   readonly failed: readonly string[];
 }

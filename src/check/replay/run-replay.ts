@@ -49,7 +49,7 @@ import { packageVersion } from "../version.ts";
 import { scenarioError } from "./scenario-errors.ts";
 import { fitsExactly, modelForScenario } from "./scenario-model.ts";
 
-/** What an error in a scenario refers to: a parameter, a step number (0 is the initial state), or the `expect` line. */
+/** The subject of an error in a scenario: a parameter, a step number (0 is the initial state), or the `expect` line. */
 export type Part = { readonly parameter: string } | { readonly step: number } | "expect";
 
 export interface ReplayRequest {

@@ -4,7 +4,7 @@
  * The directory of a search is named after the configuration, the check and the spec's code. A branch and its base can
  * therefore share a cache: they resume each other's search only if it is identical.
  *
- * Nobody cleans the cache by hand. So a checkpoint is removed, with a warning, if it is damaged, if its check was
+ * Users do not clean the cache. So a checkpoint is removed, with a warning, if it is damaged, if its check was
  * deleted, or if its spec code matches neither the current code nor the base's. A checkpoint of another dscheck version
  * is never changed or removed (check/checkpoints/versions.ts).
  */

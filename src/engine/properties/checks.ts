@@ -208,7 +208,7 @@ export class Checks {
   }
 
   /**
-   * Whether the check is a TLA+ step property, which is told which slots changed instead of reading them. Its reads
+   * Whether the check is a TLA+ step property, which receives the changed slots instead of reading them. Its reads
    * therefore do not show which steps affect it, so it is evaluated on every step and belongs to no CheckGroup.
    */
   #knowsChanges({ kind }: Check): boolean {
