@@ -16,24 +16,24 @@ export function repeats({ loopTo }: Ending, last: number): boolean {
   return loopTo < last;
 }
 
-/** Describes the loop: `steps 2 to 4 can repeat for ever`, or `the run may stop after step 3`. */
+/** Describes the loop: `steps 2 to 4 can repeat forever`, or `the system may stop after step 3`. */
 export function loopText(ending: Ending, last: number): string {
   const first = ending.loopTo + 1;
   if (!repeats(ending, last))
-    return `the run may stop ${last === 0 ? "where it begins" : `after step ${last}`}`;
+    return `the system may stop ${last === 0 ? "in its initial state" : `after step ${last}`}`;
   const steps =
     first === last ? `step ${last}` : `steps ${first} ${last - first === 1 ? "and" : "to"} ${last}`;
-  return `${steps} can repeat for ever`;
+  return `${steps} can repeat forever`;
 }
 
 /** Returns the line to print after the last step: `back to the state after step 1`. */
 export function afterLast(ending: Ending, last: number): string {
-  if (!repeats(ending, last)) return "here the run may stay for ever";
+  if (!repeats(ending, last)) return "the system may stay in this state forever";
   return ending.loopTo === 0 ? "back to the initial state" : `back to the state after step ${ending.loopTo}`;
 }
 
 /** The reason why a behaviour that stops is fair. */
-export const NOTHING_MUST_HAPPEN = "nothing that must happen can happen";
+export const NOTHING_MUST_HAPPEN = "no fair action is enabled";
 
 /** An action with a fairness condition (`who`), and why the loop satisfies that condition. */
 export interface FairRow {
@@ -76,19 +76,19 @@ function withOthers([first, ...others]: readonly FairProcess[]): string {
   return others.length === 0 ? first.name : `${first.name} and ${plural(others.length, "other")}`;
 }
 
-/** Returns a reason such as `taken at step 3` or `not possible after steps 3 and 5`. */
+/** Returns a reason such as `taken at step 3` or `disabled after steps 3 and 5`. */
 function whyFair(group: readonly FairProcess[]): string {
-  if (group[0].isNeverPossible === true) return "not possible anywhere in the loop";
+  if (group[0].isNeverPossible === true) return "disabled throughout the loop";
   const steps = [...new Set(group.map(({ takenAt, impossibleAt }) => takenAt ?? impossibleAt ?? 0))];
   steps.sort((a, b) => a - b);
-  if (!isTaken(group[0]) && steps.length === 1 && steps[0] === 0) return "not possible in the initial state";
+  if (!isTaken(group[0]) && steps.length === 1 && steps[0] === 0) return "disabled in the initial state";
   const where =
     steps.length === 1
       ? `step ${steps[0]}`
       : steps.length <= STEPS_MAX
         ? `steps ${listed(steps.map(String))}`
         : `steps between ${steps[0]} and ${steps.at(-1)}`;
-  return `${isTaken(group[0]) ? "taken at" : "not possible after"} ${where}`;
+  return `${isTaken(group[0]) ? "taken at" : "disabled after"} ${where}`;
 }
 
 /** Returns sentences that explain how the lasso violates a property. `named` is the property with its arguments. */
@@ -105,13 +105,13 @@ function stays(named: string, kind: PropertyResult["kind"], ending: Ending, last
   const { loopTo, dueAt } = ending;
   switch (kind) {
     case "eventually":
-      return `${named} never comes true.`;
+      return `${named} never becomes true.`;
     case "leadsTo":
-      return `${named} is due ${dueAt === undefined ? "" : dueAt === 0 ? "from the beginning " : `since step ${dueAt} `}and stays undone for ever.`;
+      return `The premise of ${named} is true${dueAt === undefined ? "" : dueAt === 0 ? " in the initial state" : ` after step ${dueAt}`}, but its goal never becomes true.`;
     case "infinitelyOften":
       return `${named} is never true${loopTo === 0 ? "" : ` after step ${loopTo}`}.`;
     case "eventuallyAlways":
-      return repeats(ending, last) ? `${named} is false again and again.` : `${named} is false and stays so.`;
+      return repeats(ending, last) ? `${named} is false infinitely often.` : `${named} stays false forever.`;
     default:
       return "";
   }
@@ -122,8 +122,6 @@ function passedOver({ fair }: Ending): string {
   const never = fair.filter((one) => !isTaken(one) && one.isNeverPossible !== true);
   const [first, ...others] = never;
   if (first === undefined) return "";
-  const [are, their] = others.length === 0 ? ["is", "its"] : ["are", "their"];
-  const why =
-    others.length === 0 ? `it is ${whyFair(never)}` : "each of them is impossible at some point of the loop";
-  return `${withOthers(never)} ${are} never taken, and ${their} weak fairness allows that, as ${why}; strong fairness would not.`;
+  const why = others.length === 0 ? `it is ${whyFair(never)}` : "each is disabled at some point of the loop";
+  return `${withOthers(never)} ${others.length === 0 ? "is" : "are"} never taken. Weak fairness allows that, because ${why}. Strong fairness would not.`;
 }

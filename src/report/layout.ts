@@ -52,10 +52,33 @@ export function plural(count: number, noun: string): string {
 /** A non-breaking space. It keeps `field:`, `->` and `=>` on the same line as the value that follows. */
 const GLUE = "\u00a0";
 
-/** Wraps `text` after the prefix `start`, with a hanging indent of the prefix's length. */
+/** Stands for a space at which a line is never broken. Texts cannot contain it, because `inLine` escapes it. */
+const BOND = "\0";
+
+/** Matches a command of dscheck with its arguments, or an option with its placeholder, as in `--disk DIRECTORY`. */
+const COMMAND =
+  /(?:npx dscheck|dscheck(?= (?:bugs|ci|conform|diff|explore|init|mutate|repl|replay|reproduce|resume|spark|suite|tlc)\b))(?: [a-z]+\b)?(?: (?:'[^']*'|--\S+ (?:[^\s-]\S*(?= --)|\S*[=\d]\S*)|\S*[-/=\d]\S*|\S+\.\w\S*|[A-Z]{2,}\S*))*|--[a-z-]+ (?:[A-Z]{2,}|\S+=)\S*/g;
+
+let wholePaths: readonly string[] = [];
+
+/** Calls `print`, during which no line is broken at a space inside one of `paths`. */
+export function keepingWhole<T>(paths: readonly string[], print: () => T): T {
+  const outer = wholePaths;
+  wholePaths = [...new Set([...outer, ...paths.filter((path) => path.includes(" "))])];
+  try {
+    return print();
+  } finally {
+    wholePaths = outer;
+  }
+}
+
+/** Wraps `text` after the prefix `start`, with a hanging indent. A command or a path is never broken. */
 export function hang(start: string, text: string, width: number): string[] {
   const room = Math.max(width - start.length, 24);
-  const glued = inLine(text)
+  const bonded = (phrase: string): string => phrase.replaceAll(" ", BOND);
+  const glued = wholePaths
+    .reduce((whole, path) => whole.replaceAll(path, bonded), inLine(text))
+    .replaceAll(COMMAND, bonded)
     .replaceAll(/(:|=>|->) (?=\S)/g, `$1${GLUE}`)
     .replaceAll(" =>", `${GLUE}=>`);
   const lines: string[] = [];
@@ -69,7 +92,7 @@ export function hang(start: string, text: string, width: number): string[] {
   lines.push(line);
   const indent = " ".repeat(start.length);
   return lines.map((one, at) =>
-    unlikeCommand(`${at === 0 ? start : indent}${one.replaceAll(GLUE, " ")}`.trimEnd()),
+    unlikeCommand(`${at === 0 ? start : indent}${one.replaceAll(GLUE, " ").replaceAll(BOND, " ")}`.trimEnd()),
   );
 }
 

@@ -90,6 +90,8 @@ export interface RunInfo {
   readonly hasLevel?: true;
   /** All parameter values, in the order of their declaration. */
   readonly parameters: Readonly<Record<string, number | boolean | string>>;
+  /** The parameters that have their default values. */
+  readonly atDefault?: readonly string[];
   /** The command that reproduces the verdict and trace. */
   readonly command: string;
   readonly declared: Declared;
@@ -132,9 +134,9 @@ export interface AddedProperty {
   readonly reductions: readonly string[];
 }
 
-/** Returns a phrase such as `the reduction payload rests on it`. */
+/** Returns a phrase such as `the reduction "payload" depends on it`. */
 export function dependencyText(reductions: readonly string[]): string {
-  return `the ${reductions.length === 1 ? "reduction" : "reductions"} ${listed(reductions)} ${reductions.length === 1 ? "rests" : "rest"} on it`;
+  return `the ${reductions.length === 1 ? "reduction" : "reductions"} ${listed(reductions.map((name) => `"${name}"`))} ${reductions.length === 1 ? "depends" : "depend"} on it`;
 }
 
 export function assumedInWords(claims: readonly string[]): string {
@@ -150,7 +152,7 @@ export function unsoundReduction(
     const broken = restsOn.find((one) =>
       properties.some((property) => property.name === one && property.verdict === "violated"),
     );
-    if (broken !== undefined) return `the reduction ${name} rests on ${broken}, which is violated`;
+    if (broken !== undefined) return `the reduction "${name}" depends on ${broken}, which is violated`;
   }
   return null;
 }

@@ -53,13 +53,13 @@ export function warningsOf({ declared, remarks = [] }: RunInfo, result: SearchRe
   const stuck: Warning = {
     kind: "stuck",
     name: "deadlock",
-    message: `${plural(waitingForFaults, "state")} can be left by another fault alone: deadlocks, unless the protocol waits for that; m.final() says which ends are meant`,
+    message: `In ${plural(waitingForFaults, "state")}, only faults are enabled. These may be deadlocks; if the protocol should stop there, declare that with m.final()`,
     location: null,
   };
   const still: Warning = {
     kind: "stuck",
     name: "deadlock",
-    message: `In ${plural(idle, "state")} all that can happen changes nothing: deadlocks, if an action returns s where it should return nothing; m.final() says which ends are meant`,
+    message: `In ${plural(idle, "state")}, no enabled action changes anything. These may be deadlocks: a disabled action must return nothing, not s. If the protocol should stop there, declare that with m.final()`,
     location: null,
   };
   return [
@@ -80,7 +80,7 @@ function unjudgedRuns({ bounds, properties }: SearchResult, declared: Declared):
     .map(({ name }) => ({
       kind: "configuration",
       name,
-      message: `Temporal property ${name} holds of the fair runs that stay within ${cutting.join(", ")}; other runs may violate it`,
+      message: `Temporal property ${name} holds for the fair behaviours that stay within ${cutting.join(", ")}; other behaviours may violate it`,
       location: declared.find((one) => one.name === name)?.location ?? null,
     }));
 }

@@ -28,6 +28,7 @@ export function runInfo(
     spec: spec.name,
     file,
     parameters,
+    atDefault: Object.keys(parameters).filter((name) => spec.parameters[name]?.default === parameters[name]),
     command: commandFor(file, options, false),
     declared: declaredBy(model),
     ...modelInfo(model),

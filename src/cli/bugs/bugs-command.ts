@@ -7,7 +7,7 @@ import { jsonText, paint, print, width } from "../terminal.ts";
 import { type BugRow, bugTable } from "./bug-text.ts";
 import { patternTable } from "./pattern-text.ts";
 import { type Pattern, readPatterns } from "./patterns.ts";
-import { type BugRun, matching, readBugs } from "./registry.ts";
+import { type BugRun, mainRuns, matching, readBugs } from "./registry.ts";
 import { searchPatterns } from "./symptom-search.ts";
 
 /** Returns what a run violates, or null. If the run checks no property, `expect` names an action with an assertion. */
@@ -15,6 +15,8 @@ function propertyOf({ expect, properties }: BugRun): string | null {
   const name = /^violated:(.+)$/.exec(expect)?.[1] ?? null;
   return properties?.length === 0 ? `an assertion in ${name}` : name;
 }
+
+const secondsOf = (runs: readonly BugRun[]): number => runs.reduce((sum, { seconds }) => sum + seconds, 0);
 
 export async function bugsCommand(given: Arguments, json: boolean): Promise<number> {
   const bugs = matching(await readBugs(), given.specs);
@@ -26,7 +28,8 @@ export async function bugsCommand(given: Arguments, json: boolean): Promise<numb
       symptom,
       property: propertyOf(first),
       steps: first.steps,
-      seconds: first.seconds,
+      seconds: secondsOf(mainRuns(runs)),
+      secondsOfAll: secondsOf(runs),
     };
   });
   const { all: patterns, most } = searchPatterns(await readPatterns(), given.specs);
@@ -41,15 +44,15 @@ export async function bugsCommand(given: Arguments, json: boolean): Promise<numb
 }
 
 function listing(bugs: readonly BugRow[], patterns: readonly Pattern[], nearest: readonly Pattern[]): string {
-  const none = "No pattern or published bug has all these words";
+  const none = "No pattern or published bug matches all these words";
   const shown = [...patterns, ...nearest];
-  if (bugs.length + shown.length === 0) return `${none}; see dscheck bugs for all of them.\n`;
-  const reproduce = "npx dscheck reproduce ID shows one: its shortest trace, and any known repair.\n";
+  if (bugs.length + shown.length === 0) return `${none}; dscheck bugs lists them all.\n`;
+  const reproduce = "npx dscheck reproduce ID shows a shortest trace, and checks the repair.\n";
   if (shown.length === 0) return `${bugTable(bugs, paint(), width())}\n${reproduce}`;
   return [
-    nearest.length > 0 ? `${none}. These patterns come nearest:\n` : "Patterns of fault tolerance\n",
+    nearest.length > 0 ? `${none}. The closest patterns are:\n` : "Patterns of fault tolerance\n",
     patternTable(shown, paint(), width()),
     ...(bugs.length === 0 ? [] : ["Published bugs\n", bugTable(bugs, paint(), width())]),
-    `${reproduce}npx dscheck init DIRECTORY --pattern ID begins a project from a pattern.\n`,
+    `${reproduce}npx dscheck init DIRECTORY --pattern ID starts a project from a pattern.\n`,
   ].join("\n");
 }

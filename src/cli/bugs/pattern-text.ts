@@ -17,16 +17,14 @@ export function patternTable(patterns: readonly Pattern[], paint: Paint, width: 
 }
 
 export function patternStory(pattern: Pattern, paint: Paint, width: number): string {
-  const heading = hang("", `${pattern.id}, ${pattern.name}: ${pattern.symptom}`, width);
-  return [...heading.map((line) => paint.strong(line)), "", ...columns(rowsOf(pattern), "", width), ""].join(
-    "\n",
-  );
+  const rows = columns([["Symptom", pattern.symptom], ...rowsOf(pattern)], "", width);
+  return [paint.strong(`${pattern.id}  ${pattern.name}`), "", ...rows, ""].join("\n");
 }
 
 function rowsOf({ cause, remedy, spec }: Pattern): string[][] {
   return [
     ["Cause", cause],
-    ["Remedy", remedy],
+    ["Repair", remedy],
     ["Spec", `specs/${spec}`],
   ];
 }

@@ -35,7 +35,7 @@ export async function findPattern(id: string): Promise<Pattern> {
   const found = patterns.find((pattern) => pattern.id === id.toLowerCase());
   if (found !== undefined) return found;
   const ids = patterns.map((pattern) => pattern.id).join(", ");
-  throw new UserError(EXIT.option, `--pattern ${id}: there is no such pattern; choose one of ${ids}`);
+  throw new UserError(EXIT.option, `--pattern ${id}: unknown pattern; choose one of ${ids}`);
 }
 
 /** Converts a run of a pattern into a check of the suite. */

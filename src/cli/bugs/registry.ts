@@ -23,6 +23,9 @@ export interface PublishedBug {
   readonly system: string;
   /** The symptom that was observed, in one line. */
   readonly symptom: string;
+  /** The cause and the repair, in one sentence each. */
+  readonly cause?: string;
+  readonly repair?: string;
   /** The published account of the bug. */
   readonly happened: string;
   /** The details that the spec assumes because they were not published; null if there are none. */
@@ -48,7 +51,7 @@ export async function findBug(id: string, others: readonly string[]): Promise<Pu
   const hint = didYouMean(id, [...bugs.map((bug) => bug.id), ...others]);
   throw new UserError(
     EXIT.option,
-    `there is no bug ${id}${hint.startsWith("; did") ? hint : "; see dscheck bugs"}`,
+    `unknown bug ${id}${hint.startsWith("; did") ? hint : "; dscheck bugs lists all bugs"}`,
   );
 }
 
@@ -58,6 +61,17 @@ export function matching(bugs: readonly PublishedBug[], words: readonly string[]
     const text = JSON.stringify(bug).toLowerCase();
     return words.every((word) => text.includes(word.toLowerCase()));
   });
+}
+
+/**
+ * Returns the runs that `dscheck reproduce` shows without --all: the first run, one counterexample and one repair.
+ * If no run holds, there is no repair to show, and all runs are returned.
+ */
+export function mainRuns<T extends Pick<BugRun, "shows" | "steps">>(runs: readonly T[]): readonly T[] {
+  const holding = runs.filter(({ steps }) => steps === null);
+  const repair = holding.find(({ shows }) => shows.startsWith("repaired")) ?? holding[0];
+  const failing = runs.find(({ steps }) => steps !== null);
+  return repair === undefined ? runs : runs.filter((run, at) => at === 0 || run === failing || run === repair);
 }
 
 /** `dscheck suite` without --all includes the runs that take at most this long. */

@@ -1,13 +1,16 @@
 /**
  * `dscheck reproduce`: runs the recorded checks of a published bug or a pattern, and prints their traces. Exits with 0
- * if all results are as recorded. --report covers only the first check, which shows the bug best.
+ * if all results are as recorded. --report covers only the first check, which shows the bug best. The JSON document
+ * always has all checks, because programs find them by position.
  */
 import { EXIT } from "../../check/errors.ts";
 import { interrupted, interruptible } from "../../check/system/interrupt.ts";
 import { packageVersion } from "../../check/version.ts";
+import { plural } from "../../report/layout.ts";
 import type { Paint } from "../../report/text/style.ts";
 import { textReport } from "../../report/text/text.ts";
 import type { Arguments } from "../arguments.ts";
+import { expectEffect } from "../check/check-command.ts";
 import { reportTargets, writeReports } from "../check/report-files.ts";
 import type { RecordedCheck } from "../ci/config.ts";
 import { resources } from "../raw-options.ts";
@@ -16,19 +19,22 @@ import { jsonText, paint, print, printOn, width } from "../terminal.ts";
 import { bugStory, runHeading, runResult } from "./bug-text.ts";
 import { patternStory } from "./pattern-text.ts";
 import { checkOf, readPatterns } from "./patterns.ts";
-import { findBug, recordedCheck } from "./registry.ts";
+import { findBug, mainRuns, recordedCheck } from "./registry.ts";
 
 export async function reproduceCommand(given: Arguments, json: boolean): Promise<number> {
   const subject = await subjectOf(given.spec!);
   const targets = await reportTargets(given);
+  expectEffect(given, json, targets);
+  const verbose = given.flags.has("verbose");
+  const runs = json || given.flags.has("all") ? subject.runs : mainRuns(subject.runs);
   interruptible();
   const [colours, columns] = [paint(), width()];
-  if (!json) await printOn(`${subject.story(colours, columns)}\n`);
+  if (!json) await printOn(`${subject.story(colours, columns, verbose)}\n`);
   const reports: unknown[] = [];
   let isAsRecorded = true;
-  for (const [at, { shows, recorded }] of subject.runs.entries()) {
+  for (const [at, { shows, recorded }] of runs.entries()) {
     if (interrupted.aborted) return EXIT.interrupted;
-    if (!json) await printOn(runHeading(at + 1, subject.runs.length, shows, colours, columns));
+    if (!json) await printOn(runHeading(at + 1, runs.length, shows, colours, columns));
     const checked = await runRecorded(recorded, resources(given), interrupted);
     if (interrupted.aborted) return EXIT.interrupted;
     const { report } = checked;
@@ -42,10 +48,13 @@ export async function reproduceCommand(given: Arguments, json: boolean): Promise
       width: columns,
       fullStates: given.flags.has("full-states"),
       quiet: !isShown,
+      compact: !verbose,
     });
     if (!json) await printOn(`${text}${runResult({ differences, command }, recorded.expect!, colours)}\n`);
-    if (at === 0) await print(await writeReports(targets, checked));
+    if (at === 0) await print(await writeReports(targets, { ...checked, verbose }));
   }
+  const skipped = subject.runs.length - runs.length;
+  if (skipped > 0) await printOn(`npx dscheck reproduce ${given.spec} --all adds ${plural(skipped, "more run")}.\n`);
   const exitCode = isAsRecorded ? EXIT.ok : EXIT.different;
   if (json)
     await print(
@@ -58,8 +67,8 @@ export async function reproduceCommand(given: Arguments, json: boolean): Promise
 interface Subject {
   /** `{ bug }` or `{ pattern }`, to be merged into the JSON document. */
   readonly json: object;
-  readonly story: (paint: Paint, width: number) => string;
-  readonly runs: readonly { readonly shows: string; readonly recorded: RecordedCheck }[];
+  readonly story: (paint: Paint, width: number, verbose: boolean) => string;
+  readonly runs: readonly { readonly shows: string; readonly steps: number | null; readonly recorded: RecordedCheck }[];
 }
 
 async function subjectOf(id: string): Promise<Subject> {
@@ -68,8 +77,8 @@ async function subjectOf(id: string): Promise<Subject> {
   if (pattern !== undefined)
     return {
       json: { pattern },
-      story: (...style) => patternStory(pattern, ...style),
-      runs: pattern.runs.map((run) => ({ shows: run.shows, recorded: checkOf(pattern, run) })),
+      story: (colours, columns) => patternStory(pattern, colours, columns),
+      runs: pattern.runs.map((run) => ({ ...run, recorded: checkOf(pattern, run) })),
     };
   const bug = await findBug(
     id,
@@ -78,6 +87,6 @@ async function subjectOf(id: string): Promise<Subject> {
   return {
     json: { bug },
     story: (...style) => bugStory(bug, ...style),
-    runs: bug.runs.map((run) => ({ shows: run.shows, recorded: recordedCheck(bug, run) })),
+    runs: bug.runs.map((run) => ({ ...run, recorded: recordedCheck(bug, run) })),
   };
 }

@@ -4,7 +4,7 @@ import type { ReportInput } from "../../report/formats/kinds.ts";
 import { paint, width } from "../terminal.ts";
 
 export async function terminalText(
-  { run, result, expected, fullStates, coverage }: ReportInput,
+  { run, result, expected, fullStates, coverage, verbose }: ReportInput,
   quiet: boolean,
 ): Promise<string> {
   const { textReport } = await import("../../report/text/text.ts");
@@ -14,6 +14,7 @@ export async function terminalText(
     fullStates,
     quiet,
     coverage: coverage === true,
+    compact: verbose !== true,
     recipes: documentPath("RECIPES.md"),
   };
   return textReport(run, result, expected, options);

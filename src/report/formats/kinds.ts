@@ -14,6 +14,8 @@ export interface ReportInput {
   readonly fullStates: boolean;
   /** Whether to include the counts for each action, in formats that omit them by default. */
   readonly coverage?: boolean;
+  /** Whether the text report has its verbose form. */
+  readonly verbose?: boolean;
   /** The environment variables that the search read, with hashes of their values. */
   readonly variablesRead?: readonly (readonly [name: string, hash: string])[];
   readonly report: CheckReport;
@@ -45,7 +47,7 @@ export const REPORT_KINDS: Readonly<Record<string, ReportKind>> = {
   text: {
     of: "run",
     summary: "what the command prints",
-    write: async ({ run, result, expected, fullStates, coverage = false }) => {
+    write: async ({ run, result, expected, fullStates, coverage = false, verbose }) => {
       const { textReport } = await import("../text/text.ts");
       const { paintFor } = await import("../text/style.ts");
       return textReport(run, result, expected, {
@@ -54,6 +56,7 @@ export const REPORT_KINDS: Readonly<Record<string, ReportKind>> = {
         fullStates,
         quiet: false,
         coverage,
+        compact: verbose !== true,
       });
     },
   },

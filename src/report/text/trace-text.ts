@@ -21,9 +21,11 @@ import {
 import { afterLast, fairRows, loopText, NOTHING_MUST_HAPPEN, repeats } from "../lasso.ts";
 import { capital, columns, hang, hangProse, listed, plural } from "../layout.ts";
 import { inNotation, notation } from "../notation.ts";
+import { logLine } from "../printable.ts";
 import type { RunInfo } from "../run-info.ts";
 import { storyOf } from "../story.ts";
 import type { Paint } from "./style.ts";
+import { broadcasts, foldedChanges, namesText, stepSummary } from "./compact-step.ts";
 import { conjunctRows, narrowRow } from "./tla-rows.ts";
 
 export interface TextOptions {
@@ -32,6 +34,10 @@ export interface TextOptions {
   readonly fullStates: boolean;
   /** Print only the summary at the end of the report. */
   readonly quiet: boolean;
+  /** Fold repeated rows, abbreviate the unmarked steps of a long trace, and omit the checks that passed. */
+  readonly compact?: boolean;
+  /** Set if the caller prints the cause of a failure itself. */
+  readonly omitsCause?: boolean;
   /** Also print the counts for each action. */
   readonly coverage?: boolean;
   /** The path of RECIPES.md, as the user can open it. */
@@ -56,14 +62,14 @@ function valueRows(rows: readonly (readonly string[])[], indent: string, width: 
     width,
   );
   const more = rows.length - ROWS_MAX;
-  return more <= 0 ? lines : [...lines, `${indent}(${plural(more, "more row")}; --report json=FILE has all)`];
+  return more <= 0 ? lines : [...lines, `${indent}(${plural(more, "more row")}; --report json=FILE has them all)`];
 }
 
 function cutShort(text: string): string {
   const more = text.length - VALUE_MAX;
   return more <= 0
     ? text
-    : `${text.slice(0, VALUE_MAX)}... (${plural(more, "more character")}; --report json=FILE has all)`;
+    : `${text.slice(0, VALUE_MAX)}... (${plural(more, "more character")}; --report json=FILE has the whole value)`;
 }
 
 /** Formats a counterexample. `origin` decides whether the text may call the trace a shortest one. */
@@ -85,30 +91,44 @@ function linesOf(violation: Violation, run: TracedModel, options: TextOptions, o
   if (violation.kind !== "deadlock" && meaning !== undefined && meaning !== "")
     lines.push(...hangProse("  ", meaning, width));
   if (violation.message !== "") lines.push(...hangProse("  ", violation.message, width));
-  lines.push("");
   if (violation.trace.length === 0) return lines;
-  const story = storyOf(violation, run);
-  if (story.length > 0) lines.push(...hang("", story.join(" "), width), "");
-  if (run.startAfter !== undefined)
-    lines.push(
-      ...hang(
-        "",
-        `The search began after ${plural(run.startAfter.length, "given step")}, and the trace begins there: ${run.startAfter.join(", ")}.`,
-        width,
-      ),
-      "",
-    );
-  lines.push(...hang("", legend(violation, origin), width).map(paint.faint), "");
-  const { trace, ending } = violation;
-  const last = trace.length - 1;
-  for (const [at, step] of trace.entries()) {
-    if (ending !== undefined && at === ending.loopTo + 1)
-      lines.push(...besidesSteps("from here on, again and again:", options));
-    for (const line of stepLines(step, trace[at - 1] ?? null, run, options)) lines.push(line);
+  lines.push("");
+  if (run.startAfter !== undefined) {
+    const given = `${plural(run.startAfter.length, "given step")}: ${run.startAfter.join(", ")}`;
+    lines.push(...hang("", `The search and the trace start after ${given}.`, width));
   }
-  if (ending !== undefined) lines.push(...besidesSteps(afterLast(ending, last), options));
+  const { trace, ending } = violation;
+  let steps = trace.map((step, at) => stepLines(step, trace[at - 1] ?? null, run, options));
+  const isAbbreviated =
+    options.compact === true &&
+    !options.fullStates &&
+    (violation.causes?.length ?? 0) > 0 &&
+    trace[0].alias === undefined &&
+    steps.reduce((sum, { length }) => sum + length, 0) > TRACE_LINES_MAX;
+  if (isAbbreviated)
+    steps = trace.map((step, at) => {
+      // The initial state is worth its lines only if the spec has several.
+      const isFull = at === 0 ? step.choice !== null : step.relevant || step.fault;
+      return isFull ? steps[at] : abbreviated(step, trace[at - 1] ?? null, run, options);
+    });
+  lines.push(...hang("", legend(violation, origin, isAbbreviated), width).map(paint.faint), "");
+  for (const [at, rows] of steps.entries()) {
+    if (ending !== undefined && at === ending.loopTo + 1)
+      lines.push(...besidesSteps("the following steps repeat forever:", options));
+    for (const line of rows) lines.push(line);
+  }
+  if (ending !== undefined) lines.push(...besidesSteps(afterLast(ending, trace.length - 1), options));
   if (violation.kind !== "scenario") lines.push("", ...whyLines(violation, run, options));
-  return lines;
+  return options.omitsCause ? lines : [...lines, ...causeLines(violation, run, options)];
+}
+
+/** The compact form abbreviates a trace that would otherwise have more lines than this. */
+const TRACE_LINES_MAX = 32;
+
+/** Returns the lines labelled "Cause"; none if the cause is unknown. */
+export function causeLines(violation: Violation, run: TracedModel, { width }: TextOptions): string[] {
+  const story = violation.trace.length === 0 ? [] : storyOf(violation, run);
+  return story.length === 0 ? [] : hang("Cause     ", story.join(" "), width);
 }
 
 /** Formats a note between two steps, aligned with the step numbers. */
@@ -162,33 +182,50 @@ type Origin = "search" | "simulation" | "walk" | "replay";
 
 const ORIGIN_IN_WORDS: Readonly<Record<Origin, string>> = {
   search: "A shortest trace",
-  simulation: "A trace found at random, without steps that it does not need; there may be shorter ones",
-  walk: "A random walk; there may be shorter traces",
+  simulation: "A trace from a simulation, with needless steps removed (shorter traces may exist)",
+  walk: "A random walk (shorter traces may exist)",
   replay: "The trace",
 };
 
-function legend({ trace, property, causes, ending }: Violation, origin: Origin): string {
-  if (trace.length === 1) return "The trace is this one state.";
+function legend({ trace, property, causes, ending }: Violation, origin: Origin, isAbbreviated: boolean): string {
+  if (trace.length === 1) return "The trace has only this state.";
   // Say "shortest" only after a full search. A simulation's path is shortest only among the sampled states.
-  const prefix = `${origin === "search" ? "The shortest" : "A"} way to where it stays broken`;
-  const what =
-    ending === undefined
-      ? ORIGIN_IN_WORDS[origin]
-      : `${prefix}${repeats(ending, trace.length - 1) ? ", then a loop that is fair" : ""}`;
+  const end = ending !== undefined && repeats(ending, trace.length - 1) ? "a fair loop" : "its last state";
+  const what = ending === undefined ? ORIGIN_IN_WORDS[origin] : `A ${origin === "search" ? "shortest " : ""}path to ${end}`;
   const faults = trace.filter((step) => step.fault).length;
-  const marked = trace.some((step) => step.relevant && step.step > 0);
+  const withFaults = faults === 0 ? ", without faults" : `, with ${plural(faults, "fault")} (!)`;
+  const marks = causes === undefined ? `last wrote the values that ${property} read` : "caused the failure";
   return [
-    notation() !== undefined
-      ? `${what}; ${trace[0]?.alias === undefined ? "only what changed is shown" : "states are shown by the ALIAS"}.`
-      : `${what}, ${faults === 0 ? "without faults" : `with ${plural(faults, "fault")}, marked !`}; only what changed is shown.`,
-    ...(marked
-      ? [
-          causes === undefined
-            ? `* marks the steps that last wrote what ${property} read.`
-            : "* marks the steps that decided it.",
-        ]
-      : []),
+    `${what}${notation() === undefined ? withFaults : ""}.`,
+    ...(isAbbreviated ? [] : [trace[0].alias === undefined ? "Steps show only changes." : "States show the ALIAS."]),
+    ...(trace.some((step) => step.relevant && step.step > 0) ? [`* marks the steps that ${marks}.`] : []),
+    ...(isAbbreviated ? ["The other steps are abbreviated; --verbose prints them in full."] : []),
   ].join(" ");
+}
+
+/** Returns the marks, number and action of a step. */
+function headLines(step: TraceStep, isFirst: boolean, width: number): string[] {
+  const mark = `${step.relevant && !isFirst ? "*" : " "}${step.fault ? "!" : " "}`;
+  const at = notation() === undefined ? null : step.location;
+  const place = at === null ? "" : `  (${at.file}:${at.line}:${at.column})`;
+  return hang(`${mark} ${String(step.step).padStart(4)}  `, cutShort(step.action ?? "initial state") + place, width);
+}
+
+/** A summary with less room than this next to the action gets a line of its own. */
+const SUMMARY_ROOM_MIN = 28;
+
+/** Formats a step as its action and a summary of its effects, usually on one line. */
+function abbreviated(step: TraceStep, before: TraceStep | null, run: TracedModel, options: TextOptions): string[] {
+  const { paint, width } = options;
+  const lines = headLines(step, before === null, width);
+  if (before === null) return lines;
+  const changes = changesBesideMessages(before.state, step.state, run.networks, step).filter(
+    ({ path }) => !run.budgets.includes(path),
+  );
+  const start = lines.at(-1)!.length + 2 + SUMMARY_ROOM_MIN <= width ? `${lines.pop()}  ` : INDENT;
+  return [...lines, (start + paint.faint(logLine(stepSummary(step, changes, width - start.length)))).trimEnd()].filter(
+    (line) => line !== "",
+  );
 }
 
 /** Formats a step and its changes. For an initial state, prints all variables. */
@@ -199,15 +236,10 @@ export function stepLines(
   options: TextOptions,
 ): string[] {
   const { paint, width } = options;
-  const mark = `${step.relevant && before !== null ? "*" : " "}${step.fault ? "!" : " "}`;
-  const start = `${mark} ${String(step.step).padStart(4)}  `;
-  const at = notation() === undefined ? null : step.location;
-  const place = at === null ? "" : `  (${at.file}:${at.line}:${at.column})`;
-  const [head = "", ...more] = hang(start, cutShort(step.action ?? "initial state") + place, width);
-  const lines = [paint.strong(head), ...more.map(paint.strong)];
+  const lines = headLines(step, before === null, width).map(paint.strong);
   if (before === null || step.alias !== undefined)
     return [...lines, ...stateLines(step.alias ?? step.state, run, width)];
-  const { messages, changes } = effectRows(step, before, run.networks);
+  const { messages, changes } = effectRows(step, before, run.networks, options.compact);
   lines.push(...valueRows(messages, INDENT, width), ...valueRows(changes, INDENT, width));
   if (messages.length === 0 && changes.length === 0) lines.push(`${INDENT}(changes nothing)`);
   if (options.fullStates)
@@ -215,25 +247,34 @@ export function stepLines(
   return lines;
 }
 
-/** Returns the table rows of a step: its messages, and its other changes. */
+/**
+ * Returns the table rows of a step: its messages, and its other changes. The compact form folds broadcasts and equal
+ * changes. It shows discarded messages only for a fault, for a marked step, or if the step has no other effect.
+ */
 export function effectRows(
   step: TraceStep,
   before: TraceStep,
   networks: readonly string[],
+  compact = false,
 ): { readonly messages: readonly (readonly string[])[]; readonly changes: readonly (readonly string[])[] } {
-  const messages = MESSAGE_WORDS.flatMap((word) =>
-    step[word].map((message) => {
-      const stays = word === "received" && staysInNetwork(message, before.state, step);
-      return [word, `${messageText(message, networks)}${stays ? "  (stays in the network)" : ""}`];
+  const changes = changesBesideMessages(before.state, step.state, networks, step);
+  const hidesDiscarded = compact && !step.fault && !step.relevant && changes.length + step.sent.length > 0;
+  const messages = MESSAGE_WORDS.filter((word) => word !== "discarded" || !hidesDiscarded).flatMap((word) =>
+    (compact ? broadcasts(step[word]) : step[word].map((one) => [one])).map((all) => {
+      const stays = word === "received" && staysInNetwork(all[0], before.state, step);
+      return [word, `${messageText(all, networks)}${stays ? "  (stays in the network)" : ""}`];
     }),
   );
-  const changes = changesBesideMessages(before.state, step.state, networks, step);
-  return { messages, changes: changes.map((change) => [change.path, changeText(change)]) };
+  const shown = compact ? foldedChanges(changes) : changes;
+  return { messages, changes: shown.map((change) => [change.path, changeText(change)]) };
 }
 
-function messageText({ network, from, to, message }: TraceMessage, networks: readonly string[]): string {
+/** Formats messages that differ only in their receivers. */
+function messageText(all: readonly TraceMessage[], networks: readonly string[]): string {
+  const [{ network, from, to, message }] = all;
   const where = networks.length > 1 ? `${network} ` : "";
-  return `${where}${from === null ? "" : format(from)}->${format(to)}  ${formatMessage(message, from, to)}`;
+  const receivers = namesText(all.map((one) => format(one.to)));
+  return `${where}${from === null ? "" : format(from)}->${receivers}  ${formatMessage(message, from, to)}`;
 }
 
 export function changeText(change: Change): string {
@@ -288,32 +329,35 @@ function groupedByValue(name: string, owned: readonly (readonly [Itf, Itf])[]): 
   });
 }
 
-/** Explains the failure: the values that the property read, or the full state for a deadlock or a failed action. */
+/**
+ * Explains the failure by the values that the property or action read. A deadlock gets the full state instead, and so
+ * does a failed action in the verbose form.
+ */
 export function whyLines(violation: Violation, run: TracedModel, options: TextOptions): string[] {
   const { kind, property, instance, trace, reads, ending } = violation;
   const { paint, width } = options;
   if (ending !== undefined) return whyFairLines(ending, trace, options);
-  if (kind === "deadlock" || kind === "assertion" || kind === "action-error") {
-    const why = kind === "deadlock" ? "no action is enabled in this state:" : "the action ran in this state:";
+  const isAction = kind === "assertion" || kind === "action-error";
+  if (kind === "deadlock" || (isAction && (!options.compact || reads.length === 0))) {
+    const why = kind === "deadlock" ? "No action is enabled in this state:" : "The action failed in this state:";
     const last = trace[trace.length - 1];
-    return [paint.strong(`Why: ${why}`), ...stateLines(last.state, run, width, "  ")];
+    return [paint.strong(why), ...stateLines(last.state, run, width, "  ")];
   }
-  if (reads.length === 0) return [`Why: ${property}${instance} read no part of the state`];
-  const verb = kind === "property-error" ? "threw" : "failed";
+  if (reads.length === 0) return hang("", `${property}${instance} read no part of the state.`, width);
   const sides = kind === "step" ? ", before and after the last step" : "";
   return [
-    ...hang("", `Why: ${property}${instance} ${verb} on these values${sides}:`, width).map(paint.strong),
-    ...valueRows(readRows(reads, trace), "  ", width),
+    ...hang("", `${property}${instance} read these values${sides}:`, width).map(paint.strong),
+    ...valueRows(readRows(reads, trace, kind === "step", options.compact), "  ", width),
   ];
 }
 
 /** Lists the fair actions, and why the lasso is fair to each. */
 function whyFairLines(ending: Ending, trace: readonly TraceStep[], { paint, width }: TextOptions): string[] {
   const rows = fairRows(ending).map(({ who, why }) => [who, why]);
-  if (rows.length > 0) return [paint.strong("Why this run is fair:"), ...columns(rows, "  ", width)];
+  if (rows.length > 0) return [paint.strong("Why this behaviour is fair:"), ...columns(rows, "  ", width)];
   const { enabled } = trace.at(-1)!;
-  const could = enabled.length === 0 ? "" : ` What can happen need not: ${shortList(enabled)}.`;
-  return hang("", `Why this run is fair: ${NOTHING_MUST_HAPPEN}.${could}`, width);
+  const could = enabled.length === 0 ? "" : ` ${shortList(enabled)} ${enabled.length === 1 ? "is" : "are"} enabled, but not declared fair.`;
+  return hang("", `Why this behaviour is fair: ${NOTHING_MUST_HAPPEN}.${could}`, width);
 }
 
 const LISTED_MAX = 4;
@@ -324,16 +368,15 @@ function shortList(texts: readonly string[]): string {
 }
 
 /** Returns a row for each value read. For a step property, the values before and after the step share a row. */
-function readRows(reads: readonly ReadValue[], trace: readonly TraceStep[]): string[][] {
+function readRows(reads: readonly ReadValue[], trace: readonly TraceStep[], isStep: boolean, compact = false): string[][] {
   const rows: string[][] = [];
-  const isStep = reads.some((read) => read.side === "before");
   for (const what of new Set(reads.map((read) => read.what))) {
     const [before, after] = ["before", "after"].map((side) =>
       reads.find((read) => read.what === what && read.side === side),
     );
-    const written = writtenText(after ?? before!, trace);
+    const written = writtenText(after ?? before!, trace, compact);
     const value = !isStep
-      ? format(after!.value)
+      ? format((after ?? before!).value)
       : before !== undefined && after !== undefined && format(before.value) === format(after.value)
         ? `${format(after.value)}, unchanged`
         : `${optional(before?.value)} -> ${optional(after?.value)}`;
@@ -342,9 +385,9 @@ function readRows(reads: readonly ReadValue[], trace: readonly TraceStep[]): str
   return rows;
 }
 
-function writtenText({ writtenAt }: ReadValue, trace: readonly TraceStep[]): string {
+function writtenText({ writtenAt }: ReadValue, trace: readonly TraceStep[], compact: boolean): string {
   const step = trace.find((candidate) => candidate.step === writtenAt);
   return writtenAt === 0 || step === undefined
     ? "  (initial value)"
-    : `  (step ${writtenAt}, ${step.action ?? ""})`;
+    : `  (step ${writtenAt}${compact ? "" : `, ${step.action}`})`;
 }

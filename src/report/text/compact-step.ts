@@ -1,0 +1,82 @@
+/** The compact forms of a step: rows that differ only in a node are folded, or the step is summarized in one line. */
+import type { Itf, TraceMessage, TraceStep } from "../../walk/trace.ts";
+import { type Change, isSetChange, itemTexts } from "../changes.ts";
+import { format, formatMessage } from "../itf.ts";
+
+/** Lists names, and writes three or more consecutive ones as a range: `n1, n3..n5`. */
+export function namesText(names: readonly string[]): string {
+  const next = (name: string): string => name.replace(/\d+$/, (number) => String(Number(number) + 1));
+  const runs: string[][] = [];
+  for (const name of names) {
+    const run = runs.at(-1);
+    if (run !== undefined && /\D\d+$/.test(name) && next(run.at(-1)!) === name) run.push(name);
+    else runs.push([name]);
+  }
+  return runs.flatMap((run) => (run.length < 3 ? run : `${run[0]}..${run.at(-1)}`)).join(", ");
+}
+
+/** Groups items with the same key, in the order of their first appearance. */
+function groups<T>(items: readonly T[], keyOf: (item: T, at: number) => string): T[][] {
+  const found = new Map<string, T[]>();
+  for (const [at, item] of items.entries()) {
+    const key = keyOf(item, at);
+    if (!found.get(key)?.push(item)) found.set(key, [item]);
+  }
+  return [...found.values()];
+}
+
+/** Groups the messages of a broadcast: those that differ only in their receivers. */
+export function broadcasts(messages: readonly TraceMessage[]): TraceMessage[][] {
+  return groups(messages, ({ network, from, to, message }) =>
+    JSON.stringify([network, from, formatMessage(message, from, to)]),
+  );
+}
+
+const LAST_KEY = /^(.*)\[([A-Za-z_]\w*)\]$/;
+
+/** Folds equal changes whose paths differ only in the last key, as in `nextIndex[n2..n5]`. */
+export function foldedChanges(changes: readonly Change[]): Change[] {
+  return groups(changes, ({ path, ...change }, at) => {
+    const start = LAST_KEY.exec(path)?.[1];
+    return start === undefined ? String(at) : JSON.stringify([start, change]);
+  }).map((group) => {
+    if (group.length === 1) return group[0];
+    const parts = group.map(({ path }) => LAST_KEY.exec(path)!);
+    return { ...group[0], path: `${parts[0][1]}[${namesText(parts.map((part) => part[2]))}]` };
+  });
+}
+
+/**
+ * Summarizes a step in at most `room` characters: `term=1, votes += n2, sent Vote to n1`. Paths omit the variable and
+ * node if these belong to the node that takes the step. The summary ends in "..." if some effects did not fit.
+ */
+export function stepSummary(step: TraceStep, changes: readonly Change[], room: number): string {
+  const node = step.received[0]?.to ?? Object.values(step.arguments)[0];
+  const own = typeof node === "string" ? `[${node}].` : null;
+  const items = [
+    ...foldedChanges(changes).map((change) => {
+      const [start, field] = own === null ? [] : change.path.split(own, 2);
+      return changeSummary(field === undefined || /\W/.test(start) ? change.path : field, change);
+    }),
+    ...broadcasts(step.sent).map(
+      (all) => `sent ${typeOf(all[0])} to ${namesText(all.map(({ to }) => format(to)))}`,
+    ),
+  ];
+  if (items.join(", ").length <= room) return items.join(", ");
+  const shown: string[] = [];
+  for (const item of items) if ([...shown, item, "..."].join(", ").length <= room) shown.push(item);
+  return [...shown, "..."].join(", ");
+}
+
+function changeSummary(path: string, change: Change): string {
+  if (!isSetChange(change))
+    return change.after === undefined ? `${path} removed` : `${path}=${format(change.after)}`;
+  const part = (sign: string, items: readonly string[]): string[] =>
+    items.length === 0 ? [] : [`${path} ${sign}= ${items.length === 1 ? items[0] : `{${namesText(items)}}`}`];
+  return [...part("+", itemTexts(change, "added")), ...part("-", itemTexts(change, "removed"))].join(", ");
+}
+
+function typeOf({ message, from, to }: TraceMessage): string {
+  const type = (message as { readonly type?: Itf } | null)?.type;
+  return typeof type === "string" ? format(type) : formatMessage(message, from, to);
+}

@@ -1,0 +1,124 @@
+/** Describes what a search covered: the properties that it decided, the bounds that it reached, and its gaps. */
+import type { BoundResult, PropertyResult, SearchResult } from "../../search/result.ts";
+import { grouped, listed, plural } from "../layout.ts";
+import { dependencyText, isComplete, type RunInfo, sawAll, unsoundReduction } from "../run-info.ts";
+
+function named({ properties }: SearchResult, verdict: PropertyResult["verdict"]): string[] {
+  return properties.filter((property) => property.verdict === verdict).map(({ name }) => name);
+}
+
+/** Summarizes the table of properties. Returns nothing if the search has shown nothing to hold. */
+export function checkedInWords(run: RunInfo, result: SearchResult): string[] {
+  const [holding, reached] = [named(result, "holds"), named(result, "reached")];
+  const soFar = sawAll(result) ? "" : " so far";
+  const hold = holding.length === 1 ? `${holding[0]} holds` : `${grouped(holding.length)} properties hold`;
+  const goals = reached.length === 1 ? `${reached[0]} is` : `${grouped(reached.length)} goals are`;
+  const parts = [
+    ...(holding.length > 0 ? [hold + soFar] : []),
+    ...(reached.length > 0 && (holding.length > 0 || sawAll(result)) ? [`${goals} reached`] : []),
+    ...(run.deadlockChecked && isComplete(result) ? ["no deadlock"] : []),
+  ];
+  return [...(parts.length === 0 ? [] : [parts.join("; ")]), ...undecidedInWords(run, result)];
+}
+
+/** Counts the properties that a violation left undecided. */
+export function undecidedInWords(run: RunInfo, result: SearchResult): string[] {
+  const { length } = named(result, "undecided");
+  if (result.violations.length === 0 || length === 0) return [];
+  const count = length === 1 ? "1 property is undecided" : `${length} properties are undecided`;
+  const why = unsoundReduction(run, result);
+  if (why !== null) return [`${count}: ${why}`];
+  // --continue would not help after a stop at a limit.
+  return [result.stopped === null ? `${count}; --continue checks ${length === 1 ? "it" : "them"}` : count];
+}
+
+export function boundsInWords({ bounds, states }: SearchResult, compact: boolean): string {
+  const hit = bounds.filter((bound) => bound.hit);
+  if (hit.length === 0) return bounds.length === 0 ? "none declared" : "none was reached";
+  if (compact) {
+    const faults = bounds.filter(({ kind }) => kind === "fault");
+    const hasNoFaults = hit.some(({ kind }) => kind === "fault") && faults.every(({ limit }) => limit === 0);
+    const shown = hit.filter(({ kind }) => !hasNoFaults || kind !== "fault").map(boundInWords);
+    return [...shown, ...(hasNoFaults ? ["no faults"] : [])].join(", ");
+  }
+  const labelled = hit.map((bound) => {
+    const { kind } = bound;
+    return boundInWords(bound) + (kind === "bound" ? "" : kind === "fault" ? " (faults)" : ` (${kind})`);
+  });
+  const ends = `; ${plural(states.boundTerminal, "state")} had no successor because of a bound`;
+  return `reached: ${labelled.join(", ")}${states.boundTerminal === 0 ? "" : ends}`;
+}
+
+function boundInWords({ name, limit }: BoundResult): string {
+  return limit === null ? name : `${name}=${grouped(limit)}`;
+}
+
+/**
+ * Returns the "Coverage" lines: the gaps that no warning reports, and in the verbose form also the checks that passed.
+ * The compact form of a failure omits the gaps too, unless they qualify a property that holds.
+ */
+export function coverageInWords(run: RunInfo, result: SearchResult, compact: boolean): string[] {
+  const added = run.selected?.added ?? [];
+  const whyAdded = ({ property, reductions }: (typeof added)[number]): string =>
+    `${property} is checked too, because ${dependencyText(reductions)}`;
+  if (compact && result.violations.length > 0 && named(result, "holds").length === 0)
+    return added.filter(({ property }) => named(result, "violated").includes(property)).map(whyAdded);
+  const actions = Object.entries(result.coverage.actions);
+  const never = actions.filter(([, { enabled }]) => enabled === 0).map(([name]) => name);
+  const reached = result.reached
+    .filter(({ steps }) => steps !== null)
+    .map(({ property, steps }) => `${property} in ${plural(steps!, "step")}`);
+  const texts: string[] = [];
+  const list = (label: string, items: readonly string[]): void => {
+    if (items.length > 0) texts.push(`${label}: ${items.join(", ")}`);
+  };
+  if (run.startAfter !== undefined)
+    list(`the search started after ${plural(run.startAfter.length, "given step")}`, run.startAfter);
+  if (!compact && never.length === 0 && actions.length > 0) texts.push("every action was enabled in some state");
+  if (!sawAll(result)) {
+    list("never enabled so far", never);
+    list("premise never true so far", named(result, "vacuous"));
+  }
+  list("not checked, because the parameters are too small", named(result, "not-checked"));
+  if (!compact) list("reached", reached);
+  if (run.selected !== null)
+    texts.push(`only ${run.selected.checked} of ${run.selected.declared} properties checked (--property)`);
+  if (!compact) texts.push(...added.map(whyAdded));
+  else if (added.length > 0)
+    texts.push(`checked too, because reductions depend on them: ${listed(added.map((one) => one.property))}`);
+  for (const { network, because } of result.ignoreOff ?? [])
+    texts.push(`m.ignore(${network}) was off in this check: ${because}`);
+  const isTla = run.declared.notation !== undefined;
+  if (!run.deadlockChecked)
+    texts.push(`deadlocks were not checked (${isTla ? "CHECK_DEADLOCK FALSE or " : ""}--no-deadlock)`);
+  return [...texts, ...auditInWords(run, result, compact)];
+}
+
+/** Describes the audit of symmetry and purity, and the cross-check. */
+function auditInWords(run: RunInfo, result: SearchResult, compact: boolean): string[] {
+  const { audit, secondOpinion: crossCheck, states, inOrder } = result;
+  const texts: string[] = [];
+  // A TLA+ spec may have nothing to audit, because only evaluations that may break symmetry are audited.
+  const hasAudit = audit !== undefined && (audit.runs > 0 || run.declared.notation === undefined);
+  if (hasAudit && (!compact || audit.audited < audit.runs))
+    texts.push(
+      `symmetry and purity: checked for ${grouped(audit.audited)} of ${grouped(audit.runs)} cached evaluations of actions`,
+    );
+  if (!run.audited)
+    texts.push(
+      `purity and symmetry were not audited (${run.trustsSymmetry ? "--trust-symmetry" : "--no-audit"})`,
+    );
+  if (run.trustsSymmetry) return texts;
+  if (run.view !== undefined)
+    texts.push(`states with the same VIEW ${run.view} count as one; no cross-check was made`);
+  else if (run.hasLevel && inOrder === undefined)
+    texts.push('no cross-check was made, because the spec uses TLCGet("level")');
+  else if (crossCheck === null && inOrder === undefined && states.generated > 0)
+    texts.push("no cross-check was made, because some states were not in memory");
+  else if (!compact && states.generated > 0 && crossCheck != null && crossCheck.states > 0) {
+    const all = states.distinct === 1 ? "the only state" : `all ${plural(states.distinct, "state")}`;
+    const sample = `a sample of ${plural(crossCheck.states, "state")}${states.queued === 0 ? " from all depths" : ""}`;
+    texts.push(`cross-checked ${crossCheck.states === states.distinct ? all : sample} (safety only); no difference`);
+  }
+  return texts;
+}

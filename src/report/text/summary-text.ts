@@ -1,0 +1,85 @@
+/** The labelled lines at the end of a text report: warnings, verdict, bounds and counts. */
+import type { SearchResult } from "../../search/result.ts";
+import { bytes, duration, grouped, hang, listed, plural } from "../layout.ts";
+import { type Expected, isComplete, type RunInfo } from "../run-info.ts";
+import { warningsOf, warningText } from "../warnings.ts";
+import { boundsInWords, checkedInWords, coverageInWords } from "./coverage-text.ts";
+import { faultsInWords } from "./faults-text.ts";
+import { speedAdvice } from "./speed-advice.ts";
+import { causeLines, type TextOptions } from "./trace-text.ts";
+import { verdictInWords } from "./verdict-text.ts";
+
+/** The stop reasons which mean that the model is too large for the available space or time. */
+const TOO_LARGE: ReadonlySet<string> = new Set(["states", "depth", "seconds", "memory", "capacity", "disk"]);
+
+export function summaryLines(
+  run: RunInfo,
+  result: SearchResult,
+  expected: Expected | null,
+  options: TextOptions,
+): string[] {
+  const { paint, width, compact = false } = options;
+  const row = (label: string, texts: readonly string[]): string[] =>
+    texts.flatMap((text, at) => hang((at === 0 ? label : "").padEnd(10), text, width));
+  const { verdict, violations, stopped } = result;
+  const isGood = verdict === "holds" || verdict === "holds-within";
+  const colour = isGood ? paint.good : verdict === "stopped" ? paint.unsure : paint.bad;
+  const conclusion = [
+    ...warningsOf(run, result).flatMap((one) => row("Warning", [warningText(one)]).map(paint.unsure)),
+    ...(violations.length === 1 ? causeLines(violations[0], run, options) : []),
+    ...row("Expected", expected === null ? [] : [`${expected.outcome}: ${expected.met ? "met" : "NOT MET"}`]),
+    ...row("Verdict", [verdictInWords(run, result)]).map(colour),
+  ];
+  // A counterexample is valid whatever the bounds are. They matter only if some property is said to hold.
+  const hasScope = !compact || violations.length === 0 || result.properties.some((p) => p.verdict === "holds");
+  // A failed or interrupted search may not know its bounds, so omit the line rather than print "none".
+  const hasBounds = result.bounds.some(({ hit }) => hit || !compact) || (!compact && isComplete(result));
+  const details = [
+    ...row("Smaller", stopped !== null && TOO_LARGE.has(stopped.by) ? [smallerModel(run, options)] : []),
+    ...row("Checked", compact && result.sampled === undefined ? checkedInWords(run, result) : []),
+    ...row("Bounds", hasScope && hasBounds ? [boundsInWords(result, compact)] : []),
+    ...row("Faults", hasScope ? faultsInWords(run.faults ?? [], compact) : []),
+    ...row("Coverage", coverageInWords(run, result, compact)),
+    ...countRows(result, compact).flatMap(([label, text]) => row(label, [text])),
+    ...row("Faster", speedAdvice(result, options.recipes)),
+  ];
+  const needsCommand = !isGood || expected?.met === false;
+  if (!compact) return [...conclusion, ...details, ...(needsCommand ? ["", "To run this again:", run.command] : [])];
+  const command = needsCommand ? [`Command   ${run.command}`] : [];
+  // After a trace, the reader looks at the last lines first.
+  return violations.length > 0 ? [...details, ...command, ...conclusion] : [...conclusion, ...details, ...command];
+}
+
+function countRows(result: SearchResult, compact: boolean): [label: string, text: string][] {
+  const { states, sampled, memory, inOrder, splitVariables } = result;
+  const queued = `${grouped(states.queued)} ${sampled === undefined ? "queued" : "not explored"}`;
+  const counts =
+    sampled?.walks === undefined
+      ? `${grouped(states.generated)} generated, ${grouped(states.distinct)} distinct, ${queued}`
+      : `${grouped(states.generated)} generated in ${plural(sampled.walks.count, "random walk")} with seed ${sampled.seed}`;
+  const time = `${duration(result.seconds)} with ${plural(result.workers, "worker")}; memory ${bytes(memory.peakBytes)}${memory.diskBytes === undefined ? "" : `; on disk ${bytes(memory.diskBytes)}`}`;
+  const order: [string, string][] =
+    inOrder === undefined || sampled?.walks !== undefined
+      ? []
+      : [["Order", `one worker, no cache and no audit, because ${inOrder} depends on the order of the search`]];
+  if (compact && result.violations.length > 0) return [["States", `${counts}; ${duration(result.seconds)}`]];
+  if (compact) return [["States", `${counts}; depth ${grouped(states.depth)}`], ["Time", time], ...order];
+  // In a small model the tables are mostly empty, so bytes per state would mislead.
+  const hasSize = states.distinct >= 10_000 && memory.bytesPerState > 0;
+  const levels = states.generated === 0 ? 0 : states.depth + 1;
+  const rows: [string, string][] = [
+    ["States", `${counts}; ${sampled?.walks === undefined ? "stored exactly, not as hashes" : "none stored"}`],
+    ["Depth", `${plural(states.depth, "step")} (TLC counts states: ${grouped(levels)})`],
+    ["Time", hasSize ? `${time}, ${Math.round(memory.bytesPerState)} bytes per state` : time],
+    ...order,
+  ];
+  if (splitVariables !== undefined) rows.push(["Split", `${listed(splitVariables)}: read and stored by key`]);
+  return rows;
+}
+
+function smallerModel({ networks, declared }: RunInfo, { recipes = "RECIPES.md" }: TextOptions): string {
+  if (declared.notation !== undefined)
+    return "Lower constants with --set, or add a CONSTRAINT or SYMMETRY to the configuration.";
+  const ignore = "Use m.ignore to drop messages that can no longer have an effect. ";
+  return `${networks.length === 0 ? "" : ignore}See "Specs that are fast" in ${recipes}.`;
+}

@@ -1,0 +1,160 @@
+/** The verdict as a sentence, for all report formats. It never claims more than "holds" within named bounds. */
+import type { PropertyResult, SearchResult } from "../../search/result.ts";
+import type { Violation } from "../../walk/trace.ts";
+import { isTemporal, loopText } from "../lasso.ts";
+import { bytes, capital, grouped, listed, plural, unbroken } from "../layout.ts";
+import { assumedInWords, isComplete, type RunInfo } from "../run-info.ts";
+import { thrower } from "./trace-text.ts";
+
+/** Returns the verdict. If it claims that something holds, appends the assumptions behind that claim. */
+export function verdictInWords(run: RunInfo, result: SearchResult): string {
+  const outcome = outcomeInWords(run, result);
+  const isAbsent = isComplete(result) || result.properties.some(({ verdict }) => verdict === "holds");
+  if (!isAbsent) return outcome;
+  const uncovered = run.uncovered && `NOT ALL VALUES were explored: ${run.uncovered.join("; ")}.`;
+  return [outcome, run.assumed && assumedInWords(run.assumed), uncovered].filter(Boolean).join(" ");
+}
+
+/** Returns the outcome in one sentence. A run that stopped at a limit says that it has no verdict. */
+function outcomeInWords(run: RunInfo, result: SearchResult): string {
+  const { failure, stopped, violations } = result;
+  if (failure !== null) {
+    const where =
+      failure.action === null || failure.message.includes(failure.action) ? "" : `action ${failure.action}: `;
+    const report = failure.kind === "internal" ? " This is an error in dscheck; please report it." : "";
+    return `FAILED: ${where}${unbroken(failure.message)}.${report}`.replace(/([.!?])\.(?= |$)/, "$1");
+  }
+  if (violations.length > 0) return violationsInWords(violations, result.properties);
+  if (isComplete(result) && run.declared.notation !== undefined && run.declared.variables.length === 0)
+    return "HOLDS: every assumption is true; the module has no variables.";
+  if (isComplete(result) && result.properties.length === 0 && !run.deadlockChecked)
+    return "COUNTED the states only: no property was checked, and the deadlock check was off.";
+  if (result.verdict === "holds-within" && result.states.queued > 0)
+    return `HOLDS WITHIN BOUNDS: ${whatHolds(run, result)} in the states that were explored; TLCSet("exit") ended the search with ${plural(result.states.queued, "state")} still queued.`;
+  const initial = result.properties.filter(({ isInitial }) => isInitial).map(({ name }) => name);
+  if (initial.length > 0 && (result.verdict === "holds" || result.verdict === "holds-within")) {
+    const others =
+      initial.length === result.properties.length
+        ? ""
+        : `. The other properties hold in every reachable state${inFairBehaviours(result)}`;
+    const said = `${listed(initial)} ${initial.length === 1 ? "holds" : "hold"} in the initial states (later states are not checked)${others}`;
+    return result.verdict === "holds"
+      ? `HOLDS: ${said}.`
+      : `HOLDS WITHIN BOUNDS: ${said}, within the bounds below.`;
+  }
+  switch (result.verdict) {
+    case "holds":
+      return `HOLDS: ${whatHolds(run, result)} in every reachable state${inFairBehaviours(result)}.`;
+    case "holds-within":
+      return `HOLDS WITHIN BOUNDS: ${whatHolds(run, result)} in every state${inFairBehaviours(result)} within the bounds below.`;
+    case "unreached": {
+      const names = result.properties.filter((p) => p.verdict === "unreached").map((p) => p.name);
+      const within = result.bounds.some((bound) => bound.hit) ? " within the bounds below" : "";
+      return `UNREACHED: ${names.join(", ")} ${names.length === 1 ? "is" : "are"} not true in any reachable state${within}.`;
+    }
+    default:
+      return stopped === null
+        ? `${result.verdict.toUpperCase()}.`
+        : stopped.by === "bounds"
+          ? undecidedInWords(result)
+          : [stoppedInWords(run, stopped, result.sampled), ...unshownInWords(stopped)].join(" ");
+  }
+}
+
+function inFairBehaviours({ properties }: SearchResult): string {
+  return properties.some(({ kind }) => isTemporal(kind)) ? " and every fair behaviour" : "";
+}
+
+function whatHolds(run: RunInfo, result: SearchResult): string {
+  if (result.properties.length === 0) return "no deadlock (no property was checked)";
+  if (run.selected === null) return "every property holds";
+  return run.selected.checked === 1
+    ? "the one checked property holds"
+    : `the ${run.selected.checked} checked properties hold`;
+}
+
+function violationsInWords(violations: readonly Violation[], properties: readonly PropertyResult[]): string {
+  const [first] = violations as readonly [Violation, ...Violation[]];
+  const word = first.kind === "deadlock" ? "DEADLOCK" : isError(first) ? "FAILED" : "VIOLATED";
+  const parts = violations.map((violation) => {
+    const steps = violation.trace.length - 1;
+    const { ending } = violation;
+    if (ending !== undefined)
+      return `${KIND_IN_WORDS[violation.kind](violation)}, because ${loopText(ending, steps)}`;
+    const length = steps < 0 ? "" : ` after ${plural(steps, "step")}`;
+    const thrown = violation.message === "" ? "" : `: ${unbroken(violation.message).replace(/\.$/, "")}`;
+    return `${KIND_IN_WORDS[violation.kind](violation)}${length}${thrown}`;
+  });
+  const untraced = properties.filter(
+    ({ name, verdict }) => verdict === "violated" && !violations.some((v) => v.property === name),
+  );
+  const also =
+    untraced.length === 0
+      ? ""
+      : ` Also violated: ${untraced.map(({ name }) => name).join(", ")} (--continue prints every trace).`;
+  return `${word}: ${parts.join("; ")}.${also}`;
+}
+
+export function isError({ kind }: Violation): boolean {
+  return kind === "action-error" || kind === "property-error";
+}
+
+const KIND_IN_WORDS: Readonly<Record<Violation["kind"], (violation: Violation) => string>> = {
+  invariant: ({ property, isInitial }) => `${isInitial === true ? "property" : "invariant"} ${property}`,
+  step: ({ property }) => `step property ${property}`,
+  temporal: ({ property }) => `temporal property ${property}`,
+  deadlock: () => "no action is enabled",
+  assertion: ({ property }) => `an assertion in action ${property}`,
+  "action-error": ({ property }) => `action ${property} threw`,
+  "property-error": (violation) => `${thrower({ ...violation, instance: "" })} threw`,
+  scenario: ({ property }) => `a trace to ${property}`,
+};
+
+function unshownInWords({ unshown }: NonNullable<SearchResult["stopped"]>): string[] {
+  return (unshown ?? []).map((network) => `m.ignore(${network}) was not yet verified for the dropped messages.`);
+}
+
+function stoppedInWords(
+  { limits }: RunInfo,
+  stopped: NonNullable<SearchResult["stopped"]>,
+  sampled: SearchResult["sampled"],
+): string {
+  const { by, message, growing, unended } = stopped;
+  const raise = "Raise the limit, or make the model smaller.";
+  const sentence = (why: string, advice: string): string => {
+    if (unended !== undefined) return `${why.replace(/\.$/, "")}, because ${unended} did not return.`;
+    return `${why} ${growing === "" ? advice : `${capital(growing)}.`}`.trimEnd();
+  };
+  switch (by) {
+    case "interrupt":
+      return sentence("INTERRUPTED: no verdict.", "");
+    case "states":
+      return sentence(`STOPPED at --max-states ${grouped(limits.states ?? 0)}: no verdict.`, raise);
+    case "depth":
+      return sentence(
+        `STOPPED at --max-depth ${grouped(limits.depth ?? 0)}: no verdict. Deeper states were not explored.`,
+        "Raise the limit, or bound the model instead.",
+      );
+    case "seconds":
+      return sentence(`STOPPED at --max-seconds ${limits.seconds ?? 0}: no verdict.`, raise);
+    case "memory":
+      return sentence(`STOPPED at --max-memory ${bytes(limits.memoryBytes)}: no verdict.`, raise);
+    case "sample":
+      if (sampled!.walks !== undefined)
+        return `NOTHING FOUND by random walks of at most ${plural(sampled!.walks.depth, "step")}: no verdict. Only the states, steps and cycles of these walks were checked.`;
+      return `NOTHING FOUND by simulation: no verdict. The simulation explored about ${grouped(sampled!.width)} states of each level, chosen at random with seed ${sampled!.seed}, and skipped the others.`;
+    case "bounds":
+    case "capacity":
+    case "disk":
+      return `${message.replace(/^stopped/, "STOPPED")}.`;
+  }
+}
+
+/** Describes temporal properties whose only counterexamples end at a bound, where the protocol might continue. */
+function undecidedInWords({ stopped }: SearchResult): string {
+  const undecided = stopped?.undecided ?? [];
+  const names = undecided.map(({ property }) => property);
+  const bounds = [...new Set(undecided.flatMap((one) => one.bounds))];
+  const are = names.length === 1 ? "is" : "are";
+  return `UNDECIDED: ${listed(names)} ${are} violated only by behaviours that stop at a bound (${bounds.join(", ")}). Remove the need for the bound, for example by storing terms relative to the lowest term, or replace it with a guard if the protocol really stops there.`;
+}
