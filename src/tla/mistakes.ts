@@ -38,14 +38,14 @@ function smallSymmetrySets(program: Program): Remark[] {
   if (program.permutations === null) return [];
   const { name, term } = program.permutations;
   if (program.drawsInSearch) {
-    const message = `SYMMETRY ${name} is not applied, because random draws differ between symmetric states. The search may count more states than TLC`;
+    const message = `SYMMETRY ${name} is not applied, because symmetric states would draw different random values. The search may count more states than TLC`;
     return [{ name: "SYMMETRY", message, location: term.place }];
   }
   return operandsOf(term).flatMap((operand) => {
     if (operand.kind !== "native" || operand.native.name !== "Permutations") return [];
     const set = program.constant(operand.args[0]);
     if (!(set instanceof FiniteSet) || set.members.length > 1) return [];
-    const message = `SYMMETRY ${name} permutes ${textOf(set)}, which has fewer than two members, so that saves no states`;
+    const message = `SYMMETRY ${name} permutes ${textOf(set)}, which has fewer than two members, so permuting this set does not reduce the number of states`;
     return [{ name, message, location: term.place }];
   });
 }

@@ -33,7 +33,7 @@ export function parametersOf(modules: readonly SourceText[], config: SourceText)
   if (modules.some(({ text }) => /Random(Element|Subset|SetOfSubsets)/.test(text)))
     parameters.set(
       SEED,
-      integer({ default: 1, max: 2 ** 31 - 1, meaning: "decides the random draws; also --seed" }),
+      integer({ default: 1, max: 2 ** 31 - 1, meaning: "the seed for random values; same as --seed" }),
     );
   // Parameter values are passed in plain objects, so skip names such as `constructor`.
   return Object.fromEntries([...parameters].filter(([name]) => !(name in Object.prototype)));
@@ -65,7 +65,7 @@ export function valueText(name: string, value: ParameterValue): string {
     parseConfigValue({ file: name, text });
   } catch (error) {
     if (!(error instanceof TlaError)) throw error;
-    throw wrong(`is no value (${error.message}); write it as in a .cfg, such as 4, TRUE, "text" or {a, b}`);
+    throw wrong(`is not a valid value (${error.message}); use .cfg syntax, as in 4, TRUE, "text" or {a, b}`);
   }
   return text;
 }

@@ -30,7 +30,7 @@ export function pluscalRemark({ file, text: given }: SourceText): Remark | null 
   if (translation.trim() === "") return remark(UNTRANSLATED);
   const recorded = /sum\(tla\+?\)\s*=\s*"([0-9a-f]+)"/i.exec(marker)?.[1];
   if (recorded !== undefined && Number.parseInt(recorded, 16) !== crc32(translation.replaceAll("\n", "")))
-    return remark("The translation of the PlusCal algorithm was edited after it was made");
+    return remark("The translation of the PlusCal algorithm was edited after it was generated");
   const code = codeOf(text.slice(header.index + header[0].length));
   const added = missingPhrase(code, codeOf(translation));
   if (added === null) return null;

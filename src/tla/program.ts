@@ -53,7 +53,7 @@ const NO_FILES: DataFiles = {
   jsonMistake: () => null,
 };
 
-const LEVEL_NAMES = ["a constant", "a formula about one state", "an action", "a temporal formula"];
+const LEVEL_NAMES = ["a constant expression", "a state-level expression", "an action", "a temporal formula"];
 
 export function loadProgram(input: ProgramInput): Program {
   return new Program(input);
@@ -187,7 +187,7 @@ export class Program {
     this.run.during(LIVE, () => {
       for (const { name, place, term } of this.#modules.assumptions) {
         if (writtenLevelOf(term) > LEVEL.constant)
-          throw new TlaError("meaning", place, "an ASSUME can speak of constants only");
+          throw new TlaError("meaning", place, "an ASSUME must be a constant expression, without variables");
         if (!this.#holds({ name, place, term }))
           throw new TlaError("assumption", place, `the assumption ${name && `${name} `}is false`);
       }
@@ -241,7 +241,7 @@ export class Program {
       if (level > levelMax)
         throw misconfigured(
           place,
-          `${section} needs ${LEVEL_NAMES[levelMax]}, but ${name} is ${LEVEL_NAMES[level]}`,
+          `${section} requires ${LEVEL_NAMES[levelMax]}, but ${name} is ${LEVEL_NAMES[level]}`,
         );
       const defined = term.kind === "call" ? term.definition.place : place;
       return { name, place: defined, term: { ...term, place: defined } };
@@ -261,7 +261,7 @@ export class Program {
     if (needing !== undefined && (specification !== undefined || init === undefined || next === undefined))
       throw misconfigured(
         needing.place,
-        "the configuration needs either SPECIFICATION, or both INIT and NEXT",
+        "the configuration must have either SPECIFICATION, or both INIT and NEXT",
       );
     if (specification !== undefined) return behaviourOf(specification);
     return { init: init?.term ?? null, next: next?.term ?? null, subscript: null, temporal: [] };
@@ -290,7 +290,8 @@ function behaviourOf({ name, place, term: whole }: Named): Behaviour {
     else if (levelOf(always ?? term) < LEVEL.temporal)
       throw unsupported(
         term.place,
-        "a conjunct of a SPECIFICATION that is neither Init, [][Next]_v nor fairness",
+        "a SPECIFICATION conjunct other than Init, [][Next]_v or fairness",
+        "to restrict states or steps, use CONSTRAINT or ACTION_CONSTRAINT",
       );
     else temporal.push(written);
   };
@@ -299,7 +300,7 @@ function behaviourOf({ name, place, term: whole }: Named): Behaviour {
     throw unsupported(
       place,
       `the form of the SPECIFICATION ${name}`,
-      "write it as Init /\\ [][Next]_v, and fairness",
+      "write it as Init /\\ [][Next]_v, with optional fairness conjuncts",
     );
   const [next, subscript] = steps[0] as [Term, Term];
   return { init: operation("and", initial, initial[0].place), next, subscript, temporal };

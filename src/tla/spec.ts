@@ -76,7 +76,7 @@ function programOf(sources: TlaSources, constants: Readonly<Record<string, strin
   const program = loaded(sources, constants);
   const stray = Object.keys(constants).find((name) => !isDeclared(program, name));
   if (stray !== undefined)
-    throw new ParameterError(`a value for ${stray} has no effect: no module declares that name`);
+    throw new ParameterError(`the value for ${stray} has no effect: no module declares that name`);
   program.checkAssumptions();
   last = { key, program };
   return program;

@@ -5,8 +5,8 @@ import { type Term, type TermOf, termsIn } from "./terms/term.ts";
 type Call = TermOf<"call">;
 
 const OF_APALACHE: Readonly<Record<string, string>> = {
-  Gen: "gives only {}",
-  Guess: "gives only one member",
+  Gen: "returns only {}",
+  Guess: "returns only one member of its set",
 };
 
 export function drawsIn(terms: readonly Term[]): Call[] {
@@ -32,7 +32,7 @@ export function uncoveredBy(terms: readonly Term[], seed: number | null): string
       definition.body.kind === "native" || fileName(definition.place.file) === "Apalache.tla",
   );
   return [
-    ...(draws.length === 0 ? [] : [`${named(draws)} gives only what was drawn with --seed ${seed}`]),
+    ...(draws.length === 0 ? [] : [`${named(draws)} returns only the values drawn with --seed ${seed}`]),
     ...Object.entries(OF_APALACHE).flatMap(([name, effect]) => {
       const calls = ofApalache.filter(({ definition }) => definition.name === name);
       return calls.length === 0 ? [] : `${named(calls)} ${effect}, as in TLC`;

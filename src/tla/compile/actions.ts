@@ -26,10 +26,12 @@ import {
 import { ExpressionWriter, NO_ARM } from "./expressions.ts";
 import type { Mode, Unit } from "./unit.ts";
 
-// These phrases name unsupported constructs in the errors of `assigning` (runtime.ts).
+// `assigning` (runtime.ts) appends these refusals to the error about an unassigned variable.
 /** The arguments of a recursive action are evaluated as values, not solved, so they cannot assign variables. */
-const BY_ARGUMENT = "an assignment by an argument of a RECURSIVE operator";
-const OPEN_STEP = "an operand of \\cdot that uses a variable which is left open";
+const BY_ARGUMENT =
+  "an assignment in an argument of a RECURSIVE operator is not supported; assign the variable before the call";
+const OPEN_STEP =
+  "reading an unassigned variable in an operand of \\cdot is not supported; assign every variable in each operand, or add UNCHANGED";
 
 export function expressionWriter(unit: Unit): ExpressionWriter {
   return new ExpressionWriter(unit, (term) => {
@@ -38,7 +40,7 @@ export function expressionWriter(unit: Unit): ExpressionWriter {
     const refused = refusal(
       unit,
       term,
-      `ENABLED or fairness in an instance is not supported here: the instance and an argument from outside both prime ${sharing.variable.name}, which TLA+ treats as two variables; write the formula outside the instance`,
+      `ENABLED or fairness in an instance is not supported here: ${sharing.variable.name} is primed both in the instantiated module and in an expression from outside that module, and TLA+ treats these as two different variables; write the formula outside the instantiated module`,
     );
     return `(${solved(unit, term)}||${expressionWriter(unit).truth(sharing.weaker)}&&${refused})`;
   });
@@ -328,7 +330,7 @@ if(forAll(${rows},(${row},${go})=>{const[${names}]=${row};${body}},()=>{${then}}
   #composition(composition: TermOf<"operator">, then: string): string {
     const lacking = unrepresentedIn(composition);
     if (lacking !== null) {
-      const message = `\\cdot in an instance is not supported here: between the steps, ${lacking.name} of the instance is no variable of the spec; compose the actions outside the instance`;
+      const message = `\\cdot in an instance is not supported here: the instance's variable ${lacking.name} does not map to a separate variable of the spec, so its value between the two steps cannot be stored; compose the actions outside the instantiated module`;
       return `${refusal(this.#unit, composition, message)};`;
     }
     const [first, second] = composition.args as [Term, Term];

@@ -41,7 +41,7 @@ const TABULATED_MAX = 4096;
 const MODES = { initial: { kind: "initial", own: [] }, next: { kind: "next", own: [] } } as const;
 
 export const NO_STATE = new Frame((index) =>
-  index === LEVEL_INDEX ? 0 : fail("a variable stands where a constant is expected"),
+  index === LEVEL_INDEX ? 0 : fail("expected a constant expression, found a variable"),
 );
 
 export class Compiler implements Linker {
@@ -146,7 +146,7 @@ export class Compiler implements Linker {
         return fast(...args);
       } catch (thrown) {
         const isTooDeep = isStackOverflow(thrown);
-        const error = isTooDeep ? new TooDeep("the recursion is too deep, or has no end") : thrown;
+        const error = isTooDeep ? new TooDeep("the recursion is too deep or does not terminate") : thrown;
         if (!(error instanceof NoValue)) throw error;
         try {
           this.#tracing ??= new Compiler(this.host, this.variables, this.#symmetry, true);

@@ -201,7 +201,7 @@ export class ExpressionWriter {
     if (set === null)
       return this.failure(
         term,
-        `${term.binder} ${name} has no set to go through; write ${name} \\in S, or replace the definition in the configuration`,
+        `an unbounded ${term.binder} ${name} cannot be evaluated; write ${name} \\in S, or replace the definition in the configuration`,
       );
     const sieve = this.#sieve(term, bound);
     return sieve === null ? this.result(set) : `sift(${this.result(set)},${sieve})`;
@@ -343,7 +343,7 @@ export class ExpressionWriter {
           : `choose(${given},${this.#host(binder, term.place)},${isSymmetric})`;
       }
       default:
-        return this.failure(term, `${binder} is temporal, and has no value in a state`);
+        return this.failure(term, `${binder} is a temporal quantifier and cannot be evaluated in a state`);
     }
   }
 
@@ -422,12 +422,12 @@ export class ExpressionWriter {
         return `(${this.truth(a)}&&!${this.unchanged(b)})`;
       default:
         if (levelOf(term) < LEVEL.temporal) return this.#solved(term);
-        return this.failure(term, `${operator} is temporal, and has no value in a state`);
+        return this.failure(term, `${operator} is a temporal operator and cannot be evaluated in a state`);
     }
   }
 }
 
-export const NO_ARM = "no condition of the CASE is true";
+export const NO_ARM = "no condition of the CASE is true; add the missing case or OTHER";
 
 function block(statements: string): string {
   return `(()=>{${statements}})()`;

@@ -89,7 +89,7 @@ export class Frame {
   }
 
   after(): Frame {
-    return this.next ?? fail("a prime stands where there is no next state");
+    return this.next ?? fail("there is no next state here; use primes and UNCHANGED only in actions");
   }
 
   keeps(variable: Variable): boolean {

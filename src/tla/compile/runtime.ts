@@ -94,7 +94,7 @@ function lazyCompound(keys: readonly Value[] | null, items: readonly Result[]): 
 function asMember(item: Result): Value {
   if (isListable(item)) return force(item);
   throw new BeyondLimits(
-    "an infinite set as a member of a set is not supported; put it into a tuple or a record",
+    "an infinite set as a member of a set is not supported; put the infinite set in a tuple or a record instead",
   );
 }
 
@@ -102,13 +102,13 @@ function writtenIfPossible(f: Result): Result {
   return f instanceof DefinedFunction && isListable(f.domain()) ? attempt<Result>(() => f.force(), f) : f;
 }
 
-/** Calls `run`. If it reads an unassigned variable, reports that `construct` is unsupported instead of a spec error. */
-function assigning(construct: string, run: Continuation): boolean | undefined {
+/** Calls `run`. If it reads an unassigned variable, reports `refusal` instead of a spec error. */
+function assigning(refusal: string, run: Continuation): boolean | undefined {
   try {
     return run();
   } catch (error) {
     if (!(error instanceof Unassigned)) throw error;
-    throw new BeyondLimits(`${error.message}: ${construct} is not supported`);
+    throw new BeyondLimits(`${error.message}: ${refusal}`);
   }
 }
 

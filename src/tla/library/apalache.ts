@@ -14,7 +14,7 @@ import { type Callback, type Host, taking } from "./native.ts";
 /** Returns `CHOOSE x \in set : TRUE`. */
 function firstOf(host: Host, operator: string, set: Result): Value {
   const all = members(set);
-  const first = all[0] ?? fail(`${operator} is given an empty set or function`);
+  const first = all[0] ?? fail(`${operator} cannot be applied to an empty set or function`);
   host.readsOrder(all);
   if (mayBeOpen(host.names, set)) expectFirst(`a ${operator}`, set, 0, () => true);
   return first;
@@ -59,7 +59,7 @@ export const Apalache: ModuleWithForms = {
     MkSeq: taking([0, 1], (length, f) => tabulate(new Interval(1, integer(length)), (at) => f(at))),
     FunAsSeq: (f, length, capacity) =>
       integer(length) > Math.max(0, integer(capacity))
-        ? fail(`FunAsSeq is given the length ${length}, which is above the capacity ${capacity}`)
+        ? fail(`FunAsSeq: the length ${length} exceeds the capacity ${capacity}`)
         : tabulate(new Interval(1, integer(length)), (at) => apply(f, at)),
     ApaFoldSet: { arities: [2, 0, 0], totalAt: 0, run: foldSet },
     ApaFoldSeqLeft: taking([2, 0, 0], (op, base, s) =>

@@ -98,10 +98,10 @@ function foldBag(this: Host, op: Callback, base: Result, given: Result, commutes
   if (commutes || agreesInAnyOrder(all, base, step)) return result;
   const which =
     all.length > TRIED_MAX
-      ? `over more than ${TRIED_MAX} different members that may depend on their order`
+      ? `that has more than ${TRIED_MAX} distinct members and may depend on their order`
       : "that depends on the order of the members";
   throw new BeyondLimits(
-    `a FoldBag ${which} is not supported; in TLC that order depends on how the bag was made: use FoldSet on its DOMAIN`,
+    `a FoldBag ${which} is not supported; TLC's order depends on how the bag was built, so use FoldSet on the DOMAIN of the bag`,
   );
 }
 

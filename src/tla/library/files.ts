@@ -75,13 +75,13 @@ function readCsv(this: Host, columns: Result, delimiter: Result, name: Result): 
     const fields = line.split(separator);
     if (fields.length < keys.length)
       fail(
-        `${file}:${at + 1}: ${brief(this.names.string(line))} has ${fields.length} of ${keys.length} fields; check the line and the delimiter`,
+        `${file}:${at + 1}: ${brief(this.names.string(line))} has ${fields.length} of the ${keys.length} expected fields; check the line and the delimiter`,
       );
     return fromEntries(keys.map((key, n) => [key, this.names.string(fields[n])]));
   };
   const form = JSON.stringify([keys.map(stringOf), separator.source]);
   const records = csvOf(this, file, form, (lines) => tupleOf(lines.map(recordOf)));
-  if (records === null) this.files.warn(`${file} is not in the working directory, so CSVRead gives <<>>`);
+  if (records === null) this.files.warn(`${file} is not in the working directory, so CSVRead returns <<>>`);
   return records ?? tupleOf([]);
 }
 
@@ -93,7 +93,7 @@ function patternOf(delimiter: string): RegExp {
     // An invalid pattern gets the same error, below.
   }
   return fail(
-    `the delimiter ${delimiter} is no regular expression without groups; put \\\\ before a special character`,
+    `the delimiter ${delimiter} must be a valid regular expression without capture groups; escape special characters with \\\\`,
   );
 }
 
@@ -114,7 +114,7 @@ function formatted(template: string, texts: readonly string[]): string {
     if (kind === "%" || kind === "n") return kind === "%" ? "%" : "\n";
     if (kind !== "s") throw new BeyondLimits(`${written} in a template is not supported; use %s or %1$s`);
     const text =
-      texts[position ? position - 1 : next++] ?? fail(`the template has ${written}, and no value for it`);
+      texts[position ? position - 1 : next++] ?? fail(`no value is given for ${written} in the template`);
     return left ? text.padEnd(Number(width)) : text.padStart(Number(width));
   });
 }

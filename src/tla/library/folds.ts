@@ -31,6 +31,7 @@ import {
   unsorted,
 } from "../values/sets.ts";
 import { addSubsets, functionsFrom, Product } from "../values/spaces.ts";
+import { brief } from "../values/text.ts";
 import { FiniteSet, type Value } from "../values/value.ts";
 import { agreesInAnyOrder } from "./any-order.ts";
 import { type Callback, type Entry, type Host, type LibraryModule, taking } from "./native.ts";
@@ -68,7 +69,7 @@ function folding(
     expectOrder("a fold", this.names, set, isHarmless);
     if (UNSORTED.get(asSet(set)) !== "union" || isHarmless()) return result;
     throw new BeyondLimits(
-      "a fold that may depend on the order of a union of intervals or products, is not supported; TLC does not sort such a set S: write {x : x \\in S}",
+      "a fold that may depend on the order of a union of intervals or Cartesian products is not supported; TLC does not sort such a set, so replace the set S with {x : x \\in S}",
     );
   }
   return { arities: [2, ...Array<number>(count).fill(0)], totalAt: 1, run };
@@ -86,7 +87,9 @@ export const FiniteSets: LibraryModule = {
         set instanceof DescribedSet &&
         ["Nat", "Int", "STRING", "Seq(S)"].some((name) => name === set.listing);
       if (isInfinite) return false;
-      throw new BeyondLimits("IsFiniteSet of a set that is made of an infinite one is not supported");
+      throw new BeyondLimits(
+        "IsFiniteSet of a set built from an infinite set is not supported; use finite sets",
+      );
     },
   },
 };
@@ -97,7 +100,7 @@ export const Folds: LibraryModule = {
       const chosen: Value[] = [];
       for (let left: Result = force(set); sizeOf(left) > 0; ) {
         if (chosen.push(force(choose(left))) > sizeOf(set))
-          fail("MapThenFoldSet chooses a value outside the set");
+          fail("the choose argument of MapThenFoldSet must return a member of the set that it is given");
         left = difference(left, new FiniteSet(chosen.slice(-1)));
       }
       return chosen.reduceRight<Result>((total, one) => op(f(one), total), base);
@@ -124,7 +127,7 @@ export const FiniteSetsExt: LibraryModule = {
     Choices: (sets) => setOf(members(new Product(null, members(sets))).map(rangeOf)),
     ChooseUnique: taking([0, 1], (set, test) => {
       const found = members(set).filter((one) => truth(test(one)));
-      return found.length === 1 ? found[0] : fail(`ChooseUnique finds ${found.length} values`);
+      return found.length === 1 ? found[0] : fail(`ChooseUnique expected 1 match, found ${found.length}`);
     }),
   },
 };
@@ -140,7 +143,7 @@ function inverse(host: Host, f: Result, from: Result, to: Result): Result {
     host.readsOrder(keys);
     if (keys.length > 1 && mayBeOpen(host.names, from))
       expectFirst("an Inverse", from, members(from).indexOf(keys[0]), (key) => keys.includes(key));
-    return keys[0] ?? fail("Inverse finds no key for a value");
+    return keys[0] ?? fail(`Inverse(f, S, T): no member of S is mapped to ${brief(wanted)}`);
   });
 }
 
@@ -180,7 +183,7 @@ export const Functions: LibraryModule = {
     AntiFunction(f) {
       return isInjective(f)
         ? inverse(this, f, domain(f), rangeOf(f))
-        : fail("AntiFunction needs an injective function");
+        : fail("AntiFunction requires an injective function");
     },
   },
 };

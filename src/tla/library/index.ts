@@ -17,14 +17,15 @@ import { Randomization } from "./random.ts";
 import { Sequences, SequencesExt } from "./sequences.ts";
 import { TLC, TLCExt, Toolbox } from "./tlc.ts";
 
-const OUTPUT = "dscheck writes traces itself: remove it from the formulas that are checked";
+const OUTPUT = "remove the operator from the checked formulas, because dscheck writes its own traces";
+const FOR_PROOFS = "use it only in proofs, or replace it in the configuration";
 
 export const LIBRARY: ReadonlyMap<string, ModuleWithForms> = new Map(
   Object.entries<ModuleWithForms>({
     ...{ Naturals, Integers, Reals, Sequences, FiniteSets, TLC, Bags, TLCExt, Toolbox },
     ...{ Folds, Functions, FiniteSetsExt, SequencesExt, BagsExt, Bitwise, Combinatorics, DyadicRationals },
     ...{ Relation, Graphs, UndirectedGraphs, Apalache, Variants, Json, CSV, IOUtils, Randomization },
-    Statistics: { overridden: "*", refused: { "only TLC's Java code computes it": "ChiSquare/000" } },
+    Statistics: { overridden: "*", refused: { "replace it in the configuration": "ChiSquare/000" } },
     SVG: {
       overridden: "SVGElemToString NodeOfRingNetwork NodesOfDirectedMultiGraph PointOnLine",
       refused: {
@@ -35,7 +36,7 @@ export const LIBRARY: ReadonlyMap<string, ModuleWithForms> = new Map(
     VectorClocks: {
       overridden: "CausalOrder",
       extended: ["Sequences", "Functions"],
-      refused: { "it is for logs: see dscheck conform": "IsCausalOrder/01 CausalOrder/0111" },
+      refused: { "to check a log, use dscheck conform": "IsCausalOrder/01 CausalOrder/0111" },
     },
     ShiViz: { extended: ["Toolbox"], refused: { [OUTPUT]: "Host/ Clock/" } },
     GraphViz: { overridden: "*", refused: { [OUTPUT]: "DotDiGraph/011" } },
@@ -43,13 +44,11 @@ export const LIBRARY: ReadonlyMap<string, ModuleWithForms> = new Map(
     TLAPS: {},
     NaturalsInduction: {
       extended: ["Integers"],
-      refused: { "it is for proofs": "NatInductiveDefHypothesis/002 NatInductiveDefConclusion/002" },
+      refused: { [FOR_PROOFS]: "NatInductiveDefHypothesis/002 NatInductiveDefConclusion/002" },
     },
     WellFoundedInduction: {
       extended: ["NaturalsInduction"],
-      refused: {
-        "it is for proofs": "IsWellFoundedOn/00 IsTransitivelyClosedOn/00 SetLessThan/000 OpToRel/20",
-      },
+      refused: { [FOR_PROOFS]: "IsWellFoundedOn/00 IsTransitivelyClosedOn/00 SetLessThan/000 OpToRel/20" },
     },
     FiniteSetTheorems: { extended: ["FiniteSets", "Functions", "Sequences", "WellFoundedInduction"] },
     SequenceTheorems: { extended: ["Sequences", "Functions", "WellFoundedInduction"] },
@@ -86,8 +85,9 @@ function operatorsOf(module: string): Operator[] {
 }
 
 function bodyOf(operator: Operator, parameters: readonly Local[], place: Place): Term {
-  if ("remedy" in operator)
-    return { kind: "unsupported", construct: operator.name, remedy: operator.remedy, place };
+  // terms/answers.ts recognizes these three operators by this text, and translates their supported uses.
+  const construct = operator.name.replace(/^(TLCGet|TLCSet|IOEnv)$/, "this use of $1");
+  if ("remedy" in operator) return { kind: "unsupported", construct, remedy: operator.remedy, place };
   const args = parameters.map((one) => use(one, place));
   return "termOf" in operator
     ? operator.termOf(args, place)

@@ -64,10 +64,11 @@ export const IOUtils: LibraryModule = {
   hastened:
     "atoi Serialize Deserialize IOSerialize IODeserialize IOEnv IOExec IOEnvExec IOExecTemplate IOEnvExecTemplate",
   refused: {
-    "its format is TLC's own: use JsonSerialize and JsonDeserialize": "IOSerialize/000 IODeserialize/00",
-    "a specification cannot run a program: run it before, and read its output from a file":
+    "use JsonSerialize and JsonDeserialize instead of TLC's binary format":
+      "IOSerialize/000 IODeserialize/00",
+    "a specification cannot run a program, so run the program before the check and read its output from a file":
       "IOExec/0 IOEnvExec/00 IOExecTemplate/00 IOEnvExecTemplate/000",
-    "of the environment a specification can use only IOEnv.NAME": "IOEnv/",
+    "read one environment variable at a time, as IOEnv.NAME": "IOEnv/",
   },
   operators: {
     atoi,

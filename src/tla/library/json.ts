@@ -46,18 +46,18 @@ class Reader {
     if (mistake !== null)
       fail(
         line === null
-          ? `${this.#file}: ${mistake}; correct the JSON, or use ndJsonDeserialize for one value a line`
+          ? `${this.#file}: ${mistake}; correct the JSON, or use ndJsonDeserialize if the file has one value per line`
           : `${this.#file}:${line}: ${mistake}; write one JSON value on each line`,
       );
     const where = (at: number): string => `${this.#file}:${line ?? text.slice(0, at).split("\n").length}`;
     const exact = text.replace(SCALARS, (written, whole?: string, fraction = "", exponent = "0", at = 0) => {
       if (written === "null")
-        fail(`${where(at)}: TLA+ has no value for null; leave it out, or write a string`);
+        fail(`${where(at)}: TLA+ has no value for null; remove the null, or replace it with a string`);
       if (whole === undefined || (whole === written && whole.length < 10)) return written;
       const number = lowBits(BigInt(whole + fraction), Number(exponent) - fraction.length);
       if (number !== Number(written) && !this.#hasWarned)
         this.#host.files.warn(
-          `${where(at)}: ${written} is read as ${number}; as in TLC, all numbers are cut to integers of 32 bits`,
+          `${where(at)}: ${written} is read as ${number}; as in TLC, all numbers are truncated to 32-bit integers`,
         );
       this.#hasWarned ||= number !== Number(written);
       return String(number);

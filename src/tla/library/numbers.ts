@@ -8,7 +8,7 @@ import { isString } from "../values/value.ts";
 import type { Host, LibraryModule } from "./native.ts";
 
 export function fitting(number: number): number {
-  return (number | 0) === number ? number | 0 : fail(`${number} does not fit an integer of 32 bits`);
+  return (number | 0) === number ? number | 0 : fail(`overflow: ${number} does not fit in a 32-bit integer`);
 }
 
 export function atoi(digits: Result): number {
@@ -35,12 +35,12 @@ export const Naturals: LibraryModule = {
     "\\div": (a, b) => (b === 0 ? fail("division by 0") : fitting(Math.floor(integer(a) / integer(b)))),
     "%"(a, b) {
       const divisor = integer(b);
-      if (divisor <= 0) fail(`expected a number above 0 after %, found ${divisor}`);
+      if (divisor <= 0) fail(`expected a positive divisor after %, found ${divisor}`);
       return (((integer(a) % divisor) + divisor) % divisor) | 0;
     },
     "^"(a, b) {
       const [base, exponent] = [integer(a), integer(b)];
-      if (exponent < 0 || (base === 0 && exponent === 0)) fail(`${base} ^ ${exponent} has no value`);
+      if (exponent < 0 || (base === 0 && exponent === 0)) fail(`${base} ^ ${exponent} is undefined`);
       return fitting(Math.round(base ** exponent));
     },
   },
@@ -55,7 +55,7 @@ export const Integers: LibraryModule = {
 export const Reals: LibraryModule = {
   isStandard: true,
   extended: ["Integers"],
-  refused: { "replace it in the configuration, as for TLC": "Real/ Infinity/ //00" },
+  refused: { "use integers, or replace it in the configuration": "Real/ Infinity/ //00" },
 };
 
 export const Bitwise: LibraryModule = {
@@ -81,7 +81,7 @@ export const Combinatorics: LibraryModule = {
     factorial: () => new DefinedFunction(NAT, (n) => factorial(integer(n))),
     choose(all, some) {
       const [n, k] = [integer(all), integer(some)];
-      if (k < 0 || n < 0) fail(`choose(${n}, ${k}) has no value`);
+      if (k < 0 || n < 0) fail(`choose(${n}, ${k}) is undefined; the arguments must not be negative`);
       if (k > n) return 0;
       let count = 1;
       for (let at = 0; at < Math.min(k, n - k); at++) count = fitting((count * (n - at)) / (at + 1));

@@ -16,11 +16,11 @@ function finite(set: Result): Result {
 }
 
 function natural(count: Result): number {
-  return integer(count) >= 0 ? integer(count) : expected("a number from 0", count);
+  return integer(count) >= 0 ? integer(count) : expected("a natural number", count);
 }
 
 function element(set: Result): Value {
-  if (sizeOf(set) === 0) fail("RandomElement is given an empty set");
+  if (sizeOf(set) === 0) fail("RandomElement cannot be applied to the empty set");
   if (set instanceof Product) return new Mapping(set.keys, set.sets.map(element));
   if (set instanceof PowerSet) return new FiniteSet(members(set.base).filter(() => below(2) === 1));
   return set instanceof Interval ? set.low + below(set.size) : members(set)[below(sizeOf(set))];
@@ -44,8 +44,8 @@ function subset(count: number, set: Result): Value {
 /** Draws `count` subsets, possibly equal. Each subset contains each member with probability `average / size`. */
 function subsets(count: Result, average: Result, set: Result): Value {
   const size = Math.min(sizeOf(finite(set)), Number.MAX_SAFE_INTEGER);
-  if (natural(count) > 2 ** size) expected(`a number of subsets up to 2^${size}`, count);
-  if (natural(average) > size) expected(`an average size up to ${size}`, average);
+  if (natural(count) > 2 ** size) expected(`at most 2^${size} as the number of subsets`, count);
+  if (natural(average) > size) expected(`at most ${size} as the average subset size`, average);
   expectListable(integer(count));
   // The gaps between the members of a subset have a geometric distribution.
   const gap = (): number => 1 + Math.floor(Math.log(1 - fraction()) / Math.log1p(-integer(average) / size));

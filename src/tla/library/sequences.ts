@@ -22,7 +22,7 @@ function lengthOf(s: Result): number {
 function part({ names }: Host, s: Result, from: number, to: number): Value {
   const length = lengthOf(s);
   if (from > to) return isString(s) ? names.string("") : EMPTY_TUPLE;
-  if (from < 1 || to > length) fail(`a sequence of length ${length} has no items from ${from} to ${to}`);
+  if (from < 1 || to > length) fail(`the range ${from}..${to} is outside a sequence of length ${length}`);
   return isString(s) ? names.string(s.text.slice(from - 1, to)) : tupleOf(itemsOf(s).slice(from - 1, to));
 }
 
@@ -169,7 +169,7 @@ export const SequencesExt: LibraryModule = {
           .map((item, at) => tupleOf([item, itemsOf(t)[at]])),
       ),
     Interleave(s, t) {
-      if (lengthOf(s) !== lengthOf(t)) fail("Interleave needs two sequences of the same length");
+      if (lengthOf(s) !== lengthOf(t)) fail("Interleave requires two sequences of the same length");
       if (lengthOf(s) === 0) return tupleOf([EMPTY_TUPLE, EMPTY_TUPLE]);
       return tupleOf(itemsOf(s).flatMap((item, at) => [tupleOf([item]), tupleOf([itemsOf(t)[at]])]));
     },
@@ -191,8 +191,7 @@ export const SequencesExt: LibraryModule = {
       return tupleOf(members(set));
     },
     SeqMod(a, b) {
-      const divisor =
-        integer(b) > 0 ? integer(b) : fail("expected a number above 0 as the divisor of SeqMod");
+      const divisor = integer(b) > 0 ? integer(b) : fail(`SeqMod requires a positive divisor, found ${b}`);
       return ((integer(a) % divisor) + divisor) % divisor || divisor;
     },
     InsertAt(s, at, item) {
@@ -220,7 +219,7 @@ export const SequencesExt: LibraryModule = {
       return setOf(upTo(lengthOf(s)).flatMap((from) => prefixes(this, part(this, s, from + 1, lengthOf(s)))));
     },
     IndexFirstSubSeq(s, t) {
-      return find(this, s, t) || fail("IndexFirstSubSeq does not find the subsequence");
+      return find(this, s, t) || fail("IndexFirstSubSeq(s, t): s does not occur in t");
     },
     ReplaceSubSeqAt(at, by, s, t) {
       return spliced(this, t, integer(at), lengthOf(s), by);

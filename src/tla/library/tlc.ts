@@ -13,15 +13,15 @@ import { RandomElement } from "./random.ts";
 import { sorted } from "./sequences.ts";
 import { ToString } from "./to-string.ts";
 
-const OF_THE_RUN = "it depends on the internals of TLC: remove it, or replace it in the configuration";
+const OF_THE_RUN = "it depends on TLC's internals, so remove it or replace it in the configuration";
 
 const ANY = new DescribedSet(() => true, "Any");
 
 export const TLC: LibraryModule = {
   isStandard: true,
   refused: {
-    'its first argument must be a register or "exit"': "TLCSet/00",
-    [`its argument must be a register or one of "${[...GETTERS.keys()].join('", "')}"; of "config", use .mode or .worker`]:
+    'the first argument must be a register (a number or "s:name") or "exit"': "TLCSet/00",
+    [`the argument must be a register (a number or "s:name") or one of "${[...GETTERS.keys()].join('", "')}". TLCGet("config").mode and TLCGet("config").worker are also supported`]:
       "TLCGet/0",
   },
   operators: {
@@ -71,7 +71,7 @@ export const TLCExt: LibraryModule = {
     TLCModelValue(name) {
       return isString(name) && /^(?!TRUE$|FALSE$)\w*[a-zA-Z]\w*$/.test(name.text)
         ? this.names.modelValue(name.text)
-        : expected("a name as a string", name);
+        : expected("a string that is a valid model value name", name);
     },
   },
 };

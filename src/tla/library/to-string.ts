@@ -31,7 +31,7 @@ export function texting(
     if (!(value instanceof FiniteSet || value instanceof Mapping)) return;
     if (isOpen(value))
       throw new BeyondLimits(
-        `${name} of ${brief(value)} is not supported; in TLC its text depends on how the value was made: put its parts into a tuple`,
+        `${name} of ${brief(value)} is not supported; TLC's output depends on how the value was built, so pass a tuple of the value's parts instead`,
       );
     if (value instanceof FiniteSet) expectOrder(`a ${name}`, names, value);
     for (const one of value instanceof Mapping ? [...(value.keys ?? []), ...value.values] : value.members)

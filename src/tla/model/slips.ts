@@ -9,13 +9,13 @@ import type { Program } from "../program.ts";
 import { isOperation, termsIn } from "../terms/term.ts";
 
 const EXCEPT = "An EXCEPT names a field or key that does not exist, so it changes nothing";
-const UNCHANGED = "An UNCHANGED names a variable that the same step changes, so the step is impossible";
+const UNCHANGED = "An UNCHANGED names a variable that the same step changes, so that step is disabled";
 
 export class SlipTable implements Slips {
   readonly #program: Program;
   readonly #remarks: Remark[] = [];
   readonly #numbers = new Map<Place, number>();
-  /** Null until a search begins. */
+  /** Null until a search starts. */
   #flags: Int32Array | null = null;
 
   constructor(program: Program) {

@@ -23,7 +23,7 @@ export function declareRun(tla: TlaModel): OfRun {
   const print = useOf(searchedIn(program), ["print"], true);
   if (print !== null && order === null) {
     const message =
-      "Print and PrintT wrote nothing, because the cache skips most evaluations; they write if the search ends within 100,000 states, as with --max-depth";
+      "Print and PrintT printed nothing, because dscheck caches evaluations. To see their output, limit the search to at most 100,000 distinct states, for example with --max-depth";
     const slip = slips.add({ name: "Print", message, location: print.location });
     const others = run.onLostPrint;
     run.onLostPrint = () => {
@@ -54,7 +54,7 @@ export function declareRun(tla: TlaModel): OfRun {
     },
     conclude({ name, role }, counts) {
       if (role === "possible")
-        return timesMet(program, name) > 0 ? null : `_POSSIBLE ${name} is true in no reachable state or step`;
+        return timesMet(program, name) > 0 ? null : `_POSSIBLE ${name} is never true in any state or step`;
       const holds = program.compiler.predicate(program.postconditions.find((one) => one.name === name)!.term);
       run.now = Date.now();
       try {
@@ -64,7 +64,7 @@ export function declareRun(tla: TlaModel): OfRun {
       } catch (error) {
         if (error instanceof BeyondLimits) throw new UnsupportedError(error.message, error.at);
         if (!(error instanceof NoValue)) throw error;
-        return `POSTCONDITION ${name} cannot be evaluated in line ${error.at?.line}: ${error.message}`;
+        return `POSTCONDITION ${name} cannot be evaluated at line ${error.at?.line}: ${error.message}`;
       }
     },
     aliases: (states) =>

@@ -14,7 +14,7 @@ class OutsideSearch extends BeyondLimits {}
 function expectKnown({ run }: Host, what: string): void {
   if (!run.isKnown)
     throw new OutsideSearch(
-      `${what} has a value only while a check searches in the order of TLC; run a check with --full-states`,
+      `${what} cannot be evaluated here: it has a value only while dscheck check searches in TLC's order. To see the states of a counterexample, run dscheck check with --full-states`,
     );
 }
 
@@ -29,9 +29,9 @@ function stateOf(host: Host, values: readonly Value[]): Value {
 function keyOf(given: Result): Value {
   if (typeof given === "number" ? given >= 0 : isString(given) && given.text.startsWith("s:"))
     return given as Value;
-  if (!isString(given)) return expected("the number of a register", given);
+  if (!isString(given)) return expected("a register number (0 or greater)", given);
   throw new BeyondLimits(
-    `the computed key ${textOf(given)} is not supported; write it out in TLCGet or TLCSet`,
+    `the computed key ${textOf(given)} is not supported; pass the key to TLCGet or TLCSet as a string literal`,
   );
 }
 
@@ -93,7 +93,7 @@ export const GET_REGISTER: Native = {
   run(key: Result) {
     return (
       read(this, key) ??
-      fail(`TLCGet(${textOf(keyOf(key))}) has no value; call TLCSet first, as in an ASSUME`)
+      fail(`TLCGet(${textOf(keyOf(key))}) has no value; call TLCSet first, for example in an ASSUME`)
     );
   },
 };

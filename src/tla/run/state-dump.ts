@@ -38,7 +38,7 @@ export class StateDump {
     const number = known ?? this.#numbers.set(key, this.#numbers.size + 1).size;
     if (this.#dot !== null && move !== null) {
       const { name, text } = callOf(this.#tla, move);
-      // The scheme has 12 colours, and TLC begins with the second.
+      // The scheme has 12 colours, and TLC starts with the second.
       if (this.#dot.includes("colorize") && !this.#colours.has(name))
         this.#colours.set(name, 2 + (this.#colours.size % 11));
       const colour = this.#colours.get(name) ?? "black";

@@ -77,7 +77,7 @@ export class Access implements Parts {
   load(index: number): Result {
     if (index === LEVEL_INDEX) {
       if (this.layout.level !== null) return this.state.read(this.layout.level.kind.firstSlot) as number;
-      throw new BeyondLimits('TLCGet("level") is not known here, because no formula of the spec uses it');
+      throw new BeyondLimits('TLCGet("level") is available here only if a checked formula also uses it');
     }
     const fallback = this.fallbacks?.get(index) ?? null;
     if (fallback !== null) return this.layout.store.decode(fallback);

@@ -73,7 +73,7 @@ export function parseConfig(source: SourceText): Config {
       throw new TlaError("syntax", place, `${message}${didYouMean(text, KEYWORDS)}`);
     }
     if (UNSUPPORTED.includes(text))
-      throw unsupported(place, text, "remove it: it only guides the simulation of TLC");
+      throw unsupported(place, text, "remove it, since it only guides TLC's simulation");
     cursor.next();
     const section = SECTIONS.get(text);
     if (text === "CHECK_DEADLOCK") {
@@ -143,7 +143,7 @@ function withoutExpression<T>(cursor: Cursor, remedy: string, item: () => T): T 
     const hasOtherCause =
       kind === "end" || text === "," || KEYWORDS.includes(text) || Number(text) > INTEGER_MAX;
     if (!(error instanceof TlaError) || hasOtherCause) throw error;
-    const advice = `a configuration takes no expressions: define one in the module, and write ${remedy}`;
+    const advice = `a configuration cannot contain expressions, so define Name == ... in the module and write ${remedy}`;
     throw new TlaError("syntax", error.at, `${error.message}; ${advice}`);
   }
 }
@@ -157,7 +157,7 @@ function value(cursor: Cursor): ConfigValue {
   }
   const isNegative = cursor.peek(1).kind === "number" && cursor.take("-");
   const { kind, text } = cursor.peek();
-  if (kind === "number" && Number(text) > INTEGER_MAX) throw cursor.unexpected(`at most ${INTEGER_MAX}`);
+  if (kind === "number" && Number(text) > INTEGER_MAX) throw cursor.unexpected(`a number <= ${INTEGER_MAX}`);
   // A keyword such as VIEW may be a model value. But if it starts a new section, the user has omitted the value.
   const beginsSection =
     KEYWORDS.includes(text) &&

@@ -21,12 +21,12 @@ export function tooDeep(modules: readonly SourceText[]): TlaError {
   return deepest > HARMLESS_MAX
     ? unsupported(
         place,
-        "a chain of so many operators",
-        "group its operands with parentheses, a hundred at a time",
+        "such a long chain of operators",
+        "use parentheses to split it into groups of about 100 operands",
       )
     : unsupported(
         place,
-        "so deep a nesting of definitions",
+        "such deep nesting of definitions",
         "shorten the longest chain of definitions that use each other",
       );
 }

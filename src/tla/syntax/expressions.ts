@@ -86,7 +86,7 @@ export class Expressions {
     throw new TlaError(
       "syntax",
       this.#in.peek().place,
-      `expected parentheses: neither ${waiting.symbol} nor the ${symbol} after it has precedence`,
+      `precedence conflict between ${waiting.symbol} and ${symbol}; add parentheses`,
     );
   }
 
@@ -150,7 +150,7 @@ export class Expressions {
     if (read !== null) return read.call(this, token);
     if (kind === "string") return { kind, text, place };
     if (kind === "number") return { kind, value: Number(text), written: token.written, place };
-    return { kind: "unsupported", construct: `the real number ${text}`, place };
+    return { kind: "unsupported", construct: `the real number ${text}`, remedy: "use integers", place };
   }
 
   #readerFor(symbol: string): ((opening: Token) => Expression) | undefined {

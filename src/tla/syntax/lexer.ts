@@ -126,7 +126,11 @@ class Lexer {
     return written.slice(1, -1).replace(/\\(.)/g, (all, letter: string) => {
       const meant = ESCAPES.get(letter);
       if (meant !== undefined) return meant;
-      throw new TlaError("syntax", place, `expected one of " \\ n t r f after \\ in a string, found ${all}`);
+      throw new TlaError(
+        "syntax",
+        place,
+        `unknown string escape ${all}; use \\", \\\\, \\n, \\t, \\r or \\f`,
+      );
     });
   }
 

@@ -161,7 +161,8 @@ class Parser {
     if (!this.#in.take("ASSUME")) return this.#read.expression();
     for (let depth = 1; depth > 0; ) depth += this.#skipTo("PROVE", "ASSUME") === "ASSUME" ? 1 : -1;
     this.#read.expression();
-    return { kind: "unsupported", construct: "ASSUME ... PROVE as a formula", place: opening.place };
+    const remedy = "write it with \\A and =>";
+    return { kind: "unsupported", construct: "ASSUME ... PROVE as a formula", remedy, place: opening.place };
   }
 
   /** Skips a proof. A list of steps always ends with QED, so skip to each QED until no further step follows. */

@@ -48,7 +48,7 @@ export type Expression = { readonly place: Place } & (
     }
   /** An expression in parentheses, or with a label. */
   | { readonly kind: "group"; readonly label: string | null; readonly body: Expression }
-  | { readonly kind: "unsupported"; readonly construct: string }
+  | { readonly kind: "unsupported"; readonly construct: string; readonly remedy: string }
 );
 
 export type ExpressionOf<Kind extends Expression["kind"]> = Extract<Expression, { readonly kind: Kind }>;

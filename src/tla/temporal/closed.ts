@@ -23,7 +23,7 @@ export function casesOf({ bounds, body }: TermOf<"binder">, program: Program): C
     rows = rows.flatMap((row) => {
       const range = program.constant(withValues(set, row));
       if (!(range instanceof FiniteSet))
-        throw new TlaError("meaning", set.place, `${textOf(range)} is no set`);
+        throw new TlaError("meaning", set.place, `expected a set, found ${textOf(range)}`);
       return range.members.map((member) => {
         const values = !isTuple
           ? [member]
@@ -34,7 +34,7 @@ export function casesOf({ bounds, body }: TermOf<"binder">, program: Program): C
           throw new TlaError(
             "meaning",
             set.place,
-            `${textOf(member)} is no tuple of ${locals.length} values`,
+            `expected a tuple of length ${locals.length}, found ${textOf(member)}`,
           );
         return [...row, ...locals.map((local, at) => [local, values[at]] as const)];
       });

@@ -34,7 +34,7 @@ export function decider({ fairness, others }: Assumed, claims: readonly Claim[])
       if (lasso === null || (best !== null && best.loopTo <= lasso.loopTo)) continue;
       const run = new Run(graph, lasso);
       if (!run.satisfies(assumed) || run.satisfies(formula))
-        throw new Error("a run that should violate a temporal formula does not");
+        throw new Error("a counterexample is unfair or does not violate its temporal formula");
       best = { ...lasso, message, fair: run.whyFair(fairness) };
     }
     if (best !== null) return best;
@@ -54,7 +54,7 @@ function search(formula: Formula, graph: StateGraph, labelling: Labelling, place
   } catch (error) {
     if (!(error instanceof TooLarge)) throw error;
     throw new UnsupportedError(
-      "this temporal formula has too many cases to be decided; quantify over a smaller set",
+      "this temporal formula expands to too many cases to be checked; quantify over a smaller set",
       place,
     );
   }

@@ -37,7 +37,7 @@ export class Labelling {
   }
 
   #ofFormula(formula: Formula): Truth {
-    if ("body" in formula) throw new Error("a temporal formula is asked of one step");
+    if ("body" in formula) throw new Error("a temporal formula cannot be evaluated on a single step");
     if (formula.op === "atom") {
       const truth = this.of(formula.atom);
       return formula.is ? truth : (state, step) => !truth(state, step);

@@ -96,7 +96,7 @@ class Declaring {
     const reason = rules.isValid(formula)
       ? "is a tautology"
       : rules.implies(and([...fairness.map(fair), ...others]), formula)
-        ? "repeats the fairness of the SPECIFICATION"
+        ? "follows directly from the fairness of the SPECIFICATION"
         : null;
     if (reason !== null)
       this.remarks.push({
@@ -113,7 +113,7 @@ class Declaring {
       program.subscript === null
         ? "INIT and NEXT have no fairness; use a SPECIFICATION with WF or SF"
         : "the SPECIFICATION has no fairness; add WF or SF";
-    const message = `PROPERTY ${name} is violated by a run that stutters forever, which is allowed because ${cause}`;
+    const message = `PROPERTY ${name} is violated by a behaviour that stutters forever, which is allowed because ${cause}`;
     const slip = slips.add({ name, message, location: place });
     return (graph) => {
       const found = decide(graph);
@@ -161,9 +161,9 @@ class Declaring {
 function expectNoDraw(term: Term): void {
   if (!factsOf(term).draws) return;
   const { definition, place } = drawsIn([term])[0];
-  throw unsupported(place, `${definition.name} within a PROPERTY or fairness`, "choose with \\E there");
+  throw unsupported(place, `${definition.name} within a PROPERTY or fairness`, "use \\E instead");
 }
 
 function conjunctText({ file, line, column }: Place, given: readonly string[]): string {
-  return `The run violates the conjunct at ${fileName(file)}:${line}:${column}${given.length === 0 ? "" : ` for ${given.join(", ")}`}.`;
+  return `The behaviour violates the conjunct at ${fileName(file)}:${line}:${column}${given.length === 0 ? "" : ` for ${given.join(", ")}`}.`;
 }

@@ -25,6 +25,8 @@ import { slotsOf } from "./slots.ts";
 import { Subactions } from "./subactions.ts";
 import { TermNumbers } from "./term-numbers.ts";
 
+const COMBINE = "combine temporal formulas only with /\\, \\/, ~, =>, <=>, ~>, IF, \\A and \\E";
+
 export class FormulaReader {
   readonly #tla: TlaModel;
   #subactions: Subactions | null = null;
@@ -57,31 +59,30 @@ export class FormulaReader {
   #isTrue(term: Term): boolean {
     const value = this.#tla.program.constant(term);
     if (typeof value === "boolean") return value;
-    throw new TlaError("meaning", term.place, `${textOf(value)} is neither TRUE nor FALSE`);
+    throw new TlaError("meaning", term.place, `expected TRUE or FALSE, found ${textOf(value)}`);
   }
 
   #casesOf(term: TermOf<"binder">): Case[] {
     const cases = casesOf(term, this.#tla.program);
     if (cases !== null) return cases;
-    throw unsupported(term.place, `${term.binder} of a temporal formula over a set that is not constant`);
+    const construct = `quantifying a temporal formula with ${term.binder} over a non-constant set`;
+    throw unsupported(term.place, construct, "quantify over a constant set");
   }
 
   formulaOf(whole: Term): Formula {
     const term = levelOf(whole) === LEVEL.temporal ? this.#chosen(whole) : whole;
     if (levelOf(term) <= LEVEL.state) return holds(this.#stateAtom(term));
     if (levelOf(term) === LEVEL.action)
-      throw unsupported(term.place, "an action in a temporal formula, other than in [][A]_v or <><<A>>_v,");
+      throw unsupported(term.place, "a bare action in a temporal formula", "write [][A]_v or <><<A>>_v");
     if (term.kind === "operator") return this.#ofOperator(term);
     if (term.kind === "unsupported") throw unsupported(term.place, term.construct, term.remedy);
-    if (term.kind !== "binder")
-      throw unsupported(
-        term.place,
-        term.kind === "call"
-          ? `the recursive temporal operator ${term.definition.name}`
-          : "a temporal formula within a value",
-      );
-    if (term.binder !== "\\A" && term.binder !== "\\E")
-      throw unsupported(term.place, `${term.binder} of a temporal formula`);
+    const { place } = term;
+    if (term.kind === "call")
+      throw unsupported(place, `the recursive temporal operator ${term.definition.name}`, "use \\A or \\E");
+    if (term.kind === "binder" && (term.binder === "\\AA" || term.binder === "\\EE"))
+      throw unsupported(place, term.binder, term.binder === "\\EE" ? "use a refinement mapping instead" : "");
+    if (term.kind !== "binder" || (term.binder !== "\\A" && term.binder !== "\\E"))
+      throw unsupported(place, "a temporal formula used as a value", COMBINE);
     return (term.binder === "\\A" ? and : or)(this.#casesOf(term).map((one) => this.formulaOf(one.term)));
   }
 
@@ -101,7 +102,7 @@ export class FormulaReader {
     }
     const connect = CONNECTIVES[operator];
     if (connect === undefined)
-      throw unsupported(place, `${operator === "case" ? "CASE" : operator} of temporal formulas`);
+      throw unsupported(place, `${operator === "case" ? "CASE" : operator} with temporal operands`, COMBINE);
     return connect(...args.map((one) => this.formulaOf(one)));
   }
 

@@ -97,9 +97,8 @@ export class Answers {
   #argsOf(term: Term, name: keyof typeof ARITIES): readonly Term[] | null {
     if (term.kind !== "call" || this.#replaced.includes(name)) return null;
     const { body } = term.definition;
-    // A user's constant with this name also has an "unsupported" body until it gets its value. Its `remedy` is empty,
-    // which distinguishes it from the library operator.
-    const isRefused = body.kind === "unsupported" && body.construct === name && body.remedy !== "";
+    // Only the library operator has this text (library/index.ts); a user's constant of that name does not.
+    const isRefused = body.kind === "unsupported" && body.construct === `this use of ${name}`;
     return isRefused ? term.args.slice(term.args.length - ARITIES[name]) : null;
   }
 }

@@ -88,8 +88,8 @@ function isOfLibrary({ builtIn, files }: Modules, definition: Definition, origin
 function refuseUsers(modules: Modules, replaced: string): void {
   for (const [operator, module] of modules.builtIn) {
     if (!dependsOn(operator.name, replaced)) continue;
-    const construct = `the built-in ${operator.name} with a replacement for ${replaced}, which it uses,`;
-    const remedy = `replace ${operator.name} too${LIBRARY.get(module)!.isStandard || modules.files.has(module) ? "" : `, or put ${module}.tla beside the specification`}`;
+    const construct = `replacing ${replaced} inside the built-in operator ${operator.name}`;
+    const remedy = `replace ${operator.name} in the configuration too${LIBRARY.get(module)!.isStandard || modules.files.has(module) ? "" : `, or put ${module}.tla beside the specification`}`;
     for (const one of withAliases(modules, operator))
       if (one.body.kind === "native") one.body = { kind: "unsupported", construct, remedy, place: one.place };
   }
@@ -128,7 +128,7 @@ function replacing(
   )
     throw misconfigured(
       place,
-      `${name} replaces ${constant.name} and is replaced itself; name the final definition`,
+      `${constant.name} is replaced by ${name}, which is also replaced; replace ${constant.name} directly by the final definition`,
     );
   const [needed, found] = [old, definition].map(({ parameters }) =>
     parameters.map(({ arity }) => arity).join(),

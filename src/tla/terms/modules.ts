@@ -220,7 +220,7 @@ class Instance implements Environment {
           this.#statement(unit, scope);
       }
     for (const { name, place } of announced.values())
-      throw wrong(place, `${name} is declared RECURSIVE and never defined`);
+      throw wrong(place, `${name} is declared RECURSIVE but never defined`);
     return locals;
   }
 
@@ -278,7 +278,7 @@ class Instance implements Environment {
     module: ModuleSyntax | null,
   ): Local[] {
     const { name, place } = unit;
-    if (isBuiltInName(name)) throw wrong(place, `${name} is part of TLA+; choose another name`);
+    if (isBuiltInName(name)) throw wrong(place, `${name} is built into TLA+; choose another name`);
     const recursive = announced.get(name);
     const inner = new Scope(scope);
     const parameters = unit.parameters.map((one) => declareLocal(inner, one, "parameter"));
@@ -289,7 +289,10 @@ class Instance implements Environment {
         : this.resolver.term(unit.body, inner));
     if (recursive !== undefined) {
       if (recursive.parameters.length !== parameters.length)
-        throw wrong(place, `${name} is declared RECURSIVE with ${counted(recursive.parameters.length)}`);
+        throw wrong(
+          place,
+          `${name} must take ${counted(recursive.parameters.length)} to match its RECURSIVE declaration`,
+        );
       Object.assign(recursive, { parameters, body, place });
       announced.delete(name);
       if (unit.isLocal) scope.exported.delete(name);
@@ -317,7 +320,8 @@ class Instance implements Environment {
     } catch (error) {
       // Defer a theorem's error until it is used, because it may refer to TLAPS modules, which are empty here.
       if (kind === "assumption" || !(error instanceof TlaError)) throw error;
-      body = { kind: "unsupported", construct: `the theorem ${name!.name}`, remedy: error.message, place };
+      const remedy = `that theorem has an error: ${error.message}`;
+      body = { kind: "unsupported", construct: `using the theorem ${name!.name}`, remedy, place };
     }
     if (kind === "assumption" && this.#substitute === null)
       this.#all.assumptions.push({ name: name?.name ?? "", place, term: body });
@@ -338,7 +342,7 @@ class Instance implements Environment {
       else if (inner.find(name) === undefined)
         throw wrong(
           place,
-          `nothing stands for ${name} of ${module.name}; define it above, or add WITH ${name} <- ...`,
+          `INSTANCE ${module.name} has no substitution for ${name}; declare or define ${name} before the INSTANCE, or add WITH ${name} <- ...`,
         );
       return this.resolver.argument(
         given?.by ?? { kind: "name", parts: [{ name, place, args: [] }], place },
@@ -350,7 +354,7 @@ class Instance implements Environment {
     for (const one of unused)
       throw wrong(
         one.place,
-        `${one.name} is no constant or variable of ${module.name}, or is replaced twice`,
+        `WITH substitutes ${one.name} twice, or ${one.name} is not a constant or variable of ${module.name}`,
       );
     const target = unit.name === null ? scope : new Scope();
     for (const [name, meaning] of exported)

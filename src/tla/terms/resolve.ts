@@ -87,7 +87,7 @@ export class Resolver {
       case "group":
         return this.term(expression.body, scope);
       case "unsupported":
-        return { ...expression, remedy: "" };
+        return expression;
       case "name": {
         const { arities, call } = this.#callee(expression, scope);
         return this.#around.answers.to(call(this.#arguments(expression.parts.at(-1)!, arities, scope)));
@@ -120,7 +120,7 @@ export class Resolver {
       case "lambda":
         throw wrong(
           place,
-          "a LAMBDA stands where a value is expected; it can only be the argument for an operator",
+          "expected a value, found a LAMBDA; pass a LAMBDA only to a parameter that is an operator",
         );
     }
   }
@@ -196,11 +196,11 @@ export class Resolver {
     let definition = meaning.kind === "definition" ? meaning.definition : null;
     if (selectors.length > 0) {
       definition = meaning.kind === "definition" ? this.#selected(meaning, selectors) : null;
-      const construct = `the name of a subexpression ${parts.map(({ name }) => name).join("!")}`;
+      const construct = `the subexpression name ${parts.map(({ name }) => name).join("!")}`;
       if (definition === null)
         return {
           arities: parts.at(-1)!.args.map(() => 0),
-          call: () => ({ kind: "unsupported", construct, remedy: "give it a definition of its own", place }),
+          call: () => ({ kind: "unsupported", construct, remedy: "give it its own definition", place }),
         };
       given.push(...this.#arguments(parts[at], aritiesOf(definition.parameters), scope));
     }

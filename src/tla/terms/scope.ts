@@ -58,7 +58,7 @@ export class Scope {
   get(name: Name): Meaning {
     const meaning = this.find(name.name);
     if (meaning !== undefined) return meaning;
-    if (name.name === "@") throw wrong(name.place, "@ stands outside an EXCEPT");
+    if (name.name === "@") throw wrong(name.place, "@ can be used only inside an EXCEPT");
     const module = moduleThatDefines(name.name);
     const near = didYouMean(name.name, this.#names());
     const remedy = module !== null ? `; add ${module} to EXTENDS` : near.includes("did you mean") ? near : "";
@@ -68,7 +68,7 @@ export class Scope {
   add({ name, place }: Name, meaning: Meaning, isLocal = false): void {
     const before = this.#mayHide || name === "@" ? undefined : this.find(name);
     if (before !== undefined && !isOptional(before))
-      throw wrong(place, `${name} has a meaning here already; choose another name`);
+      throw wrong(place, `${name} is already defined or declared; choose another name`);
     this.#meanings.set(name, meaning);
     if (!isLocal) this.exported.set(name, meaning);
   }
@@ -83,7 +83,7 @@ export class Scope {
         ? meaning
         : before;
     if (winner !== meaning && !isOptional(meaning) && isDeclared(winner) !== isDeclared(meaning))
-      throw wrong(place, `${name} of this module has a meaning here already; rename one of them`);
+      throw wrong(place, `the imported ${name} conflicts with an existing ${name}; rename one of them`);
     this.#meanings.set(name, winner);
     if (!isLocal) this.exported.set(name, winner);
   }

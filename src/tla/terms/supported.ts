@@ -28,11 +28,11 @@ export function expectSupported(formula: Term): void {
   const visit = (term: Term, place = term.place): void => {
     if (term.kind === "unsupported") throw unsupported(place, term.construct, term.remedy);
     if ((isOperation(term, "'") || isOperation(term, "UNCHANGED")) && levelOf(term.args[0]) > LEVEL.state)
-      throw wrong(term.place, "an expression that has a prime is primed again");
+      throw wrong(term.place, "cannot apply ' or UNCHANGED to an expression that already has a prime");
     if (term.kind === "call" && hidesAction(term))
       throw unsupported(
         term.place,
-        "an action as the argument of a RECURSIVE operator that uses the ENABLED or \\cdot of an instance",
+        "passing an action to a RECURSIVE operator that uses ENABLED or \\cdot in an instantiated module",
         "define the operator without recursion",
       );
     if (
@@ -41,7 +41,7 @@ export function expectSupported(formula: Term): void {
       term.definition.body.kind === "native" &&
       useOf(term.args, ["count", "get", "set", "write", "ordered"], true)
     )
-      throw unsupported(term.place, "TLCCache of an expression with effects", "keep the value in a register");
+      throw unsupported(term.place, "TLCCache of an expression with side effects", "use TLCSet instead");
     if (term.kind === "call") enter(term.definition.body, term.place);
     if (term.kind === "local" && term.local.meaning !== null) enter(term.local.meaning, term.place);
     for (const child of term.kind === "let" ? [term.body] : childrenOf(term)) visit(child);

@@ -33,8 +33,8 @@ export function unmapped(
     }
     const inner = unfold(term);
     if (inner !== null) return visit(inner);
-    const construct = "a RECURSIVE operator of an instance in an argument for ENABLED or fairness";
-    return { kind: "unsupported", construct, remedy: "apply ENABLED within that module", place: term.place };
+    const construct = "passing a RECURSIVE operator of an instantiated module to ENABLED, WF or SF";
+    return { kind: "unsupported", construct, remedy: "write the formula in that module", place: term.place };
   };
   return visit(argument);
 }

@@ -25,7 +25,7 @@ export function attributesOf({ file, text }: SourceText): Map<string, Entry[]> {
       throw new TlaError(
         "syntax",
         place,
-        "expected a model as the TLA+ Toolbox writes it; save it there again, or use a .cfg",
+        "this is not a valid TLA+ Toolbox model file; save the model again in the Toolbox, or use a .cfg file",
       );
     if (tag === "/launchConfiguration") return attributes;
     line += whole.split("\n").length - 1;

@@ -44,7 +44,7 @@ export function modelOfLaunch(launch: SourceText, root: string): { module: Sourc
     throw new TlaError(
       "config",
       named.place,
-      `this is a model of ${named.text}, not of ${root}; check ${named.text}.tla`,
+      `this Toolbox model belongs to ${named.text}, not to ${root}; use it with ${named.text}.tla`,
     );
   const [type = { ...start, text: "2" }] = all("modelBehaviorSpecType");
   const behaviour = BEHAVIOURS.get(type.text);
@@ -52,7 +52,7 @@ export function modelOfLaunch(launch: SourceText, root: string): { module: Sourc
     throw new TlaError(
       "config",
       type.place,
-      `expected 0, 1 or 2 as the kind of behaviour, found ${type.text}`,
+      `expected 0, 1 or 2 for modelBehaviorSpecType, found ${type.text}`,
     );
 
   const model = new ModelWriter();
@@ -86,7 +86,7 @@ function assignmentOf({ text, place }: Entry): Assignment {
   const fields = /^([^;]+);([^;]*);(.*?)(?:;([01])(?:;([01]))?)?$/s.exec(text);
   const [, name = "", parameters = "", value = "", isModelValue, isSymmetric] = fields ?? [];
   if (value.trim() === "")
-    throw new TlaError("config", place, `${text.split(";")[0]} has no value; give it one in the Toolbox`);
+    throw new TlaError("config", place, `${text.split(";")[0]} has no value; set its value in the Toolbox`);
   return {
     ...{ name, text: value, place },
     parameters: parameters && `(${parameters.replaceAll(":", ", ")})`,

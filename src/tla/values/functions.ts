@@ -90,7 +90,7 @@ export function except(
   const isLast = from === path.length - 1;
   if (f instanceof Mapping) {
     if (f.keys === null && f.values.length > 0 && typeof key !== "number" && !isUntyped(key))
-      expected("an index", key);
+      expected("an integer index", key);
     const at = positionOf(f, key);
     if (at < 0) return unchanged(f, place);
     const values = f.values.slice();

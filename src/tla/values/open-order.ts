@@ -42,8 +42,8 @@ function openWithin(sorted: readonly Value[]): Pair | null {
 function refuseOrder(construct: string, [a, b]: Pair): never {
   const unplaced = [a, b].find(({ isUnplaced }) => isUnplaced);
   const remedy = unplaced
-    ? `TLC's parser has texts like ${brief(unplaced)} of its own: choose another text`
-    : "TLC orders computed strings by when its run makes them: write them out in any definition";
+    ? `SANY uses strings like ${brief(unplaced)} internally, so their order in TLC is unknown; use a different string`
+    : "TLC orders computed strings by creation time, so write these strings as literals in any definition to fix their order";
   throw new BeyondLimits(
     `${construct} that may depend on the order of ${brief(a)} and ${brief(b)} is not supported; ${remedy}`,
   );
@@ -60,7 +60,7 @@ function areExchanged(earlier: Value, later: Value): boolean {
 
 function refuseKSubset(construct: string): never {
   throw new BeyondLimits(
-    `${construct} that may depend on the order of a kSubset is not supported; TLC does not sort such a set S: write {x : x \\in S}`,
+    `${construct} that may depend on the order of a kSubset is not supported; TLC does not sort such a set, so replace the set S with {x : x \\in S}`,
   );
 }
 

@@ -23,7 +23,7 @@ export function listingAtMost<T>(count: number, run: () => T): T {
 export function expectListable(count: number): void {
   if (count > listedMax)
     throw new BeyondLimits(
-      `going through a set of ${count} members is not supported; the most is ${LISTED_MAX}`,
+      `enumerating a set of ${count} members is not supported; use a set of at most ${LISTED_MAX} members`,
     );
 }
 
@@ -49,7 +49,7 @@ export class DescribedSet extends LazySet {
 
   protected list(): FiniteSet {
     if (typeof this.listing !== "string") return this.listing();
-    throw new BeyondLimits(`going through ${this.listing} is not supported; use a finite set here`);
+    throw new BeyondLimits(`enumerating ${this.listing} is not supported; use a finite set here`);
   }
 }
 

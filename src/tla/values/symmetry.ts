@@ -30,7 +30,7 @@ export class Symmetry {
       throw new TlaError(
         "config",
         place,
-        `SYMMETRY needs a set of permutations of model values, found ${brief(given)}`,
+        `SYMMETRY requires a set of permutations of model values, found ${brief(given)}`,
       );
     });
     const orbits = orbitsOf(permutations);
