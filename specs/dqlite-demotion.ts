@@ -17,11 +17,11 @@ import { defineSpec, flag } from "dscheck";
 
 export default defineSpec({
   name: "dqlite-demotion",
-  summary: "dqlite: a leader without a vote, whom no client finds",
+  summary: "dqlite: a leader is demoted to a non-voter, and clients can no longer find a leader",
   source: "canonical/dqlite issue #323; canonical/raft pull request #235",
   parameters: {
-    stepsDown: flag({ default: true, meaning: "a leader without a vote steps down (the repair)" }),
-    slow: flag({ default: false, meaning: "heartbeats are late now and then, and the voter times out" }),
+    stepsDown: flag({ default: true, meaning: "a leader that is not a voter steps down (the repair)" }),
+    slow: flag({ default: false, meaning: "heartbeats are sometimes late, so the voter times out" }),
   },
   model(m, p) {
     const leader = m.cell<"spare" | "nobody" | "voter">("leader", "spare");
@@ -52,7 +52,7 @@ export default defineSpec({
     m.fair(p.slow ? "strong" : "weak", "Timeout");
     m.final("Found", (s) => s.get(leader) === "voter");
     m.eventually("LeaderFound", (s) => s.get(leader) === "voter", {
-      meaning: "in the end there is a leader that tells clients so",
+      meaning: "eventually a voter is the leader, so clients can find the leader",
     });
   },
 });

@@ -32,40 +32,40 @@ const PUBLISHED = [
 
 export default defineSpec({
   name: "dqlite",
-  summary: "dqlite's Raft on its disk: snapshots, segments, and the truncation that MALLORY found to fail",
+  summary: "dqlite's Raft with its disk format, and the log truncation bug that the fuzzer MALLORY found",
   source:
     "canonical/raft, src/uv_*.c, 2021 to 2023; Meng et al.: Greybox fuzzing of distributed systems, 2023",
   parameters: {
-    nodes: integer({ default: 3, min: 1, max: 5, meaning: "servers of the cluster" }),
-    maxElections: integer({ default: 2, max: 9, meaning: "elections that may be started, by any servers" }),
-    requests: integer({ default: 2, max: 9, meaning: "client requests, each a new log entry" }),
-    snapshots: integer({ default: 1, max: 9, meaning: "snapshots that may be taken, by any servers" }),
+    nodes: integer({ default: 3, min: 1, max: 5, meaning: "number of servers" }),
+    maxElections: integer({ default: 2, max: 9, meaning: "total number of elections that may start" }),
+    requests: integer({ default: 2, max: 9, meaning: "client requests; each appends one log entry" }),
+    snapshots: integer({ default: 1, max: 9, meaning: "total number of snapshots that may be taken" }),
     restart: faultBudget({ default: 1, meaning: "crashes, each followed by a restart from disk" }),
     powerLoss: faultBudget({
       default: 0,
-      meaning: "losses of power; a write is on disk when it is done, so each is one more restart",
+      meaning: "power losses; each acts as a restart, because every completed write is already on disk",
     }),
-    writeError: faultBudget({ default: 0, meaning: "writes of a follower that fail" }),
+    writeError: faultBudget({ default: 0, meaning: "number of failed disk writes on followers" }),
     lostSegment: faultBudget({
       default: 0,
-      meaning: "deletions of the open segment files of a running server",
+      meaning: "how often the open segment files of a running server may be deleted",
     }),
-    crash: faultBudget({ default: 0, meaning: "servers that crash for good" }),
-    partition: faultBudget({ default: 0, meaning: "partitions into two sides" }),
+    crash: faultBudget({ default: 0, meaning: "servers that crash permanently" }),
+    partition: faultBudget({ default: 0, meaning: "network partitions into two groups" }),
     start: choice(["empty", "partition"], {
       default: "empty",
       meaning:
-        "begin with empty logs, or as published: n1 and n2 cut off, with an entry that the others have not",
+        "empty: start with empty logs; partition: start as in MALLORY's report, with n1 and n2 partitioned from the rest and holding one extra entry",
     }),
     defect: choice(["none", ...DEFECTS], {
       default: "none",
-      meaning: "what is wrong with the disk; see raft/features/dqlite-disk.ts",
+      meaning: "a defect of the disk code to enable; see raft/features/dqlite-disk.ts",
     }),
   },
   assumptions: [
     {
       holds: (p) => !hasFault(p, "corruption"),
-      meaning: "it has a disk and a restart of its own, which corruption does not know; leave that fault out",
+      meaning: "the corruption fault is not supported, because this spec has its own disk model; remove it",
     },
   ],
   model(m, p) {

@@ -16,12 +16,12 @@ import { defineSpec, flag } from "dscheck";
 
 export default defineSpec({
   name: "etcd-check-quorum",
-  summary: "etcd: a server with a later term, whose requests a leader with a lease ignores",
+  summary: "etcd: a server with a later term cannot rejoin, because the others ignore its vote requests",
   source: "etcd-io/etcd pull requests #5451 and #5468",
   parameters: {
     answers: flag({
       default: true,
-      meaning: "a server answers a heartbeat of an earlier term with its own (the repair)",
+      meaning: "a server replies to a stale heartbeat with its own term (the repair)",
     }),
   },
   model(m, p) {
@@ -63,7 +63,7 @@ export default defineSpec({
     ]);
     m.final("Elected", (s) => s.get(leader) === "returned");
     m.eventually("TakesPart", (s) => s.get(leader) === "returned", {
-      meaning: "in the end the returned server and the others have the same leader",
+      meaning: "eventually the server that returned from the partition has the same leader as the others",
     });
   },
 });

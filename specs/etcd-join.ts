@@ -31,11 +31,11 @@ const isRunningMember = ({ stage, entry }: JoinerFields): boolean =>
 
 export default defineSpec({
   name: "etcd-join",
-  summary: "etcd 0.4: servers that join at once, and a cluster whose quorum does not run",
+  summary: "etcd 0.4: several servers join at once, and the cluster loses its quorum",
   source: "etcd-io/etcd issue #716",
   parameters: {
-    joiners: integer({ default: 2, min: 1, max: 4, meaning: "servers that join a cluster of one" }),
-    repair: flag({ default: false, meaning: "who was not answered asks again, instead of exiting" }),
+    joiners: integer({ default: 2, min: 1, max: 4, meaning: "servers that join a one-server cluster" }),
+    repair: flag({ default: false, meaning: "a joiner that times out retries instead of exiting" }),
   },
   model(m, p) {
     const joiners = m.scalarset("joiner", p.joiners);
@@ -92,10 +92,10 @@ export default defineSpec({
         const live = 1 + members.count((j) => s.get(joiner, j).stage !== "exited");
         return 2 * live > 1 + members.size;
       },
-      { meaning: "most members run, or still can" },
+      { meaning: "a majority of the members have not exited" },
     );
     m.invariant("NobodyExits", { j: joiners }, (s, { j }) => s.get(joiner, j).stage !== "exited", {
-      meaning: "no server that joins exits",
+      meaning: "no joining server exits",
     });
   },
 });

@@ -29,17 +29,17 @@ interface PreVoteResponse extends PreVote {
 
 export default defineSpec({
   name: "etcd-pre-vote",
-  summary: "etcd: servers of different terms whose pre-votes do not count",
+  summary: "etcd: two servers in different terms ignore each other's pre-votes, so neither is elected",
   source: "etcd-io/etcd issue #8243 and pull request #8288",
   parameters: {
     answers: choice(["own-term", "asked-term"], {
       default: "asked-term",
-      meaning: "which term an answer has: that of who answers, or the one that it was asked for (the repair)",
+      meaning: "the term in a pre-vote response: the responder's term, or the request's term (the repair)",
     }),
     refuses: flag({
       default: true,
       meaning:
-        "who is asked for an earlier term than its own refuses, and does not ignore it (a later repair)",
+        "a server rejects a pre-vote request with a stale term instead of ignoring the request (a later repair)",
     }),
   },
   model(m, p) {
@@ -81,7 +81,7 @@ export default defineSpec({
     m.fair("weak", ["Timeout", "HandlePreVote", "HandlePreVoteResponse"]);
     m.final("Elected", (s) => s.get(leader) !== null);
     m.eventually("LeaderElected", (s) => s.get(leader) !== null, {
-      meaning: "in the end one of the two is elected",
+      meaning: "eventually one of the two servers is elected",
     });
   },
 });

@@ -14,30 +14,30 @@ import { paperRules } from "./raft/protocol.ts";
 
 export default defineSpec({
   name: "raft-clients",
-  summary: "Raft with clients: retries, refusals, and what servers make of committed operations",
+  summary: "Raft with clients: retries, refused operations, and applying committed operations",
   source: "MicroRaft's tutorial on fault tolerance; Ongaro's dissertation, chapter 6; RedisRaft issue #14",
   parameters: {
-    nodes: integer({ default: 3, min: 1, max: 5, meaning: "servers of the cluster" }),
-    maxElections: integer({ default: 2, max: 9, meaning: "elections that may be started, by any servers" }),
-    operations: integer({ default: 1, min: 1, max: 5, meaning: "operations of clients" }),
-    retries: integer({ default: 0, max: 5, meaning: "times that an operation is submitted again" }),
+    nodes: integer({ default: 3, min: 1, max: 5, meaning: "number of servers" }),
+    maxElections: integer({ default: 2, max: 9, meaning: "total number of elections that may start" }),
+    operations: integer({ default: 1, min: 1, max: 5, meaning: "number of client operations" }),
+    retries: integer({ default: 0, max: 5, meaning: "total number of retries by clients" }),
     repeats: choice(["applied", "ignored"], {
       default: "applied",
-      meaning: "what servers do with an operation that they have applied already",
+      meaning: "whether a server applies or ignores an operation that it has already applied",
     }),
-    waitingMax: integer({ default: 0, max: 9, meaning: "entries that may wait at a leader; 0: any number" }),
+    waitingMax: integer({ default: 0, max: 9, meaning: "a leader's limit on uncommitted entries; 0: none" }),
     refuses: choice(["before", "after", "never"], {
       default: "before",
-      meaning: "whether a leader refuses an operation before it appends the entry",
+      meaning: "when a leader at waitingMax refuses an operation: before appending it, after, or never",
     }),
     applies: choice(["everywhere", "for-clients"], {
       default: "everywhere",
-      meaning: "where committed operations are executed",
+      meaning: "which servers execute committed operations: all, or only the leader (for-clients)",
     }),
-    crash: faultBudget({ default: 0, meaning: "servers that crash, for good unless they restart" }),
+    crash: faultBudget({ default: 0, meaning: "server crashes; permanent unless the server restarts" }),
     restart: faultBudget({ default: 0, meaning: "crashes, each followed by a restart from disk" }),
-    powerLoss: faultBudget({ default: 0, meaning: "restarts with what was synced last" }),
-    partition: faultBudget({ default: 0, meaning: "partitions into two sides" }),
+    powerLoss: faultBudget({ default: 0, meaning: "power losses: restarts that lose unsynced data" }),
+    partition: faultBudget({ default: 0, meaning: "network partitions into two groups" }),
     bug: choice(BUG_NAMES, { default: "none", meaning: "a seeded bug of the protocol; see raft/bugs.ts" }),
   },
   model(m, p) {

@@ -21,11 +21,11 @@ import { defineSpec, flag, type StateView } from "dscheck";
 
 export default defineSpec({
   name: "raft-disruption",
-  summary: "Raft with and without pre-vote, and a server that comes and goes",
+  summary: "Raft with and without pre-vote, and a server that repeatedly disconnects and returns",
   source: "Ongaro: Consensus: bridging theory and practice, 2014, section 9.6",
   parameters: {
-    preVote: flag({ default: true, meaning: "a server raises its term only when others would vote for it" }),
-    steady: flag({ default: false, meaning: "connections last long enough for an entry now and then" }),
+    preVote: flag({ default: true, meaning: "a server raises its term only if it could win an election" }),
+    steady: flag({ default: false, meaning: "connections sometimes last long enough to commit an entry" }),
   },
   model(m, p) {
     const hasLeader = m.cell("hasLeader", true);
@@ -65,10 +65,10 @@ export default defineSpec({
     m.fair("weak", p.preVote ? ["Return"] : ["Timeout", "Return", "Elect"]);
     m.fair(p.steady ? "strong" : "weak", ["Accept", "Commit"]);
     m.eventually("Committed", (s) => s.get(entry) === "committed", {
-      meaning: "in the end a client has its entry committed",
+      meaning: "the client's entry is eventually committed",
     });
     m.invariant("Availability", (s) => s.get(hasLeader) || canElect(s), {
-      meaning: "one of the two servers that stay connected leads, or would be elected if it stood",
+      meaning: "one of the two connected servers is the leader, or would win an election",
     });
   },
 });

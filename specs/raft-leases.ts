@@ -10,7 +10,7 @@ import { FIRST_COMMIT } from "./raft/starts.ts";
 
 export default defineRaft({
   name: "raft-leases",
-  summary: "Raft with reads under a lease, for clocks that jump and processes that pause",
+  summary: "Raft with lease reads, for checks with clock jumps and process pauses",
   source: "Ongaro: Consensus: bridging theory and practice, 2014, section 6.4.1",
   defaults: { leases: true, requests: 2 },
   startAfter: FIRST_COMMIT,

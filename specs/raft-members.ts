@@ -15,55 +15,56 @@ import { paperRules } from "./raft/protocol.ts";
 
 export default defineSpec({
   name: "raft-members",
-  summary: "Raft with membership changes of one server at a time, and what systems did instead",
+  summary: "Raft with single-server membership changes, and the variants of RedisRaft, dqlite and etcd",
   source: "Ongaro: Consensus: bridging theory and practice, 2014, chapter 4; RedisRaft, dqlite, etcd 0.4",
   parameters: {
-    nodes: integer({ default: 3, min: 1, max: 6, meaning: "servers, members or not" }),
-    founders: integer({ default: 3, min: 1, max: 6, meaning: "members at the start" }),
-    maxElections: integer({ default: 2, max: 9, meaning: "elections that may be started, by any servers" }),
-    requests: integer({ default: 1, max: 9, meaning: "client requests, each a new log entry" }),
-    entriesMax: integer({ default: 1, min: 1, max: 9, meaning: "entries that a message may have" }),
-    changes: integer({ default: 2, max: 9, meaning: "changes of the members that may be asked for" }),
+    nodes: integer({ default: 3, min: 1, max: 6, meaning: "number of servers, including non-members" }),
+    founders: integer({ default: 3, min: 1, max: 6, meaning: "number of initial members" }),
+    maxElections: integer({ default: 2, max: 9, meaning: "total number of elections that may start" }),
+    requests: integer({ default: 1, max: 9, meaning: "client requests; each appends one log entry" }),
+    entriesMax: integer({ default: 1, min: 1, max: 9, meaning: "most entries in one AppendEntries" }),
+    changes: integer({ default: 2, max: 9, meaning: "membership changes that may be requested" }),
     does: choice(["remove", "add", "add-and-remove", "remove-itself", "demote-itself"], {
       default: "remove",
-      meaning: "what a leader is asked for",
+      meaning: "the kind of membership change that a leader is asked to make",
     }),
     pending: choice(["one-after-own-entry", "one", "unlimited"], {
       default: "one-after-own-entry",
-      meaning: "how many changes may be under way; at most one, after an entry of the leader's term, is safe",
+      meaning:
+        "how many membership changes may be uncommitted at once; only one-after-own-entry is safe (one change, after the leader has committed an entry of its term)",
     }),
     effective: choice(["append", "commit"], {
       default: "append",
-      meaning: "whether a server goes by a configuration that it has, or that it knows to be committed",
+      meaning: "when a server starts to use a configuration: when it is appended, or when it is committed",
     }),
     leaves: choice(["no-voter", "no-member"], {
       default: "no-voter",
       meaning:
-        "which leader steps down when a configuration is committed: one without a vote, or one that is not in it",
+        "when a leader steps down: after it commits its own removal or demotion (no-voter), or only its removal (no-member)",
     }),
     stands: choice(["removed-too", "voters"], {
       default: "removed-too",
       meaning:
-        "which servers start elections: also those that a change removes or demotes, until they know it to be committed, or voters alone",
+        "which servers may start elections: only voters, or also a removed or demoted server until it learns that the change is committed (removed-too)",
     }),
     writes: choice(["at-once", "late", "late-asserting"], {
       default: "at-once",
-      meaning: "whether a leader writes its log in the background, and asserts what dqlite did then",
+      meaning: "a leader writes its log at once or in the background; late-asserting adds dqlite's assertion",
     }),
     operator: flag({
       default: false,
-      meaning: "count as members whom no operator removed; see OperatorQuorum",
+      meaning: "check OperatorQuorum, which counts automatically removed servers as members",
     }),
-    crash: faultBudget({ default: 0, meaning: "servers that crash, for good unless they restart" }),
+    crash: faultBudget({ default: 0, meaning: "server crashes; permanent unless the server restarts" }),
     restart: faultBudget({ default: 0, meaning: "crashes, each followed by a restart from disk" }),
-    started: flag({ default: false, meaning: "begin when n1 has been elected" }),
+    started: flag({ default: false, meaning: "start the search in a state where n1 is the leader" }),
     askAvailability: flag({
       default: false,
-      meaning: "check Availability also with effective=commit, which can leave a cluster without a leader",
+      meaning: "check Availability even with effective=commit, which can leave a cluster without a leader",
     }),
   },
   assumptions: [
-    { holds: ({ nodes, founders }) => founders <= nodes, meaning: "founders are servers: raise nodes" },
+    { holds: ({ nodes, founders }) => founders <= nodes, meaning: "founders must be at most nodes" },
   ],
   model(m, p) {
     const nodes = m.scalarset("node", p.nodes);
@@ -101,7 +102,7 @@ export default defineSpec({
           const known = nodes.filter((j) => now.log.some((entry) => membersIn(entry)?.has(j) === true));
           return 2 * known.count((j) => !environment.isDown(after, j)) > known.size;
         },
-        { meaning: "a write is acknowledged only while most of the servers are up that no operator removed" },
+        { meaning: "a leader commits a write only while a majority of all current and former members is up" },
       );
 
     declareProperties(

@@ -9,6 +9,6 @@ import { defineRaft } from "./raft/define.ts";
 
 export default defineRaft({
   name: "raft-modules",
-  summary: "Raft with snapshots, reads, leases, membership changes and more, each behind a switch",
+  summary: "Raft with optional modules: snapshots, reads, leases, membership changes and more",
   source: "Ongaro: Consensus: bridging theory and practice, 2014",
 });

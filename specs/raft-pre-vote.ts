@@ -19,13 +19,13 @@ const forgetting = feature<PreVote>({
 
 export default defineSpec({
   name: "raft-pre-vote",
-  summary: "Raft whose servers ask whether they could win before they raise their term",
+  summary: "Raft with pre-vote: a server asks whether it could win before it raises its term",
   source: "Ongaro: Consensus: bridging theory and practice, 2014, section 9.6; canonical/raft",
   parameters: {
-    nodes: integer({ default: 3, min: 1, max: 5, meaning: "servers of the cluster" }),
-    maxElections: integer({ default: 2, max: 9, meaning: "elections that may be started, by any servers" }),
-    requests: integer({ default: 0, max: 9, meaning: "client requests, each a new log entry" }),
-    forgets: flag({ default: false, meaning: "a server forgets its vote when it asks for promises" }),
+    nodes: integer({ default: 3, min: 1, max: 5, meaning: "number of servers" }),
+    maxElections: integer({ default: 2, max: 9, meaning: "total number of elections that may start" }),
+    requests: integer({ default: 0, max: 9, meaning: "client requests; each appends one log entry" }),
+    forgets: flag({ default: false, meaning: "a server clears votedFor when it starts a pre-vote (a bug)" }),
   },
   model(m, p) {
     const nodes = m.scalarset("node", p.nodes);

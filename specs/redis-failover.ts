@@ -53,14 +53,14 @@ function heard(shard: Shard, from: Name, status: Status, repair: Repair): Shard 
 export default defineSpec({
   name: "redis-failover",
   summary:
-    "Redis Cluster: a failover seen from outside, where replication becomes circular and slots are lost",
+    "Redis Cluster: an observer gets failover messages out of order, and sees a replication cycle or loses slots",
   source: "redis/redis issue #13018, pull request #13055; valkey issue #1015",
   parameters: {
-    failovers: integer({ default: 1, min: 1, max: 3, meaning: "manual failovers" }),
-    gossips: integer({ default: 1, max: 3, meaning: "times that a node tells C how it is, without reason" }),
+    failovers: integer({ default: 1, min: 1, max: 3, meaning: "number of manual failovers" }),
+    gossips: integer({ default: 1, max: 3, meaning: "unprompted status messages to the observer C" }),
     repair: choice(["none", "takeover", "takeover-and-epoch"], {
       default: "none",
-      meaning: "what C does about messages out of order",
+      meaning: "how the observer C handles out-of-order messages; see the header of specs/redis-failover.ts",
     }),
   },
   model(m, p) {
@@ -116,10 +116,10 @@ export default defineSpec({
     m.final("Done", (s) => s.get(news) === null && names.every((name) => s.get(toC[name]).isEmpty()));
 
     m.invariant("AcyclicReplication", (s) => names.some((name) => s.get(seen[name]).master === null), {
-      meaning: "in C's view nobody is, over others, a replica of itself",
+      meaning: "the observer C never sees P and R as replicas of each other",
     });
     m.invariant("NoSlotLoss", (s) => names.some((name) => s.get(seen[name]).hasSlots), {
-      meaning: "slots that a primary has are somebody's in C's view",
+      meaning: "the observer C always sees P or R as the owner of the slots",
     });
   },
 });

@@ -15,19 +15,19 @@ import { defineSpec, faultBudget, flag, integer } from "dscheck";
 export default defineSpec({
   name: "redis-link",
   summary:
-    "Redis Cluster: the buffer of a link on which nothing gets through, while the other direction works",
+    "Redis Cluster: a link's send buffer grows without bound when messages get through in only one direction",
   source: "redis/redis issue #9688, pull requests #9774 and #7216",
   parameters: {
     timeout: integer({
       default: 2,
       min: 1,
       max: 5,
-      meaning: "ticks after which silence counts as a failure",
+      meaning: "ticks without a response after which a link counts as failed",
     }),
-    limit: integer({ default: 3, min: 1, max: 9, meaning: "messages that a buffer should hold at most" }),
-    cut: faultBudget({ default: 1, meaning: "whether the link from P1 to P2 may lose everything" }),
-    frees: flag({ default: false, meaning: "free a link whose buffer is beyond the limit (the repair)" }),
-    separate: flag({ default: false, meaning: "count signs of life by direction" }),
+    limit: integer({ default: 3, min: 1, max: 9, meaning: "most messages allowed in a send buffer" }),
+    cut: faultBudget({ default: 1, meaning: "whether the link from P1 to P2 may be cut (0 or 1)" }),
+    frees: flag({ default: false, meaning: "free a link whose buffer exceeds the limit (the repair)" }),
+    separate: flag({ default: false, meaning: "free a link when pongs stop, even if other data arrives" }),
   },
   model(m, p) {
     const buffer = m.cell("buffer", 0);
@@ -63,10 +63,10 @@ export default defineSpec({
     m.final("Freed", (s) => s.get(isFreed));
 
     m.invariant("BufferBounded", (s) => s.get(buffer) <= p.limit, {
-      meaning: "a link does not hold more messages than it may",
+      meaning: "the number of messages in a link's send buffer never exceeds the limit",
     });
     m.invariant("DeadLinkNoticed", (s) => s.get(isFreed) || s.get(pingAge) <= p.timeout, {
-      meaning: "a link on which a ping was not answered in time is freed",
+      meaning: "a link is freed if a ping on it is not answered within the timeout",
     });
   },
 });

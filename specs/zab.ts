@@ -89,69 +89,72 @@ export default defineSpec({
   summary: "Zab, ZooKeeper's atomic broadcast, with faults and seeded bugs",
   source: "Junqueira, Reed, Serafini: Zab: high-performance broadcast for primary-backup systems, DSN 2011",
   parameters: {
-    nodes: integer({ default: 3, min: 2, max: 9, meaning: "servers of the ensemble" }),
-    requests: integer({ default: 1, max: COUNTER_MAX, meaning: "client requests, each a new transaction" }),
-    maxEpoch: integer({ default: 20, min: 1, max: 20, meaning: "the latest epoch that is proposed" }),
-    disconnect: faultBudget({ default: 1, meaning: "connections of a leader and a follower that are lost" }),
+    nodes: integer({ default: 3, min: 2, max: 9, meaning: "number of servers" }),
+    requests: integer({ default: 1, max: COUNTER_MAX, meaning: "client requests, one transaction each" }),
+    maxEpoch: integer({ default: 20, min: 1, max: 20, meaning: "the highest epoch that may be proposed" }),
+    disconnect: faultBudget({ default: 1, meaning: "lost connections between a leader and a follower" }),
     restart: faultBudget({ default: 0, meaning: "crashes, each followed by a restart from disk" }),
-    lazy: flag({ default: false, meaning: "each end learns for itself that a connection is lost" }),
+    lazy: flag({ default: false, meaning: "each end notices a lost connection in a separate step" }),
     election: choice(ELECTIONS, {
       default: "oracle",
-      meaning: "who leads: whom an oracle names, anybody, the best of a quorum, or who wins by votes",
+      meaning:
+        "how the leader is chosen: by an oracle, arbitrarily (free), by a quorum in one step (coarse), or by ZooKeeper's fast leader election",
     }),
-    lateJoin: flag({ default: true, meaning: "servers may join a leader that has chosen its history" }),
-    giveUp: flag({ default: true, meaning: "a leader without a quorum looks for another" }),
+    lateJoin: flag({ default: true, meaning: "servers may join a leader after its discovery phase" }),
+    giveUp: flag({ default: true, meaning: "a leader without a quorum resigns" }),
     yields: flag({
       default: false,
-      meaning: "a leader gives up for a server that has promised a later epoch, or that one never takes part",
+      meaning: "a leader resigns if a joining server has promised a later epoch, so that the server can join",
     }),
-    split: flag({ default: false, meaning: "append a transaction in one step, and propose it in another" }),
+    split: flag({ default: false, meaning: "a leader appends and proposes a transaction in two steps" }),
     write: choice(["one-step", "history-first"], {
       default: "one-step",
-      meaning: "how a follower writes the history and the epoch of a new leader",
+      meaning: "whether a follower writes a new leader's history and epoch in one step, or the history first",
     }),
     equalEpoch: choice(["uncounted", "strict", "counted"], {
       default: "uncounted",
-      meaning: "what a follower does with an epoch that it has promised already",
+      meaning:
+        "when a follower is offered an epoch that it has already promised: it follows but does not count towards the quorum (uncounted), leaves (strict), or counts again (counted)",
     }),
     unreduced: choice(["nothing", ...REDUCTIONS], {
       default: "nothing",
-      meaning: "a reduction to do without, to compare; see zab/reductions.ts",
+      meaning: "a state-space reduction to switch off, for comparison; see zab/reductions.ts",
     }),
     ghosts: flag({
       default: true,
-      meaning: "keep, and check, histories of epochs and committed transactions",
+      meaning: "record past epochs and committed transactions, and check them too",
     }),
     calm: flag({
       default: false,
-      meaning: "nothing goes wrong any more in the end; checks what happens then, see zab/liveness.ts",
+      meaning: "assume that faults eventually stop, and check liveness; see zab/liveness.ts",
     }),
-    bug: choice(BUG_NAMES, { default: "none", meaning: "a seeded bug; see the table in the header" }),
+    bug: choice(BUG_NAMES, { default: "none", meaning: "a seeded bug; see the header of specs/zab.ts" }),
   },
   assumptions: [
     {
       holds: ({ election, lateJoin }) => lateJoin || !isElected(election),
       meaning:
-        "who finds its leader by an election joins it, late or not: leave lateJoin, or let an oracle decide",
+        "lateJoin=false cannot be combined with election=coarse or election=fast; set lateJoin=true or election=oracle",
     },
     {
       holds: ({ election, giveUp }) => giveUp || election !== "coarse",
       meaning:
-        "a coarse election gives a leader its quorum at once: leave giveUp, or choose another election",
+        "giveUp=false has no effect with election=coarse, where a leader has its quorum at once; set giveUp=true, or choose another election",
     },
     {
       holds: ({ election, unreduced }) => unreduced !== "notifications" || election === "fast",
       meaning:
-        "there are notifications in a fast election alone: choose that, or another reduction to do without",
+        "unreduced=notifications requires election=fast, because no other election sends notifications; set election=fast, or remove unreduced",
     },
     {
       holds: ({ election, unreduced }) => unreduced !== "joining" || !isElected(election),
       meaning:
-        "who is elected is followed at once: choose another reduction to do without, or let an oracle decide",
+        "unreduced=joining cannot be combined with election=coarse or election=fast; remove unreduced, or set election=oracle",
     },
     {
       holds: ({ calm, unreduced }) => !calm || unreduced !== "joining",
-      meaning: "who waits for a leader in a step of its own may do so for ever; leave calm, or joining",
+      meaning:
+        "calm=true cannot be combined with unreduced=joining, where a server may wait for a leader forever; remove one of the two",
     },
     ...NEEDS.map(({ bugs, isMet, meaning }) => ({
       holds: (p: { bug: Bug; election: ElectionName; split: boolean }) =>

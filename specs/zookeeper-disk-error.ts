@@ -10,7 +10,7 @@
  *
  * RequestsServed: every client request is eventually served. The parameter `pings` adds the leader's pings. They show
  * why no server replaces the failed leader: its followers still hear from it. With a permanently broken disk the fix is
- * not enough, because the same server may be elected again and again. The parameter `turns` adds the assumption that
+ * not enough, because the same server may be elected repeatedly. The parameter `turns` adds the assumption that
  * the other servers are eventually elected too.
  */
 import { defineSpec, faultBudget, flag, integer, type ModelValue } from "dscheck";
@@ -19,16 +19,16 @@ type Node = ModelValue<"node">;
 
 export default defineSpec({
   name: "zookeeper-disk-error",
-  summary: "ZooKeeper: a leader that cannot write its log any more",
+  summary: "ZooKeeper: a leader can no longer write its log, but remains the leader",
   source: "ZOOKEEPER-2247; apache/zookeeper pull request #65",
   parameters: {
-    nodes: integer({ default: 3, min: 2, max: 5, meaning: "servers of the ensemble" }),
+    nodes: integer({ default: 3, min: 2, max: 5, meaning: "number of servers" }),
     requests: integer({ default: 2, max: 9, meaning: "client requests, retried until they are served" }),
-    writeError: faultBudget({ default: 1, meaning: "writes that fail" }),
-    permanent: flag({ default: false, meaning: "a disk that failed once fails for ever" }),
-    pings: flag({ default: false, meaning: "followers hear from their leader, and answer" }),
-    turns: flag({ default: false, meaning: "every server is named now and then, if elections go on" }),
-    watches: flag({ default: true, meaning: "a leader gives up when its server has failed (the repair)" }),
+    writeError: faultBudget({ default: 1, meaning: "number of failed disk writes" }),
+    permanent: flag({ default: false, meaning: "a disk that has failed once keeps failing forever" }),
+    pings: flag({ default: false, meaning: "the leader pings its followers, and they respond" }),
+    turns: flag({ default: false, meaning: "if elections repeat forever, every server eventually wins" }),
+    watches: flag({ default: true, meaning: "a leader resigns after a failed write (the repair)" }),
   },
   model(m, p) {
     const nodes = m.scalarset("node", p.nodes);
@@ -79,7 +79,7 @@ export default defineSpec({
     m.fair("weak", ["Request", "Tick"]);
     m.fair(p.turns ? "strong" : "weak", "Elect");
     m.eventually("RequestsServed", (s) => s.get(served) === p.requests, {
-      meaning: "all requests are served in the end",
+      meaning: "every client request is eventually served",
     });
     m.final("Served", (s) => s.get(served) === p.requests);
   },

@@ -42,12 +42,12 @@ export default defineSpec({
   summary: "ZooKeeper's fast leader election",
   source: "apache/zookeeper, org.apache.zookeeper.server.quorum.FastLeaderElection; ZOOKEEPER-1419",
   parameters: {
-    nodes: integer({ default: 3, min: 2, max: 3, meaning: "servers of the ensemble" }),
-    epochs: integer({ default: 1, min: 1, max: 3, meaning: "epochs from which servers come" }),
-    zxids: integer({ default: 1, min: 1, max: 3, meaning: "last transactions with which they come" }),
+    nodes: integer({ default: 3, min: 2, max: 3, meaning: "number of servers" }),
+    epochs: integer({ default: 1, min: 1, max: 3, meaning: "number of possible initial epochs" }),
+    zxids: integer({ default: 1, min: 1, max: 3, meaning: "number of possible initial last zxids" }),
     comparesEpochs: flag({
       default: true,
-      meaning: "let the server id decide between votes of one epoch alone (the repair of ZOOKEEPER-1419)",
+      meaning: "server ids break ties only between votes of the same epoch (the repair of ZOOKEEPER-1419)",
     }),
   },
   model(m, p) {
@@ -135,7 +135,7 @@ export default defineSpec({
         const { round, vote } = s.get(voter, i);
         return vote === null || !s.get(givenUp).has(value({ by: i, round, vote }));
       },
-      { meaning: "no server returns to a vote that it gave up for a better one" },
+      { meaning: "within a round, no server returns to a vote that it replaced with a better one" },
     );
   },
 });

@@ -14,14 +14,14 @@ type Follower = ModelValue<"follower">;
 
 export default defineSpec({
   name: "zookeeper-startup",
-  summary: "ZooKeeper: a leader that starts while it learns that it has failed",
+  summary: "ZooKeeper: a race between a leader's startup and the report of its failure",
   source: "ZOOKEEPER-4203; apache/zookeeper pull request #1596",
   parameters: {
-    followers: integer({ default: 2, min: 1, max: 8, meaning: "servers beside the leader" }),
-    acceptError: faultBudget({ default: 1, meaning: "connections that cannot be accepted" }),
+    followers: integer({ default: 2, min: 1, max: 8, meaning: "number of followers" }),
+    acceptError: faultBudget({ default: 1, meaning: "how often accepting a connection may fail" }),
     start: choice(["from-initial", "always"], {
       default: "from-initial",
-      meaning: "when the main thread sets RUNNING: only if there was no error (the repair), or always",
+      meaning: "when the main thread sets the state to RUNNING: only from INITIAL (the repair), or always",
     }),
   },
   model(m, p) {
@@ -69,7 +69,7 @@ export default defineSpec({
     m.final("AllFollow", (s) => s.get(hasStarted) && followers.every((i) => s.get(isFollowing, i)));
 
     m.invariant("ErrorSeen", (s) => !s.get(hasStarted) || s.get(accepts) || s.get(state) !== "RUNNING", {
-      meaning: "a leader that cannot accept followers any more does not count as running",
+      meaning: "a leader that can no longer accept followers is not in the state RUNNING",
     });
   },
 });

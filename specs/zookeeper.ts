@@ -53,28 +53,28 @@ export default defineSpec({
   source:
     "apache/zookeeper, org.apache.zookeeper.server.quorum; Ouyang et al.: Multi-grained specifications for distributed system model checking and verification, EuroSys 2025",
   parameters: {
-    requests: integer({ default: 1, max: 9, meaning: "client requests, each a new transaction" }),
-    disconnect: faultBudget({ default: 1, meaning: "connections of a leader and a follower that are lost" }),
+    requests: integer({ default: 1, max: 9, meaning: "client requests, one transaction each" }),
+    disconnect: faultBudget({ default: 1, meaning: "lost connections between a leader and a follower" }),
     restart: faultBudget({ default: 1, meaning: "crashes, each followed by a restart from disk" }),
     snapshots: flag({
       default: false,
-      meaning: "send a snapshot (SNAP) to followers that lack what is committed",
+      meaning: "the leader sends a snapshot (SNAP) to a follower that lacks committed transactions",
     }),
     version: choice(VERSION_NAMES, {
       default: "repaired",
-      meaning: "what a follower does with a new leader; see zookeeper/versions.ts",
+      meaning: "the ZooKeeper version or proposed fix to model; see zookeeper/versions.ts",
     }),
   },
   assumptions: [
     {
       holds: ({ version, snapshots }) => needsSnapshots(version) !== true || snapshots,
       meaning:
-        "this version makes its mistake with snapshots alone: set snapshots=true, or choose another version",
+        "the bug of this version occurs only with snapshots; set snapshots=true, or choose another version",
     },
     {
       holds: ({ version, snapshots }) => needsSnapshots(version) !== false || !snapshots,
       meaning:
-        "with snapshots nothing committed comes as a proposal, and with that this version makes its mistake: set snapshots=false, or choose another version",
+        "this version's bug does not occur with snapshots, because it requires a committed transaction to arrive as a proposal; set snapshots=false, or choose another version",
     },
   ],
   model(m, p) {
@@ -409,17 +409,17 @@ export default defineSpec({
     const one = { i: nodes };
 
     m.invariant("LeadershipEver", (s) => s.get(leaders).every((count) => count === 1), {
-      meaning: "an epoch has no second leader",
+      meaning: "no epoch ever has two leaders",
     });
     // A transaction is represented by its zxid. That is sound only if no epoch has two leaders.
     m.restsOn("payload", ["LeadershipEver"]);
 
     m.invariant("ExpectedAcks", (s) => !s.get(surprises).has("acknowledgement"), {
-      meaning: "a leader that waits for the ACK of NEWLEADER gets no other",
+      meaning: "a follower acknowledges NEWLEADER before it acknowledges any proposal",
     });
 
     m.invariant("ExpectedCommits", (s) => !s.get(surprises).has("commit"), {
-      meaning: "a follower that is told to commit has the proposal for it",
+      meaning: "a follower that receives a COMMIT has the matching proposal",
     });
 
     m.invariant(
@@ -432,7 +432,7 @@ export default defineSpec({
           .get(committed)
           .every(({ position, txn, by }) => by > currentEpoch || log.get(position - 1) === txn);
       },
-      { meaning: "a new leader has all that was committed" },
+      { meaning: "a leader has every transaction that was committed in its epoch or earlier" },
     );
 
     m.invariant(
@@ -447,7 +447,7 @@ export default defineSpec({
           .take(applied)
           .every((zxid, at) => commits.get(at + 1)?.txn === zxid);
       },
-      { meaning: "clients see what was committed, in its order" },
+      { meaning: "clients see only committed transactions, in commit order" },
     );
 
     m.invariant(
@@ -457,7 +457,7 @@ export default defineSpec({
         const me = s.get(server, j);
         return me.leader !== i || me.phase !== "broadcast" || isPrefix(accepted(me), s.get(server, i).log);
       },
-      { meaning: "a follower that is up to date has nothing that its leader has not" },
+      { meaning: "an up-to-date follower's log is a prefix of its leader's log" },
     );
 
     m.invariant(
@@ -467,7 +467,7 @@ export default defineSpec({
         const { phase, applied, currentEpoch } = s.get(server, i);
         return phase !== "broadcast" || applied >= (s.get(established).get(currentEpoch) ?? 0);
       },
-      { meaning: "a server that is up to date shows its clients all that was committed before its epoch" },
+      { meaning: "an up-to-date server shows its clients every transaction committed before its epoch" },
     );
 
     m.reachable("Committed", (s) => nodes.every((i) => s.get(server, i).applied > 0), {

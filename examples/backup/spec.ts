@@ -6,7 +6,7 @@ type Backup = ModelValue<"backup">;
 
 export default defineSpec({
   name: "backup",
-  parameters: { writes: integer({ default: 3, min: 1, meaning: "writes of clients" }) },
+  parameters: { writes: integer({ default: 3, min: 1, meaning: "number of client writes" }) },
   model(m, p) {
     const primary = m.scalarset("primary", 1);
     const backups = m.scalarset("backup", 2);

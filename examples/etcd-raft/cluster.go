@@ -91,7 +91,7 @@ func (c *cluster) step() {
 	}
 }
 
-// deliver takes one of the oldest messages, or rarely any, and returns its receiver. A partition loses it.
+// deliver picks a message, usually one of the oldest, and returns its receiver. A partition drops the message.
 func (c *cluster) deliver() *node {
 	at := c.random.Intn(len(c.wire))
 	if !c.oneIn(5) {
@@ -122,7 +122,7 @@ func (c *cluster) changeMembers(n *node) {
 	}
 }
 
-// allowRefusal accepts that there is no leader for a proposal, or that an answer comes from a removed node.
+// allowRefusal ignores two expected errors: a proposal without a leader, and a response from a removed node.
 func allowRefusal(err error) {
 	if !errors.Is(err, raft.ErrProposalDropped) && !errors.Is(err, raft.ErrStepPeerNotFound) {
 		check(err)

@@ -1,6 +1,6 @@
 /**
  * The map for logs that have only the trace events of go.etcd.io/raft/v3 (state_trace.go), such as its tla/example.ndjson.
- * They do not say when the application saves and sends, so a Ready is taken for all of it. map.ts adds those events.
+ * These logs do not say when the application saves and sends, so one Ready step does both. map.ts adds those events.
  */
 import { defineMap, type EventRule, type ShownState } from "dscheck";
 import type { Message } from "../../specs/systems/etcd-raft/node.ts";
@@ -11,12 +11,12 @@ export interface TracingEvent {
   readonly nid: string;
   readonly state: { readonly term: number; readonly vote: string; readonly commit: number };
   readonly role: keyof typeof ROLES;
-  /** The last index. */
+  /** The index of the last log entry. */
   readonly log: number;
   readonly conf: readonly [incoming: string[], outgoing: string[]];
   readonly msg?: Omit<Message, "from" | "to" | "entries"> & { from: string; to: string; entries: number };
   readonly prop?: { readonly cc?: { newconf?: string[]; changes?: { nid: string; action: string }[] } };
-  /** In events of the application. */
+  /** Only the application's events have this field. */
   readonly index?: number;
 }
 
@@ -32,7 +32,7 @@ export function eventOf(line: AnyLine): TracingEvent {
     "event" in line && typeof line.event === "object" ? line.event : line
   ) as TracingEvent | null;
   if (typeof event?.name !== "string")
-    throw new Error('the line is no TracingEvent: it has no "name", neither at the top nor in "event"');
+    throw new Error('expected a TracingEvent, but the line has no field "name" or "event.name"');
   return event;
 }
 
@@ -43,7 +43,7 @@ const ROLES = { StateFollower: "follower", StateCandidate: "candidate", StateLea
 
 const id = (nid: string): string => `n${nid}`;
 export const self = (line: AnyLine) => ({ i: id(eventOf(line).nid) });
-/** Returns what a line shows of a variable of its own node. */
+/** Returns `shown` as the value of a per-node variable at the node that wrote the line. */
 export const mine = <T>(line: AnyLine, shown: T) => ({ [self(line).i]: shown });
 
 export const stored = (line: AnyLine) => {
@@ -85,9 +85,9 @@ const queued = (line: AnyLine): State => ({
 });
 const link = (line: AnyLine) => ({ ...self(line), j: message(line).to });
 
-/** The line is written before the message is looked at. */
+/** The library writes this line before it handles the message. */
 const receive = (action: string): Rule => ({ action, message, before: memory });
-/** The step that made the message has its own line, earlier. */
+/** An earlier line already stands for the step that created the message, so this line only shows state. */
 const answer: Rule = { state: (line) => ({ ...memory(line), ...queued(line) }) };
 const applyChange: Rule = { action: "ApplyChange", arguments: self, before: memory, after: configuration };
 
@@ -97,7 +97,7 @@ const proposeChange = (change: string): Rule => ({
   before: memory,
 });
 
-/** The library writes some events for several purposes; they are told apart here. */
+/** Returns the kind of a line. The library uses some event names for several purposes, so the name is not enough. */
 function kind(line: AnyLine): string {
   const { name, msg, state, log, conf, prop } = eventOf(line);
   if (msg !== undefined) return `${name.startsWith("Send") ? "Send" : "Receive"} ${msg.type}`;
@@ -110,7 +110,7 @@ function kind(line: AnyLine): string {
 }
 
 export default defineMap<typeof spec, AnyLine>({
-  // Budgets above 0 are lifted.
+  // A budget above 0 counts as unlimited when a log is checked.
   parameters: {
     founders: 0,
     proposals: 1,
@@ -124,7 +124,7 @@ export default defineMap<typeof spec, AnyLine>({
   machine: (line) => eventOf(line).nid,
   unseen: [],
   events: {
-    // It is written before the hard state is read: its term is 0, and its commit index that of the snapshot.
+    // Logged before the hard state is read, so the term is 0 and the commit index is the snapshot's index.
     InitState: {
       action: "Restart",
       arguments: self,
@@ -139,7 +139,7 @@ export default defineMap<typeof spec, AnyLine>({
       { action: "Bootstrap", arguments: (line) => ({ ...self(line), peers: newVoters(line) }) },
       applyChange,
     ],
-    // It comes of a restart or a snapshot, which have their own lines, or of the first entry.
+    // Caused by a restart or a snapshot (both have their own lines), or by applying the first entry.
     "First configuration": [{ state: configuration }, applyChange],
     ApplyConfChange: applyChange,
     "ChangeConf AddNewServer": proposeChange("add"),
@@ -147,7 +147,7 @@ export default defineMap<typeof spec, AnyLine>({
 
     BecomeCandidate: { action: "Campaign", arguments: self, after: memory },
     BecomeLeader: { state: memory },
-    // It is written in the middle of a step: vote, log and commit index may still change.
+    // Logged in the middle of a step: vote, log and commit index may still change.
     BecomeFollower: {
       state: (line) => ({ server: mine(line, { currentTerm: eventOf(line).state.term, role: "follower" }) }),
     },
@@ -167,7 +167,7 @@ export default defineMap<typeof spec, AnyLine>({
     "Send MsgHeartbeat": { action: "SendHeartbeat", arguments: link, before: memory, after: queued },
     "Send MsgSnap": { action: "SendSnapshot", arguments: link, before: memory, after: queued },
     "Send MsgVote": answer,
-    // It is written before the vote is set.
+    // Logged before the vote is set.
     "Send MsgVoteResp": {
       state: (line) => {
         const { votedFor: _, ...rest } = stored(line);

@@ -1,7 +1,7 @@
 //go:build with_tla
 
 // Command etcd-raft runs a cluster of go.etcd.io/raft/v3 nodes in one process and writes their trace events.
-// A seed decides all that happens, so it always gives the same log.
+// Runs are deterministic: the same seed always gives the same log.
 //
 //	go run -tags with_tla . -seeds 20 -out logs
 package main
@@ -89,14 +89,14 @@ func writeLog(path string, seed int64, steps int, options options) {
 func main() {
 	mistakes := []string{sendBeforeSave, loseEntries, snapshotTwice}
 	first := flag.Int64("seed", 1, "the first seed")
-	seeds := flag.Int64("seeds", 1, "how many seeds, each with a log")
-	steps := flag.Int("steps", 1500, "steps of the scheduler for each seed")
+	seeds := flag.Int64("seeds", 1, "number of seeds to run; each writes one log")
+	steps := flag.Int("steps", 1500, "number of scheduler steps for each seed")
 	out := flag.String("out", "logs", "the directory for the logs")
-	calm := flag.Bool("calm", false, "no restarts, compactions or changes of membership")
-	mistake := flag.String("mistake", "", fmt.Sprint("one of ", mistakes, "; prints the line at which it is made"))
+	calm := flag.Bool("calm", false, "run without restarts, compactions or membership changes")
+	mistake := flag.String("mistake", "", fmt.Sprint("one of ", mistakes, ": a bug to inject; prints the log line where the bug first shows"))
 	flag.Parse()
 	if *mistake != "" && !slices.Contains(mistakes, *mistake) {
-		log.Fatalf("-mistake %s: choose one of %v", *mistake, mistakes)
+		log.Fatalf("unknown -mistake %s; choose one of %v", *mistake, mistakes)
 	}
 	check(os.MkdirAll(*out, 0o755))
 	slots := make(chan struct{}, seedsAtOnce)

@@ -21,14 +21,14 @@ type node struct {
 	send    func([]*raftpb.Message)
 	disk    *raft.MemoryStorage
 
-	// A crash loses these.
+	// Volatile state, lost in a crash.
 	raw      *raft.RawNode
 	applied  uint64
 	conf     *raftpb.ConfState
 	snapshot *raftpb.Snapshot // received, and not yet applied
 }
 
-// event is a line of the application, in the form of the library's lines.
+// event is a log line that the application writes, in the same format as the library's lines.
 type event struct {
 	Name  string             `json:"name"`
 	Node  string             `json:"nid"`

@@ -55,8 +55,8 @@ export default defineSpec({
   summary: "the alternating bit protocol over channels that lose messages",
   source: "Lamport: Specifying Systems, 2002, chapter 14 (AlternatingBit)",
   parameters: {
-    values: integer({ default: 2, min: 1, max: 5, meaning: "values that may be sent" }),
-    maxQueue: integer({ default: 2, min: 1, max: 10, meaning: "messages in one channel" }),
+    values: integer({ default: 2, min: 1, max: 5, meaning: "number of distinct values to send" }),
+    maxQueue: integer({ default: 2, min: 1, max: 10, meaning: "most messages in one channel" }),
   },
   model(m, p) {
     const data = m.scalarset("data", p.values);
@@ -131,7 +131,7 @@ export default defineSpec({
         return acked === bit || s.get(receiver).bit !== bit || s.get(receiver).received === sent;
       },
       {
-        meaning: "a receiver that shows the bit of the value in transfer holds that value",
+        meaning: "while the sender waits for an ack, a receiver with the sender's bit has the sender's value",
         premise: (s) =>
           s.get(sender).acked !== s.get(sender).bit && s.get(receiver).bit === s.get(sender).bit,
       },
@@ -143,7 +143,7 @@ export default defineSpec({
         const { bit, acked, sent } = after.get(sender);
         return !waited || acked !== bit || after.get(receiver).received === sent;
       },
-      { meaning: "when the sender learns that its value was received, the receiver holds it" },
+      { meaning: "when the sender gets the ack for its value, the receiver has that value" },
     );
     m.fair("weak", ["Resend", "SendAck"]);
     m.fair("strong", "ReceiveValue", { per: "action" });
@@ -153,10 +153,10 @@ export default defineSpec({
       { d: data },
       (s, { d }) => s.get(sender).sent === d && s.get(sender).acked !== s.get(sender).bit,
       (s, { d }) => s.get(receiver).received === d,
-      { meaning: "a value that is sent is received in the end" },
+      { meaning: "every value that is sent is eventually received" },
     );
     m.reachable("Resent", (s) => s.channel(net, S, R).size >= 2, {
-      meaning: "the sender sends a value again while the first copy is on its way",
+      meaning: "the sender resends a value while the first copy is in flight",
     });
   },
 });

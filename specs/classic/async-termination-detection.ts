@@ -23,8 +23,8 @@ export default defineSpec({
   summary: "the termination detection problem with asynchronous messages",
   source: "tlaplus/Examples, specifications/ewd998/AsyncTerminationDetection.tla",
   parameters: {
-    nodes: integer({ default: 4, min: 1, max: 7, meaning: "nodes of the computation" }),
-    maxPending: integer({ default: 3, min: 1, max: 10, meaning: "messages on their way to one node" }),
+    nodes: integer({ default: 4, min: 1, max: 7, meaning: "number of nodes" }),
+    maxPending: integer({ default: 3, min: 1, max: 10, meaning: "most messages in flight to one node" }),
   },
   model(m, p) {
     const nodes = m.scalarset("nodes", p.nodes);
@@ -66,11 +66,11 @@ export default defineSpec({
     m.constraint("PendingWithinBound", (s) => nodes.every((i) => pending(s, i) <= p.maxPending));
 
     m.invariant("Safe", (s) => !s.get(detected) || terminated(s), {
-      meaning: "the end of the computation is detected only after it",
+      meaning: "termination is detected only if all nodes are inactive and no message is in flight",
       premise: (s) => s.get(detected),
     });
     m.stepProperty("Quiescence", (before, after) => !terminated(before) || terminated(after), {
-      meaning: "a computation that has ended does not resume",
+      meaning: "a computation that has terminated does not resume",
     });
     m.reachable("Detected", (s) => s.get(detected));
   },

@@ -35,7 +35,7 @@ export default defineSpec({
   summary: "leader election on a unidirectional ring",
   source: "Chang, Roberts: An improved algorithm for decentralized extrema-finding, CACM 22(5), 1979",
   parameters: {
-    nodes: integer({ default: 3, min: 1, max: 8, meaning: "nodes of the ring" }),
+    nodes: integer({ default: 3, min: 1, max: 8, meaning: "number of nodes in the ring" }),
   },
   model(m, p) {
     const nodes = m.orderedIds("nodes", p.nodes);
@@ -84,7 +84,7 @@ export default defineSpec({
         return self.initiator && nodes.others(i).every(beats);
       },
       {
-        meaning: "a winner has the least identity of all initiators, and all other nodes have lost",
+        meaning: "the winner is the initiator with the smallest id, and all other nodes have lost",
         premise: (s, { i }) => s.get(process, i).status === "won",
       },
     );

@@ -48,10 +48,10 @@ export default defineSpec({
     m.invariant(
       "NoJugOverflows",
       (s) => s.get(small) >= 0 && s.get(small) <= SMALL && s.get(big) >= 0 && s.get(big) <= BIG,
-      { meaning: "a jug holds at least nothing and at most its size" },
+      { meaning: "the amount of water in each jug is between 0 and the jug's capacity" },
     );
     m.invariant("BigIsNot4", (s) => s.get(big) !== 4, {
-      meaning: "false on purpose: a counterexample shows how to measure four gallons",
+      meaning: "the big jug never holds 4 gallons (false on purpose: the counterexample solves the puzzle)",
     });
   },
 });

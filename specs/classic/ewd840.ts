@@ -22,10 +22,10 @@ export default defineSpec({
   summary: "termination detection in a ring",
   source: "Dijkstra, Feijen, van Gasteren: EWD 840, 1983; tlaplus/Examples, ewd840",
   parameters: {
-    nodes: integer({ default: 3, min: 2, max: 6, meaning: "nodes of the ring" }),
+    nodes: integer({ default: 3, min: 2, max: 6, meaning: "number of nodes in the ring" }),
     restless: flag({
       default: false,
-      meaning: "every node is passive again and again; asks whether that is found to be an end",
+      meaning: "assume that every node is passive infinitely often, and check AlwaysDetected",
     }),
   },
   model(m, p) {
@@ -79,7 +79,7 @@ export default defineSpec({
     if (p.restless) m.fair("weak", "Deactivate");
 
     m.invariant("TerminationDetection", (s) => !detected(s) || terminated(s), {
-      meaning: "when node 1 says that the computation has ended, it has",
+      meaning: "node 1 detects termination only if all nodes are passive",
       premise: detected,
     });
     m.invariant(
@@ -92,12 +92,15 @@ export default defineSpec({
           s.get(tokenColor) === "black"
         );
       },
-      { meaning: "Dijkstra's: all that the token has visited are passive, or the round will be in vain" },
+      {
+        meaning:
+          "Dijkstra's invariant: all nodes that the token has passed are passive, or the token is black, or a node that it has yet to pass is black",
+      },
     );
-    m.leadsTo("EndIsDetected", terminated, detected, { meaning: "an end of the computation is detected" });
+    m.leadsTo("EndIsDetected", terminated, detected, { meaning: "termination is eventually detected" });
     if (p.restless)
       m.infinitelyOften("AlwaysDetected", detected, {
-        meaning: "where every node is passive again and again, an end is detected",
+        meaning: "if every node is passive infinitely often, termination is eventually detected",
       });
   },
 });

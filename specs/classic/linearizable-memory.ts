@@ -41,8 +41,8 @@ export default defineSpec({
   source: "Lamport: Specifying Systems, 2002, chapter 5 (InternalMemory)",
   parameters: {
     nodes: integer({ default: 2, min: 1, max: 5, meaning: "processors" }),
-    addresses: integer({ default: 2, min: 1, max: 5, meaning: "cells of the memory" }),
-    values: integer({ default: 2, min: 1, max: 5, meaning: "values that a cell can hold" }),
+    addresses: integer({ default: 2, min: 1, max: 5, meaning: "number of memory cells" }),
+    values: integer({ default: 2, min: 1, max: 5, meaning: "number of values that a cell can hold" }),
   },
   model(m, p) {
     const processors = m.scalarset("processors", p.nodes);
@@ -93,7 +93,7 @@ export default defineSpec({
         const { phase, request, result } = s.get(client, processor);
         return phase === "done" || is(payload, phase === "busy" ? request : result);
       },
-      { meaning: "the interface shows what its processor asked last or was told last" },
+      { meaning: "the interface shows the latest request or reply of the processor that used it last" },
     );
     m.stepProperty(
       "WritesAreRequested",
@@ -107,7 +107,7 @@ export default defineSpec({
           return asked && after.get(client, i).phase === "done";
         });
       },
-      { meaning: "a cell changes only when a pending write of that value to it is done" },
+      { meaning: "a cell changes only when the memory executes a pending write of that cell's new value" },
     );
     m.reachable("ConcurrentRequests", (s) => processors.every((i) => s.get(client, i).phase === "busy"));
   },

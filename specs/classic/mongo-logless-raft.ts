@@ -26,10 +26,10 @@ interface Config {
 
 export default defineSpec({
   name: "mongo-logless-raft",
-  summary: "MongoDB's logless reconfiguration: at most one primary in a term, while the members change",
+  summary: "MongoDB's logless reconfiguration: at most one primary per term during membership changes",
   source: "Schultz, Dardik, Tripakis: A logless dynamic reconfiguration protocol, OPODIS 2021",
   parameters: {
-    nodes: integer({ default: 3, min: 1, max: 6, meaning: "servers, members or not" }),
+    nodes: integer({ default: 3, min: 1, max: 6, meaning: "number of servers, including non-members" }),
     maxTerm: integer({ default: 2, min: 1, max: 10, meaning: "the highest term of a server" }),
     maxVersion: integer({ default: 2, min: 1, max: 10, meaning: "the highest version of a configuration" }),
   },

@@ -25,11 +25,11 @@ type Vote = Value<{ readonly ballot: number; readonly value: Proposal }>;
 
 export default defineSpec({
   name: "paxos-tiny",
-  summary: "single-decree Paxos with a set of all messages",
+  summary: "single-decree Paxos; the network is the set of all messages ever sent",
   source: "Lamport: The Paxos algorithm, or how to win a Turing award, 2019 (MCPaxosTiny)",
   parameters: {
     nodes: integer({ default: 3, min: 1, max: 7, meaning: "acceptors" }),
-    values: integer({ default: 2, min: 1, max: 5, meaning: "values to choose from" }),
+    values: integer({ default: 2, min: 1, max: 5, meaning: "number of values that can be proposed" }),
     ballots: integer({ default: 2, min: 1, max: 6, meaning: "ballots" }),
   },
   model(m, p) {
@@ -87,7 +87,7 @@ export default defineSpec({
           ballots.some((b) => acceptors.count((a) => s.get(sent2b, a).get(b) === v) >= acceptors.majority);
         return values.count(isChosen) <= 1;
       },
-      { meaning: "at most one value has a majority of votes in some ballot" },
+      { meaning: "at most one value is chosen (gets a majority of votes in some ballot)" },
     );
 
     m.invariant(
@@ -96,7 +96,7 @@ export default defineSpec({
       (s, { a }) => s.get(sent2b, a).every((v, b) => s.get(sent2a).get(b) === v),
       {
         premise: (s, { a }) => s.get(sent2b, a).size > 0,
-        meaning: "an acceptor votes only for what was proposed",
+        meaning: "an acceptor votes only for the value that was proposed in that ballot",
       },
     );
 

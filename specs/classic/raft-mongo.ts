@@ -53,19 +53,20 @@ const canRollBack = (log: Log, source: Log): boolean =>
 
 export default defineSpec({
   name: "raft-mongo",
-  summary: "MongoDB's pull-based Raft: does a node ever roll back what it knows to be committed?",
+  summary: "MongoDB's pull-based Raft: can a node roll back an entry that it knows to be committed?",
   source: "RaftMongo (MongoDB), with the configurations of mongo-repl-tla-models",
   parameters: {
-    nodes: integer({ default: 3, min: 1, max: 7, meaning: "members of the replica set" }),
-    maxTerm: integer({ default: 3, min: 1, max: 10, meaning: "terms, that is elections" }),
-    maxLog: integer({ default: 3, min: 1, max: 10, meaning: "entries in a log" }),
+    nodes: integer({ default: 3, min: 1, max: 7, meaning: "number of nodes in the replica set" }),
+    maxTerm: integer({ default: 3, min: 1, max: 10, meaning: "the highest term (one election per term)" }),
+    maxLog: integer({ default: 3, min: 1, max: 10, meaning: "most entries in one log" }),
     learning: choice(["heartbeat", "sync-source"], {
       default: "sync-source",
-      meaning: "whose commit point a node believes: anybody's, or that of a node whose log extends its own",
+      meaning:
+        "a node learns the commit point from any node (heartbeat), or only from a node whose log extends its own (sync-source)",
     }),
     fair: flag({
       default: false,
-      meaning: "nodes go on copying and learning; asks whether all get to know the commit point",
+      meaning: "assume fairness, and check that all nodes eventually learn the commit point",
     }),
   },
   model(m, p) {
@@ -153,8 +154,7 @@ export default defineSpec({
         isBefore(s.get(commitPoint, i), lastOpTime(s.get(log, i))),
       {
         premise: (s, { i, j }) => canRollBack(s.get(log, i), s.get(log, j)),
-        meaning:
-          "a node about to drop its last entry does not know that entry, or a later one, to be committed",
+        meaning: "a node never rolls back an entry at or before its own commit point",
       },
     );
 
@@ -170,7 +170,7 @@ export default defineSpec({
         (s, { i, j }) =>
           s.get(commitPoint, i).equals(s.get(commitPoint, j)) ||
           nodes.some((a) => nodes.some((b) => canRollBack(s.get(log, a), s.get(log, b)))),
-        { meaning: "nodes get to know the same commit point, once no entry is left to be dropped" },
+        { meaning: "eventually all nodes have the same commit point, unless some node can still roll back" },
       );
     }
 

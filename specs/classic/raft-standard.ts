@@ -126,8 +126,8 @@ export default defineSpec({
   parameters: {
     nodes: integer({ default: 3, min: 1, max: 7, meaning: "servers" }),
     values: integer({ default: 1, min: 1, max: 5, meaning: "client values, each submitted at most once" }),
-    maxElections: integer({ default: 2, max: 10, meaning: "elections started, over all servers" }),
-    maxRestarts: faultBudget({ default: 0, max: 10, meaning: "restarts, over all servers" }),
+    maxElections: integer({ default: 2, max: 10, meaning: "total number of elections that may start" }),
+    maxRestarts: faultBudget({ default: 0, max: 10, meaning: "total number of server restarts" }),
   },
   model(m, p) {
     const nodes = m.scalarset("nodes", p.nodes);
@@ -365,7 +365,7 @@ export default defineSpec({
         return contains(s.get(server, i).log, v);
       },
       {
-        meaning: "a leader that is not outdated has every value acknowledged to a client",
+        meaning: "a leader has every value acknowledged to a client, unless some server has a later term",
         premise: (s, { i, v }) => s.get(acked, v) === "acked" && s.get(server, i).role === "leader",
       },
     );
@@ -387,7 +387,7 @@ export default defineSpec({
         });
       },
       {
-        meaning: "if leaders have committed, the last committed entry of one of them is on a majority",
+        meaning: "if any leader has committed entries, a majority stores some leader's last committed entry",
         premise: (s) =>
           nodes.some((i) => s.get(server, i).role === "leader" && s.get(server, i).commitIndex > 0),
       },
@@ -402,7 +402,7 @@ export default defineSpec({
       expected: p.maxElections >= 1,
     });
     m.reachable("TwoLeaders", (s) => nodes.count((i) => s.get(server, i).role === "leader") >= 2, {
-      meaning: "an outdated leader coexists with its successor",
+      meaning: "two servers are leaders at the same time",
       expected: p.maxElections >= 2 && p.nodes >= 3,
     });
   },

@@ -29,7 +29,7 @@ export default defineSpec({
   source: "Lamport: Fast Paxos, Distributed Computing 19(2), 2006 (SimplifiedFastPaxos/Paxos)",
   parameters: {
     nodes: integer({ default: 4, min: 1, max: 7, meaning: "replicas" }),
-    values: integer({ default: 3, min: 1, max: 5, meaning: "values to choose from" }),
+    values: integer({ default: 3, min: 1, max: 5, meaning: "number of values that can be proposed" }),
     maxBallot: integer({ default: 2, min: 1, max: 6, meaning: "the highest ballot" }),
   },
   model(m, p) {
@@ -97,7 +97,7 @@ export default defineSpec({
       (s, { a }) => s.get(sentP2b, a).every((v, b) => s.get(sentP2a).get(b) === v),
       {
         premise: (s, { a }) => s.get(sentP2b, a).size > 0,
-        meaning: "a replica accepts only what was proposed",
+        meaning: "a replica accepts only the value that was proposed in that ballot",
       },
     );
 

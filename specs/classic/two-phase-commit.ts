@@ -22,7 +22,7 @@ export default defineSpec({
   summary: "two-phase commit without failures of the transaction manager",
   source: "Gray, Lamport: Consensus on transaction commit, ACM TODS 31(1), 2006",
   parameters: {
-    nodes: integer({ default: 3, min: 1, max: 12, meaning: "resource managers" }),
+    nodes: integer({ default: 3, min: 1, max: 12, meaning: "number of resource managers" }),
   },
   model(m, p) {
     const managers = m.scalarset("rm", p.nodes);

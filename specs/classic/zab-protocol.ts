@@ -132,15 +132,15 @@ const isMoreRecent = (one: Summary, other: Summary): boolean =>
 
 export default defineSpec({
   name: "zab-protocol",
-  summary: "Zab, ZooKeeper's atomic broadcast, as its public protocol specification has it",
+  summary: "Zab, ZooKeeper's atomic broadcast, ported from its public TLA+ specification",
   source:
     "apache/zookeeper, zookeeper-specifications/protocol-spec/Zab.tla; Junqueira, Reed, Serafini: Zab, 2011",
   parameters: {
-    nodes: integer({ default: 3, min: 1, max: 5, meaning: "servers of the ensemble" }),
-    maxTimeouts: faultBudget({ default: 1, meaning: "connections that are lost" }),
-    maxTransactions: integer({ default: 1, max: 9, meaning: "transactions in the longest history" }),
-    maxEpoch: integer({ default: 1, min: 1, max: 9, meaning: "the greatest epoch that is proposed" }),
-    maxRestarts: faultBudget({ default: 0, meaning: "servers that crash and restart" }),
+    nodes: integer({ default: 3, min: 1, max: 5, meaning: "number of servers" }),
+    maxTimeouts: faultBudget({ default: 1, meaning: "number of lost connections" }),
+    maxTransactions: integer({ default: 1, max: 9, meaning: "most transactions in one history" }),
+    maxEpoch: integer({ default: 1, min: 1, max: 9, meaning: "the highest epoch that may be proposed" }),
+    maxRestarts: faultBudget({ default: 0, meaning: "number of server restarts" }),
   },
   model(m, p) {
     const nodes = m.scalarset("node", p.nodes);
@@ -527,7 +527,7 @@ export default defineSpec({
     const delivered = ({ history, lastCommitted }: ServerRecord): History => history.take(lastCommitted);
 
     m.invariant("ShouldNotBeTriggered", (s) => s.get(exceptions).isEmpty(), {
-      meaning: "nothing happens that the code treats as an exception",
+      meaning: "no server reaches a case that Zab.tla treats as an exception",
     });
     m.invariant(
       "Leadership1",
@@ -543,7 +543,7 @@ export default defineSpec({
       { meaning: "an epoch has at most one established leader" },
     );
     m.invariant("Leadership2", (s) => s.get(leadersOf).every((leaders) => leaders.size <= 1), {
-      meaning: "an epoch never has a second leader",
+      meaning: "no epoch ever has two leaders",
     });
     m.invariant(
       "PrefixConsistency",
@@ -553,7 +553,7 @@ export default defineSpec({
         const [one, other] = [delivered(s.get(server, i)), delivered(s.get(server, j))];
         return one.take(other.size).every((txn, at) => isSameTxn(txn, other.get(at)!));
       },
-      { meaning: "what two servers have delivered is the same, as far as both have" },
+      { meaning: "for any two servers, the transactions delivered by one are a prefix of the other's" },
     );
     m.invariant(
       "Integrity",
@@ -563,7 +563,7 @@ export default defineSpec({
         const known = txns.isEmpty() ? Set<Broadcast>() : s.get(broadcast);
         return txns.every((txn) => known.some((one) => isSame(one, txn) && one.data === txn.data));
       },
-      { meaning: "what is delivered was broadcast by a primary" },
+      { meaning: "every delivered transaction was broadcast by a primary" },
     );
     m.invariant(
       "TotalOrder",
@@ -578,7 +578,7 @@ export default defineSpec({
           );
         });
       },
-      { meaning: "who delivers a transaction has delivered before it what anybody delivered before it" },
+      { meaning: "if a server delivers transaction A before B, all servers that deliver B deliver A first" },
     );
     m.invariant(
       "LocalPrimaryOrder",
@@ -596,7 +596,7 @@ export default defineSpec({
         );
       },
       {
-        meaning: "who delivers a transaction has delivered what its primary broadcast before it in its epoch",
+        meaning: "a server delivers a transaction only after all earlier transactions of the same epoch",
       },
     );
     m.invariant(
@@ -623,7 +623,7 @@ export default defineSpec({
           (txn) => txn.epoch >= leader.currentEpoch || known.some((one) => isSameTxn(one, txn)),
         );
       },
-      { meaning: "a primary has delivered what its followers have of earlier epochs" },
+      { meaning: "a primary has delivered every transaction of earlier epochs that its followers delivered" },
     );
   },
 });

@@ -15,7 +15,7 @@ export const classicChecks: readonly RecordedCheck[] = [
     parameters: { nodes: 3 },
     counts: { distinct: 80, generated: 318, depth: 10 },
     origin: "tlc",
-    source: "TwoPhase, run with TLC with symmetry; closed form C(N+3,3) + C(N+5,5) + N+1",
+    source: "TwoPhase, run with TLC with symmetry; matches the formula C(N+3,3) + C(N+5,5) + N+1",
   },
   {
     spec: "classic/two-phase-commit.ts",
@@ -23,14 +23,14 @@ export const classicChecks: readonly RecordedCheck[] = [
     symmetry: false,
     counts: { distinct: 8832, generated: 58146, depth: 16 },
     origin: "formula",
-    source: "closed form 4^N + 6^N + 2^N, checked against TLC's 288 and Stateright's 8,832",
+    source: "the formula 4^N + 6^N + 2^N; it matches TLC (288 states for N=3) and Stateright (8,832 for N=5)",
   },
   {
     spec: "classic/two-phase-commit.ts",
     parameters: { nodes: 5 },
     counts: { distinct: 314, generated: 2048, depth: 16 },
     origin: "tlc",
-    source: "TwoPhase, run with TLC with symmetry; Stateright's 665 is not a canonical count",
+    source: "TwoPhase, run with TLC with symmetry; Stateright's 665 comes from an inexact symmetry reduction",
   },
   {
     spec: "classic/two-phase-commit.ts",
@@ -38,7 +38,7 @@ export const classicChecks: readonly RecordedCheck[] = [
     symmetry: false,
     counts: { distinct: 1745408, generated: 18507778, depth: 25 },
     origin: "formula",
-    source: "closed form 4^N + 6^N + 2^N, checked against TLC's 288",
+    source: "the formula 4^N + 6^N + 2^N; it matches TLC (288 states for N=3)",
     small: false,
   },
   {
@@ -47,7 +47,7 @@ export const classicChecks: readonly RecordedCheck[] = [
     symmetry: false,
     counts: { distinct: 10340352, generated: 123558402, depth: 28 },
     origin: "formula",
-    source: "closed form 4^N + 6^N + 2^N, checked against TLC's 288; TLC's 10,340,352",
+    source: "the formula 4^N + 6^N + 2^N; it matches TLC (288 states for N=3, 10,340,352 for N=9)",
     small: false,
   },
   {
@@ -55,7 +55,7 @@ export const classicChecks: readonly RecordedCheck[] = [
     parameters: { nodes: 9 },
     counts: { distinct: 2232, depth: 28 },
     origin: "formula",
-    source: "closed form of the orbits",
+    source: "the formula for the number of states with symmetry: C(N+3,3) + C(N+5,5) + N+1",
   },
   {
     spec: "classic/two-phase-commit.ts",
@@ -63,7 +63,7 @@ export const classicChecks: readonly RecordedCheck[] = [
     symmetry: false,
     counts: { distinct: 61515776, generated: 817760258, depth: 31 },
     origin: "formula",
-    source: "closed form 4^N + 6^N + 2^N, checked against TLC's 288",
+    source: "the formula 4^N + 6^N + 2^N; it matches TLC (288 states for N=3)",
     small: false,
   },
   {
@@ -72,7 +72,7 @@ export const classicChecks: readonly RecordedCheck[] = [
     properties: [],
     counts: { distinct: 9177, generated: 68431, depth: 20 },
     origin: "published",
-    source: "will62794/mongo-repl-tla-models, RaftMongo (TLC); the whole space, without the property",
+    source: "will62794/mongo-repl-tla-models, RaftMongo (TLC); all states, with no property checked",
   },
   {
     spec: "classic/raft-mongo.ts",
@@ -81,7 +81,7 @@ export const classicChecks: readonly RecordedCheck[] = [
     symmetry: false,
     counts: { distinct: 52591, generated: 395014, depth: 20 },
     origin: "tlc",
-    source: "will62794/mongo-repl-tla-models, RaftMongo, run with TLC without symmetry and property",
+    source: "will62794/mongo-repl-tla-models, RaftMongo, run with TLC without symmetry or properties",
   },
   {
     spec: "classic/raft-mongo.ts",
@@ -113,7 +113,7 @@ export const classicChecks: readonly RecordedCheck[] = [
     properties: [],
     counts: { distinct: 230091, generated: 3161304, depth: 36 },
     origin: "published",
-    source: "will62794/mongo-repl-tla-models, RaftMongo (TLC); the whole space, without the property",
+    source: "will62794/mongo-repl-tla-models, RaftMongo (TLC); all states, with no property checked",
     small: false,
   },
   {
@@ -136,7 +136,7 @@ export const classicChecks: readonly RecordedCheck[] = [
     symmetry: false,
     counts: { distinct: 48514, generated: 491173, depth: 21 },
     origin: "tlc",
-    source: "the same model, run with TLC without symmetry",
+    source: "SimplifiedFastPaxos/Paxos of tlaplus/Examples, run with TLC without symmetry",
   },
   {
     spec: "classic/paxos-tiny.ts",
@@ -149,7 +149,7 @@ export const classicChecks: readonly RecordedCheck[] = [
     spec: "classic/paxos-tiny.ts",
     counts: { distinct: 443, generated: 2697, depth: 16 },
     origin: "tlc",
-    source: "the same model, run with TLC with symmetry",
+    source: "MCPaxosTiny of tlaplus/Examples, run with TLC with symmetry",
   },
   {
     spec: "classic/mongo-logless-raft.ts",
@@ -304,7 +304,7 @@ export const classicChecks: readonly RecordedCheck[] = [
     spec: "classic/async-termination-detection.ts",
     counts: { distinct: 331, generated: 4310, depth: 13 },
     origin: "tlc",
-    source: "the same model with model values for nodes, run with TLC with symmetry",
+    source: "AsyncTerminationDetection, run with TLC with the nodes as a symmetry set of model values",
   },
   {
     spec: "classic/chang-roberts.ts",
@@ -323,7 +323,7 @@ export const classicChecks: readonly RecordedCheck[] = [
     spec: "classic/alternating-bit.ts",
     counts: { distinct: 120, generated: 700, depth: 9 },
     origin: "tlc",
-    source: "the same model, run with TLC with symmetry",
+    source: "MCAlternatingBit of tlaplus/Examples, run with TLC with symmetry",
   },
   {
     spec: "classic/one-bit-mutex.ts",
@@ -357,14 +357,14 @@ export const classicChecks: readonly RecordedCheck[] = [
     expect: "violated:BigIsNot4",
     counts: { depth: 6, traceLength: 6 },
     origin: "published",
-    source: "textbook: trace of 7 states",
+    source: "the textbook solution, a trace of 7 states",
   },
   {
     spec: "classic/ewd840.ts",
     counts: { distinct: 302, generated: 1817, depth: 8 },
     origin: "published",
     source:
-      "tlaplus/Examples, ewd840 (TLC); it has 2,001 generated, a step for each true alternative of a guard",
+      "tlaplus/Examples, ewd840 (TLC); TLC generates 2,001 states, because it counts each true disjunct of a guard",
   },
   {
     spec: "classic/ewd840.ts",
@@ -372,7 +372,7 @@ export const classicChecks: readonly RecordedCheck[] = [
     counts: { distinct: 1566, generated: 14962, depth: 11 },
     origin: "published",
     source:
-      "tlaplus/Examples, ewd840 (TLC); it has 15,986 generated, a step for each true alternative of a guard",
+      "tlaplus/Examples, ewd840 (TLC); TLC generates 15,986 states, because it counts each true disjunct of a guard",
   },
   {
     spec: "classic/ewd840.ts",
@@ -381,7 +381,7 @@ export const classicChecks: readonly RecordedCheck[] = [
     expect: "violated:AlwaysDetected",
     counts: { distinct: 302, generated: 1817, depth: 8, traceLength: 9 },
     origin: "recorded",
-    source: "tlaplus/Examples, ewd840: FalseLiveness, which TLC refutes; the trace by dscheck 0.1.0",
+    source: "verdict: tlaplus/Examples, ewd840, FalseLiveness (TLC); trace: dscheck 0.1.0",
   },
   {
     spec: "classic/raft-mongo.ts",
@@ -391,7 +391,7 @@ export const classicChecks: readonly RecordedCheck[] = [
     counts: { distinct: 50, generated: 309, depth: 11, traceLength: 5 },
     origin: "recorded",
     source:
-      "will62794/mongo-repl-tla-models, 3_CommitPointPropagationLiveness (TLC), the verdict; the numbers by dscheck 0.1.0",
+      "verdict: will62794/mongo-repl-tla-models, 3_CommitPointPropagationLiveness (TLC); counts: dscheck 0.1.0",
   },
   {
     spec: "classic/raft-mongo.ts",
@@ -399,6 +399,6 @@ export const classicChecks: readonly RecordedCheck[] = [
     properties: ["CommitPointPropagates"],
     counts: { distinct: 60, generated: 425, depth: 11 },
     origin: "reference",
-    source: "dscheck 0.1.0; the same for every worker count",
+    source: "dscheck 0.1.0; same counts with any number of workers",
   },
 ];

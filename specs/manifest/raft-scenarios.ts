@@ -7,7 +7,7 @@ export const joinChecks: readonly RecordedCheck[] = [
     parameters: { repair: true },
     counts: { distinct: 103, generated: 329, depth: 12 },
     origin: "reference",
-    source: "dscheck 0.1.0; smaller ones agree with the reference search",
+    source: "dscheck 0.1.0; the reference search confirms smaller models",
   },
 ];
 
@@ -18,13 +18,13 @@ export const livenessChecks: readonly RecordedCheck[] = [
     expect: "violated:LeaderElected",
     counts: { distinct: 6, generated: 13, depth: 3, traceLength: 5 },
     origin: "tlc",
-    source: "the same model, run with TLC",
+    source: "an equivalent TLA+ model, run with TLC",
   },
   {
     spec: "etcd-pre-vote.ts",
     counts: { distinct: 27, generated: 43, depth: 8 },
     origin: "tlc",
-    source: "the same model, run with TLC, which has 44 generated",
+    source: "an equivalent TLA+ model, run with TLC; TLC generates 44 states",
   },
   {
     spec: "etcd-check-quorum.ts",
@@ -32,7 +32,7 @@ export const livenessChecks: readonly RecordedCheck[] = [
     expect: "violated:TakesPart",
     counts: { distinct: 4, generated: 9, depth: 2, traceLength: 4 },
     origin: "tlc",
-    source: "the same model, run with TLC",
+    source: "an equivalent TLA+ model, run with TLC",
   },
   {
     spec: "etcd-check-quorum.ts",
@@ -46,14 +46,14 @@ export const livenessChecks: readonly RecordedCheck[] = [
     expect: "violated:LeaderFound",
     counts: { distinct: 4, generated: 6, depth: 2, traceLength: 3 },
     origin: "tlc",
-    source: "the same model, run with TLC",
+    source: "an equivalent TLA+ model, run with TLC",
   },
   {
     spec: "dqlite-demotion.ts",
     parameters: { stepsDown: false, slow: true },
     counts: { distinct: 4, generated: 6, depth: 2 },
     origin: "tlc",
-    source: "the same model, run with TLC",
+    source: "an equivalent TLA+ model, run with TLC",
   },
   {
     spec: "dqlite-demotion.ts",
@@ -67,14 +67,14 @@ export const livenessChecks: readonly RecordedCheck[] = [
     expect: "violated:Committed",
     counts: { distinct: 10, generated: 17, depth: 4, traceLength: 4 },
     origin: "tlc",
-    source: "the same model, run with TLC",
+    source: "an equivalent TLA+ model, run with TLC",
   },
   {
     spec: "raft-disruption.ts",
     parameters: { preVote: false, steady: true },
     counts: { distinct: 10, generated: 17, depth: 4 },
     origin: "tlc",
-    source: "the same model, run with TLC",
+    source: "an equivalent TLA+ model, run with TLC",
   },
   {
     spec: "raft-disruption.ts",

@@ -9,7 +9,7 @@ export const zabChecks: readonly RecordedCheck[] = [
     deadlock: false,
     counts: { distinct: 574, generated: 709, depth: 18 },
     origin: "tlc",
-    source: "Zab.tla of apache/zookeeper without its action label, run with TLC",
+    source: "Zab.tla of apache/zookeeper, changed not to record the last action, run with TLC",
   },
   {
     spec: "classic/zab-protocol.ts",
@@ -17,7 +17,7 @@ export const zabChecks: readonly RecordedCheck[] = [
     deadlock: false,
     counts: { distinct: 288, generated: 358, depth: 18 },
     origin: "tlc",
-    source: "the same, run with TLC with symmetry",
+    source: "Zab.tla of apache/zookeeper, run with TLC with symmetry",
   },
   {
     spec: "classic/zab-protocol.ts",
@@ -26,7 +26,7 @@ export const zabChecks: readonly RecordedCheck[] = [
     deadlock: false,
     counts: { distinct: 45947, generated: 64907, depth: 32 },
     origin: "tlc",
-    source: "the same, run with TLC",
+    source: "Zab.tla of apache/zookeeper, run with TLC",
   },
   {
     spec: "classic/zab-protocol.ts",
@@ -35,7 +35,7 @@ export const zabChecks: readonly RecordedCheck[] = [
     deadlock: false,
     counts: { distinct: 607761, generated: 943725, depth: 41 },
     origin: "tlc",
-    source: "the same, run with TLC",
+    source: "Zab.tla of apache/zookeeper, run with TLC",
     small: false,
   },
   {
@@ -45,7 +45,7 @@ export const zabChecks: readonly RecordedCheck[] = [
     deadlock: false,
     counts: { distinct: 445, generated: 760, depth: 16 },
     origin: "tlc",
-    source: "the same, run with TLC",
+    source: "Zab.tla of apache/zookeeper, run with TLC",
   },
   {
     spec: "classic/zab-protocol.ts",
@@ -53,7 +53,7 @@ export const zabChecks: readonly RecordedCheck[] = [
     deadlock: false,
     counts: { distinct: 77, generated: 134, depth: 16 },
     origin: "tlc",
-    source: "the same, run with TLC with symmetry",
+    source: "Zab.tla of apache/zookeeper, run with TLC with symmetry",
   },
   {
     spec: "classic/zab-protocol.ts",
@@ -62,7 +62,7 @@ export const zabChecks: readonly RecordedCheck[] = [
     deadlock: false,
     counts: { distinct: 5170, generated: 8608, depth: 20 },
     origin: "tlc",
-    source: "the same, run with TLC",
+    source: "Zab.tla of apache/zookeeper, run with TLC",
   },
   {
     spec: "classic/zab-protocol.ts",
@@ -70,7 +70,7 @@ export const zabChecks: readonly RecordedCheck[] = [
     deadlock: false,
     counts: { distinct: 870, generated: 1453, depth: 20 },
     origin: "tlc",
-    source: "the same, run with TLC with symmetry",
+    source: "Zab.tla of apache/zookeeper, run with TLC with symmetry",
   },
   {
     spec: "classic/zab-protocol.ts",
@@ -78,7 +78,7 @@ export const zabChecks: readonly RecordedCheck[] = [
     deadlock: false,
     counts: { distinct: 2172, generated: 3776, depth: 25 },
     origin: "tlc",
-    source: "the same, run with TLC with symmetry",
+    source: "Zab.tla of apache/zookeeper, run with TLC with symmetry",
   },
   {
     spec: "classic/zab-protocol.ts",
@@ -86,7 +86,7 @@ export const zabChecks: readonly RecordedCheck[] = [
     deadlock: false,
     counts: { distinct: 28300, generated: 52228, depth: 35 },
     origin: "tlc",
-    source: "the same, run with TLC with symmetry",
+    source: "Zab.tla of apache/zookeeper, run with TLC with symmetry",
   },
   {
     spec: "classic/zab-protocol.ts",
@@ -94,7 +94,7 @@ export const zabChecks: readonly RecordedCheck[] = [
     deadlock: false,
     counts: { distinct: 482502, generated: 930955, depth: 43 },
     origin: "tlc",
-    source: "the same, run with TLC with symmetry",
+    source: "Zab.tla of apache/zookeeper, run with TLC with symmetry",
     small: false,
   },
   {
@@ -102,21 +102,21 @@ export const zabChecks: readonly RecordedCheck[] = [
     parameters: { nodes: 3 },
     counts: { distinct: 2558, generated: 5532, depth: 27 },
     origin: "reference",
-    source: "dscheck 0.1.0; smaller ones agree with the reference search",
+    source: "dscheck 0.1.0; the reference search confirms smaller models",
   },
   {
     spec: "zab.ts",
     parameters: { nodes: 3, requests: 2 },
     counts: { distinct: 11305, generated: 27500, depth: 32 },
     origin: "recorded",
-    source: "dscheck 0.1.0; smaller ones agree with the reference search",
+    source: "dscheck 0.1.0; the reference search confirms smaller models",
   },
   {
     spec: "zab.ts",
     parameters: { nodes: 3, restart: 1 },
     counts: { distinct: 45953, generated: 108371, depth: 38 },
     origin: "recorded",
-    source: "dscheck 0.1.0; smaller ones agree with the reference search",
+    source: "dscheck 0.1.0; the reference search confirms smaller models",
     small: false,
   },
   {
@@ -124,7 +124,7 @@ export const zabChecks: readonly RecordedCheck[] = [
     parameters: { nodes: 3, requests: 2, restart: 1 },
     counts: { distinct: 234252, generated: 564219, depth: 42 },
     origin: "recorded",
-    source: "dscheck 0.1.0; smaller ones agree with the reference search",
+    source: "dscheck 0.1.0; the reference search confirms smaller models",
     small: false,
   },
   {
@@ -132,7 +132,7 @@ export const zabChecks: readonly RecordedCheck[] = [
     parameters: { nodes: 3, lazy: true, disconnect: 2 },
     counts: { distinct: 62903, generated: 153094, depth: 39 },
     origin: "recorded",
-    source: "dscheck 0.1.0; smaller ones agree with the reference search",
+    source: "dscheck 0.1.0; the reference search confirms smaller models",
     small: false,
   },
   {
@@ -140,14 +140,14 @@ export const zabChecks: readonly RecordedCheck[] = [
     parameters: { nodes: 3, unreduced: "forgetting" },
     counts: { distinct: 2939, generated: 6709, depth: 27 },
     origin: "reference",
-    source: "dscheck 0.1.0; smaller ones agree with the reference search",
+    source: "dscheck 0.1.0; the reference search confirms smaller models",
   },
   {
     spec: "zab.ts",
     parameters: { nodes: 3, restart: 1, unreduced: "forgetting" },
     counts: { distinct: 64830, generated: 170771, depth: 38 },
     origin: "recorded",
-    source: "dscheck 0.1.0; smaller ones agree with the reference search",
+    source: "dscheck 0.1.0; the reference search confirms smaller models",
     small: false,
   },
   {
@@ -155,21 +155,21 @@ export const zabChecks: readonly RecordedCheck[] = [
     parameters: { nodes: 3, unreduced: "joining" },
     counts: { distinct: 3030, generated: 7077, depth: 30 },
     origin: "reference",
-    source: "dscheck 0.1.0; smaller ones agree with the reference search",
+    source: "dscheck 0.1.0; the reference search confirms smaller models",
   },
   {
     spec: "zab.ts",
     parameters: { nodes: 3, unreduced: "payload" },
     counts: { distinct: 2859, generated: 6074, depth: 27 },
     origin: "reference",
-    source: "dscheck 0.1.0; smaller ones agree with the reference search",
+    source: "dscheck 0.1.0; the reference search confirms smaller models",
   },
   {
     spec: "zab.ts",
     parameters: { nodes: 3, requests: 2, disconnect: 0, restart: 2 },
     counts: { distinct: 200158, generated: 474493, depth: 45 },
     origin: "recorded",
-    source: "dscheck 0.1.0; smaller ones agree with the reference search",
+    source: "dscheck 0.1.0; the reference search confirms smaller models",
     small: false,
   },
   {
@@ -177,7 +177,7 @@ export const zabChecks: readonly RecordedCheck[] = [
     parameters: { nodes: 3, election: "coarse" },
     counts: { distinct: 1739, generated: 3794, depth: 25 },
     origin: "reference",
-    source: "dscheck 0.1.0; smaller ones agree with the reference search",
+    source: "dscheck 0.1.0; the reference search confirms smaller models",
   },
   {
     spec: "zab.ts",
@@ -191,7 +191,7 @@ export const zabChecks: readonly RecordedCheck[] = [
     parameters: { nodes: 3, election: "fast" },
     counts: { distinct: 31356, generated: 87879, depth: 33 },
     origin: "recorded",
-    source: "dscheck 0.1.0; smaller ones agree with the reference search",
+    source: "dscheck 0.1.0; the reference search confirms smaller models",
     small: false,
   },
   {
@@ -199,7 +199,7 @@ export const zabChecks: readonly RecordedCheck[] = [
     parameters: { nodes: 3, election: "fast", disconnect: 2 },
     counts: { distinct: 608374, generated: 1833582, depth: 43 },
     origin: "recorded",
-    source: "dscheck 0.1.0; smaller ones agree with the reference search",
+    source: "dscheck 0.1.0; the reference search confirms smaller models",
     small: false,
   },
   {
@@ -214,7 +214,7 @@ export const zabChecks: readonly RecordedCheck[] = [
     parameters: { nodes: 3, election: "fast", requests: 0, disconnect: 0, unreduced: "notifications" },
     counts: { distinct: 348689, generated: 1849128, depth: 30 },
     origin: "recorded",
-    source: "dscheck 0.1.0; smaller ones agree with the reference search",
+    source: "dscheck 0.1.0; the reference search confirms smaller models",
     small: false,
   },
   {
@@ -222,14 +222,14 @@ export const zabChecks: readonly RecordedCheck[] = [
     parameters: { nodes: 3, election: "coarse", calm: true },
     counts: { distinct: 1739, generated: 3794, depth: 25 },
     origin: "reference",
-    source: "dscheck 0.1.0; smaller ones agree with the reference search; as many as without calm",
+    source: "dscheck 0.1.0; the reference search confirms smaller models; same counts as with calm=false",
   },
   {
     spec: "zab.ts",
     parameters: { nodes: 3, calm: true },
     counts: { distinct: 9314, generated: 22673, depth: 29 },
     origin: "reference",
-    source: "dscheck 0.1.0; smaller ones agree with the reference search",
+    source: "dscheck 0.1.0; the reference search confirms smaller models",
     small: false,
   },
   {
@@ -237,14 +237,14 @@ export const zabChecks: readonly RecordedCheck[] = [
     parameters: { nodes: 3, election: "coarse", restart: 1, calm: true, yields: true },
     counts: { distinct: 24473, generated: 58380, depth: 38 },
     origin: "recorded",
-    source: "dscheck 0.1.0; smaller ones agree with the reference search",
+    source: "dscheck 0.1.0; the reference search confirms smaller models",
     small: false,
   },
   {
     spec: "zookeeper.ts",
     counts: { distinct: 17587, generated: 45489, depth: 39 },
     origin: "recorded",
-    source: "dscheck 0.1.0; smaller ones agree with the reference search",
+    source: "dscheck 0.1.0; the reference search confirms smaller models",
     small: false,
   },
   {
@@ -252,7 +252,7 @@ export const zabChecks: readonly RecordedCheck[] = [
     parameters: { requests: 2 },
     counts: { distinct: 156991, generated: 459583, depth: 48 },
     origin: "recorded",
-    source: "dscheck 0.1.0; smaller ones agree with the reference search",
+    source: "dscheck 0.1.0; the reference search confirms smaller models",
     small: false,
   },
   {
@@ -260,14 +260,14 @@ export const zabChecks: readonly RecordedCheck[] = [
     parameters: { epochs: 2, zxids: 2 },
     counts: { distinct: 267200, generated: 765696, depth: 18 },
     origin: "recorded",
-    source: "dscheck 0.1.0; smaller ones agree with the reference search",
+    source: "dscheck 0.1.0; the reference search confirms smaller models",
   },
   {
     spec: "zookeeper-election.ts",
     parameters: { epochs: 3, zxids: 3 },
     counts: { distinct: 3043575, generated: 8721756, depth: 18 },
     origin: "recorded",
-    source: "dscheck 0.1.0; smaller ones agree with the reference search",
+    source: "dscheck 0.1.0; the reference search confirms smaller models",
     small: false,
   },
   {
@@ -287,7 +287,7 @@ export const zabChecks: readonly RecordedCheck[] = [
     parameters: { nodes: 3, requests: 2, disconnect: 2, restart: 1 },
     counts: { distinct: 2386700, generated: 5779903, depth: 50 },
     origin: "recorded",
-    source: "dscheck 0.1.0; smaller ones agree with the reference search",
+    source: "dscheck 0.1.0; the reference search confirms smaller models",
     small: false,
   },
 ];

@@ -138,7 +138,7 @@ export function declareAvailability(
       !nodes.subsets().some((group) => isEnough(s, group)),
     {
       meaning:
-        "while a majority is up and connected, some server leads or would be elected if it stood, even if no message under way arrives",
+        "while a majority is up and connected, some server is the leader or could win an election, even if all messages in flight are lost",
     },
   );
 }

@@ -181,7 +181,7 @@ export function declareCluster(m: Model, nodes: IdSet<Node>, given: ClusterOptio
     if (unreduced === "entries" || !mayReadTerms) return requestsAsEntries;
     if (!grounds.isPapers("hasPrevious", "appended", "compared"))
       m.assume(
-        "no entry is stored at the index of another entry of its term (unreduced=entries checks this)",
+        "two different entries never have the same index and term (set unreduced=entries to drop this assumption)",
       );
     return declareTermsUntilReused(m);
   })();

@@ -16,19 +16,19 @@ const namesOf = <All extends object>(all: All) => Object.keys(all) as (keyof All
 const isOfModule = (bug: string): bug is keyof typeof MODULE_BUGS => bug in MODULE_BUGS;
 
 const PARAMETERS = {
-  nodes: integer({ default: 3, min: 1, max: 7, meaning: "servers, members or not" }),
-  maxElections: integer({ default: 2, max: 20, meaning: "elections that may be started, by any servers" }),
-  requests: integer({ default: 1, max: 20, meaning: "client requests, each a new log entry" }),
+  nodes: integer({ default: 3, min: 1, max: 7, meaning: "number of servers, including non-members" }),
+  maxElections: integer({ default: 2, max: 20, meaning: "total number of elections that may start" }),
+  requests: integer({ default: 1, max: 20, meaning: "client requests; each appends one log entry" }),
   ...SWITCHES,
   ...BOUNDS,
-  crash: faultBudget({ default: 0, meaning: "servers that crash, for good unless they restart" }),
+  crash: faultBudget({ default: 0, meaning: "server crashes; permanent unless the server restarts" }),
   restart: faultBudget({ default: 0, meaning: "crashes, each followed by a restart from disk" }),
-  powerLoss: faultBudget({ default: 0, meaning: "restarts with what was synced last" }),
-  stepDown: faultBudget({ default: 0, meaning: "candidates and leaders that give up their role" }),
-  retry: faultBudget({ default: 0, meaning: "AppendEntries sent again because no answer came" }),
+  powerLoss: faultBudget({ default: 0, meaning: "power losses: restarts that lose unsynced data" }),
+  stepDown: faultBudget({ default: 0, meaning: "times that a candidate or leader steps down" }),
+  retry: faultBudget({ default: 0, meaning: "times that a leader resends an AppendEntries" }),
   unreduced: choice(["nothing", ...REDUCTIONS], {
     default: "nothing",
-    meaning: "a reduction to do without, to compare; see raft/reductions.ts",
+    meaning: "a state-space reduction to switch off, for comparison; see raft/reductions.ts",
   }),
   lemmas: flag({ default: true, meaning: "check the supporting invariants as well" }),
   bug: choice([...BUG_NAMES, ...namesOf(MODULE_BUGS)], {
@@ -48,15 +48,15 @@ const ASSUMPTIONS: readonly { readonly holds: (p: Values) => boolean; readonly m
   ...namesOf(MODULE_BUGS).flatMap((bug) =>
     MODULE_BUGS[bug].needs.map((some) => ({
       holds: (p: Values) => p.bug !== bug || hasAny(p, some),
-      meaning: `bug=${bug} is in a module that is off; set ${either(some)}`,
+      meaning: `bug=${bug} requires a module that is off; set ${either(some)}`,
     })),
   ),
   {
     holds: (p) => p.bug !== "quorum-off-by-one" || !hasAny(p, CHANGING),
     meaning:
-      "bug=quorum-off-by-one is in the rule that configurations replace; switch the changes of members off",
+      "bug=quorum-off-by-one cannot be combined with membership changes, which replace the quorum rule; set singleChanges, joint and learners to false",
   },
-  { holds: (p) => p.outsiders < p.nodes, meaning: "no server has a vote; lower outsiders" },
+  { holds: (p) => p.outsiders < p.nodes, meaning: "outsiders must be less than nodes" },
 ];
 
 export interface Variant<A> {
@@ -84,7 +84,7 @@ export function defineRaft<A = unknown>({
   startAfter,
   ...about
 }: Variant<NoInfer<A>>) {
-  expectKnown(about, "has the part", Object.keys(about), [
+  expectKnown(about, "has the key", Object.keys(about), [
     "name",
     "summary",
     "source",
@@ -97,7 +97,7 @@ export function defineRaft<A = unknown>({
   for (const name of namesOf(defaults)) {
     if (!(name in PARAMETERS))
       throw new Error(
-        `${about.name} has a default for ${name}, which is no parameter; see dscheck describe for raft-modules.ts`,
+        `${about.name}: unknown parameter ${name} in defaults; to list the parameters, run dscheck describe on raft-modules.ts`,
       );
     Object.assign(parameters, { [name]: { ...PARAMETERS[name], default: defaults[name] } });
   }
@@ -112,7 +112,7 @@ export function defineRaft<A = unknown>({
     ...shared,
     parameters: {
       ...parameters,
-      changed: flag({ default: true, meaning: "false: Raft without this variant's change" }),
+      changed: flag({ default: true, meaning: "apply this variant's change; false gives standard Raft" }),
     },
     model: (m, p) => model(m, p, p.changed ? [own] : []),
   });

@@ -124,8 +124,8 @@ export function feature<A = unknown>(definition: Feature<NoInfer<A>>): AnyFeatur
 }
 
 function expectNames(one: AnyFeature): void {
-  expectKnown(one, "has the part", Object.keys(one), PARTS);
-  expectKnown(one, "makes persistent the field", one.persistent ?? [], Object.keys(one.fields ?? {}));
+  expectKnown(one, "has the key", Object.keys(one), PARTS);
+  expectKnown(one, "has the persistent field", one.persistent ?? [], Object.keys(one.fields ?? {}));
   expectKnown(one, "keeps the reduction", Object.keys(one.keeps ?? {}), REDUCTIONS);
   expectKnown(one, "waives the lemma", one.waives ?? [], LEMMAS);
 }
@@ -220,13 +220,13 @@ export function combined(
 function returned(part: string, made: unknown): object {
   if (typeof made === "object" && made !== null) return made;
   throw new Error(
-    `the function ${part} of a feature returns ${String(made)}; write ${part}: () => ({ ... })`,
+    `a feature's ${part} function must return an object, got ${String(made)}; write ${part}: () => ({ ... })`,
   );
 }
 
 function addNew(all: object, added: object, what: string): void {
   const taken = Object.keys(added).find((name) => name in all);
-  if (taken !== undefined) throw new Error(`${what} ${taken}, which exists already; give it another name`);
+  if (taken !== undefined) throw new Error(`${what} ${taken}, which already exists; choose another name`);
   Object.assign(all, added);
 }
 
@@ -262,19 +262,19 @@ function rulesWith(core: Rules, features: readonly AnyFeature[]): Pick<Combined,
     const unknown = Object.keys(changed).find((name) => !(name in rules));
     if (unknown !== undefined)
       throw new Error(
-        `the feature ${one.name} replaces the rule ${unknown}, which does not exist; switch its module on`,
+        `the feature ${one.name} replaces the rule ${unknown}, which does not exist; check the name, or enable the module that defines the rule`,
       );
     for (const [name, rule] of Object.entries(changed)) {
       const wanted = typeof Reflect.get(rules, name);
       if (typeof rule !== wanted)
         throw new Error(
-          `the feature ${one.name} gives the rule ${name} a value of type ${typeof rule}; give it a ${wanted}`,
+          `the feature ${one.name} replaces the rule ${name} with a value of the wrong type: expected ${wanted}, got ${typeof rule}`,
         );
     }
     Object.assign(rules, changed);
     expectKnown(
       one,
-      "rests a reduction on the rule",
+      "lists, under keeps, the rule",
       Object.values(one.keeps ?? {}).flatMap((names) => names || []),
       Object.keys(rules),
     );

@@ -110,13 +110,13 @@ export function declareLiveness(
   m.fair("strong", "CalmDown", { per: "group" });
 
   m.eventuallyAlways("LeaderStays", (s) => nodes.some((i) => isInCharge(s, i)), {
-    meaning: "in the end there is a leader, and it stays",
+    meaning: "eventually there is always a leader of the latest term",
   });
   m.eventuallyAlways(
     "LogsAgree",
     { i: nodes },
     (s, { i }) => nodes.some((j) => isInCharge(s, j) && isPrefix(s.get(server, j).log, s.get(server, i).log)),
-    { meaning: "in the end every server has all that the leader has" },
+    { meaning: "eventually every server has all of the leader's entries, and keeps them" },
   );
   m.leadsTo(
     "Committed",
@@ -126,6 +126,6 @@ export function declareLiveness(
       return s.get(calm) === i && isInCharge(s, i) && lastTerm(log) === currentTerm;
     },
     (s, { i }) => nodes.every((j) => s.get(server, j).commitIndex >= s.get(server, i).log.size),
-    { meaning: "what a leader appends in its term is committed in the end, and every server learns it" },
+    { meaning: "after faults stop, all servers eventually commit the entries that the leader appends" },
   );
 }

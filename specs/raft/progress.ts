@@ -22,7 +22,7 @@ export function declareProgress(
       );
       return !isStored || committable(me, i, rules) === me.log.size;
     },
-    { meaning: "a leader commits its last entry if that is of its term and a quorum has acknowledged it" },
+    { meaning: "a leader commits its last entry once a quorum has it, if it is from the current term" },
   );
 
   m.invariant(
@@ -34,6 +34,6 @@ export function declareProgress(
         (next, j) => next > me.log.size || !marked(me, appendEntries(me, i, j, 1, rules)).entries.isEmpty(),
       );
     },
-    { meaning: "an AppendEntries to a server that lacks entries would have one" },
+    { meaning: "if a follower lacks entries, the leader's next AppendEntries to it is not empty" },
   );
 }

@@ -154,7 +154,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
   const histories = historiesOf(p, variables);
   const meaning = (text: string): { readonly meaning: string } => ({
     meaning:
-      histories === null ? `${text}; compares servers at one time alone, as there are no histories` : text,
+      histories === null ? `${text}; checked in each state separately, as history variables are off` : text,
   });
 
   m.invariant(
@@ -165,14 +165,14 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
       if (i === j) return histories === null || s.get(histories.wins).get(currentTerm(s, i), 1) === 1;
       return !isLeader(s, j) || currentTerm(s, i) !== currentTerm(s, j);
     },
-    meaning("at most one leader is elected in a term (5.2)"),
+    meaning("at most one leader is elected in a term (Raft paper, 5.2)"),
   );
 
   m.stepProperty(
     "LeaderAppendOnly",
     one,
     (before, after, { i }) => !keepsLeading(before, after, i) || isPrefix(logOf(before, i), logOf(after, i)),
-    { meaning: "a leader appends to its log, and never overwrites or deletes (5.3)" },
+    { meaning: "a leader only appends to its log; it never overwrites or deletes entries (Raft paper, 5.3)" },
   );
 
   m.invariant(
@@ -184,7 +184,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
       const lastCommon = ours.findLastIndex((entry, at) => termAt(theirs, at + 1) === termOf(entry));
       return isPrefix(ours.take(lastCommon + 1), theirs);
     },
-    { meaning: "logs with an entry of the same index and term are the same up to it (5.3)" },
+    { meaning: "two logs with the same term at an index are equal up to that index (Raft paper, 5.3)" },
   );
 
   m.invariant(
@@ -196,7 +196,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
       return currentTerm(s, j) > currentTerm(s, i) || isPrefix(known(s, j), logOf(s, i));
     },
     meaning(
-      "a leader has what was committed in earlier terms, and what a server of no later term knows of (5.4)",
+      "a leader has every entry that was committed in an earlier term, or that a server in the same or an earlier term knows to be committed (Raft paper, 5.4)",
     ),
   );
 
@@ -211,7 +211,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
         (entry, at) => !entries.has(at + 1) || is(entryOf(entries.get(at + 1)!), entry),
       );
     },
-    meaning("no two different entries are ever applied at an index (5.4.3)"),
+    meaning("no two different entries are ever applied at the same index (Raft paper, 5.4.3)"),
   );
 
   if (p.guarantees === "alone") return;
@@ -223,7 +223,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
     one,
     (before, after, { i }) => currentTerm(before, i) <= currentTerm(after, i),
     {
-      meaning: "a current term never decreases, restarts included",
+      meaning: "a server's currentTerm never decreases, even across restarts",
     },
   );
 
@@ -234,7 +234,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
       const vote = voteOf(before, i);
       return vote === null || currentTerm(before, i) !== currentTerm(after, i) || vote === voteOf(after, i);
     },
-    { meaning: "a vote stays as long as its term, restarts included" },
+    { meaning: "a server never changes or forgets its vote within a term, even across restarts" },
   );
 
   if (applies("CommitMonotonic"))
@@ -243,7 +243,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
       one,
       (before, after, { i }) => commitOf(before, i) <= commitOf(after, i),
       {
-        meaning: "a commit index decreases by a restart alone",
+        meaning: "a server's commitIndex never decreases, except in a restart",
         except: [...(p.restart > 0 ? ["Restart"] : []), ...((p.powerLoss ?? 0) > 0 ? ["LosePower"] : [])],
       },
     );
@@ -255,7 +255,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
       const [old, now] = [known(before, i), known(after, i)];
       return isPrefix(old, now) || isPrefix(now, old);
     },
-    { meaning: "what a server applied stays as it is, but that a restart forgets how much it was" },
+    { meaning: "a server's committed entries never change, although a restart may lower its commitIndex" },
   );
 
   if (applies("NoCommittedTruncation"))
@@ -274,7 +274,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
       if (commitIndex <= commitOf(before, i) || !isLeader(after, i)) return true;
       return termAt(logOf(after, i), commitIndex) === currentTerm(after, i);
     },
-    { meaning: "a leader counts replicas for entries of its own term alone (5.4.2)" },
+    { meaning: "a leader advances commitIndex only to an entry of its own term (Raft paper, 5.4.2)" },
   );
 
   m.stepProperty(
@@ -285,7 +285,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
       const now = after.get(server, i).matchIndex;
       return before.get(server, i).matchIndex.every((match, j) => match <= now.get(j)!);
     },
-    { meaning: 'matchIndex "increases monotonically" (figure 2)' },
+    { meaning: "a leader's matchIndex for a follower never decreases within a term (Raft paper, figure 2)" },
   );
 
   m.stepProperty(
@@ -297,7 +297,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
       if (old === "follower") return now !== "leader" || currentTerm(before, i) < currentTerm(after, i);
       return old !== "leader" || now !== "candidate";
     },
-    { meaning: "roles change as in figure 4" },
+    { meaning: "a follower must start a new term to become leader; a leader never becomes a candidate" },
   );
 
   if (applies("PermittedLogChange"))
@@ -314,7 +314,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
       },
       {
         meaning:
-          "a leader appends an entry of its term; a follower adds one, after cutting off what conflicts with it",
+          "a log changes by one entry per step: a leader appends an entry of its term, or a follower stores an entry after deleting any conflicting entries",
       },
     );
 
@@ -324,7 +324,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
 
   function declareLemmas(): void {
     m.invariant("CommitBounds", one, (s, { i }) => commitOf(s, i) <= logOf(s, i).size, {
-      meaning: "a server has the entries that it knows to be committed",
+      meaning: "a server's commitIndex never exceeds the length of its log",
     });
 
     m.invariant(
@@ -336,7 +336,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
           lastTerm(log) <= currentTerm(s, i) && log.every((_, at) => termAt(log, at)! <= termAt(log, at + 1)!)
         );
       },
-      { meaning: "terms never decrease along a log and do not exceed the current term" },
+      { meaning: "the terms in a server's log never decrease, and never exceed its currentTerm" },
     );
 
     if (applies("QuorumHoldsCommitted"))
@@ -347,7 +347,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
           const entries = known(s, i);
           return entries.isEmpty() || !isQuorum(s, i, (j) => !isPrefix(entries, logOf(s, j)));
         },
-        { meaning: "in every quorum a server has all that server i knows to be committed" },
+        { meaning: "every quorum has a server that stores all entries that server i knows to be committed" },
       );
 
     if (applies("CommittedOnMajority"))
@@ -359,7 +359,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
           const entries = known(s, i);
           return entries.isEmpty() || isQuorum(s, i, (j) => isPrefix(entries, logOf(s, j)));
         },
-        { meaning: "a majority has all that a leader knows to be committed" },
+        { meaning: "a majority stores every entry that a leader knows to be committed" },
       );
 
     if (applies("CandidateTermUnused"))
@@ -380,7 +380,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
         },
         {
           meaning:
-            "no entry has the term of a candidate that may still win it, or of a leader that lacks the entry",
+            "no log has an entry of a term that a candidate can still win, or an entry of a leader's term that the leader lacks",
         },
       );
 
@@ -392,7 +392,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
         const term = currentTerm(s, i);
         return lastOf(term, logOf(s, j)) <= lastOf(term, logOf(s, i));
       },
-      { meaning: "no server has an entry of a leader's term that the leader has not" },
+      { meaning: "a leader has every entry of its own term that any other server has" },
     );
 
     if (applies("LeaderHasVotes"))
@@ -404,7 +404,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
           const term = currentTerm(s, i);
           return isQuorum(s, i, (j) => hasVoted(s, j, i, term));
         },
-        { meaning: "a majority voted for a leader, or has left its term" },
+        { meaning: "for every leader, a majority of servers voted for it or have moved to a later term" },
       );
 
     if (applies("VotesSound"))
@@ -419,7 +419,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
         },
         {
           meaning:
-            "the votes that a candidate counted, up to the quorum that made it leader, were given in its term",
+            "every vote that a candidate or leader has counted comes from a server that voted for it in this term, or has moved to a later term",
         },
       );
 
@@ -433,7 +433,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
         },
         {
           meaning:
-            "a server that could get the votes of a quorum has all that any server knows to be committed (5.4.1)",
+            "a server whose log could win an election has every entry that any server knows to be committed (Raft paper, 5.4.1)",
         },
       );
 
@@ -446,7 +446,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
         const log = logOf(s, i);
         return match <= log.size && isPrefix(log.take(match), logOf(s, j));
       },
-      { meaning: "a server in the term of a leader has the leader's entries up to its matchIndex" },
+      { meaning: "a follower in the leader's term has the leader's entries up to its matchIndex" },
     );
 
     m.invariant(
@@ -456,7 +456,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
         const { matchIndex, nextIndex } = s.get(server, i);
         return nextIndex.every((next, j) => matchIndex.get(j)! < next && next <= logOf(s, i).size + 1);
       },
-      { meaning: "matchIndex < nextIndex <= last index + 1" },
+      { meaning: "on a leader, matchIndex < nextIndex <= last log index + 1 for every follower" },
     );
 
     m.invariant(
@@ -464,7 +464,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
       two,
       (s, { i, j }) =>
         s.unignored(net, i, j).every((_, message) => message.term <= currentTerm(s, message.from)),
-      { meaning: "no message that is not ignored has a later term than its sender" },
+      { meaning: "no message in flight has a later term than its sender, unless the receiver ignores it" },
     );
 
     m.invariant(
@@ -479,7 +479,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
           return termAt(log, prevIndex) === prevTerm && isPrefix(entries, log.skip(prevIndex));
         }),
       {
-        meaning: "an AppendEntries that is not ignored, of a server that still leads, is a slice of its log",
+        meaning: "each AppendEntries from a current leader matches its log, unless the receiver ignores it",
       },
     );
 
@@ -493,7 +493,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
           role === "leader" || [nextIndex, matchIndex, awaiting, commitSent].every((all) => all.isEmpty())
         );
       },
-      { meaning: "what only a candidate or only a leader uses is empty on every other server (figure 2)" },
+      { meaning: "only candidates have votesGranted, and only leaders have fields such as nextIndex" },
     );
 
     if (p.once !== true) return;
@@ -505,7 +505,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
         (s, { i, j }) => s.unignored(net, i, j).every((count, message) => count === 1 || isRefusal(message)),
         {
           meaning:
-            "no message that is not ignored is under way twice, except a refusal, which is the same for all old requests",
+            "no message is in flight twice, except for refusals and messages that the receiver ignores",
         },
       );
 
@@ -531,7 +531,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
       },
       {
         meaning:
-          "at most one AppendEntries to a server, or its answer, is under way and not ignored, and the leader waits for it",
+          "a leader has at most one AppendEntries or response in flight per follower, and only while it waits for that follower; messages that the receiver ignores do not count",
       },
     );
   }
@@ -544,7 +544,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
     };
 
     m.invariant("ElectionSafetyEver", (s) => s.get(wins).every((count) => count === 1), {
-      meaning: "no term is won twice",
+      meaning: "no term ever has two election winners",
     });
 
     m.invariant(
@@ -557,7 +557,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
         }),
       {
         meaning:
-          "an AppendEntries that is not ignored is of a term that was won, and of a server that voted for itself in it",
+          "every AppendEntries in flight has a term that had an election winner, and its sender voted for itself in that term; messages that the receiver ignores do not count",
       },
     );
 
@@ -579,7 +579,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
       },
       {
         meaning:
-          "what a server knows to be committed was committed by a leader, and at an index nothing else",
+          "every entry that a server considers committed is the entry that a leader first committed at that index",
       },
     );
 
@@ -588,12 +588,12 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
         "QuorumHoldsCommittedEver",
         one,
         (s, { i }) => s.get(committed).isEmpty() || !isQuorum(s, i, (j) => lacksCommitted(s, j)),
-        { meaning: "in every quorum a server has all that was ever committed" },
+        { meaning: "every quorum contains a server that has all entries that were ever committed" },
       );
 
     if (applies("ElectableIsCompleteEver"))
       m.invariant("ElectableIsCompleteEver", one, (s, { i }) => !lacksCommitted(s, i) || !isElectable(s, i), {
-        meaning: "a server that could get the votes of a quorum has all that was ever committed (5.4.1)",
+        meaning: "a server whose log could win an election has every entry that was ever committed",
       });
   }
 
@@ -628,7 +628,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
     });
 
     m.reachable("AllCommitted", (s) => nodes.every((i) => commitOf(s, i) === requests.limit), {
-      meaning: "every server knows that all entries which clients asked for are committed",
+      meaning: "every server knows that all client requests are committed",
       expected: election && p.requests >= 1,
     });
 
@@ -642,7 +642,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
         );
       },
       {
-        meaning: "a leader committed an entry while the leader of an earlier term still led",
+        meaning: "a leader commits an entry while another server is still the leader of an earlier term",
         expected: nodes.size >= 3 && secondElection && p.requests >= 1,
       },
     );
@@ -657,7 +657,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
         return entries.size < requests.limit - s.left(requests);
       },
       {
-        meaning: "an entry that a client asked for is in no log any more",
+        meaning: "the entry for a client request has been removed from every log",
         expected: nodes.size >= 3 && secondElection && p.requests >= 2,
       },
     );
@@ -671,7 +671,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
           return nodes.others(i).every((j) => commitOf(s, j) === 0);
         }),
       {
-        meaning: "a leader committed an entry of an earlier term, by one of its own term (5.4.2)",
+        meaning: "a leader commits an entry of an earlier term by committing one of its own term",
         expected: nodes.size >= 2 && secondElection && p.requests >= 2,
       },
     );
@@ -687,7 +687,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
           );
         }),
       {
-        meaning: "a server voted for a leader that has an entry of a later term than its own last (5.4.1)",
+        meaning: "a leader got the vote of a server whose last log term is lower than the leader's",
         expected: nodes.size >= 3 && secondElection && p.requests >= 1,
       },
     );
@@ -704,7 +704,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
           ),
         ),
       {
-        meaning: "a leader sends an entry of an earlier term, to a server that refused what follows it (5.3)",
+        meaning: "a leader sends a follower an entry from an earlier term (Raft paper, 5.3)",
         expected: nodes.size >= 3 && secondElection && p.requests >= 1,
       },
     );
@@ -720,7 +720,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
           return isLeader(s, i) && nodes.every((j) => currentTerm(s, j) === term && voteOf(s, j) === i);
         }),
       {
-        meaning: "all servers voted for a leader, after some of them had elected another",
+        meaning: "all servers vote for the same leader, after an earlier term already had a leader",
         expected: nodes.size >= 3 && secondElection,
       },
     );

@@ -21,34 +21,34 @@ import { declareLibrary } from "./etcd-raft/steps.ts";
 
 export default defineSpec({
   name: "etcd-raft",
-  summary: "etcd's Raft library and its application, with memory and disk apart",
+  summary: "etcd's Raft library and the application around it, with memory and disk modelled separately",
   source: "go.etcd.io/raft/v3 v3.7.0: raft.go, rawnode.go, bootstrap.go",
   parameters: {
-    nodes: integer({ default: 3, min: 1, max: 12, meaning: "nodes, with those that may join" }),
+    nodes: integer({ default: 3, min: 1, max: 12, meaning: "nodes, including those that may join later" }),
     founders: integer({
       default: 3,
       max: 12,
-      meaning: "voters at the start; 0: nodes start empty, and bootstrap",
+      meaning: "number of initial voters; with 0, the nodes start empty and bootstrap the cluster",
     }),
     elections: integer({ default: 1, min: 1, meaning: "campaigns" }),
-    proposals: integer({ default: 0, meaning: "entries of clients; each leader also appends an empty one" }),
-    appends: integer({ default: 2, meaning: "messages with entries or a snapshot" }),
+    proposals: integer({ default: 0, meaning: "client entries, not counting each leader's empty entry" }),
+    appends: integer({ default: 2, meaning: "number of MsgApp and MsgSnap messages that may be sent" }),
     heartbeats: integer({ default: 0, meaning: "heartbeats" }),
-    changes: integer({ default: 0, meaning: "voters that are added or removed" }),
+    changes: integer({ default: 0, meaning: "number of membership changes (add or remove a voter)" }),
     snapshots: integer({ default: 0, meaning: "compactions" }),
-    restart: faultBudget({ default: 1, meaning: "restarts from the disk" }),
-    batching: flag({ default: false, meaning: "a Ready may have the output of any number of inputs" }),
-    atomicReady: flag({ default: false, meaning: "a Ready is taken, saved and sent in one step" }),
+    restart: faultBudget({ default: 1, meaning: "crashes, each followed by a restart from disk" }),
+    batching: flag({ default: false, meaning: "one Ready may contain the output of several inputs" }),
+    atomicReady: flag({ default: false, meaning: "a node takes, saves and sends a Ready in one step" }),
     bug: choice(["none", "send-before-save", "vote-not-saved"], {
       default: "none",
-      meaning: "a mistake of the application",
+      meaning: "a seeded bug in the application",
     }),
   },
   assumptions: [
-    { holds: (p) => p.founders <= p.nodes, meaning: "there are more founders than nodes; lower founders" },
+    { holds: (p) => p.founders <= p.nodes, meaning: "founders must be at most nodes" },
     {
       holds: (p) => !(p.atomicReady && p.bug === "send-before-save"),
-      meaning: "send-before-save has no effect with atomicReady; remove one",
+      meaning: "bug=send-before-save has no effect with atomicReady=true; remove one of the two",
     },
   ],
   model(m, p) {

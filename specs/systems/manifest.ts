@@ -2,8 +2,8 @@
 import type { RecordedCheck } from "dscheck";
 
 const spec = "systems/etcd-raft.ts";
-const ORACLE = "our search; the oracle of test/systems/oracle.test.ts agrees";
-const OURS = "our search";
+const ORACLE = "dscheck; the independent search in test/systems/oracle.test.ts gives the same counts";
+const OURS = "dscheck";
 
 const checks: readonly RecordedCheck[] = [
   {

@@ -50,13 +50,13 @@ export const NEEDS: readonly {
     bugs: ["own-history", "history-by-epoch-alone"],
     isMet: ({ isElected }) => !isElected,
     meaning:
-      "a leader that is elected for its history has all that is committed, so this bug does no harm: choose another bug, or election=oracle",
+      "this bug has no effect with election=coarse or election=fast, where the elected leader already has every committed transaction; set election=oracle, or choose another bug",
   },
   {
     bugs: ["repetition-refused"],
     isMet: ({ split }) => split,
     meaning:
-      "no proposal is repeated unless it is a step of its own, so this bug changes nothing: set split=true, or choose another bug",
+      "bug=repetition-refused requires split=true, because otherwise no proposal is ever repeated; set split=true, or choose another bug",
   },
 ];
 

@@ -98,16 +98,16 @@ export function declareLiveness(
     rules.isQuorum(1 + nodes.count((j) => s.get(server, j).leader === i && inBroadcast(s, j)));
 
   m.eventuallyAlways("LeaderStays", (s) => nodes.some((i) => isInCharge(s, i)), {
-    meaning: "in the end there is a leader with a quorum that it can broadcast to, and it stays",
+    meaning: "eventually there is always a leader that is in the broadcast phase with a quorum",
   });
   m.eventuallyAlways("AllTakePart", { j: nodes }, (s, { j }) => inBroadcast(s, j), {
-    meaning: "in the end every server takes part, whatever it came from",
+    meaning: "eventually every server enters the broadcast phase and stays in it",
   });
   m.eventuallyAlways(
     "AllDelivered",
     { j: nodes },
     (s, { j }) =>
       nodes.some((i) => isInCharge(s, i) && s.get(server, i).history.size === s.get(server, j).delivered),
-    { meaning: "in the end every server has delivered all that the leader has" },
+    { meaning: "eventually every server has delivered all of the leader's transactions" },
   );
 }

@@ -68,7 +68,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
     "Leadership",
     two,
     (s, { i, j }) => i === j || !isPrimary(s, i) || !isPrimary(s, j) || epochAt(s, i) !== epochAt(s, j),
-    { meaning: "an epoch has one leader at a time that has chosen a history" },
+    { meaning: "no two servers are leaders of the same epoch at the same time (after the discovery phase)" },
   );
 
   m.invariant(
@@ -85,7 +85,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
       const txns = delivered(s, i).map(zxidOf);
       return txns.every((zxid, at) => counterOf(zxid) === 1 || txns.get(at - 1) === zxid - 1);
     },
-    { meaning: "what is delivered of an epoch is all that its leader proposed before, in that order" },
+    { meaning: "a server delivers the transactions of an epoch in the order proposed, without gaps" },
   );
 
   m.invariant(
@@ -109,11 +109,11 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
       if (!rules.isQuorum(acked.count((position) => position >= waiting) + 1)) return true;
       return nodes.some((j) => !s.channel(net, i, j).isEmpty() || !s.channel(net, j, i).isEmpty());
     },
-    { meaning: "with nothing under way, no transaction waits that a quorum has acknowledged" },
+    { meaning: "a leader with no messages in flight has committed every transaction acked by a quorum" },
   );
 
   m.invariant("NoSurprise", (s) => s.get(surprises).isEmpty(), {
-    meaning: "no message comes that ZooKeeper would treat as an error",
+    meaning: "no server receives a message that ZooKeeper would treat as an error",
   });
 
   // --- step properties --------------------------------------------------------------------------------------
@@ -124,7 +124,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
     (before, after, { i }) =>
       before.get(server, i).acceptedEpoch <= after.get(server, i).acceptedEpoch &&
       epochAt(before, i) <= epochAt(after, i),
-    { meaning: "no epoch of a server ever decreases, restarts included" },
+    { meaning: "a server's acceptedEpoch and currentEpoch never decrease, even across restarts" },
   );
 
   m.stepProperty(
@@ -132,7 +132,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
     one,
     (before, after, { i }) => before.get(server, i).delivered <= after.get(server, i).delivered,
     {
-      meaning: "a server forgets what it delivered by a restart alone",
+      meaning: "a server's count of delivered transactions never decreases, except in a restart",
       except: p.restart > 0 ? ["Restart"] : [],
     },
   );
@@ -149,7 +149,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
     one,
     (before, after, { i }) =>
       !isPrimary(before, i) || !isPrimary(after, i) || isPrefix(historyOf(before, i), historyOf(after, i)),
-    { meaning: "a leader appends to the history that it chose, and changes nothing of it" },
+    { meaning: "after a leader has chosen its initial history, it only appends to that history" },
   );
 
   m.stepProperty(
@@ -157,13 +157,13 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
     one,
     (before, after, { i }) =>
       before.get(server, i).delivered >= after.get(server, i).delivered || inBroadcast(after, i),
-    { meaning: "a server delivers in the broadcast phase alone" },
+    { meaning: "a server delivers transactions only in the broadcast phase" },
   );
 
   // --- lemmas -------------------------------------------------------------------------------------------------
 
   m.invariant("EpochOrder", one, (s, { i }) => epochAt(s, i) <= s.get(server, i).acceptedEpoch, {
-    meaning: "a server takes a history of an epoch that it promised",
+    meaning: "a server's currentEpoch never exceeds its acceptedEpoch",
   });
 
   m.invariant(
@@ -184,7 +184,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
       // Without atomic writes, a follower may have written the new epoch's history, but not yet its currentEpoch.
       return epochOf(lastZxid(historyOf(s, i))) <= (p.atomicWrites ? me.currentEpoch : me.acceptedEpoch);
     },
-    { meaning: "no server has a transaction of an epoch that it has not come to" },
+    { meaning: "no server has a transaction from a later epoch than its own" },
   );
 
   if (p.atomicWrites)
@@ -196,7 +196,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
         epochAt(s, i) === 0 ||
         epochAt(s, i) !== epochAt(s, j) ||
         isComparable(historyOf(s, i), historyOf(s, j)),
-      { meaning: "of two servers in one epoch, one has all that the other has" },
+      { meaning: "if two servers have the same currentEpoch, one's history is a prefix of the other's" },
     );
 
   m.invariant(
@@ -207,7 +207,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
       !isPrimary(s, i) ||
       epochAt(s, i) !== epochAt(s, j) ||
       isPrefix(historyOf(s, j), historyOf(s, i)),
-    { meaning: "a follower that has come to the epoch of its leader has nothing that the leader has not" },
+    { meaning: "if a follower is in its leader's epoch, its history is a prefix of the leader's history" },
   );
 
   const forgets = variables.forgets ?? isOn(p.reductions ?? p.unreduced ?? "nothing", "forgetting");
@@ -225,8 +225,8 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
     },
     {
       meaning: forgets
-        ? "a server keeps nothing that its role and phase do not use"
-        : "only a follower has a leader or an unfinished write; without the reduction forgetting, other fields may be stale",
+        ? "a server's fields are empty unless its current role and phase use them"
+        : "only a follower has a leader or an unfinished write (other fields may be stale, because the reduction 'forgetting' is off)",
     },
   );
 
@@ -237,7 +237,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
   // These invariants hold only if leaders and followers notice a lost connection at the same time.
   function declareConnected(): void {
     m.invariant("Supported", one, (s, { i }) => !isPrimary(s, i) || isSupported(s.get(server, i), rules), {
-      meaning: "a leader that has chosen a history has a quorum of followers, or gives up",
+      meaning: "a leader that has finished the discovery phase has a quorum of connected followers",
     });
 
     // With `split`, a leader may propose a transaction to a follower that already has it, so InStep does not hold.
@@ -254,7 +254,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
       },
       {
         meaning:
-          "with nothing under way between them, a leader knows what its follower has, and both delivered the same",
+          "when no message is in flight between a leader and a follower, the follower has acknowledged its whole history, and both have delivered the same number of transactions",
       },
     );
   }
@@ -262,7 +262,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
   // These invariants read the history variables, so they apply even after servers forget a commit in a restart.
   function declareEver({ leaders, established, committed }: Histories): void {
     m.invariant("LeadershipEver", (s) => s.get(leaders).every((count) => count === 1), {
-      meaning: "an epoch has no second leader",
+      meaning: "no epoch ever has two leaders",
     });
 
     m.invariant(
@@ -272,7 +272,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
         const commits = s.get(committed);
         return delivered(s, i).every((txn, at) => is(commits.get(at + 1)?.txn, txn));
       },
-      { meaning: "what a server delivers was committed by a leader, and at its position nothing else" },
+      { meaning: "every delivered transaction is the one that a leader first committed at that position" },
     );
 
     m.invariant(
@@ -296,7 +296,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
           .get(committed)
           .every(({ position, txn, by }) => by > epoch || is(history.get(position - 1), txn));
       },
-      { meaning: "a leader has all that was committed in its epoch or before" },
+      { meaning: "a leader has every transaction that was committed in its epoch or earlier" },
     );
 
     m.invariant(
@@ -307,7 +307,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
         const [count, epoch] = [s.get(server, i).delivered, epochAt(s, i)];
         return s.get(committed).every(({ position, by }) => by >= epoch || position <= count);
       },
-      { meaning: "a leader that takes requests has delivered all that was committed before its epoch" },
+      { meaning: "a broadcasting leader has delivered every transaction committed before its epoch" },
     );
 
     m.invariant(
@@ -318,7 +318,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
           initial.every((later, at) => at <= epoch || isPrefix(history, later)),
         );
       },
-      { meaning: "an epoch begins with the initial histories of all established ones before it" },
+      { meaning: "an established epoch's initial history extends those of all earlier established epochs" },
     );
 
     m.invariant(
@@ -345,7 +345,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
           );
       },
       {
-        meaning: "who leads an established epoch has delivered all that is ever delivered of earlier ones",
+        meaning: "a delivered transaction is in the initial history of every later established epoch",
       },
     );
   }
@@ -372,7 +372,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
           return others(s, i, (me) => me.delivered === 0);
         }),
       {
-        meaning: "a leader committed a transaction of an earlier epoch that nobody else had delivered",
+        meaning: "a leader commits a transaction of an earlier epoch that no other server has delivered",
         expected: p.requests >= 1 && faults >= 1 && p.maxEpoch >= 2,
       },
     );
@@ -384,7 +384,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
         return txns.size < variables.requests.limit - s.left(variables.requests);
       },
       {
-        meaning: "a transaction that a client asked for is in no history any more",
+        meaning: "the transaction for a client request has been removed from every history",
         expected: p.requests >= 1 && faults >= 1 && p.maxEpoch >= 2 && nodes.size >= 3,
       },
     );
@@ -397,7 +397,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
           return phase === "broadcast" && history.size > count && followers.includes("asked");
         }),
       {
-        meaning: "a follower joins a leader that has a transaction which is not committed",
+        meaning: "a follower joins a leader that has an uncommitted transaction",
         expected: p.requests >= 1 && p.lateJoin && nodes.size >= 3,
       },
     );
@@ -413,7 +413,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
             inBroadcast(s, i) &&
             nodes.others(i).some((j) => epochAt(s, j) === epochAt(s, i) && s.get(server, j).leader === null),
         ),
-      { meaning: "a leader goes on without a follower that had come to its epoch", expected: leaves },
+      { meaning: "a leader continues after it has lost a synchronized follower", expected: leaves },
     );
 
     m.reachable(
@@ -429,13 +429,13 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
           });
         }),
       {
-        meaning: "a follower that had come to the epoch of its leader promises it again",
+        meaning: "a follower that already adopted its leader's epoch rejoins, and promises that epoch again",
         expected: leaves && p.lateJoin && p.equalEpoch !== "strict",
       },
     );
 
     m.reachable("TwoLeaders", (s) => nodes.count((i) => isPrimary(s, i) && inBroadcast(s, i)) >= 2, {
-      meaning: "the leader of an earlier epoch does not know yet that it is none",
+      meaning: "two servers are leaders in the broadcast phase at the same time",
       expected: p.lazy && p.disconnect >= 1 && p.maxEpoch >= 2 && nodes.size >= 3,
     });
   }

@@ -148,7 +148,7 @@ export function declareClients(
       const all = committed(s, i).take(applied).map(operationIn);
       return data.equals(options.repeats === "ignored" ? List(all.toOrderedSet()) : all);
     },
-    { meaning: "the data of a server are what the entries that it applied make of them" },
+    { meaning: "a server has executed exactly the operations in the log entries that it has applied" },
   );
   m.invariant(
     "AppliedOnce",
@@ -157,7 +157,7 @@ export function declareClients(
       const { data } = s.get(machine, i);
       return data.toSet().size === data.size;
     },
-    { meaning: "no operation is executed twice; Raft alone does not promise that to clients who retry" },
+    { meaning: "no operation is executed twice (plain Raft does not guarantee this if clients retry)" },
   );
   m.invariant(
     "FewWait",
@@ -166,7 +166,7 @@ export function declareClients(
       const { role, log, commitIndex } = s.get(server, i);
       return role !== "leader" || options.waitingMax === 0 || log.size - commitIndex <= options.waitingMax;
     },
-    { meaning: "a leader has no more entries that wait for their commit than it may" },
+    { meaning: "a leader has at most waitingMax uncommitted entries" },
   );
   m.invariant(
     "RefusedIsFinal",
@@ -183,7 +183,7 @@ export function declareClients(
         const taken = s.get(stranded);
         return taken.isEmpty() || placesIn(committed(s, i)).every((place) => !taken.has(place));
       },
-      { meaning: "what a leader takes while most servers are down is not committed" },
+      { meaning: "an entry that a leader accepts while no majority is up is never committed" },
     );
   m.reachable(
     "AbandonedCommitted",
@@ -192,7 +192,7 @@ export function declareClients(
       return !left.isEmpty() && nodes.some((i) => placesIn(committed(s, i)).some((place) => left.has(place)));
     },
     {
-      meaning: "an operation whose leader gave up is committed after all",
+      meaning: "an operation is committed after the leader that accepted it has stepped down",
       expected: options.partitions && nodes.size >= 3,
     },
   );
@@ -205,6 +205,6 @@ export function declareClients(
       const taken = s.get(late);
       return placesIn(committed(s, i)).every((place) => place.term !== currentTerm || !taken.has(place));
     },
-    { meaning: "what a leader takes while another leads a later term, it never commits in its own" },
+    { meaning: "an entry that a leader accepts while a newer leader exists is never committed in its term" },
   );
 }

@@ -221,13 +221,13 @@ export function declareDisks(m: Model, nodes: IdSet<Node>, options: DiskOptions)
 
     let mine = s.get(disk, i);
     if (index <= log.size) {
-      assert(index <= storedOf(mine, log.size), "the truncation index is below the index of the next write");
+      assert(index <= storedOf(mine, log.size), "the entry to truncate must already be written to disk");
       const isLost = defect === "truncation-lost" && !mine.segments.some(takesWrites);
       // A truncation must wait for the barrier of a snapshot in progress, so leave the message in flight.
       if (mine.taking > 0 && !isLost) return;
       if (mine.taking === 0) {
         const rest = truncated(mine, index);
-        assert(rest !== null, "a segment that contains the truncation index exists");
+        assert(rest !== null, "a closed segment must contain the entry to truncate");
         mine = rest;
       }
     }
@@ -305,7 +305,7 @@ export function declareDisks(m: Model, nodes: IdSet<Node>, options: DiskOptions)
         const found = mine.taking > 0 ? null : loaded(mine);
         return mine.taking > 0 || (found?.log.equals(s.get(server, i).log) ?? false);
       },
-      { meaning: "while no snapshot is being taken, a restart would find the log that the server has" },
+      { meaning: "unless a snapshot is in progress, the log on disk equals the server's log in memory" },
     );
   };
 

@@ -181,7 +181,7 @@ export function membership(nodes: IdSet<Node>, options: MembersOptions): Members
         return after.get(server, i).log.size <= me.log.size || isSettled(me);
       },
       {
-        meaning: "a leader changes the members only when the last change is committed (dissertation, 4.1)",
+        meaning: "a leader starts a membership change only after the previous change is committed",
         only: changing,
       },
     );
@@ -207,7 +207,7 @@ export function membership(nodes: IdSet<Node>, options: MembersOptions): Members
       },
       {
         meaning:
-          "every quorum that can still commit an entry of a leader shares a server with every quorum that can elect another (4.1)",
+          "every quorum that can still commit a leader's entry overlaps every quorum that can elect another leader (dissertation, 4.1)",
       },
     );
 
@@ -220,7 +220,7 @@ export function membership(nodes: IdSet<Node>, options: MembersOptions): Members
       },
       {
         meaning:
-          "a leader that knows the latest configuration in its log to be committed has a vote in it (4.2.2)",
+          "once a leader has committed its latest configuration, it is a voter in that configuration (dissertation, 4.2.2)",
       },
     );
   };

@@ -123,7 +123,7 @@ export const checkQuorum = feature<CheckQuorum>({
           rules.isQuorum(me, (j) => j === i || me.active.has(j))
         );
       },
-      { meaning: "a leader would pass its check only if a quorum has answered it" },
+      { meaning: "a leader passes its quorum check only if a quorum has responded since the last check" },
     );
   },
 });

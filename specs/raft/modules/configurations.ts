@@ -178,7 +178,7 @@ function declareProperties(m: Model, { nodes, server }: ClusterWith<Configuratio
       const [old, now] = [before.get(server, i), after.get(server, i)];
       return now.role !== "leader" || configurationIndex(now) <= configurationIndex(old) || isSettled(old);
     },
-    { meaning: "a leader appends a configuration only when the last one is committed" },
+    { meaning: "a leader appends a configuration only after the previous configuration is committed" },
   );
 
   m.stepProperty(
@@ -193,7 +193,7 @@ function declareProperties(m: Model, { nodes, server }: ClusterWith<Configuratio
     },
     {
       meaning:
-        "a leader commits only what a majority of the voters has, in both halves of a joint configuration",
+        "a leader commits an entry only if a majority of the voters has it (in a joint configuration: of both the old and the new voters)",
     },
   );
 
@@ -204,6 +204,6 @@ function declareProperties(m: Model, { nodes, server }: ClusterWith<Configuratio
       const me = s.get(server, i);
       return me.role !== "candidate" || isEligible(me, configurationAt(me));
     },
-    { meaning: "a candidate has a vote, or had one before a change that it does not know to be committed" },
+    { meaning: "a candidate is a voter, or lost its vote in a change that it does not know to be committed" },
   );
 }

@@ -89,7 +89,7 @@ export const leaderWrites = (failures: number): AnyFeature =>
             return isPrefix(me.log.take(me.commitIndex), other.log.take(written(other)));
           });
         },
-        { meaning: "a leader commits only what a quorum has on disk" },
+        { meaning: "a leader commits an entry only if a quorum has the entry on disk" },
       );
     },
   });

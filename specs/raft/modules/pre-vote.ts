@@ -143,7 +143,7 @@ export const preVote = (count: number): AnyFeature =>
             other.role !== "leader" && isUpToDate(request.lastLogTerm, request.lastLogIndex, other.log);
           return isEarned || (answerTo(other, request, rules)?.grantedFor ?? null) === null;
         },
-        { meaning: "neither a leader nor a server with a better log would grant a pre-vote" },
+        { meaning: "a server never grants a pre-vote if it is a leader or has a more up-to-date log" },
       );
     },
   });

@@ -52,7 +52,7 @@ export function declareReaders(m: Model, count: number): Readers {
   });
   m.invariant("NoStaleRead", (s) => s.get(observed).answers !== "stale", {
     premise: (s) => s.get(observed).answers !== "none",
-    meaning: "a read sees every write that was committed before it began",
+    meaning: "a read sees every write that was committed before the read started",
   });
   return {
     feature: feature<Reads>({

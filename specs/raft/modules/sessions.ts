@@ -140,7 +140,7 @@ export function declareSessions(
           const [ours, theirs] = [s.get(server, i).machine, s.get(server, j).machine];
           return ours.lastApplied !== theirs.lastApplied || ours.equals(theirs);
         },
-        { meaning: "servers that have applied equally many entries have the same sessions and data" },
+        { meaning: "servers that have applied the same number of entries have the same sessions and data" },
       );
     },
   });

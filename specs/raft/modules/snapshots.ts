@@ -139,7 +139,7 @@ export const snapshots = (count: number, restarts: boolean): AnyFeature =>
                 copies <= old.get(sent, 0),
             );
         },
-        { only: ["SendAppendEntries"], meaning: "a leader reads no entry that it has discarded" },
+        { only: ["SendAppendEntries"], meaning: "a leader never sends an entry that it has compacted" },
       );
     },
   });

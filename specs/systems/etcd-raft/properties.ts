@@ -23,7 +23,7 @@ export function declareProperties(m: Model, p: Parameters, { nodes, variables, h
       while (termAt(ours, common) !== termAt(theirs, common)) common--;
       return isPrefix(ours.take(common), theirs);
     },
-    { meaning: "logs with an entry of the same index and term are the same up to it" },
+    { meaning: "if two logs have the same term at an index, they are equal up to that index" },
   );
 
   m.invariant(
@@ -48,7 +48,7 @@ export function declareProperties(m: Model, p: Parameters, { nodes, variables, h
       return all.every(({ entry }, at) => at >= commitIndex || is(log.get(at), entry));
     },
     {
-      meaning: "every entry that a node takes for committed is the one that was first committed at its index",
+      meaning: "every entry that a node considers committed is the entry first committed at that index",
     },
   );
 
