@@ -7,17 +7,19 @@ const entry = new URL("../dist/cli/main.js", import.meta.url);
 
 // The versions of "engines" in package.json.
 if (major < 20 || major === 21 || (major === 20 && minor < 19) || (major === 22 && minor < 12)) {
-  refuse(`needs Node.js 20.19, 22.12 or later; this is ${process.versions.node}`);
+  refuse(`requires Node.js 20.19, 22.12 or later; found ${process.versions.node}`);
 } else if (process.versions.pnp !== undefined) {
-  refuse("does not run with Yarn's Plug'n'Play; yarn config set nodeLinker node-modules, then yarn install");
+  refuse("Yarn Plug'n'Play is not supported; run yarn config set nodeLinker node-modules, then yarn install");
 } else if (existsSync(entry)) {
   const { main } = await import(entry.href);
   await main(process.argv.slice(2));
 } else if (existsSync(new URL("../src/", import.meta.url))) {
-  refuse("is not built; run npm ci in its directory");
+  refuse("the package is not built; run npm ci in the dscheck directory");
 } else {
-  // npm builds what it installs from git, unless it is told to run no scripts.
-  refuse("was installed without being built; uninstall it, and install it with --ignore-scripts=false");
+  // npm builds a package that it installs from git, unless scripts are disabled.
+  refuse(
+    "the package was installed without being built; uninstall it, then install it with --ignore-scripts=false",
+  );
 }
 
 /** @param {string} why */

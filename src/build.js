@@ -13,7 +13,7 @@ import { isBuilt, recordBuild, sourcesHash } from "./build-record.js";
 const root = fileURLToPath(new URL("../", import.meta.url));
 
 if (isBuilt(root)) {
-  console.log("dist is built from these files already (npm run clean removes it)");
+  console.log("dist is up to date (run npm run clean to force a rebuild)");
 } else {
   const sources = sourcesHash(root);
   // Otherwise the output of deleted source files would be packed too.

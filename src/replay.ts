@@ -8,7 +8,7 @@
  *   expect(run.trace[1]?.told).toContain("server[n1].role: follower -> candidate");
  *   expect(run.failed).toEqual([]);
  *
- * The spec's functions are evaluated in the calling thread. As with `check`, the implementation is imported lazily.
+ * The spec's functions are evaluated in a separate thread. As with `check`, the implementation is imported lazily.
  */
 import type { Replay, ReplayOptions, ReplayStep } from "./check/replay/replay-options.ts";
 import type { ReplayedStep, ReplayReport } from "./report/formats/replay-json.ts";

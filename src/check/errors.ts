@@ -56,15 +56,15 @@ export function describeThrown(thrown: unknown): string {
   try {
     if (thrown instanceof Error)
       return thrown.message === "" ? thrown.name : oneLine(`${thrown.name}: ${withoutHooks(thrown.message)}`);
-    return `it threw ${oneLine(JSON.stringify(thrown) ?? String(thrown))}`;
+    return `the thrown value is ${oneLine(JSON.stringify(thrown) ?? String(thrown))}`;
   } catch {
-    return "it threw something that cannot be printed";
+    return "the thrown value cannot be printed";
   }
 }
 
 /** Prints an internal error and asks the user for a bug report. */
 export function writeInternalError(stack: string): void {
   process.stderr.write(
-    `dscheck: internal error; please report it with these lines and the spec\n${stack.split("\n").map(logLine).join("\n")}\n`,
+    `dscheck: internal error; please report this bug, and include the spec and the following lines\n${stack.split("\n").map(logLine).join("\n")}\n`,
   );
 }

@@ -47,11 +47,11 @@ function inWords(kind: FunctionKind, name: string): string {
     case "premise":
       return `the premise of ${name}`;
     case "history":
-      return `append of ${name}`;
+      return `the append to ${name}`;
     case "change":
       return `a change of ${name}`;
     case "ignore":
-      return `ignore of ${name}`;
+      return `m.ignore(${name})`;
     default:
       return `${kind} ${name}`;
   }

@@ -265,7 +265,7 @@ export class ResultData {
   /** Returns the reason why a property is vacuous regardless of its predicate, e.g. an empty range; else null. */
   #neverAsked(check: Check): string | null {
     if (check.kind === "temporal")
-      return "no run that the search allows satisfies the fairness of the specification";
+      return "no explored behaviour satisfies the fairness conditions of the specification";
     const empty = check.property!.bindings.find(({ values }) => values.length === 0);
     if (empty !== undefined) return `its range ${empty.name} has no members`;
     if (check.kind !== "step") return null;
@@ -273,10 +273,10 @@ export class ResultData {
     const made = model.actions.filter(
       ({ ordinal }) => !check.except.has(ordinal) && this.total(STATS.first + 2 * ordinal + 1) > 0,
     );
-    if (made.length === 0) return "no action whose steps it is about ever happens";
+    if (made.length === 0) return "the actions that it applies to are never taken";
     return !this.#seesAllEvaluations || made.some((action) => transitions.refused.everWrote(action))
       ? null
-      : "no action whose steps it is about ever changes anything";
+      : "the actions that it applies to never change the state";
   }
 
   #bounds(): BoundResult[] {

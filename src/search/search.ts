@@ -34,7 +34,7 @@ const END_MS = 1000;
 
 /** The advice works because --max-old-space-size overrides `resourceLimits` (Node.js worker_threads docs). */
 const NO_HEAP =
-  "the values of a worker thread need more memory than Node.js gives them; set NODE_OPTIONS=--max-old-space-size=8000 or more MiB, or lower the bounds";
+  "a worker thread exceeded the Node.js heap limit; set NODE_OPTIONS=--max-old-space-size=8000 (in MiB) or higher, or lower the bounds";
 
 /** The exit code of a thread whose top-level `await` never settles. */
 const NEVER_LOADED = 13;
@@ -217,10 +217,10 @@ class Search {
           else this.#end(thrown);
         });
         thread.on("exit", (code) => {
-          // A spec may end its own thread with any exit code. Fail, or the other workers would wait for ever.
+          // A spec may end its own thread with any exit code. Fail, or the other workers would wait forever.
           if (this.#finished.has(thread)) return;
           if (code === NEVER_LOADED && this.#loaded === null) this.#end(new NeverLoaded());
-          else this.#fail(`a worker thread ended with code ${code}`);
+          else this.#fail(`a worker thread exited unexpectedly with code ${code}`);
         });
       },
     );

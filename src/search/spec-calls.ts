@@ -127,5 +127,5 @@ export class CallReader {
 /** Returns the name that messages use for the call that declares a spec's model. */
 export function declarationName({ location }: Spec): string {
   const isTla = /\.(tla|launch)$/i.test(location?.file ?? "");
-  return isTla ? "the evaluation of constants, assumptions or first states" : "model()";
+  return isTla ? "the evaluation of constants, assumptions or initial states" : "model()";
 }

@@ -37,13 +37,13 @@ export function stoppedAt(
   const growing =
     ordersTried < ORDERS_MAX
       ? grows
-      : `most of the time goes into telling interchangeable ids apart that look alike, as in a ring or a chain; try --no-symmetry${isTla ? "" : ", or declare them with orderedIds()"}`;
+      : `symmetry reduction takes most of the time, because many ids look alike (as in a ring or a chain); try --no-symmetry${isTla ? "" : ", or declare the ids with orderedIds()"}`;
   const [by] = Object.entries(STOP).find(([, value]) => value === stop) as [never, number];
   const count = (n: number): string => n.toLocaleString("en-US");
   const where = `${count(states.distinct)} distinct states, depth ${count(states.depth)}, ${count(states.queued)} queued`;
   if (stop === STOP.bounds) return { by, message: undecidedText(undecided), growing: "", undecided };
   const [why, advice] = reasonOf(stop, full, options);
-  const claims = unshown.map((network) => `, and m.ignore(${network}) was not shown to be right`).join("");
+  const claims = unshown.map((network) => `, and the audit of m.ignore(${network}) did not finish`).join("");
   const text = `${why}: ${where}; no verdict${claims}`;
   const message =
     unended === null
@@ -59,8 +59,8 @@ export function stoppedAt(
 }
 
 function undecidedText(undecided: readonly Undecided[]): string {
-  const text = undecided.map(({ property, bounds }) => `${property} (${bounds.join(", ")})`);
-  return `${text.join("; ")}: not broken only because bounds end every run; no verdict. Let runs go on as the protocol does, or end them by a rule of it`;
+  const text = undecided.map(({ property, bounds }) => `${property} (bounds: ${bounds.join(", ")})`);
+  return `no verdict for ${text.join("; ")}: in every candidate counterexample, a bound disables a fair action. Make the model finite without the bound, or replace the bound with a guard in the action`;
 }
 
 function reasonOf(stop: number, full: Full, options: SearchOptions): [why: string, advice: string] {
@@ -82,11 +82,11 @@ function reasonOf(stop: number, full: Full, options: SearchOptions): [why: strin
       ];
     case STOP.sample:
       if (options.walks) return ["random walks found nothing", ""];
-      return [`at most some ${options.sample!.width} states of each level were gone on from`, ""];
+      return [`only a sample of about ${options.sample!.width} states per level was explored`, ""];
     case STOP.disk:
       return [
-        `stopped because the disk of ${options.checkpoint!.directory} is nearly full`,
-        "Make room there",
+        `stopped because the disk that holds ${options.checkpoint!.directory} is nearly full`,
+        "Free some space on that disk",
       ];
     case STOP.depth:
       return [`stopped at --max-depth ${depthMax}`, "Raise --max-depth"];

@@ -114,9 +114,9 @@ function breakStaleLock(path: string, directory: string): void {
 
 function whoHolds(holder: Holder | null, isUnsure: boolean, path: string): string {
   const process = holder === null ? "another process" : `process ${holder.pid}`;
-  if (!isUnsure) return `${process}, which searches; wait until it ends`;
+  if (!isUnsure) return `${process}, which is running a search; wait until that process ends`;
   const where = holder === null ? "" : ` on ${holder.host}`;
-  return `${process}${where}; wait until it ends, or if it has ended, remove ${path}`;
+  return `${process}${where}; wait until that process ends. If it has already ended, remove ${path}`;
 }
 
 /** Whether the process that holds the lock has ended; null if that cannot be known. */

@@ -50,7 +50,7 @@ export function checkpointIn(directory: string): FoundCheckpoint {
   if (manifest === null)
     throw new UserError(
       EXIT.option,
-      `${directory}: there is no checkpoint; dscheck SPEC --checkpoint ${directory} writes one`,
+      `${directory}: there is no checkpoint; to write one, run dscheck SPEC --checkpoint ${directory}`,
     );
   return { place, manifest, about: aboutIn(place, manifest) };
 }
@@ -63,7 +63,7 @@ export function checkpointIn(directory: string): FoundCheckpoint {
 export function expectNoCheckpoint(directory: string, now: CheckpointAbout): void {
   const reader = now.isDisk ? null : readerOf(now);
   if (reader !== null)
-    throw new UserError(EXIT.option, `--checkpoint cannot keep a search of a spec ${reader}; ${IMPORT_DATA}`);
+    throw new UserError(EXIT.option, `--checkpoint is not supported for a spec ${reader}; ${IMPORT_DATA}`);
   if (wrong(() => readManifest(resumedDirectory(directory))) !== null) {
     const { place, manifest, about } = checkpointIn(directory);
     const damage = damageIn(place, manifest);
@@ -71,7 +71,7 @@ export function expectNoCheckpoint(directory: string, now: CheckpointAbout): voi
     const command = shellCommand([displayPath(about.path), ...about.words]);
     throw new UserError(
       EXIT.option,
-      `${directory} has a checkpoint of ${command} with ${grouped(manifest.states)} states; go on with ${shellCommand(["resume", directory])}, or remove it`,
+      `${directory} already has a checkpoint with ${grouped(manifest.states)} states, written by ${command}; remove the checkpoint, or resume it with: ${shellCommand(["resume", directory])}`,
     );
   }
   prepareCheckpoint(directory);
@@ -89,7 +89,7 @@ export function expectSameSearch(directory: string, about: SearchedSpec, now: Se
   const [what, remedy] = difference;
   throw new UserError(
     EXIT.option,
-    `the checkpoint in ${directory} ${what}; ${remedy}, or remove it and begin anew`,
+    `the checkpoint in ${directory} ${what}; ${remedy}, or remove the checkpoint and start over`,
   );
 }
 
@@ -105,13 +105,13 @@ export function settleCheckpoint(directory: string, result: SearchResult, keepGo
     const [other] = otherSearches(directory);
     return other === undefined || result.failure !== null
       ? null
-      : `${directory} still has the search of dscheck ${other.version}; remove the directory if you do not need that`;
+      : `${directory} still has a checkpoint from dscheck ${other.version}; remove the directory if you no longer need that checkpoint`;
   }
   if (result.failure?.isCheckpointUnusable === true) return null;
   const manifest = readManifest(own);
   return manifest === null || !hasAllFiles(own, manifest)
     ? null
-    : `${grouped(manifest.states)} states are kept; go on with: ${shellCommand(["resume", directory])}`;
+    : `${grouped(manifest.states)} states are saved; resume with: ${shellCommand(["resume", directory])}`;
 }
 
 function removeIfEmpty(directory: string): void {

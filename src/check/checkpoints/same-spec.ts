@@ -127,18 +127,21 @@ export function differenceFrom(
     changedFile(about, now) ??
     dataFiles(about.variablesRead ?? [], now.path).changed.map(displayPath)[0] ??
     null;
-  if (changed !== null) return [`was written before ${changed} was changed`, "take the change back"];
+  if (changed !== null) return [`was written before ${changed} was changed`, "undo the change"];
   const names = new Map([...about.environment, ...now.environment]).keys();
   const [before, after] = [new Map(about.environment), new Map(now.environment)];
   const variable = [...names].find((name) => before.get(name) !== after.get(name));
   if (variable !== undefined)
-    return [`was written with another value of the environment variable ${variable}`, "set it as it was"];
+    return [`was written before the environment variable ${variable} changed`, "restore the old value"];
   const read = changedVariable(about.variablesRead ?? []);
-  if (read !== null) return [`was written with another value of ${read}`, "set it as it was"];
+  if (read !== null) return [`was written before ${read} changed`, "restore the old value"];
   const reader = readerOf(now);
-  if (reader !== null) return [`is of a spec ${reader}`, IMPORT_DATA];
+  if (reader !== null) return [`belongs to a spec ${reader}`, IMPORT_DATA];
   if (about.words.join("\n") !== now.words.join("\n"))
-    return [`is of ${shellCommand([displayPath(about.path), ...about.words])}`, "give the same options"];
+    return [
+      `was written by ${shellCommand([displayPath(about.path), ...about.words])}`,
+      "use the same options",
+    ];
   return null;
 }
 
@@ -154,7 +157,7 @@ export function changedFile(about: SearchedSpec, now: SearchedSpec): string | nu
   if (changed !== undefined) return displayPath(join(dirname(now.path), changed[0]));
   return about.settings === "" || about.settings === now.settings
     ? null
-    : "tsconfig.json, or what an import leads to,";
+    : "tsconfig.json or the target of an import";
 }
 
 export const IMPORT_DATA = 'import the data instead (import data from "./data.json")';
@@ -164,5 +167,5 @@ export function readerOf({ path, readers }: Pick<SearchedSpec, "path" | "readers
   const [first] = readers;
   if (first === undefined) return null;
   const place = join(dirname(path), first);
-  return `that may read files, which may change unseen (${displayPath(place)} imports a module of Node.js for that, or one by a computed name)`;
+  return `that may read files (${displayPath(place)} imports a Node.js file or network module, or has a computed import). dscheck cannot detect changes to such files`;
 }

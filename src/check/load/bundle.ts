@@ -49,7 +49,7 @@ export async function bundleSpec(path: string, files: TlaFiles): Promise<Bundle>
   if (isTla(path)) return (await import("./tla-bundle.ts")).bundleTla(path, files);
   const [option] = Object.keys(files);
   if (option === undefined) return bundle(path);
-  throw new UserError(EXIT.option, `--${option} has no effect: ${displayPath(path)} is no spec in TLA+`);
+  throw new UserError(EXIT.option, `--${option} has no effect: ${displayPath(path)} is not a TLA+ spec`);
 }
 
 /** Returns the files that the bundle of a TypeScript or TLA+ spec depends on. */
@@ -85,7 +85,7 @@ export async function bundle(
     if (sep === "/" && path.includes("\\") && !own.every((input) => texts.has(input) || existsSync(input)))
       throw new UserError(
         EXIT.spec,
-        `${displayPath(path)}: the compiler takes \\ for /; rename the file or folder that has it in its name`,
+        `${displayPath(path)}: the path contains a backslash, which the compiler treats as /; rename the file or directory`,
       );
     const sources = own
       .filter((input) => /\.[cm]?ts$/i.test(input))

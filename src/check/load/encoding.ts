@@ -4,10 +4,10 @@ import { utf16Of } from "../../report/decoded.ts";
 import { EXIT, UserError } from "../errors.ts";
 import { displayPath } from "../paths.ts";
 
-/** Returns what is wrong with the encoding of a source file, which must be UTF-8; null if nothing is. */
+/** Returns an error text if a source file is not UTF-8. Otherwise returns null. */
 export function encodingMistake(bytes: Buffer): string | null {
   if (utf16Of(bytes) !== null) return "is saved as UTF-16; save it as UTF-8";
-  return isUtf8(bytes) ? null : "is not saved as UTF-8; save it so";
+  return isUtf8(bytes) ? null : "is not valid UTF-8; save it as UTF-8";
 }
 
 /** Throws a UserError for the first source file that is not UTF-8. */

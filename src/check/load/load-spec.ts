@@ -66,7 +66,7 @@ async function importSpec(file: string, bundled: Bundle): Promise<Spec> {
       `${file}: has no default export; write "export default defineSpec({ ... })", as in ${documentPath("REFERENCE.md")}`,
     );
   if (!(module.default instanceof Spec))
-    throw new UserError(EXIT.spec, `${file}: the default export is not a spec; make it with defineSpec()`);
+    throw new UserError(EXIT.spec, `${file}: the default export is not a spec; use defineSpec()`);
   return module.default;
 }
 
@@ -91,7 +91,7 @@ async function importModule(
     return module;
   } catch (error) {
     importing = null;
-    throw failure(file, bundled, error, "threw while it was loaded");
+    throw failure(file, bundled, error, "the file threw an error while loading");
   }
 }
 
@@ -110,7 +110,7 @@ function loadedFile(file: string, bundled: Bundle, spec: Spec): LoadedFile {
       } catch (error) {
         // Keep the exit code and the message of a ParameterError or an AssumptionError.
         if (error instanceof SpecError) throw new UserError(exitCodeOfError(error), error.message);
-        throw failure(file, bundled, error, "threw while its assumptions were checked");
+        throw failure(file, bundled, error, "an assumption of the spec threw an error");
       }
     },
     instantiate(values) {
@@ -121,7 +121,7 @@ function loadedFile(file: string, bundled: Bundle, spec: Spec): LoadedFile {
       } catch (error) {
         // The user asked for a fault that the model cannot have.
         if (error instanceof ParameterError) throw new UserError(exitCodeOfError(error), error.message);
-        throw failure(file, bundled, error, "threw while the model was declared");
+        throw failure(file, bundled, error, "the spec threw an error while declaring its model");
       }
     },
     place,
@@ -145,6 +145,6 @@ function failure(file: string, bundled: Bundle, error: unknown, when: string): E
 /** If the spec called a method that does not exist, returns a hint that names the API reference; else "". */
 function hintFor(error: unknown): string {
   return error instanceof TypeError && error.message.endsWith("is not a function")
-    ? `; all that a spec can use is in ${documentPath("REFERENCE.md")}`
+    ? `; the API for specs is documented in ${documentPath("REFERENCE.md")}`
     : "";
 }

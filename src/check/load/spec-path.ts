@@ -16,25 +16,24 @@ export function specPath(spec: string | URL): string {
     try {
       path = fileURLToPath(given);
     } catch {
-      throw new UserError(EXIT.spec, `${given}: this URL names no file`);
+      throw new UserError(EXIT.spec, `${given}: not a valid file URL`);
     }
   } else if (/^[a-z][a-z0-9+.-]+:\/\//i.test(given))
-    throw new UserError(EXIT.spec, `${given}: a spec is a file or a file: URL`);
+    throw new UserError(EXIT.spec, `${given}: a spec must be a file path or a file: URL`);
   else path = resolve(given);
   const shown = displayPath(path);
   const stat = statOf(path);
   if (stat === undefined) throw new UserError(EXIT.spec, `${shown}: there is no such file`);
-  if (stat.isDirectory())
-    throw new UserError(EXIT.spec, `${shown}: is a directory; name the spec file in it`);
+  if (stat.isDirectory()) throw new UserError(EXIT.spec, `${shown}: is a directory; expected a spec file`);
   if ([".cfg", ".launch"].includes(extname(path)))
     throw new UserError(
       EXIT.spec,
-      `${shown}: is a configuration; write dscheck MODULE.tla --config ${shown}`,
+      `${shown}: is a configuration file, not a spec; run dscheck MODULE.tla --config ${shown}`,
     );
   if (!EXTENSIONS.includes(extname(path).toLowerCase()) && !isTla(path))
     throw new UserError(
       EXIT.spec,
-      `${shown}: a spec is a TypeScript, JavaScript or TLA+ file (${EXTENSIONS.join(", ")}, .tla)`,
+      `${shown}: a spec must be a TypeScript, JavaScript or TLA+ file (${EXTENSIONS.join(", ")}, .tla)`,
     );
   return path;
 }

@@ -33,7 +33,7 @@ type Functions<Module> = {
     : never;
 };
 
-/** Every POLL_MS, the parent looks which spec function is running. A call counts as stuck after STUCK_MS. */
+/** Every POLL_MS, the parent checks which spec function is running. A call counts as stuck after STUCK_MS. */
 const POLL_MS = 250;
 const STUCK_MS = 1000;
 
@@ -73,7 +73,7 @@ export class SpecThread<Module> {
     });
     this.#worker.on("error", (error: Error) => this.#fail(error));
     this.#worker.on("exit", (code) =>
-      this.#fail(new UserError(EXIT.system, `the thread of the spec ended with code ${code} and no answer`)),
+      this.#fail(new UserError(EXIT.system, `the spec's thread exited unexpectedly with code ${code}`)),
     );
     this.#reader = new CallReader(calls);
     this.#timer = setInterval(() => this.#reader.look(performance.now()), POLL_MS).unref();

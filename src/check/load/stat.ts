@@ -11,7 +11,7 @@ export function statOf(path: string): Stats | undefined {
     const { code } = error as NodeJS.ErrnoException;
     if (code === "ENOTDIR") return undefined;
     if (code === "EACCES" || code === "ELOOP" || code === "ENAMETOOLONG")
-      throw new UserError(EXIT.spec, `${path}: cannot be looked at (${code})`);
+      throw new UserError(EXIT.spec, `${path}: cannot be accessed (${code})`);
     throw error;
   }
 }

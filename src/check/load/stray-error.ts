@@ -9,13 +9,13 @@ export function strayError(thrown: unknown): unknown {
   if (place === null) return thrown;
   return new UserError(
     EXIT.spec,
-    `${place}: threw outside the functions that dscheck calls: ${describeThrown(thrown)}`,
+    `${place}: the spec threw an error outside the functions that dscheck calls, for example in a timer or a promise: ${describeThrown(thrown)}`,
   );
 }
 
 export function neverLoaded(file: string): UserError {
   return new UserError(
     EXIT.spec,
-    `${file}: never finishes loading; it awaits something that does not happen`,
+    `${file}: the file never finishes loading, because a top-level await waits for a promise that never settles`,
   );
 }

@@ -72,7 +72,7 @@ function sourcesOf(path: string, files: TlaFiles, sought: Set<string>): SourceTe
     if (compiled !== file && statOf(compiled)?.isFile() === true)
       throw new UserError(
         EXIT.spec,
-        `${displayPath(compiled)}: Java overrides are not supported; move this file away to check the definitions of ${basename(file)}`,
+        `${displayPath(compiled)}: Java overrides are not supported; move this file elsewhere to use the TLA+ definitions in ${basename(file)}`,
       );
     try {
       return { file, text: decoded(readFileSync(file)) };
@@ -91,7 +91,7 @@ function sourcesOf(path: string, files: TlaFiles, sought: Set<string>): SourceTe
     throw files.config === undefined
       ? new UserError(
           EXIT.spec,
-          `${displayPath(path)}: there is no ${basename(config)} beside it; ${remedyFor(path)}`,
+          `${displayPath(path)}: there is no ${basename(config)} in the same directory; ${remedyFor(path)}`,
         )
       : new UserError(EXIT.option, `--config ${files.config}: there is no such file`);
   const moduleNamed = (name: string): SourceText | null =>
@@ -114,13 +114,13 @@ function configIn(given: SourceText): SourceText {
   const header = `---- CONFIG ${parse(given.file).name} ----`;
   throw new UserError(
     EXIT.spec,
-    `${displayPath(given.file)}: has no configuration; write one below the module, between the lines ${header} and ====`,
+    `${displayPath(given.file)}: contains no configuration; add one below the module, between the lines ${header} and ====`,
   );
 }
 
 /** Returns the advice for a missing .cfg. Models often have their own module, such as MCRaft.tla for Raft.tla. */
 function remedyFor(path: string): string {
   const model = join(dirname(path), `MC${basename(path)}`);
-  const check = statOf(model) === undefined ? "" : `check ${displayPath(model)}, `;
-  return `${check}name a configuration with --config, or write one that begins "SPECIFICATION Spec"`;
+  const check = statOf(model) === undefined ? "" : `check ${displayPath(model)} instead, `;
+  return `${check}pass a configuration file with --config, or create one that starts with "SPECIFICATION Spec"`;
 }

@@ -14,7 +14,7 @@ export function isTla(path: string): boolean {
 /** Throws a UserError if a command or an option that needs TypeScript is given a spec in TLA+. */
 export function refuseTla(path: string, what: string, remedy: string): void {
   if (isTla(path))
-    throw new UserError(EXIT.option, `${what} does not take a spec in TLA+, such as ${path}; ${remedy}`);
+    throw new UserError(EXIT.option, `${what} does not support TLA+ specs (got ${path}); ${remedy}`);
 }
 
 export function mapFiles({ config, library }: TlaFiles, change: (path: string) => string): TlaFiles {

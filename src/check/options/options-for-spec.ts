@@ -22,7 +22,7 @@ export function givenParameters(
     const parameter = Object.hasOwn(spec.parameters, name) ? spec.parameters[name] : undefined;
     const label = labelOf(by, options.caller);
     if (by === "nodes" && parameter === undefined)
-      throw wrongOption(`${label} has no effect: ${spec.name} has no parameter nodes`);
+      throw wrongOption(`${label} has no effect: ${spec.name} has no parameter named nodes`);
     if (by === "faults") {
       const faults = Object.keys(spec.parameters).filter((key) => {
         const other = spec.parameters[key];
@@ -69,10 +69,10 @@ export function checkAgainstModel(spec: Spec, model: Model, options: CheckedOpti
   );
   if (options.search.checkpoint?.isDisk === true && temporal.length > 0)
     throw wrongOption(
-      `${label("disk")}: ${temporal.map(({ name }) => name).join(", ")} can be decided only with all states in memory; choose other properties with ${label("properties")}, or keep the search with ${label("checkpoint")}`,
+      `${label("disk")}: ${temporal.map(({ name }) => name).join(", ")} cannot be checked on disk, because temporal properties require all states in memory; select other properties with ${label("properties")}, or use ${label("checkpoint")} instead`,
     );
   const seed = model.frontEnd?.seed ?? null;
-  const drawsNothing = model.frontEnd === null ? "" : `: ${spec.name} draws nothing at random`;
+  const drawsNothing = model.frontEnd === null ? "" : `: ${spec.name} uses no random values`;
   // `dscheck tlc` accepts a seed even if the spec does not use one. Its checkpoint then has that seed too, so an unused
   // seed is also accepted when resuming.
   const takesAny = options.command !== undefined || options.search.checkpoint?.resume === true;
@@ -83,7 +83,7 @@ export function checkAgainstModel(spec: Spec, model: Model, options: CheckedOpti
     Number(options.given.seed) !== seed
   )
     throw wrongOption(
-      `${label("seed")} has no effect ${seed === null ? `without ${label("simulate")}${drawsNothing}` : `beside ${SEED}=${seed}; remove one`}`,
+      `${label("seed")} has no effect ${seed === null ? `without ${label("simulate")}${drawsNothing}` : `together with ${SEED}=${seed}; remove one`}`,
     );
   if (seed === null && model.frontEnd !== null && options.parameters.some(({ name }) => name === SEED))
     throw wrongOption(`${SEED} has no effect${drawsNothing}`);
@@ -97,18 +97,18 @@ function checkFrontEnd(spec: Spec, model: Model, { search, caller, expect, seed 
   const { frontEnd } = model;
   if (search.trustsView === true && frontEnd?.view == null)
     throw wrongOption(
-      `${label("trustView")} has no effect: ${spec.name} has no VIEW that leaves anything out`,
+      `${label("trustView")} has no effect: ${spec.name} has no VIEW that hides part of the state`,
     );
   if (search.split === false && frontEnd !== null)
-    throw wrongOption(`${label("split")} has no effect on a spec in TLA+; remove it`);
+    throw wrongOption(`${label("split")} has no effect on a TLA+ spec; remove it`);
   if (search.trustsSymmetry && frontEnd?.partialSymmetry)
     throw new UnsupportedError(
-      `a SYMMETRY that has only some permutations of its sets cannot be applied; use a union of Permutations(S), or remove ${label("trustSymmetry")}`,
+      `SYMMETRY cannot be applied, because it contains only some of the permutations of its sets; use a union of Permutations(S), or remove ${label("trustSymmetry")}`,
       frontEnd.partialSymmetry,
     );
   if (search.trustsSymmetry && (frontEnd === null || model.idSets.every((set) => set.ordered)))
     throw wrongOption(
-      `${label("trustSymmetry")} has no effect: ${spec.name} has no SYMMETRY of TLA+; remove it`,
+      `${label("trustSymmetry")} has no effect: ${spec.name} has no TLA+ SYMMETRY; remove the option`,
     );
   if ((seed !== null || search.walks) && frontEnd?.modeAskedAt)
     throw new UnsupportedError(
@@ -117,25 +117,25 @@ function checkFrontEnd(spec: Spec, model: Model, { search, caller, expect, seed 
     );
   if ((search.walks || search.dump) && frontEnd?.hasBehaviour === false)
     throw wrongOption(
-      `${search.walks ? "-simulate" : "-dump"} has no effect: ${spec.name} has no behaviour; remove it`,
+      `${search.walks ? "-simulate" : "-dump"} has no effect: ${spec.name} defines no behaviour (no SPECIFICATION or NEXT); remove the option`,
     );
   const order = frontEnd?.run.order;
   if (order && search.checkpoint !== undefined && !search.checkpoint.isOptional)
     throw new UnsupportedError(
-      `${order.name} depends on the order of the search, which a checkpoint does not keep; leave out ${label(search.checkpoint.isDisk ? "disk" : "checkpoint")}`,
+      `${order.name} depends on the order of the search, which a checkpoint does not preserve; remove ${label(search.checkpoint.isDisk ? "disk" : "checkpoint")}`,
       order.location,
     );
   const view = searchedView(frontEnd, search.trustsView);
   if (view !== null && search.checkpoint?.isDisk === true)
     throw wrongOption(
-      `${label("disk")}: ${view.name === frontEnd?.view?.name ? "VIEW " : ""}${view.name} needs all states in memory; remove it, or keep the search with ${label("checkpoint")}`,
+      `${label("disk")}: ${view.name === frontEnd?.view?.name ? "VIEW " : ""}${view.name} requires all states in memory; stop using ${view.name}, or use ${label("checkpoint")} instead`,
     );
   if (expect?.outcome === "deadlock" && frontEnd?.checksDeadlock === false)
     throw wrongOption(`${label("expect")} deadlock cannot be met with CHECK_DEADLOCK FALSE; remove one`);
   for (const { name, refusal } of model.checkedProperties(search.properties))
     if (refusal !== undefined)
       throw new UnsupportedError(
-        `${refusal.message}, so ${name} cannot be decided; name the other properties with ${label("properties")}`,
+        `${refusal.message}, so ${name} cannot be checked; select the other properties with ${label("properties")}`,
         refusal.at,
       );
 }
@@ -152,7 +152,7 @@ function checkExpectation(spec: Spec, model: Model, { expect, search }: CheckedO
   const known = expect.outcome === "unreached" ? reachables : failing;
   if (expect.outcome === "unreached" && known.length === 0)
     throw wrongOption(
-      `${label} ${expect.text} cannot be met: ${spec.name} declares nothing reachable that is checked`,
+      `${label} ${expect.text} cannot be met: no reachability property of ${spec.name} is being checked`,
     );
   if (expect.name !== null && !known.includes(expect.name)) {
     const unselected =
@@ -160,7 +160,7 @@ function checkExpectation(spec: Spec, model: Model, { expect, search }: CheckedO
     throw wrongOption(
       unselected
         ? `${label} ${expect.text} cannot be met: ${expect.name} is not among the properties that are checked`
-        : `${label} ${expect.text}: ${spec.name} has nothing named ${expect.name} that can be ${expect.outcome}${didYouMean(expect.name, known)}`,
+        : `${label} ${expect.text}: ${spec.name} has no ${expect.outcome === "unreached" ? "reachability property" : "invariant, step property, temporal property or action"} named ${expect.name}${didYouMean(expect.name, known)}`,
     );
   }
 }

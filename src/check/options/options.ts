@@ -71,7 +71,7 @@ export function checkOptions(raw: RawOptions, caller: Caller): CheckedOptions {
     );
   if (trustsSymmetry && raw.audit !== undefined && raw.audit !== false)
     throw wrongOption(
-      `${reader.label("trustSymmetry")} switches the audit off; remove it, or the option for the audit`,
+      `${reader.label("trustSymmetry")} turns the audit off, so it cannot be combined with ${reader.label("audit")}; remove one`,
     );
   const {
     nodes: _nodes,
@@ -136,7 +136,7 @@ class Reader {
     const given = this.#raw[key];
     if (given === undefined) return fallback;
     if (typeof given !== "boolean")
-      throw wrongOption(`${this.label(key)}: ${show(given)} is neither true nor false`);
+      throw wrongOption(`${this.label(key)}: expected true or false, got ${show(given)}`);
     return given;
   }
 
@@ -145,7 +145,7 @@ class Reader {
     if (given === "full" || given === "sample") return given;
     if (this.#caller === "program" || typeof given !== "string") return this.flag("audit", true);
     throw wrongOption(
-      `--audit: there is no ${show(given)}; write --audit full, --audit sample, or --no-audit`,
+      `--audit: unknown value ${show(given)}; use --audit full, --audit sample, or --no-audit`,
     );
   }
 
@@ -167,7 +167,7 @@ class Reader {
     if (given === undefined) return null;
     const number = typeof given === "string" ? positiveNumber(given) : given;
     if (typeof number !== "number" || !Number.isFinite(number) || number <= 0)
-      throw wrongOption(`${this.label(key)}: ${show(given)} is not a number of seconds above 0`);
+      throw wrongOption(`${this.label(key)}: expected a positive number of seconds, got ${show(given)}`);
     return number;
   }
 
@@ -175,7 +175,7 @@ class Reader {
     const isDisk = this.#raw.disk !== undefined;
     if (isDisk && this.#raw.checkpoint !== undefined)
       throw wrongOption(
-        `${this.label("disk")} keeps the search as ${this.label("checkpoint")} does; remove that one`,
+        `${this.label("disk")} already saves checkpoints; remove ${this.label("checkpoint")}`,
       );
     const directory = isDisk ? this.#raw.disk : this.#raw.checkpoint;
     const minutes = this.#minutes("checkpointMinutes");
@@ -188,7 +188,9 @@ class Reader {
       );
     }
     if (typeof directory !== "string" || directory === "")
-      throw wrongOption(`${this.label(isDisk ? "disk" : "checkpoint")}: ${show(directory)} is no directory`);
+      throw wrongOption(
+        `${this.label(isDisk ? "disk" : "checkpoint")}: expected a directory name, got ${show(directory)}`,
+      );
     return { directory, everySeconds: 60 * (minutes ?? CHECKPOINT_MINUTES), resume, isDisk };
   }
 
@@ -209,9 +211,9 @@ class Reader {
       typeof given === "number" || typeof given === "string" ? parseMemory(String(given), limitBytes) : null;
     if (bytes === null)
       throw wrongOption(
-        `${this.label(key)}: ${show(given)} is no amount of memory; write 4GiB, 512MiB, 75% or a number of bytes`,
+        `${this.label(key)}: ${show(given)} is not a valid memory size; use a value such as 4GiB, 512MiB, 75% or a number of bytes`,
       );
-    if (bytes === 0) throw wrongOption(`${this.label(key)}: ${show(given)} leaves no memory to run in`);
+    if (bytes === 0) throw wrongOption(`${this.label(key)}: must be at least 1 byte, got ${show(given)}`);
     if (bytes > limitBytes)
       throw wrongOption(
         `${this.label(key)}: ${show(given)} is more than the ${Math.floor(limitBytes / 2 ** 20)} MiB that this process may use`,
@@ -251,7 +253,7 @@ class Reader {
 
   #parameterValue(by: By, name: string, value: unknown): ParameterValue {
     if (typeof value === "number" || typeof value === "boolean" || typeof value === "string") return value;
-    throw wrongOption(`${this.label(by)}: ${show(value)} is not a value for ${name}`);
+    throw wrongOption(`${this.label(by)}: ${name} must be a number, boolean or string, got ${show(value)}`);
   }
 
   /** Returns the `name=value` texts of the command line, or the entries of a plain object, as pairs. */
@@ -260,7 +262,7 @@ class Reader {
     if (given === undefined) return [];
     if (this.#caller === "program") {
       if (typeof given !== "object" || given === null || Array.isArray(given))
-        throw wrongOption(`${this.label(key)}: ${show(given)} is not an object of values by name`);
+        throw wrongOption(`${this.label(key)}: expected an object of names and values, got ${show(given)}`);
       return Object.entries(given);
     }
     const texts = given as readonly string[];
@@ -270,7 +272,7 @@ class Reader {
       const name = pair.slice(0, Math.max(0, at)).trim();
       if (name === "" || pair.slice(at + 1).trim() === "")
         throw wrongOption(
-          `${this.label(key)} ${pair}: write ${key === "set" ? "name=value" : "fault=count, or several with commas"}`,
+          `${this.label(key)} ${pair}: expected ${key === "set" ? "name=value" : "fault=count, or several such pairs separated by commas"}`,
         );
       return [name, pair.slice(at + 1)];
     });
@@ -283,10 +285,10 @@ class Reader {
     const outcome = OUTCOMES.find((known) => known === word);
     const name = rest.length === 0 ? null : rest.join(":");
     if (outcome === undefined)
-      throw wrongOption(`${this.label(key)}: there is no outcome ${show(word)}${didYouMean(word, OUTCOMES)}`);
+      throw wrongOption(`${this.label(key)}: unknown outcome ${show(word)}${didYouMean(word, OUTCOMES)}`);
     if (name === "" || (name !== null && outcome !== "violated" && outcome !== "unreached"))
       throw wrongOption(
-        `${this.label(key)} ${given}: write ${OUTCOMES.join(", ")}, violated:NAME or unreached:NAME`,
+        `${this.label(key)} ${given}: expected ${OUTCOMES.join(", ")}, violated:NAME or unreached:NAME`,
       );
     return { outcome, name, text: String(given) };
   }

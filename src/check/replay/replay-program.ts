@@ -27,10 +27,12 @@ export async function replayFor(spec: string | URL, options: ReplayOptions): Pro
   const { files } = checkOptions({ config, library }, "program");
   if (!Array.isArray(steps)) throw wrongOption(`steps: ${show(steps)} is not a list of actions`);
   if (typeof initial === "number" ? !isPlace(initial) : initial !== undefined && !isFields(initial))
-    throw wrongOption(`initial: ${show(initial)} is neither a place, from 1, nor a part of a state`);
+    throw wrongOption(
+      `initial: expected the number of an initial state (from 1) or an object with values of variables, got ${show(initial)}`,
+    );
   const claim = expect === undefined ? null : parseClaim(String(expect));
   if (expect !== undefined && claim === null)
-    throw wrongOption(`expect: ${show(expect)} is no claim; write ${CLAIM_FORMS}`);
+    throw wrongOption(`expect: ${show(expect)} is not a valid outcome; use ${CLAIM_FORMS}`);
   const given = Object.entries({ nodes, set, faults }).filter(([, value]) => value !== undefined);
   const scenario = { initial: initial ?? null, steps: steps.map(stepOf) };
   // Start the thread only after the options are checked: an idle thread would keep the process alive.
@@ -61,13 +63,14 @@ function stepOf(step: unknown, at: number): ScenarioStep {
   for (const name of Object.keys(step))
     if (!FIELDS.includes(name)) throw wrongOption(`${where} has no field ${name}${didYouMean(name, FIELDS)}`);
   const { action, message, arguments: given, choice } = step;
-  if (typeof action !== "string") throw wrongOption(`${where}.action: ${show(action)} is not an action`);
+  if (typeof action !== "string")
+    throw wrongOption(`${where}.action: expected a string, got ${show(action)}`);
   if (message !== undefined && given !== undefined)
-    throw wrongOption(`${where} has message and arguments; message is short for arguments: { message }`);
+    throw wrongOption(`${where} has both message and arguments; move message into arguments`);
   if (choice !== undefined && !isPlace(choice))
-    throw wrongOption(`${where}.choice: ${show(choice)} is not a place, from 1`);
+    throw wrongOption(`${where}.choice: expected a whole number of 1 or more, got ${show(choice)}`);
   if (given !== undefined && !isFields(given))
-    throw wrongOption(`${where}.arguments: ${show(given)} is not a map of values by name`);
+    throw wrongOption(`${where}.arguments: expected an object of names and values, got ${show(given)}`);
   return {
     action,
     ...(message === undefined ? {} : { arguments: { message: message as Itf } }),

@@ -218,7 +218,7 @@ export function checkNames(
         : [...named("invariant", "step", "reachable"), ...actions];
   if (!known.includes(claim.name))
     throw wrongOption(
-      `${placeOf("expect")}expect ${claim.text}: ${spec.name} has nothing named ${claim.name} that can be so${didYouMean(claim.name, known)}`,
+      `${placeOf("expect")}expect ${claim.text}: ${spec.name} has no property or action named ${claim.name} that can have this outcome${didYouMean(claim.name, known)}`,
     );
 }
 

@@ -12,7 +12,7 @@ import { EXIT, UserError } from "../errors.ts";
 const LISTED_MAX = 12;
 const DIFFERENCES_MAX = 3;
 
-const STEPS_ONLY = "; replay with --steps-only to follow the steps although values differ";
+const STEPS_ONLY = "; replay with --steps-only to follow the steps and ignore the recorded values";
 
 /** Returns a UserError with exit code 1 if the spec does not allow the step. An ambiguous step is an option error. */
 export function scenarioError(error: ScenarioError, { steps, initial }: Scenario, place: string): UserError {
@@ -29,7 +29,7 @@ function stepText(reason: Reason, what: string, after: string, wanted: Scenario[
   switch (reason.kind) {
     case "not-enabled": {
       if (reason.thrown !== null) return `${what}, throws ${after}: ${reason.thrown}`;
-      if (reason.enabled.length === 0) return `${what}, is not enabled ${after}; nothing is`;
+      if (reason.enabled.length === 0) return `${what}, is not enabled ${after}; no action is enabled`;
       const hint = didYouMean(wanted.action, reason.enabled);
       const near = hint.startsWith("; did") ? hint : "";
       return `${what}, is not enabled ${after}${near}${near === "" ? ";" : ""} enabled: ${listed(reason.enabled)}`;
@@ -38,35 +38,35 @@ function stepText(reason: Reason, what: string, after: string, wanted: Scenario[
       const missing =
         wanted.arguments === undefined ? "the recorded arguments" : argumentsText(wanted.arguments);
       const mayFit = reason.offered.some((given) => wanted.argumentDifferences?.(given as ItfState) != null);
-      return `${what}, is enabled ${after}, but not with ${missing}; there is ${listed(reason.offered.map(offeredText))}${mayFit ? STEPS_ONLY : ""}`;
+      return `${what}, is enabled ${after}, but not with ${missing}; it is enabled with ${listed(reason.offered.map(offeredText))}${mayFit ? STEPS_ONLY : ""}`;
     }
     case "differs":
-      return `${what}, is enabled ${after}, but gives other values than it gave when the trace was made: ${differsText(reason.differences)}`;
+      return `${what}, is enabled ${after}, but its result differs from the recorded trace: ${differsText(reason.differences)}`;
     case "no-choice":
-      return `${what}, choice: ${wanted.choice}: there ${reason.count === 1 ? "is 1 next state" : `are ${reason.count} next states`} ${after}`;
+      return `${what}: choice ${wanted.choice} is out of range; the step has ${reason.count} successor${reason.count === 1 ? "" : "s"} ${after}`;
     case "ambiguous":
-      return `${what}, can be ${reason.alternatives.length} different steps ${after}; add one of ${alternativesText(reason.alternatives, reason.before)}`;
+      return `${what}, is ambiguous: it matches ${reason.alternatives.length} different steps ${after}; to select one, add ${alternativesText(reason.alternatives, reason.before)}`;
   }
 }
 
 function initialText(reason: Reason, initial: Scenario["initial"]): string {
   switch (reason.kind) {
     case "no-choice":
-      return `initial: ${Number(initial)}: the spec has ${reason.count} initial state${reason.count === 1 ? "" : "s"}`;
+      return `initial: ${Number(initial)} is out of range; the spec has ${reason.count} initial state${reason.count === 1 ? "" : "s"}`;
     case "no-match":
-      return `initial: no initial state has ${format(initial as Itf)}; there ${reason.offered.length === 1 ? `is ${format(reason.offered[0]!)}` : `are ${reason.offered.length}`}`;
+      return `initial: no initial state has ${format(initial as Itf)}; ${reason.offered.length === 1 ? `the only initial state is ${format(reason.offered[0]!)}` : `the spec has ${reason.offered.length} initial states`}`;
     case "differs":
-      return `the recorded initial state is none of the spec's: ${differsText(reason.differences)}`;
+      return `the recorded initial state matches no initial state of the spec: ${differsText(reason.differences)}`;
     case "ambiguous": {
       const { alternatives } = reason;
       const [first, ...others] = alternatives as [Alternative, ...Alternative[]];
       const texts = others.map(
         ({ state, choice }) => `${choice.place} (${differences(first.state, state, () => true)})`,
       );
-      return `${alternatives.length} initial states are possible; add initial: ${listed([String(first.choice.place), ...texts])}, or a part of one`;
+      return `${alternatives.length} initial states match; to select one, add initial: ${listed([String(first.choice.place), ...texts])}. You can also set initial to the values of some variables`;
     }
     default:
-      return "the initial state is not possible";
+      return "the spec does not allow this initial state";
   }
 }
 

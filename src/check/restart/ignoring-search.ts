@@ -17,7 +17,7 @@ export async function ignoringSearch(
     const wanted = found.failure?.ignoreOff;
     if (wanted === undefined) return ignoreOff.length === 0 ? found : { ...found, ignoreOff };
     now = {
-      ...(await restartOptions(now, hooks, "lacks ignored messages that the check needs")),
+      ...(await restartOptions(now, hooks, "lacks required messages, because m.ignore dropped them")),
       ignoreOff: [...ignoreOff, ...wanted],
     };
   }

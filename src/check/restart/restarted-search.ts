@@ -4,7 +4,7 @@ import type { SearchHooks, SearchOptions } from "../../search/result.ts";
 export async function restartOptions(
   options: SearchOptions,
   { onRestart }: SearchHooks,
-  why = "has Sets or Maps that must be stored in another way",
+  why = "has Sets or Maps that must now be stored in a different format",
 ): Promise<SearchOptions> {
   const { checkpoint } = options;
   if (checkpoint === undefined) return options;

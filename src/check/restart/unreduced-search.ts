@@ -24,7 +24,7 @@ export async function unreducedIfAsymmetric(
   if (why === undefined) return found;
   // Do not suggest --trust-symmetry if the user already gave it. Even with that flag, symmetry is turned off if it
   // cannot be applied, for example if a trace fails to replay.
-  const message = options.trustsSymmetry ? why.message : `${why.message}; --trust-symmetry applies it`;
-  const again = await restartOptions(options, hooks, "rests on a SYMMETRY that the spec does not have");
+  const message = options.trustsSymmetry ? why.message : `${why.message}; --trust-symmetry forces SYMMETRY`;
+  const again = await restartOptions(options, hooks, "used SYMMETRY, but the spec is not symmetric");
   return unreduced(again, { ...why, message });
 }

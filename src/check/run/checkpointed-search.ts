@@ -22,7 +22,7 @@ export async function prepareCheckpointing(
   const about = { ...(await searchedSpec(path, bundled, options)), isDisk };
   const say = (text: string): void => void process.stderr.write(`dscheck: ${text}\n`);
   const onRestart = (why: string): void =>
-    say(`the checkpoint in ${directory} ${why}; the search begins anew with the same options`);
+    say(`the checkpoint in ${directory} ${why}; the search restarts with the same options`);
   const found = checkpoint.resume ? checkpointIn(directory) : null;
   let resume = found !== null;
   if (found === null) expectNoCheckpoint(directory, about);
@@ -44,7 +44,7 @@ export async function prepareCheckpointing(
     onRestart,
     onCheckpointFailed: (why, isOver) =>
       say(
-        `${isOver ? "what was found since the last checkpoint is lost" : "no checkpoint was written, and the search goes on"}: ${oneLine(why)}`,
+        `${isOver ? "could not write the final checkpoint, so the progress since the last checkpoint is lost" : "could not write a checkpoint, but the search continues"}: ${oneLine(why)}`,
       ),
   };
   return { hooks, checkpoint: { ...checkpoint, directory: own, resume } };

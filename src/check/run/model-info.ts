@@ -88,7 +88,7 @@ export function frontEndInfo(
 
 function partialRemarks(location: Remark["location"]): Remark[] {
   const message =
-    "SYMMETRY is not applied, because it has only some permutations of its sets. The search may count more states than TLC; a union of Permutations(S) can be applied";
+    "SYMMETRY is not applied, because it contains only some of the permutations of its sets. The search may count more states than TLC; to get symmetry reduction, use a union of Permutations(S)";
   return location === null ? [] : [{ name: "SYMMETRY", message, location }];
 }
 
@@ -96,8 +96,8 @@ function viewRemarks(view: View | null, isApplied: boolean): Remark[] {
   if (view === null || view.doubt === null) return [];
   const { name, doubt, location } = view;
   const message = isApplied
-    ? `VIEW ${name} is applied on trust, and may hide a violation: ${doubt}`
-    : `VIEW ${name} is not applied, because it may hide a violation: ${doubt}. The search tells all states apart, and may count more than TLC; --trust-view applies it`;
+    ? `VIEW ${name} is applied as requested, but may hide a violation: ${doubt}`
+    : `VIEW ${name} is not applied, because it may hide a violation: ${doubt}. The search may count more states than TLC; use --trust-view to apply the VIEW anyway`;
   return [{ name: "VIEW", message, location }];
 }
 

@@ -126,7 +126,7 @@ export class CheckProcess {
 
 function noResult(code: number | null, by: NodeJS.Signals | null, seen: Progress | null): UserError {
   const after = seen === null ? "" : ` after ${grouped(seen.distinct)} distinct states, depth ${seen.depth}`;
-  const how = by === null ? `with code ${code}` : `by ${by}`;
-  const why = by === "SIGKILL" ? ", mostly because the machine had no more memory; lower --max-memory" : "";
-  return new UserError(EXIT.system, `the process that searched was ended ${how}${after}${why}`);
+  const how = by === null ? `exited with code ${code}` : `was killed by ${by}`;
+  const why = by === "SIGKILL" ? ". The machine probably ran out of memory; lower --max-memory" : "";
+  return new UserError(EXIT.system, `the search process ${how}${after}${why}`);
 }

@@ -28,7 +28,7 @@ export async function open(
   if (temporal.length > 0)
     throw new UserError(
       EXIT.option,
-      `${temporal.map(({ name }) => name).join(", ")} can be decided only with all states in one memory, not on Spark; choose other properties with --property`,
+      `${temporal.map(({ name }) => name).join(", ")} cannot be checked on Spark, because temporal properties require all states in the memory of one machine; select other properties with --property`,
     );
   model.switchIgnoreOff(options.ignoreOff);
   coordinator = new Coordinator(model, options, reserveTables(model, options.memoryBytesMax));

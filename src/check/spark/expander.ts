@@ -127,7 +127,7 @@ export class Expander {
         throw new Error("a state to be expanded is outside the constraints");
     if (this.#tables.notes.some((note, at) => note !== before[at]))
       throw new RuleError(
-        "a property was broken in a state in which it had held: it must not read time, Math.random or module variables, and must treat interchangeable ids alike",
+        "a property gave different results for the same state; properties must not read time, Math.random or module variables, and must treat interchangeable ids alike",
       );
     this.#tables.forgetOutdated();
   }
@@ -141,7 +141,7 @@ export class Expander {
       if (pass instanceof BreadthFirst) pass.refresh();
       space.run(pass satisfies Pass);
       space.release();
-      if (control[CONTROL.interrupt] !== 0) throw new Error("a level was interrupted");
+      if (control[CONTROL.interrupt] !== 0) throw new Error("the expansion of a level was interrupted");
       const isDone = space.deferred.length === 0 && control[CONTROL.levelNext] >= control[CONTROL.levelEnd];
       if (isDone) return [];
       if (tables.mustWiden || this.#isFull) {

@@ -97,8 +97,8 @@ def _answers(search, task, given):
             frame = read_frame(process.stdout)
             if frame is None:
                 code = process.wait()
-                why = "Node.js does not start there; see --node" if code == NOT_STARTED else "it said nothing"
-                raise RuntimeError("the expanding process ended with code %s: %s" % (code, why))
+                why = "Node.js cannot start there; see --node" if code == NOT_STARTED else "no error message"
+                raise RuntimeError("the dscheck process on a Spark executor exited with code %s: %s" % (code, why))
             head, data = frame
             if "next" in head:
                 write_frame(process.stdin, *next(given, ({"end": True}, b"")))

@@ -17,6 +17,6 @@ export function expectPortable(node: string, directory: string): void {
   const why = oneLine(error?.message ?? stderr);
   throw new UserError(
     EXIT.system,
-    `${node} cannot be sent to the cluster: alone it does not start (${why}). Name the program node of a download from nodejs.org with --node`,
+    `${node} cannot be sent to the cluster: this binary does not start outside its installation (${why}). Download Node.js from nodejs.org, and pass the path of its node binary with --node`,
   );
 }

@@ -28,8 +28,8 @@ function buildDifference({ tool, version }: SearchedSpec): readonly [what: strin
   return tool === toolHash()
     ? null
     : [
-        `was written by another build of dscheck, ${version}, or with another Immutable.js`,
-        "go on with that one",
+        `was written by a different build of dscheck (${version}) or with a different version of Immutable.js`,
+        "resume with the original installation",
       ];
 }
 
@@ -73,12 +73,12 @@ export class SparkCluster implements Cluster {
     if (difference !== null)
       throw new UserError(
         EXIT.option,
-        `the search in ${url} ${difference[0]}; ${difference[1]}, or name another --storage`,
+        `the search in ${url} ${difference[0]}; ${difference[1]}, or use a different --storage`,
       );
     if (partitions !== null && partitions !== committed.partitions)
       throw new UserError(
         EXIT.option,
-        `the search in ${url} has --partitions ${committed.partitions}; give the same, or leave it out`,
+        `the search in ${url} was started with --partitions ${committed.partitions}; use the same value, or omit --partitions`,
       );
     return committed.progressed;
   }

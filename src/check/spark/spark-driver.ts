@@ -28,15 +28,15 @@ export type SentFiles = readonly (readonly [file: string, name: string])[];
 const MISSING: readonly (readonly [RegExp, string])[] = [
   [
     /JAVA_HOME is not set|java: (?:command )?not found|Unable to locate a Java/i,
-    "Java is not found: Spark needs it; install Java 17, or set JAVA_HOME",
+    "Spark requires Java, which was not found; install Java 17, or set JAVA_HOME",
   ],
   [
     /python3?: (?:command )?not found|Cannot run program "[^"]*python/i,
-    "Python 3 is not found: the driver needs it; install it, or name it with PYSPARK_PYTHON",
+    "the Spark driver requires Python 3, which was not found; install Python 3, or set PYSPARK_PYTHON to its path",
   ],
   [
     /No module named '?pyspark/,
-    "Python does not find pyspark; use the spark-submit of an installation that has it",
+    "Python cannot find the module pyspark; use spark-submit from a Spark installation that includes pyspark",
   ],
 ];
 
@@ -78,14 +78,14 @@ export class SparkDriver {
       this.#socket = socket;
       socket.on("error", () => {});
       // For a child process, wait for the process's own "close" event instead, which explains better why it ended.
-      if (this.#child === null) socket.once("close", () => ended("the driver in the session has ended"));
+      if (this.#child === null) socket.once("close", () => ended("the Spark session's driver has exited"));
       socket.on("data", (bytes: Buffer) => {
         this.#received.push(bytes);
         this.#changed();
       });
       this.#changed();
     });
-    server.once("error", (error) => ended(`cannot listen for a driver: ${error.message}`));
+    server.once("error", (error) => ended(`cannot open a socket for the Spark driver: ${error.message}`));
     server.listen(path);
     if (master.startsWith(SESSION)) {
       this.#child = null;
@@ -169,7 +169,7 @@ function whyEnded(code: number | null, log: string): string {
   const missing = MISSING.find(([pattern]) => pattern.test(log));
   if (missing !== undefined) return missing[1];
   const lines = log.split("\n").filter((line) => /error|exception/i.test(line));
-  return `Spark ended with code ${code}: ${lines.at(-1)?.trim() ?? "it said nothing"}`;
+  return `Spark exited with code ${code}: ${lines.at(-1)?.trim() ?? "no error message"}`;
 }
 
 /** Returns the line of a Python or Java traceback that names the error. */
@@ -191,7 +191,7 @@ function sparkSubmit(): string {
   if (found === undefined)
     throw new UserError(
       EXIT.system,
-      "spark-submit is not found; run this where Spark is installed, or set SPARK_HOME",
+      "spark-submit was not found; run this command on a machine where Spark is installed, or set SPARK_HOME",
     );
   return found;
 }

@@ -50,7 +50,7 @@ function stoppedBy({ signal }: SearchHooks, { url }: ClusterStorage): Promise<ne
       reject(
         new UserError(
           EXIT.interrupted,
-          `interrupted; the same command goes on from the last complete level in ${url}`,
+          `interrupted; run the same command again to resume from the last complete level in ${url}`,
         ),
       );
     signal?.addEventListener("abort", stop, { once: true });

@@ -27,7 +27,7 @@ export function temporaryDirectory(name: string): string {
   } catch (error) {
     throw new UserError(
       EXIT.system,
-      `cannot make a directory in ${parent}: ${(error as Error).message}; set ${process.platform === "win32" ? "TEMP" : "TMPDIR"} to one that can be written to`,
+      `cannot create a temporary directory in ${parent}: ${(error as Error).message}; set ${process.platform === "win32" ? "TEMP" : "TMPDIR"} to a writable directory`,
     );
   }
 }

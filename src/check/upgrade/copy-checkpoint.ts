@@ -28,7 +28,7 @@ export function copyCheckpoint(from: string, to: string, manifest: Manifest, abo
     removeCheckpoint(to);
     throw new UserError(
       EXIT.system,
-      `cannot copy the checkpoint in ${from} to ${to}: ${(error as Error).message}; make room, or finish the search with the version that wrote it`,
+      `cannot copy the checkpoint in ${from} to ${to}: ${(error as Error).message}; free some disk space, or finish the search with the dscheck version that wrote the checkpoint`,
     );
   }
 }

@@ -23,7 +23,7 @@ export interface Evidence {
 }
 
 interface Correction {
-  /** Names the correction in messages; worded to follow "the correction of". */
+  /** Names the correction in messages; worded to follow "corrections to". */
   readonly subject: string;
   readonly affects: (evidence: Evidence) => boolean;
 }
@@ -34,11 +34,11 @@ const always = (): boolean => true;
 export const CORRECTIONS: Readonly<Record<number, readonly Correction[]>> = {
   2: [{ subject: 'symmetry, m.ignore and faults ("Corrected verdicts" of 0.2.0)', affects: always }],
   3: [{ subject: "the layout of stored states", affects: always }],
-  4: [{ subject: "the choice of representatives", affects: always }],
-  5: [{ subject: "representatives under m.ignore, split variables and update()", affects: always }],
+  4: [{ subject: "the choice of representative states under symmetry", affects: always }],
+  5: [{ subject: "symmetry with m.ignore, split variables and update()", affects: always }],
   6: [
     // Only evaluating a TypeScript spec would show whether it compares by identity or reads a clock. TLA+ does neither.
-    { subject: "comparisons by identity and clocks", affects: ({ tla }) => tla === null },
+    { subject: "comparisons by object identity and reads of the clock", affects: ({ tla }) => tla === null },
     {
       subject: "the audit",
       // Engine 5 audited only a sample of the evaluations. A TLA+ spec is pure, so it is audited only under symmetry.
@@ -47,7 +47,7 @@ export const CORRECTIONS: Readonly<Record<number, readonly Correction[]>> = {
         !hasOption(words, "--audit", "full") &&
         (tla === null || search.model.sets.some(([, , isRenamed]) => isRenamed)),
     },
-    { subject: "ranges with filter", affects: ({ search }) => search.model.plans !== undefined },
+    { subject: "ranges that use filter", affects: ({ search }) => search.model.plans !== undefined },
     { subject: "m.ignore", affects: ({ search }) => "ignoring reads fields" in search.tables },
     {
       subject: "ENABLED, fairness and \\cdot in instances",
@@ -60,8 +60,8 @@ export const CORRECTIONS: Readonly<Record<number, readonly Correction[]>> = {
       affects: ({ words, tla }) => tla !== null && hasOption(words, "--expect", "holds-without-warnings"),
     },
   ],
-  7: [{ subject: "lost changes, spread records and literals", affects: ({ tla }) => tla === null }],
-  8: [{ subject: "changes that helpers and loops lose", affects: ({ tla }) => tla === null }],
+  7: [{ subject: "lost state changes, spread records and literals", affects: ({ tla }) => tla === null }],
+  8: [{ subject: "state changes that are lost in helpers and loops", affects: ({ tla }) => tla === null }],
 };
 
 function hasOption(words: readonly string[], name: string, value: string): boolean {

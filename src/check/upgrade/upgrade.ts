@@ -30,10 +30,10 @@ export function whyOutdated({ manifest, about }: FoundCheckpoint, now: PresentSp
   if (about.engine >= ENGINE) return null;
   const changed = changedFile(about, now.about);
   const subjects = correctionsSince(about.engine, evidenceOf(manifest, about, now.inputs));
-  const start = `is of dscheck ${about.version}`;
-  if (subjects.length === 0) return changed === null ? null : `${start}, and ${changed} was changed since`;
-  const corrections = `${start}, and later corrections may affect it: ${subjects.join("; ")}`;
-  return changed === null ? corrections : `${corrections} (${changed} was changed as well)`;
+  const start = `was written by dscheck ${about.version}`;
+  if (subjects.length === 0) return changed === null ? null : `${start}, and ${changed} has since changed`;
+  const corrections = `${start}, and may be affected by later corrections to ${subjects.join("; ")}`;
+  return changed === null ? corrections : `${corrections} (${changed} has also changed)`;
 }
 
 /** Copies another version's checkpoint to `own`, as a checkpoint of this version. */
@@ -59,7 +59,7 @@ export function upgrade(
   if (about.engine > ENGINE)
     throw new UserError(
       EXIT.option,
-      `the checkpoint in ${directory} is of dscheck ${about.version}, which has corrections that this one lacks; go on with that version`,
+      `the checkpoint in ${directory} was written by dscheck ${about.version}, which has corrections that this version lacks; resume with dscheck ${about.version}`,
     );
   const own = ownDirectory(directory);
   const why = whyOutdated(found, now);
@@ -67,19 +67,19 @@ export function upgrade(
   const before = why === null ? about : { ...now.about, words: about.words };
   expectSameSearch(directory, before, now.about);
   const damage = damageIn(place, manifest);
-  const needs = changedFile(about, now.about) === null ? "" : ", with the spec as it was,";
+  const needs = changedFile(about, now.about) === null ? "" : "restore the old spec and ";
   const old =
     damage === null
-      ? `the old files stay; the build of dscheck ${about.version} that wrote them can${needs} finish its search with: ${shellCommand(["resume", directory])}`
-      : "the old files stay, but they are damaged";
+      ? `the old checkpoint is not removed; to finish that search, ${needs}run this with the build of dscheck ${about.version} that wrote it: ${shellCommand(["resume", directory])}`
+      : "the old checkpoint is not removed, but it is damaged";
   if (why !== null) {
     prepareCheckpoint(own);
-    const restarts = `the search begins anew in ${own}, with the same options`;
+    const restarts = `the search restarts in ${own}, with the same options`;
     return { continues: false, lines: [`the checkpoint in ${directory} ${why}`, restarts, old] };
   }
   if (damage !== null) throw new UserError(EXIT.system, damage.message);
   continueIn(own, found, now.about);
-  const continued = `the checkpoint in ${directory} is of dscheck ${about.version}, and no later correction affects it; the search continues in ${own}`;
-  const warnings = "warnings that this version has added cover only the states that it expands";
+  const continued = `the checkpoint in ${directory} was written by dscheck ${about.version}, and no later correction affects it; the search continues in ${own}`;
+  const warnings = "warnings that are new in this version cover only the states explored from now on";
   return { continues: true, lines: [continued, ...(about.engine < ENGINE ? [warnings] : []), old] };
 }

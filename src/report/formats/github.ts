@@ -40,7 +40,7 @@ function annotationsFor(remark: Remark, { run, sourceRoot }: ReportInput): Annot
     found.push({
       level: "notice",
       place: last,
-      title: `The last step before: ${remark.title}`,
+      title: `Last step of the counterexample: ${remark.title}`,
       message: `${action} is the last step of the trace.`,
       command: null,
       sourceRoot,
@@ -54,7 +54,7 @@ export function annotationLine(
   others = 0,
 ): string {
   const more = [
-    ...(others > 0 ? [`The same in ${plural(others, "other check")}.`] : []),
+    ...(others > 0 ? [`Also reported by ${plural(others, "other check")}.`] : []),
     ...(command === null ? [] : [`To run this again: ${command}`]),
   ];
   // Truncate a long message rather than lose the command after it.

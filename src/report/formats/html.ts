@@ -61,7 +61,7 @@ export function viewerPage({ title, script, data, connects = false }: Page): str
     `<style>${style}</style>`,
     "</head>",
     "<body>",
-    '<div id="app"><noscript>This page draws its trace with a script, which is switched off.</noscript></div>',
+    '<div id="app"><noscript>This page requires JavaScript to show the trace. Enable JavaScript in your browser.</noscript></div>',
     `<script type="application/json" id="data">${embedded(data)}</script>`,
     `<script>${code}</script>`,
     "</body>",

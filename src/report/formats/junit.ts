@@ -204,7 +204,7 @@ function caseByVerdict({ name, kind, verdict, why }: PropertyResult, input: Repo
   });
   switch (verdict) {
     case "violated":
-      return of("failure", `${name} is violated; --continue prints its trace`);
+      return of("failure", `${name} is violated; use --continue to print its trace`);
     case "reached": {
       const steps = result.reached.find(({ property }) => property === name)?.steps ?? null;
       return of("passed", "", steps === null ? "" : `reached in ${plural(steps, "step")}`);
@@ -222,7 +222,7 @@ function caseByVerdict({ name, kind, verdict, why }: PropertyResult, input: Repo
       );
     }
     case "not-checked":
-      return of("skipped", "not checked: the parameters are too small for it");
+      return of("skipped", "not checked: the model's parameters are too small for this property");
     case "undecided":
       return of("skipped", undecided(input));
     case "holds":
@@ -257,7 +257,7 @@ function undecided({ run, result }: ReportInput): string {
   const why = unsoundReduction(run, result);
   if (why !== null) return `undecided: ${why}`;
   return result.violations.length > 0 && result.stopped === null
-    ? "undecided: the search ended at the first violation; --continue goes on"
+    ? "undecided: the search ended at the first violation; use --continue to check the remaining properties"
     : `undecided: ${verdictInWords(run, result)}`;
 }
 

@@ -44,7 +44,7 @@ export type ReportKind = RunKind | TraceKind;
 export const REPORT_KINDS: Readonly<Record<string, ReportKind>> = {
   text: {
     of: "run",
-    summary: "what the command prints",
+    summary: "the same text that the command prints",
     write: async ({ run, result, expected, fullStates, coverage = false }) => {
       const { textReport } = await import("../text/text.ts");
       const { paintFor } = await import("../text/style.ts");
@@ -59,22 +59,22 @@ export const REPORT_KINDS: Readonly<Record<string, ReportKind>> = {
   },
   json: {
     of: "run",
-    summary: "the JSON document",
+    summary: "the full result as JSON",
     write: async ({ report }) => `${JSON.stringify(report, null, 2)}\n`,
   },
   html: {
     of: "run",
-    summary: "the trace viewer: one page with all counterexamples, which needs no server",
+    summary: "the trace viewer: one self-contained page with all counterexamples",
     write: async (input) => (await import("./html.ts")).htmlReport(input),
   },
   itf: {
     of: "trace",
-    summary: "each counterexample in Apalache's and quint's format (.itf.json)",
+    summary: "each counterexample in the trace format of Apalache and Quint (.itf.json)",
     write: async ({ run }, violation) => (await import("./itf-trace.ts")).itfTrace(run, violation),
   },
   tlc: {
     of: "trace",
-    summary: "each counterexample as TLC's -dumpTrace json writes it",
+    summary: "each counterexample in the format of TLC's -dumpTrace json",
     write: async ({ run }, violation) => (await import("./tlc-trace.ts")).tlcTrace(run, violation),
   },
   shiviz: {
@@ -94,7 +94,7 @@ export const REPORT_KINDS: Readonly<Record<string, ReportKind>> = {
   },
   github: {
     of: "run",
-    summary: "annotations for GitHub Actions; with - on standard output, where they count",
+    summary: "annotations for GitHub Actions; use github=- because GitHub reads them from standard output",
     write: async (input) => (await import("./github.ts")).githubReport(input),
   },
   markdown: {
@@ -109,7 +109,7 @@ export const REPORT_KINDS: Readonly<Record<string, ReportKind>> = {
   },
   scenario: {
     of: "trace",
-    summary: "each counterexample as a scenario that dscheck replay takes (.yaml)",
+    summary: "each counterexample as a scenario for dscheck replay (.yaml)",
     write: async ({ run }, violation, specPath) =>
       (await import("./scenario.ts")).scenarioFile(run, violation, specPath),
   },

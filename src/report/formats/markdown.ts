@@ -63,10 +63,10 @@ function head({ run, result, expected, sourceRoot }: ReportInput, room: number):
     [
       "Bounds",
       hit.length > 0
-        ? `cut something off: ${hit.map(({ name, limit }) => code(limit === null ? name : `${name}=${limit}`)).join(", ")}`
+        ? `reached: ${hit.map(({ name, limit }) => code(limit === null ? name : `${name}=${limit}`)).join(", ")}`
         : bounds.length === 0
           ? "none declared"
-          : "none cut anything off",
+          : "no bound was reached",
     ],
   ];
   const warnings = warningsOf(run, result).map(
@@ -109,7 +109,7 @@ function propertyTable({ run, result, sourceRoot }: ReportInput, room: number): 
   const good = new Set<readonly string[]>(
     rows.filter((_, at) => ["holds", "reached"].includes(result.properties[at].verdict)),
   );
-  const header = ["Property", "Kind", "Verdict", "Meaning", "Place"];
+  const header = ["Property", "Kind", "Verdict", "Meaning", "Location"];
   return ["### Properties", "", ...tableWithin(header, rows, room, (row) => !good.has(row))].join("\n");
 }
 
@@ -121,7 +121,7 @@ function actionTable({ result }: ReportInput, room: number): string {
   ]);
   if (rows.length === 0) return "";
   return [
-    "<details><summary>How often each action happened</summary>",
+    "<details><summary>How often each action was taken</summary>",
     "",
     ...tableWithin(["Action", "Enabled in states", "Steps"], rows, room),
     "",
@@ -151,10 +151,10 @@ function violationBlock(violation: Violation, input: ReportInput, room: number):
   if (trace.length === 0) return lines.join("\n").trimEnd();
   const why = whyLines(violation, input.run, room / 4);
   const legend = [
-    "Only what changed is shown.",
-    ...(trace.some(({ relevant }) => relevant) ? ["**\\*** marks the steps that decided it."] : []),
+    "Each step shows only the values that changed.",
+    ...(trace.some(({ relevant }) => relevant) ? ["**\\*** marks the steps that caused the failure."] : []),
     ...(trace.some(({ fault }) => fault) ? ["**!** marks faults."] : []),
-    ...(ending !== undefined && repeats(ending, last) ? ["**↻** marks the steps that repeat for ever."] : []),
+    ...(ending !== undefined && repeats(ending, last) ? ["**↻** marks the steps that repeat forever."] : []),
   ].join(" ");
   const rows = trace.map((step, at) => stepRow(step, trace[at - 1], input, at > (ending?.loopTo ?? last)));
   const after = ending === undefined ? [] : ["", `After step ${last}: ${afterLast(ending, last)}.`];
@@ -170,11 +170,11 @@ function violationBlock(violation: Violation, input: ReportInput, room: number):
   };
   const start = beside(
     initialState(trace[0], input),
-    "There is no room here for the initial state; `--report text=FILE` writes it.",
+    "The initial state does not fit in this summary; use `--report text=FILE` to see it.",
   );
   const drawn = beside(
     sequenceDiagram(violation, input),
-    "There is no room here for a sequence diagram; `--report mermaid=FILE` writes it.",
+    "The sequence diagram does not fit in this summary; use `--report mermaid=FILE` to get it.",
   );
   const kept = keep(rows, left, trace);
   return [
@@ -195,7 +195,7 @@ function violationBlock(violation: Violation, input: ReportInput, room: number):
 function sequenceDiagram(violation: Violation, { run }: ReportInput): string[] {
   const diagram = mermaidDiagram(run, violation);
   if (diagram.length > DIAGRAM_MAX)
-    return ["The trace is too long for a sequence diagram on GitHub; `--report mermaid=FILE` writes it."];
+    return ["The trace is too long for a sequence diagram on GitHub; use `--report mermaid=FILE` instead."];
   const start = "<details><summary>Sequence diagram</summary>";
   return [start, "", "```mermaid", diagram.trimEnd(), "```", "", "</details>"];
 }
@@ -258,9 +258,9 @@ function keep(
 }
 
 const WHY: Partial<Record<Violation["kind"], string>> = {
-  "property-error": "threw on",
-  "action-error": "threw when it had read",
-  assertion: "failed when it had read",
+  "property-error": "threw an error on",
+  "action-error": "threw an error after reading",
+  assertion: "failed an assertion after reading",
 };
 
 function whyLines(violation: Violation, run: ReportInput["run"], room: number): string[] {
@@ -281,8 +281,8 @@ function whyLines(violation: Violation, run: ReportInput["run"], room: number): 
 
 function whyFairLines(ending: Ending, room: number): string[] {
   const rows = fairRows(ending).map(({ who, why }) => [code(who), why]);
-  if (rows.length === 0) return [`Why this run is fair: ${NOTHING_MUST_HAPPEN}.`];
-  return ["Why this run is fair:", "", ...tableWithin(["Must go on", ""], rows, room)];
+  if (rows.length === 0) return [`Why this behaviour is fair: ${NOTHING_MUST_HAPPEN}.`];
+  return ["Why this behaviour is fair:", "", ...tableWithin(["Fair action", ""], rows, room)];
 }
 
 function table(header: readonly string[], rows: readonly (readonly string[])[]): string[] {

@@ -29,7 +29,7 @@ const END_OF_SENT: Readonly<Record<MessageFate, string>> = {
   received: "",
   lost: " (lost)",
   discarded: " (discarded)",
-  merged: " (already on its way)",
+  merged: " (already in flight)",
   "in-flight": " (never delivered)",
 };
 
@@ -63,7 +63,7 @@ class Diagram {
       this.#lines.push(`  participant p${at} as ${escaped(name)}`);
     });
     trace.forEach((step, at) => {
-      if (at - 1 === ending?.loopTo) this.#lines.push("  loop again and again");
+      if (at - 1 === ending?.loopTo) this.#lines.push("  loop forever");
       this.#step(step, trace[at - 1]);
     });
     if (this.#isLoop) this.#lines.push("  end");
@@ -83,7 +83,7 @@ class Diagram {
     const indent = marked ? "    " : "  ";
     const at = step.step;
     for (const copy of this.#endingAt.get(at) ?? []) {
-      const sent = copy.sentAt === 0 ? "there from the start" : `sent at ${copy.sentAt}`;
+      const sent = copy.sentAt === 0 ? "in flight initially" : `sent at step ${copy.sentAt}`;
       if (copy.receivedAt === at) this.#arrow(indent, copy, "->>", `${at} (${sent}) ${content(copy)}`);
       if (copy.lostAt === at)
         this.#arrow(
@@ -102,10 +102,10 @@ class Diagram {
     for (const copy of this.#sentAt.get(step.step) ?? []) {
       // Do not list a redelivery as a send. The diagram already has an arrow for that delivery.
       if (copy.duplicateOf !== null && !step.fault) continue;
-      const verb = copy.duplicateOf === null ? "sends" : "doubles";
+      const verb = copy.duplicateOf === null ? "sends" : "duplicates";
       const fate = fateOf(copy);
       // A message that is in flight at the end of a loop may arrive in the next iteration.
-      const end = fate === "in-flight" && this.#isLoop ? " (on its way at the end)" : END_OF_SENT[fate];
+      const end = fate === "in-flight" && this.#isLoop ? " (in flight at the end)" : END_OF_SENT[fate];
       lines.push(`${verb}${end} to ${copy.to}: ${content(copy)}`);
     }
     if (!this.#withChanges) return lines;
@@ -128,7 +128,7 @@ class Diagram {
         "  ",
         [],
         [
-          "On their way at the end:",
+          "In flight at the end:",
           ...flying.slice(0, CHANGES_MAX).map((copy) => `${copy.from ?? ""}->${copy.to} ${content(copy)}`),
           ...(flying.length > CHANGES_MAX ? [`and ${flying.length - CHANGES_MAX} more`] : []),
         ],

@@ -7,7 +7,7 @@
 export const GITHUB_SUMMARY_BYTES_MAX = 1024 * 1024;
 /** The size limit for dscheck's summary. It is below GitHub's, to leave room for other output of the same step. */
 export const SUMMARY_BYTES_MAX = 900 * 1024;
-export const WHY_LEFT_OUT = "because GitHub shows no summary of more than 1 MiB";
+export const WHY_LEFT_OUT = "because GitHub limits a summary to 1 MiB";
 /** The smallest useful block. If not every block can get this much room, the last blocks are omitted. */
 const BLOCK_BYTES_MIN = 16 * 1024;
 

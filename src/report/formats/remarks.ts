@@ -85,7 +85,7 @@ export function remarksOf({ run, result, expected, allowed = {} }: ReportInput):
         level: met ? "notice" : "error",
         name,
         title: `${name} is violated`,
-        message: lines(`${name} is violated too; --continue prints its trace.`, meaning),
+        message: lines(`${name} is violated too; use --continue to print its trace.`, meaning),
         place,
         expected: met,
       });
@@ -106,7 +106,7 @@ export function remarksOf({ run, result, expected, allowed = {} }: ReportInput):
         level: "notice",
         name,
         title: `${name} is not checked`,
-        message: `${name} is not checked: the parameters are too small for it.`,
+        message: `${name} is not checked: the model's parameters are too small for this property.`,
         place,
       });
   }
@@ -138,7 +138,7 @@ export function remarksOf({ run, result, expected, allowed = {} }: ReportInput):
       level: "error",
       name: null,
       title: "not the expected outcome",
-      message: `Expected ${expected.outcome}, but: ${verdictInWords(run, result)}`,
+      message: `Expected ${expected.outcome}, but got: ${verdictInWords(run, result)}`,
       place: top,
     });
   return remarks;
@@ -170,8 +170,8 @@ function violationMessage(violation: Violation, run: RunInfo): string {
       ? endingText(ending, trace)
       : last === undefined || last.action === null
         ? ""
-        : `${trace.length === 2 ? "The one step" : `The last of ${trace.length - 1} steps`} is ${last.action}.`,
-    story.length > 0 ? story.join(" ") : reads.length === 0 ? "" : `It read: ${reads.join("; ")}.`,
+        : `${trace.length === 2 ? "The only step" : `The last of ${trace.length - 1} steps`} is ${last.action}.`,
+    story.length > 0 ? story.join(" ") : reads.length === 0 ? "" : `Values read: ${reads.join("; ")}.`,
   );
 }
 

@@ -50,7 +50,7 @@ const OWN_RULES: Readonly<Record<Exclude<RemarkKind, "violated" | "unreached" | 
   error: rule(
     "dscheck/spec-error",
     "Spec failed",
-    "A function of the spec threw, or broke a rule that specs must keep.",
+    "A function of the spec threw an error, or violated one of dscheck's rules for specs.",
     "error",
   ),
   "never-enabled": rule(
@@ -62,31 +62,31 @@ const OWN_RULES: Readonly<Record<Exclude<RemarkKind, "violated" | "unreached" | 
   stuck: rule(
     "dscheck/waits-for-fault",
     "Waits for a fault",
-    "States that another fault alone leads out of are deadlocks, unless the protocol waits for that.",
+    "In some states, only faults or stuttering steps are enabled. These states are deadlocks, unless the protocol is meant to wait there.",
     "warning",
   ),
   configuration: rule(
     "dscheck/configuration",
     "TLA+ configuration",
-    "A part of a TLA+ configuration is not applied, or limits what the verdict says.",
+    "A part of a TLA+ configuration is not applied, or weakens the verdict.",
     "warning",
   ),
   slip: rule(
     "dscheck/slip",
-    "Looks like a slip",
-    "A field or a message type is written in two ways, is lacking, or nobody asks for it.",
+    "Possible typo or omission",
+    "A field or message type is spelled in two ways, is missing, or is never used.",
     "warning",
   ),
   "not-checked": rule(
     "dscheck/not-checked",
     "Not checked",
-    "The parameters are too small for a property.",
+    "A property is not checked, because the model's parameters are too small for it.",
     "note",
   ),
   stopped: rule(
     "dscheck/no-verdict",
     "No verdict",
-    "A limit or an interrupt ended the search, or only bounds keep a temporal property from being broken.",
+    "A limit or an interrupt ended the search, or a bound prevents a verdict on a temporal property.",
     "warning",
   ),
   unexpected: rule(

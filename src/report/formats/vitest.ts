@@ -26,7 +26,7 @@ export function vitestFile(run: RunInfo, violation: Violation, specPath: string)
           "",
           comment(
             "  //",
-            kind === "deadlock" ? "Nothing is possible then." : `${property}${instance} fails then.`,
+            kind === "deadlock" ? "The last state is a deadlock." : `${property}${instance} fails here.`,
           ),
           `  expect(run.failed).toContain(${text(property)});`,
         ];
@@ -35,8 +35,8 @@ export function vitestFile(run: RunInfo, violation: Violation, specPath: string)
     ...(run.meanings[property] ? [comment("//", run.meanings[property])] : []),
     comment("//", `Written by dscheck ${run.version}: ${run.command}`),
     ending === undefined
-      ? "// Passes while the spec does this. When the bug is gone, a step below is no longer possible or does something else."
-      : "// Passes while these steps are possible and do this; only a check decides what can go on for ever.",
+      ? "// This test passes while the spec has the bug. After a fix, a step below is disabled or has a different effect."
+      : "// This test passes while these steps are enabled and have these effects. It does not check the temporal property.",
     'import { replay } from "dscheck";',
     'import { expect, test } from "vitest";',
     "",

@@ -148,19 +148,19 @@ export function progressText(progress: Progress, perSecond: number): string {
   const stored = `${short(distinct)} distinct`;
   const middle =
     isDeciding === true
-      ? [stored, "deciding what happens in the end"]
+      ? [stored, "checking liveness"]
       : [`${short(generated)} generated`, stored, `${short(queued)} queued`, `${short(perSecond)}/s`];
   return [`depth ${depth}`, ...middle, bytes(memoryBytes), clock(seconds)].join("  ");
 }
 
-/** Returns `about 0:40 left (0:25 to 1:10), 1.20M states, if levels go on shrinking`; null without an estimate. */
+/** Returns `about 0:40 left (0:25 to 1:10), 1.20M states, if levels keep shrinking`; null without an estimate. */
 export function leftText(progress: Progress, expandedPerSecond: number): string | null {
   const left = leftOf(progress);
   if (left === null || expandedPerSecond <= 0) return null;
   const seconds = (states: number): number => states / expandedPerSecond;
   if (seconds(left.about) < LEFT_SECONDS_MIN) return null;
   const range = `${clock(seconds(left.low))} to ${clock(seconds(left.high))}`;
-  return `about ${clock(seconds(left.about))} left (${range}), ${short(left.about)} states, if levels go on shrinking`;
+  return `about ${clock(seconds(left.about))} left (${range}), ${short(left.about)} states, if levels keep shrinking`;
 }
 
 /** Returns the estimate, minus the states of the current level that are already expanded. */

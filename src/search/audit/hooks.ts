@@ -83,7 +83,7 @@ export class AuditHooks {
     if (this.audit === null || this.#engine.transitions.plain?.isOn === true) return;
     if (sortedText(states) === sortedText(initialStates(this.#engine, true))) return;
     const message =
-      "initial state: there were others when they were made again; what makes them must not read time, Math.random, module variables or the order of unordered collections";
+      "initial state: a second evaluation gave different initial states; the code that creates them must not read time, Math.random, module variables or the order of unordered collections";
     this.#specErrors.note(-1, new RuleError(message));
   }
 

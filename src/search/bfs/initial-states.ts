@@ -57,10 +57,10 @@ function givenStates({ values, checks }: Engine): Parts[] {
     const failed = before ?? stepper.violatedSteps(step.from, step).find(isChecked);
     if (failed === undefined) return;
     const { name } = failed.property;
-    const earlier = at === 0 ? "before them" : `after step ${at}`;
+    const earlier = at === 0 ? "before the first step" : `after step ${at}`;
     const where = before === undefined ? `in step ${at + 1}, ${step.text}` : earlier;
     throw new SpecError(
-      `m.startAfter(): ${name} fails ${where}, and the search would not see it; give fewer steps to have it shown, or choose other properties with --property`,
+      `m.startAfter(): ${name} fails ${where}, but the search starts after these steps and would miss the violation; pass fewer steps to get a counterexample, or select other properties with --property`,
     );
   });
 }
@@ -110,6 +110,6 @@ export function refuseAllOutside({ model, checks, findings }: Engine, insideCoun
       ? "every initial state"
       : "every state that the steps of m.startAfter() lead to";
   throw new SpecError(
-    `no state is explored: ${states} is outside the constraint${names.length === 1 ? "" : "s"} ${names.join(", ")}; change the constraint or where the search begins`,
+    `no state is explored: ${states} is outside the constraint${names.length === 1 ? "" : "s"} ${names.join(", ")}; change the constraint or the starting states`,
   );
 }

@@ -74,14 +74,18 @@ export function expectSameAsWhole({ values, findings, checks, model }: Engine, k
     ({ kind, action }) => kind === "action-error" && model.actions[action].members !== undefined,
   );
   if (thrown === undefined) return;
-  if (keepGoing) throw new RuleError(`action ${thrown.name} throws, and the search goes on`, thrown.name);
+  if (keepGoing)
+    throw new RuleError(
+      `action ${thrown.name} throws an error, and a search with split collections cannot continue after that`,
+      thrown.name,
+    );
   const isLater = (steps: number | null): boolean => steps !== null && steps > thrown.length;
   const decided =
     violations.find(({ length }) => isLater(length)) ??
     checks.all.find((check) => check.kind === "reachable" && isLater(findings.seenAt(check)));
   if (decided !== undefined)
     throw new RuleError(
-      `action ${thrown.name} throws for one member, and its steps for the others may have decided ${decided.name}`,
+      `action ${thrown.name} throws an error for one member of a collection, and its steps for the other members may have changed the result of ${decided.name}`,
       thrown.name,
     );
 }

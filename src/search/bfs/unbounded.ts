@@ -63,9 +63,9 @@ export function growing(
   if (named.length === 0) return "";
   if (tla !== null) {
     const variables = new Set(named.map((text) => /^\w+/.exec(text)?.[0] ?? "the domain of a function"));
-    return `still growing: ${[...variables].join(", ")}; if nothing bounds that, the search never ends: add a CONSTRAINT${tla.hasUnusedView ? ", or apply the VIEW with --trust-view" : ""}`;
+    return `still growing: ${[...variables].join(", ")}. If this growth is unbounded, the search never ends; add a CONSTRAINT${tla.hasUnusedView ? ", or apply the VIEW with --trust-view" : ""}`;
   }
-  return `still growing: ${named.join(", ")}; if nothing bounds that, the search never ends: use a budget, bound or constraint`;
+  return `still growing: ${named.join(", ")}. If this growth is unbounded, the search never ends; add a budget, bound or constraint`;
 }
 
 function keepsGrowing(values: readonly number[]): boolean {

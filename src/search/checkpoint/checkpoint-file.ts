@@ -93,7 +93,7 @@ export function readManifest(directory: string): Manifest | null {
   if (fields === null) throw damaged(directory, MANIFEST);
   if (fields.format === 1) return manifestOfFormat1(directory, fields as unknown as Format1);
   expectKnown(directory, "format", fields.format, FORMATS.checkpoint);
-  expectKnown(directory, "files of format", fields.diskFormat, FORMATS.disk);
+  expectKnown(directory, "state files in format", fields.diskFormat, FORMATS.disk);
   const { sha256, ...manifest } = fields;
   if (hashOf(linesOf(manifest)) !== sha256) throw damaged(directory, MANIFEST);
   return manifest as unknown as Manifest;
@@ -111,13 +111,13 @@ function parsed(text: string): (Record<string, unknown> & { readonly format: num
 function expectKnown(directory: string, what: string, format: unknown, known: number): void {
   if (format !== known)
     throw new CheckpointError(
-      `the checkpoint in ${directory} has ${what} ${format}, this version of dscheck reads up to ${known}; go on with the version that wrote it`,
+      `the checkpoint in ${directory} has ${what} ${format}, but this version of dscheck reads formats up to ${known}; resume with the version that wrote the checkpoint`,
     );
 }
 
 function damaged(directory: string, file: string): CheckpointError {
   return new CheckpointError(
-    `the checkpoint in ${directory} is damaged: ${file}; remove the directory and begin anew`,
+    `the checkpoint in ${directory} is damaged (file ${file}); remove the directory and start over`,
   );
 }
 
@@ -159,10 +159,12 @@ export function openCheckpoint(directory: string): Checkpoint {
   if (manifest === null) throw new CheckpointError(`there is no checkpoint in ${directory}`);
   const { search, words } = manifest;
   if (search === null)
-    throw new CheckpointError(`the checkpoint in ${directory} has a format from which no search goes on`);
+    throw new CheckpointError(
+      `the checkpoint in ${directory} has an old format that cannot be resumed; remove the directory and start over`,
+    );
   if (manifest.endianness !== endianness())
     throw new CheckpointError(
-      `the checkpoint in ${directory} was written by a machine with another byte order; go on there`,
+      `the checkpoint in ${directory} was written on a machine with a different byte order; resume it on that machine`,
     );
   const damage = damageIn(directory, manifest);
   if (damage !== null) throw damage;
@@ -238,7 +240,7 @@ class WordFile {
     } finally {
       closeSync(file);
     }
-    if (read < 4) throw new CheckpointError(`${this.#path} ends too early`);
+    if (read < 4) throw new CheckpointError(`${this.#path} is truncated`);
     this.#position += read;
     this.#at = 0;
     this.#end = read / 4;

@@ -22,7 +22,7 @@ export function resume(context: WorkerContext, schema: CheckpointSchema, checkpo
   const { control, options } = context;
   const { isAtStart, putOff, files } = checkpoint.search;
   if (!isUnderstood(checkpoint, schema)) {
-    context.reporter.restart?.("is of a model that this version of dscheck declares in another way");
+    context.reporter.restart?.("stores the model in a form that this dscheck version cannot use");
     return start(context, files?.last);
   }
   try {
@@ -75,7 +75,7 @@ function expectRepresentatives(context: WorkerContext): void {
   for (const ids of context.statesAt(context.control[CONTROL.depth], TESTED_STATES)) {
     const representative = space.canonicalizer.representative(ids, memory.arena);
     if (ids.some((part, at) => part !== representative[at]))
-      throw new Error("a state is stored in another way now");
+      throw new Error("this version stores states differently");
   }
 }
 
@@ -85,6 +85,6 @@ function asCheckpointError(directory: string, error: Error): CheckpointError {
   return error instanceof CapacityError
     ? new CheckpointError(`${what} needs more memory; raise --max-memory`, { hasRemedy: true })
     : new CheckpointError(
-        `${what} does not fit this version of dscheck: ${error.message}; remove the directory and begin anew`,
+        `${what} is incompatible with this version of dscheck: ${error.message}; remove the directory and start over`,
       );
 }

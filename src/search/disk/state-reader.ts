@@ -90,7 +90,7 @@ export class StateReader {
     const into = buffer.subarray(left, left + wanted);
     for (let got = 0; got < wanted; ) {
       const count = this.#storage.read(file, position + this.#read + got, into.subarray(got));
-      if (count === 0) throw new Error(`${file} ends too early`);
+      if (count === 0) throw new Error(`${file} is truncated`);
       got += count;
     }
     this.#read += wanted;

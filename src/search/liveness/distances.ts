@@ -1,5 +1,5 @@
 /**
- * For a violated property, computes how far each node is from the nearest node where the violation can last for ever.
+ * For a violated property, computes how far each node is from the nearest node where the violation can last forever.
  * A path counts only if the obligation stays pending along it. Among paths with equally many steps, the one with fewer
  * faults counts as shorter. The pass sweeps backwards over the levels until no distance shrinks, usually twice.
  */

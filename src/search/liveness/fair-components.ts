@@ -1,5 +1,5 @@
 /**
- * Finds the components of a graph in which a fair behaviour can stay for ever.
+ * Finds the components of a graph in which a fair behaviour can stay forever.
  *
  * The graph holds only representatives, so each step renames the processes by a permutation. Going around a cycle may
  * thus turn one process into another. Within a strongly connected component, processes related in this way form a
@@ -67,7 +67,7 @@ export class FairComponents {
     this.#isStrong = isStrong;
   }
 
-  /** Returns the nodes of each component in which a fair behaviour can stay for ever. */
+  /** Returns the nodes of each component in which a fair behaviour can stay forever. */
   find(sought: Sought): number[][] {
     const { valueCount, region } = sought;
     const count = this.#graph.size * valueCount;

@@ -2,7 +2,7 @@
  * Decides temporal properties. Earlier passes have found the states where a behaviour may end, and the states that may
  * lie on cycles.
  *
- * A fair behaviour violates a property if an obligation stays pending for ever. Such a behaviour either ends in a state
+ * A fair behaviour violates a property if an obligation stays pending forever. Such a behaviour either ends in a state
  * where no fair process is enabled, or stays in a component of the graph. A process counts as enabled if it is blocked
  * only by a bound, because the real system would continue. If the property would be violated without this rule, the
  * property is undecided.

@@ -1,7 +1,7 @@
 /**
- * Builds the counterexample of a temporal property: a shortest path to a node where the obligation can stay pending for
- * ever, then a fair loop. The loop is omitted if fairness lets the behaviour stop at that node. The lasso consists of
- * actual states, not of their representatives under symmetry.
+ * Builds the counterexample of a temporal property: a shortest path to a node where the obligation can stay pending
+ * forever, then a fair loop. The loop is omitted if fairness lets the behaviour stop at that node. The lasso consists
+ * of actual states, not of their representatives under symmetry.
  *
  * Steps are chosen only by content, so the lasso does not depend on the order of the search. The loop is the shortest
  * one through its first state, if that is cheap to find. Otherwise the loop repeatedly goes to the nearest step or
@@ -118,7 +118,7 @@ export class LassoSearch {
       best = instance;
       nearest = distance;
     }
-    if (best === null) throw new Error(`${check.name} is not broken where its trace begins to break it`);
+    if (best === null) throw new Error(`${check.name} is not violated where its violation should start`);
     return best;
   }
 
@@ -132,7 +132,7 @@ export class LassoSearch {
       const further = best === null ? -1 : leap(change) - leap(best);
       if (further < 0 || (further === 0 && compareSteps(this.#context, change, best!) < 0)) best = change;
     }
-    if (best === null) throw new Error(`no step leads to where ${this.#property.check.name} stays broken`);
+    if (best === null) throw new Error(`no step leads towards the violation of ${this.#property.check.name}`);
     return best;
   }
 
@@ -162,7 +162,7 @@ export class LassoSearch {
   #nearest(from: Place, scope: Scope, isGoal: (place: Place) => boolean): Place {
     const found = this.#search(from, scope, isGoal, false);
     if (found !== null) return found;
-    throw new Error(`the loop that breaks ${this.#property.check.name} does not close`);
+    throw new Error(`the loop that violates ${this.#property.check.name} does not close`);
   }
 
   /**

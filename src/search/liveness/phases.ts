@@ -3,11 +3,11 @@
  *
  *   count, trim   find the states on cycles; most protocols have no cycles, since each step uses something up
  *   follow        propagates the pending obligations
- *   fairScc       decides whether a fair behaviour can leave an obligation pending for ever
+ *   fairScc       decides whether a fair behaviour can leave an obligation pending forever
  *
  * and the phases that build the lasso of a violated property:
  *
- *   target        sets distance 0 on the nodes where the violation can last for ever
+ *   target        sets distance 0 on the nodes where the violation can last forever
  *   distances     computes how far every other node is from the nodes with distance 0
  *   begin         chooses the states where the shortest violation begins; PHASE.mark then marks the paths to them
  *   lasso         builds the lasso from actual states, not from their representatives

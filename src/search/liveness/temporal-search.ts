@@ -96,7 +96,7 @@ export class TemporalSearch {
     }
   }
 
-  /** Clears all distances, and sets distance 0 on the nodes where the target's violation can last for ever. */
+  /** Clears all distances, and sets distance 0 on the nodes where the target's violation can last forever. */
   resetDistances(target: Finding): void {
     const property = this.propertyOf(target);
     const { ends, componentOf } = this.#decisions.get(property)!;

@@ -108,9 +108,9 @@ export class WholeGraph {
       const taken = found.find(({ instance }) => instance.ordinal === this.#by.items[step]) ?? found[0];
       if (taken === undefined)
         throw view === null
-          ? new Error("a step of the graph is not found again")
+          ? new Error("a step of the state graph cannot be replayed")
           : new UnsupportedError(
-              `VIEW ${view.name} merges states that go on differently, so temporal properties cannot be decided; leave out --trust-view`,
+              `VIEW ${view.name} merges states that have different successors, so temporal properties cannot be checked; remove --trust-view`,
               view.location,
             );
       states.push(taken.to);

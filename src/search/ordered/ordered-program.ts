@@ -87,8 +87,8 @@ export function searchInOrder(
     return kind === "temporal" ? (found.decisions.get(name) ?? "undecided") : "holds";
   };
   const cause = found.asymmetry
-    ? `${found.asymmetry.construct} may tell its members apart; --trust-symmetry applies it`
-    : `with ${order!.name} it needs a spec without temporal properties, and --trust-symmetry if formulas print or write`;
+    ? `${found.asymmetry.construct} may distinguish the members of a symmetry set; use --trust-symmetry to apply SYMMETRY anyway`
+    : `with ${order!.name}, SYMMETRY requires a spec without temporal properties. If formulas print or write, it also requires --trust-symmetry`;
   const message = `SYMMETRY is not applied, so the search may count more states than TLC: ${cause}`;
   const lacksSymmetry = !walks && base.symmetry.length > 0 && !found.isSymmetric;
   const outcomes: Outcomes = {

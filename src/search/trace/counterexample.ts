@@ -106,8 +106,8 @@ function lost({ parts }: TraceContext, what: string): Error {
   if (sets.length === 0) return new Error(what);
   const names = sets.map((set) => set.name).join(", ");
   return new AsymmetryError(
-    `the spec is not symmetric in ${names}: ${what} under another naming`,
-    ". Do not choose by order or position; or use --no-symmetry, or declare the ids with orderedIds()",
+    `the spec is not symmetric in ${names}: ${what} when the ids are permuted`,
+    ". Do not select ids by order or position. If the spec must do so, use --no-symmetry or declare the ids with orderedIds()",
   );
 }
 
