@@ -1,5 +1,5 @@
 /**
- * Parses the command line. No other file imports yargs, which only splits the words; all validation is here and in
+ * Parses the command line. No other file imports yargs, which only splits the arguments; all validation is here and in
  * check/options/options.ts, so that the error messages are dscheck's own.
  */
 import { Parser } from "yargs/helpers";
@@ -12,126 +12,126 @@ export const OPTIONS: Readonly<Record<string, Flag>> = {
   ...CHECK_FLAGS,
   "minimal-faults": {
     of: ["check"],
-    help: "which combinations of --faults, up to these, break which property, and how few are enough",
+    help: "for each property, find the smallest combinations of faults that violate it, up to the budgets in --faults",
   },
-  all: { of: ["suite"], help: "every row, not only the small ones" },
+  all: { of: ["suite"], help: "also check the large models" },
   base: {
     of: ["diff", "ci"],
     value: "REVISION",
-    help: "the git revision to compare with",
+    help: "compare with this git revision",
   },
   observe: {
     of: ["diff"],
     repeatable: true,
     value: "WHAT",
-    help: "what of a behaviour is compared: actions (default), action:NAME,..., variable:NAME[.FIELD],..., messages, sent or received[:TYPE,...], ends (repeatable)",
+    help: "compare only these parts of a behaviour: actions (default), action:NAME,..., variable:NAME[.FIELD],..., messages, sent[:TYPE,...], received[:TYPE,...] or ends (repeatable)",
   },
   "max-pairs": {
     of: ["diff"],
     value: "N",
-    help: "stop comparing behaviours after N pairs of states, undecided (default: 1,000,000)",
+    help: "stop comparing behaviours after N pairs of states, without a result (default: 1,000,000)",
   },
-  map: { of: ["conform"], value: "FILE", help: "which step of the spec each event is (CONFORM.md)" },
+  map: { of: ["conform"], value: "FILE", help: "map log events to spec steps with FILE (see CONFORM.md)" },
   unseen: {
     of: ["conform"],
     value: "N",
-    help: "the most steps without a line between two lines (default: 8)",
+    help: "allow at most N unlogged steps between two log lines (default: 8)",
   },
   merge: {
     of: ["conform"],
-    help: "the logs are of one run, and only the lines of each machine are in order",
+    help: "treat all logs as one execution, in which lines are ordered only within each machine",
   },
   skew: {
     of: ["conform"],
     value: "TIME",
-    help: "with --merge: the most by which two clocks differ (default: any amount)",
+    help: "with --merge: the maximum difference between the clocks of two machines (default: no limit)",
   },
   cache: {
     of: ["ci"],
     value: "DIRECTORY",
-    help: "where results are kept (default: node_modules/.cache/dscheck)",
+    help: "cache results in this directory (default: node_modules/.cache/dscheck)",
   },
-  "no-cache": { of: ["ci"], help: "run every check, and keep no result" },
+  "no-cache": { of: ["ci"], help: "do not read or write the cache" },
   "changed-only": {
     of: ["ci"],
-    help: "leave out what is unchanged since the base, also if its result is not known",
+    help: "skip checks that are unchanged since the base revision, even if they have no cached result",
   },
-  "fail-fast": { of: ["ci"], help: "end with the first check that fails" },
+  "fail-fast": { of: ["ci"], help: "stop after the first check that fails" },
   pattern: {
     of: ["init"],
     value: "ID",
-    help: "begin with this pattern of fault tolerance; dscheck bugs lists them",
+    help: "start from this fault-tolerance pattern; dscheck bugs lists the patterns",
   },
   format: {
     of: COMMANDS.filter((command) => command !== "init" && command !== "repl"),
     value: "text|json",
-    help: "standard output (default: text)",
+    help: "the format of standard output (default: text)",
   },
   report: {
     of: ["check", "resume", "replay", "diff", "reproduce", "spark", "conform"],
     repeatable: true,
     value: "KIND=FILE",
-    help: "also write a report: junit, sarif, markdown, ... (repeatable; REPORTS.md)",
-    helpOf: { conform: "also write a report: json, sarif, github or html (repeatable)" },
+    help: "also write a report to FILE; KIND is junit, sarif, markdown, ... (repeatable; see REPORTS.md)",
+    helpOf: { conform: "also write a report to FILE; KIND is json, sarif, github or html (repeatable)" },
   },
   "dump-graph": {
     of: ["check"],
     value: "FILE",
-    help: "also write the states as a graph for Graphviz (at most 2,000, without symmetry)",
+    help: "also write the state graph for Graphviz (at most 2,000 states; symmetry is not used)",
   },
   coverage: {
     of: ["check", "resume", "spark"],
-    help: "how often each action was enabled, and how many steps it made",
+    help: "print how often each action was enabled, and how many steps it produced",
   },
   violation: {
     of: ["replay"],
     value: "N|NAME",
-    help: "which violation of a JSON document (default: the first)",
+    help: "replay this violation of a JSON report, by number or property name (default: the first)",
   },
   "steps-only": {
     of: ["replay"],
-    help: "follow the steps of a recorded trace even if values differ",
+    help: "follow the steps of a recorded trace even if the states differ from the recorded states",
   },
   at: {
     of: ["explore", "repl"],
     value: "PATH",
-    help: "begin at this path, as it stands in a link after the #",
+    help: "start at this path; copy it from the part after # in a link from dscheck explore",
   },
-  port: { of: ["explore"], value: "N", help: "port of the page (default: any that is free)" },
-  host: { of: ["explore"], value: "ADDRESS", help: "address of the page (default: 127.0.0.1)" },
-  watch: { of: ["check"], help: "check again after every save, and tell what is different" },
+  port: { of: ["explore"], value: "N", help: "listen on this port (default: any free port)" },
+  host: { of: ["explore"], value: "ADDRESS", help: "listen on this address (default: 127.0.0.1)" },
+  watch: { of: ["check"], help: "check again whenever the spec is saved, and print the differences" },
   quiet: {
     of: ["check", "resume", "spark"],
-    help: "no progress and no trace, only the last lines",
+    help: "print only the final summary, without progress or traces",
   },
   master: {
     of: ["spark"],
     value: "URL",
-    help: "the cluster, as spark-submit --master takes it; or session:SOCKET, for a driver in a notebook",
+    help: "the cluster URL, as for spark-submit --master; or session:SOCKET to use the Spark session of a notebook",
   },
   storage: {
     of: ["spark"],
     value: "URL",
-    help: "a directory that all of the cluster can write to; the same command goes on with what is there",
+    help: "store the search in this directory, which every machine must be able to write to; repeat the command to resume",
   },
   conf: {
     of: ["spark"],
     repeatable: true,
     value: "NAME=VALUE",
-    help: "a setting of Spark (repeatable)",
+    help: "set a Spark configuration property (repeatable)",
   },
   partitions: {
     of: ["spark"],
     value: "N",
-    help: "into how many parts states go (default: twice as many as tasks run at a time)",
+    help: "divide the states into N partitions (default: twice the number of concurrent tasks)",
   },
   node: {
     of: ["spark"],
     value: "FILE",
-    help: "the Node.js that is sent to the cluster, for its kind of machine (default: the one that runs this)",
+    help: "send this Node.js binary to the cluster; it must run on the cluster's machines (default: the binary that runs dscheck)",
   },
-  help: { of: COMMANDS, help: "this text" },
-  version: { of: COMMANDS, help: "the version" },
+  help: { of: COMMANDS, help: "print this help" },
+  version: { of: COMMANDS, help: "print the version" },
 };
 
 export interface Arguments {
@@ -180,9 +180,9 @@ function refuseSingleDash(words: readonly string[]): void {
   const word = words.find((one) => /^-[a-z]{2}/i.test(one));
   if (word === undefined) return;
   const name = word === "-deadlock" ? "no-deadlock" : word.slice(1);
-  const own = Object.hasOwn(OPTIONS, name) ? `write --${name}, or ` : "";
+  const own = Object.hasOwn(OPTIONS, name) ? `use --${name}, or ` : "";
   throw wrongOption(
-    `there is no option ${word}; ${own}use dscheck tlc [options] Spec, which takes TLC's options`,
+    `unknown option ${word}; ${own}run dscheck tlc [options] Spec, which accepts TLC's options`,
   );
 }
 
@@ -197,11 +197,11 @@ function commandOf(
   const command = COMMANDS.find((known) => known === positional[0]);
   if (command !== undefined) return { command, named: true, rest: positional.slice(1) };
   const [first] = positional;
-  // Reject a word that looks like a misspelt command and not like a file name.
-  if (first === "help") throw wrongOption("there is no command help; write dscheck --help");
+  if (first === "help") throw wrongOption("unknown command help; run dscheck --help");
+  // Reject an argument that looks like a misspelt command and not like a file name.
   if (first !== undefined && /^[a-z-]+$/i.test(first) && packagedSpec(first) === null) {
     const hint = didYouMean(first, COMMANDS);
-    if (hint.startsWith("; did") || forHelp) throw wrongOption(`there is no command ${first}${hint}`);
+    if (hint.startsWith("; did") || forHelp) throw wrongOption(`unknown command ${first}${hint}`);
   }
   return { command: "check", named: false, rest: positional };
 }
@@ -214,19 +214,19 @@ function specOf(command: Command, rest: readonly string[], flags: ReadonlySet<st
   if (command === "diff" && rest.length === 2) return rest[0];
   if (rest.length > takes && /^\w+=/.test(rest[takes]))
     throw wrongOption(
-      `unexpected argument ${rest[takes]}; a value with blanks needs quotes, as in --faults "crash=1, loss=1"`,
+      `unexpected argument ${rest[takes]}; a value with spaces needs quotes, as in --faults "crash=1, loss=1"`,
     );
   if (rest.length > takes)
     throw wrongOption(
-      `unexpected argument ${rest[takes]}; ${command} takes ${takes === 0 ? "none" : command === "replay" ? "one file" : command === "init" || command === "resume" ? "one directory" : command === "reproduce" ? "one bug" : "one spec file"}`,
+      `unexpected argument ${rest[takes]}; ${command} takes ${takes === 0 ? "no arguments" : command === "replay" ? "one file" : command === "init" || command === "resume" ? "one directory" : command === "reproduce" ? "one bug" : "one spec file"}`,
     );
   if (rest.length < takes && command === "reproduce")
-    throw wrongOption("no bug given; write dscheck reproduce ID, or see dscheck bugs");
+    throw wrongOption("no bug given; run dscheck reproduce ID, or dscheck bugs to list the IDs");
   if (rest.length < takes && command === "resume")
-    throw wrongOption("no directory given; write dscheck resume DIRECTORY, the one that --checkpoint named");
+    throw wrongOption("no directory given; run dscheck resume with the directory given to --checkpoint");
   if (rest.length < takes && command !== "init")
     throw wrongOption(
-      `no ${command === "replay" ? "" : "spec "}file given; write dscheck ${command === "check" ? "" : `${command} `}FILE, or see dscheck --help`,
+      `no ${command === "replay" ? "" : "spec "}file given; run dscheck ${command === "check" ? "" : `${command} `}FILE, or see dscheck --help`,
     );
   return rest[0] ?? null;
 }
@@ -243,16 +243,14 @@ function readOption(
   if (option === undefined) {
     // A single letter is too short for a useful suggestion.
     const hint = name.length === 1 ? "" : didYouMean(name, Object.keys(OPTIONS)).replace(/mean /, "mean --");
-    throw wrongOption(
-      `there is no option ${label}${hint.startsWith("; did") ? hint : "; see dscheck --help"}`,
-    );
+    throw wrongOption(`unknown option ${label}${hint.startsWith("; did") ? hint : "; see dscheck --help"}`);
   }
   if (!option.of.includes(command))
     throw wrongOption(`${label} has no effect on ${command}; it is an option of ${listed(option.of)}`);
   const all = Array.isArray(given) ? given : [given];
   if (option.value === undefined) {
     if (all.some((one) => one !== true))
-      throw wrongOption(`${label} takes no value; leave it out for the opposite`);
+      throw wrongOption(`${label} takes no value; to turn it off, omit it`);
     flags.add(name);
     return;
   }

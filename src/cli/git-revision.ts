@@ -28,7 +28,7 @@ export function fileAtRevision(file: string, revision: string, directory: string
   if (top === null)
     throw new UserError(
       EXIT.option,
-      `--base ${revision}: ${whyNoGit(folder) ?? `git knows no working tree of ${displayPath(path)}`}`,
+      `--base ${revision}: ${whyNoGit(folder) ?? `${displayPath(path)} is not in a git working tree`}`,
     );
   const toplevel = realPath(top);
   const commit = revision.startsWith("-")
@@ -38,7 +38,7 @@ export function fileAtRevision(file: string, revision: string, directory: string
     throw new UserError(EXIT.option, `--base ${revision}: the git repository ${top} has no such revision`);
   const inside = relative(toplevel, join(realPath(folder), basename(path))).replaceAll("\\", "/");
   if (git(["cat-file", "-t", `${commit}:${inside}`], toplevel) !== "blob")
-    throw new UserError(EXIT.option, `--base ${revision}: there is no ${inside} in that revision`);
+    throw new UserError(EXIT.option, `--base ${revision}: ${inside} does not exist in that revision`);
   const root = join(directory, "base");
   mkdirSync(root);
   const index = { GIT_INDEX_FILE: join(directory, "base-index") };
@@ -46,7 +46,7 @@ export function fileAtRevision(file: string, revision: string, directory: string
     git(["read-tree", commit], toplevel, index) !== null &&
     git(["checkout-index", "--all", "--quiet", `--prefix=${slashed(root)}/`], toplevel, index) !== null;
   if (!isWritten || !existsSync(join(root, inside)))
-    throw new UserError(EXIT.system, `--base ${revision}: git could not write the files of that revision`);
+    throw new UserError(EXIT.system, `--base ${revision}: git could not check out that revision`);
   linkPackages(toplevel, root, dirname(inside));
   return { path: join(root, inside), root, commit: commit.slice(0, 10) };
 }

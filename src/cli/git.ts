@@ -37,8 +37,8 @@ export function whyNoGit(directory: string): string | null {
     return `${directory} is not in the working tree of a git repository`;
   const refused = /safe\.directory (.+)/.exec(stderr)?.[1];
   return refused === undefined
-    ? `git says: ${oneLine(stderr)}`
-    : `git refuses the repository, which belongs to another user; run: git config --global --add safe.directory ${refused}`;
+    ? `git failed: ${oneLine(stderr)}`
+    : `git refuses to use the repository because another user owns it; run: git config --global --add safe.directory ${refused}`;
 }
 
 /** Returns the root of the working tree that contains `directory`; null if there is none. */

@@ -91,7 +91,7 @@ async function commandOf(command: Command): Promise<RunCommand> {
     case "spark":
       return (await import("./spark/spark-command.ts")).sparkCommand;
     case "tlc":
-      throw new UserError(EXIT.option, "write dscheck tlc [options] Spec, with the options after tlc");
+      throw new UserError(EXIT.option, "tlc must be the first argument: dscheck tlc [options] Spec");
     case "suite":
       return (await import("./suite/suite-command.ts")).suiteCommand;
   }
@@ -131,6 +131,6 @@ function watchProcess(words: readonly string[]): void {
   process.on("unhandledRejection", fatal);
   // The event loop is empty although the command has not finished, so some promise will never settle.
   process.once("beforeExit", () => {
-    if (!finished) fatal(new InternalError("the process has nothing left to do, but no result"));
+    if (!finished) fatal(new InternalError("the event loop is empty, but the command has not finished"));
   });
 }

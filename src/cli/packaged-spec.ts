@@ -24,7 +24,7 @@ export function packagedSpec(word: string): string | null {
 }
 
 /**
- * Replaces the names of packaged specs with their paths. Calls `warn` if a replaced word looks like a path, since the
+ * Replaces the names of packaged specs with their paths. Calls `warn` if a replaced name looks like a path, since the
  * user may have meant a local file.
  */
 export function withPackagedSpecs(
@@ -32,7 +32,7 @@ export function withPackagedSpecs(
   words: readonly string[],
   warn: (message: string) => void,
 ): readonly string[] {
-  // Only the last word is a spec; the others are logs.
+  // Only the last argument is a spec; the others are logs.
   if (command === "conform")
     return [...words.slice(0, -1), ...withPackagedSpecs("check", words.slice(-1), warn)];
   if (!OF_SPECS.has(command)) return words;
@@ -40,7 +40,7 @@ export function withPackagedSpecs(
     const path = packagedSpec(word);
     if (path === null) return word;
     const shown = displayPath(path);
-    if (/[./]/.test(slashed(word))) warn(`there is no ${word} here; this is ${shown}`);
+    if (/[./]/.test(slashed(word))) warn(`${word} does not exist; using the packaged spec ${shown}`);
     return shown;
   });
 }

@@ -8,10 +8,7 @@ import type { Arguments } from "./arguments.ts";
 export function formatOf({ values }: Arguments): "text" | "json" {
   const format = values.get("format")?.[0] ?? "text";
   if (format === "text" || format === "json") return format;
-  throw new UserError(
-    EXIT.option,
-    `--format: there is no format ${JSON.stringify(format)}; choose text or json`,
-  );
+  throw new UserError(EXIT.option, `--format: unknown format ${JSON.stringify(format)}; choose text or json`);
 }
 
 /** Returns the given options under the names that `check()` uses, without validating their values. */

@@ -71,7 +71,7 @@ export function expectEffect({ flags }: Arguments, json: boolean, targets: reado
   if (flags.has("coverage") && (quiet || json) && !targets.some(({ kind }) => kind === "text"))
     throw new UserError(
       EXIT.option,
-      `--coverage has no effect with ${quiet ? "--quiet" : "--format json, which has it always"}; remove one`,
+      `--coverage has no effect with ${quiet ? "--quiet" : "--format json, which always includes coverage"}; remove one`,
     );
 }
 

@@ -22,13 +22,11 @@ export function dotGraph(run: DotRun, graph: StateGraph): string {
   const comment = [
     `${run.spec} (${run.file}) ${parameters.join(" ")}`.trim(),
     `${plural(graph.states.length - outside, "state")} and ${plural(graph.steps.length, "step")}, by dscheck ${run.version}. Symmetry is not used: every permutation`,
-    "of interchangeable ids is a state of its own, as with --no-symmetry.",
+    "of interchangeable ids is a separate state, as with --no-symmetry.",
     ...(outside === 0
       ? []
-      : [`Besides, ${plural(outside, "state")} outside a constraint, dotted: not explored.`]),
-    ...(unexpanded === 0
-      ? []
-      : [`${plural(unexpanded, "state")} at the greatest depth, dotted: not explored.`]),
+      : [`Dotted, not explored: ${plural(outside, "more state")} outside a constraint.`]),
+    ...(unexpanded === 0 ? [] : [`Dotted, not explored: ${plural(unexpanded, "state")} at --max-depth.`]),
   ];
   return [
     ...comment.map((line) => `// ${printable(line).replaceAll(/\s+/g, " ")}`),
@@ -58,9 +56,9 @@ function heading(state: GraphState): string {
   const marks = [
     state.initial ? "initial" : "",
     state.final ? "final" : "",
-    state.cut ? "ended by a bound" : "",
+    state.cut ? "bound reached" : "",
     state.deadlock ? "deadlock" : "",
-    state.unexplored === "constraint" ? "outside" : "",
+    state.unexplored === "constraint" ? "outside a constraint" : "",
     state.unexplored === "depth" ? "not explored" : "",
     ...state.violated.map((what) => `violates ${what}`),
   ].filter((mark) => mark !== "");

@@ -15,8 +15,8 @@ export async function dumpGraph(given: Arguments, file: string): Promise<void> {
   const ended = await Promise.race([thread.callOnce("writeGraph", given, file), ...timeUp]).catch(
     notInterrupted,
   );
-  if (ended === "over")
-    process.stderr.write(`dscheck: the time was up before ${file} (--dump-graph) could be written\n`);
+  const why = interrupted.aborted ? "the check was interrupted" : "the time limit was reached";
+  if (ended === "over") process.stderr.write(`dscheck: ${why}, so ${file} (--dump-graph) was not written\n`);
 }
 
 /** Ignores the error if the user interrupted, because the check that runs next reports the interrupt. */

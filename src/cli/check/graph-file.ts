@@ -31,7 +31,7 @@ export async function writeGraph(given: Arguments, file: string): Promise<void> 
     const graph = exploreGraph(model, { statesMax: GRAPH_STATES_MAX, depthMax, properties, deadlock });
     if (graph === null)
       throw wrongOption(
-        `--dump-graph ${file}: ${loaded.spec.name} has more than ${GRAPH_STATES_MAX.toLocaleString("en-US")} states without symmetry with these parameters; lower them, or give --max-depth`,
+        `--dump-graph ${file}: ${loaded.spec.name} has more than ${GRAPH_STATES_MAX.toLocaleString("en-US")} states (counted without symmetry); use smaller parameter values, or add --max-depth`,
       );
     const { dotGraph } = await import("./dot.ts");
     const networks = model.variables
@@ -49,8 +49,9 @@ export async function writeGraph(given: Arguments, file: string): Promise<void> 
   } catch (error) {
     // Only warn about a spec error: the check that runs next finds it too, and reports it in detail.
     if (!(error instanceof RuleError || error instanceof EvaluationError)) throw error;
-    const why = error instanceof RuleError ? "the spec breaks a rule" : "the spec cannot be evaluated";
-    process.stderr.write(`dscheck: ${why}, so ${file} (--dump-graph) is not written\n`);
+    const why =
+      error instanceof RuleError ? "the spec breaks a rule such as purity" : "the spec cannot be evaluated";
+    process.stderr.write(`dscheck: ${why}, so ${file} (--dump-graph) was not written\n`);
   } finally {
     loaded.dispose();
   }
@@ -61,7 +62,8 @@ function checkPlace(file: string, spec: string): void {
   const directory = statOf(dirname(resolve(file)));
   if (directory === undefined || !directory.isDirectory())
     throw wrongOption(`--dump-graph ${file}: the directory ${dirname(file)} does not exist`);
-  if (statOf(file)?.isDirectory() === true) throw wrongOption(`--dump-graph ${file}: it is a directory`);
+  if (statOf(file)?.isDirectory() === true)
+    throw wrongOption(`--dump-graph ${file}: expected a file, got a directory`);
   if (isSameFile(spec, file))
-    throw wrongOption(`--dump-graph ${file}: would overwrite the spec; name another file`);
+    throw wrongOption(`--dump-graph ${file}: the graph would overwrite the spec; choose another file`);
 }

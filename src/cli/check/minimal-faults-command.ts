@@ -34,22 +34,22 @@ export async function minimalFaultsCommand(given: Arguments, json: boolean): Pro
   const limits = limitsIn(raw);
   if (given.flags.has("simulate"))
     throw wrongOption(
-      "--simulate shows no combination to be harmless, so it does not go with --minimal-faults; remove one",
+      "--simulate cannot be combined with --minimal-faults, which needs complete searches; remove one",
     );
   for (const name of ["checkpoint", "disk"])
     if (given.values.has(name))
       throw wrongOption(
-        `--${name} keeps one search, so it does not go with --minimal-faults, which makes many; remove one`,
+        `--${name} saves a single search, so it cannot be combined with --minimal-faults, which runs many; remove one`,
       );
   if (given.values.has("expect"))
     throw wrongOption(
-      "--expect is about one search, so it does not go with --minimal-faults, which makes many; remove one",
+      "--expect applies to a single search, so it cannot be combined with --minimal-faults, which runs many; remove one",
     );
   interruptible();
   const showProgress = (text: string): void => {
     if (!json && process.stderr.isTTY) process.stderr.write(`\r\x1b[K${text}`);
   };
-  refuseTla(given.spec!, "--minimal-faults", "its faults are actions, so vary their bounds with --set");
+  refuseTla(given.spec!, "--minimal-faults", "use --set to vary the bounds of the spec's fault actions");
   const path = specPath(given.spec!);
   const { secondsMax } = checkOptions(raw, "command").search;
   const started = performance.now();
@@ -169,11 +169,11 @@ function limitsIn(raw: RawOptions): Budgets {
   const count = Object.values(limits).reduce((product, limit) => product * (limit + 1), 1);
   if (!(count > 1))
     throw wrongOption(
-      "--minimal-faults needs faults to combine: --faults restart=1,loss=1 says how many of each at most",
+      "--minimal-faults requires --faults with the maximum number of each fault, such as --faults restart=1,loss=1",
     );
   if (count > COMBINATIONS_MAX)
     throw wrongOption(
-      `--minimal-faults: ${count} combinations are more than ${COMBINATIONS_MAX}; give lower budgets`,
+      `--minimal-faults: there are ${count} combinations of faults, but the limit is ${COMBINATIONS_MAX}; lower the budgets in --faults`,
     );
   return limits;
 }

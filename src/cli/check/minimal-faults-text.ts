@@ -22,16 +22,16 @@ export function minimalFaultsText(report: MinimalFaultsReport, paint: Paint, wid
   const wrapped = (text: string): string[] => hang("", text, width);
   const lines = [
     ...wrapped(
-      `Faults up to ${inWords(limits)}: ${plural(checked, "combination")} checked, those with fewer faults first.`,
+      `Faults up to ${inWords(limits)}: ${plural(checked, "combination")} checked, fewest faults first.`,
     ),
     ...(Object.keys(fixed).length === 0
       ? []
-      : wrapped(`All of them also have ${inWords(fixed)}; only faults that --faults names are varied.`)),
+      : wrapped(`Every combination also has ${inWords(fixed)}; only the faults in --faults are varied.`)),
     "",
   ];
   if (broken.length > 0)
     lines.push(
-      paint.bad("Broken by"),
+      paint.bad("Smallest combinations that violate a property"),
       ...columns(
         broken.flatMap(({ property, breaking }) =>
           breaking.map(({ faults, steps }, at) => [
@@ -47,14 +47,14 @@ export function minimalFaultsText(report: MinimalFaultsReport, paint: Paint, wid
   if (harmless.length > 0)
     lines.push(
       ...wrapped(
-        `${undecided === null ? "Not broken by any of these" : "Not seen to break"}: ${harmless.join(", ")}.`,
+        `${undecided === null ? "Not violated by any combination" : "No violation found so far"}: ${harmless.join(", ")}.`,
       ),
       "",
     );
   if (partlyDeclared.length > 0)
     lines.push(
       ...wrapped(
-        `Checked only with the faults for which the spec declares them: ${partlyDeclared.join(", ")}.`,
+        `These properties were checked only for the combinations in which the spec declares them: ${partlyDeclared.join(", ")}.`,
       ),
       "",
     );
@@ -63,18 +63,18 @@ export function minimalFaultsText(report: MinimalFaultsReport, paint: Paint, wid
       paint.unsure("Warning"),
       ...hang(
         "  ",
-        `With ${inWords(waiting)} there are states that another fault alone can leave: deadlocks, unless the protocol waits for that; m.final() says which ends are meant.`,
+        `With ${inWords(waiting)}, some states can be left only through another fault. These states are deadlocks, unless the protocol is meant to wait for that fault. Declare intended final states with m.final().`,
         width,
       ),
       "",
     );
   else if (names.includes("deadlock"))
-    lines.push(`No deadlock ${undecided === null ? "with any of these" : "was seen"}.`, "");
+    lines.push(`No deadlock ${undecided === null ? "with any combination" : "found so far"}.`, "");
   lines.push(
     ...wrapped(
       undecided === null
-        ? "With fewer faults than named, each property holds within the other bounds of the model."
-        : `The search with ${inWords(undecided)} left something undecided: what it did not find is not known.`,
+        ? "With fewer faults than listed above, each property holds within the other bounds of the model."
+        : `The search with ${inWords(undecided)} did not decide every property, so there may be more violations.`,
     ),
   );
   if (assumed.length > 0) lines.push(...wrapped(assumedInWords(assumed)));
@@ -82,7 +82,7 @@ export function minimalFaultsText(report: MinimalFaultsReport, paint: Paint, wid
     lines.push(
       "",
       ...wrapped(
-        `Whether these are reached was not looked at, which a check without --minimal-faults does: ${goals.join(", ")}.`,
+        `These reachability goals were not checked: ${goals.join(", ")}. To check them, run without --minimal-faults.`,
       ),
     );
   if (command !== null) lines.push("", "To print the first trace:", command);

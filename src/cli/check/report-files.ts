@@ -30,11 +30,11 @@ export async function reportTargets({ values, specs }: Arguments): Promise<Targe
     const at = text.indexOf("=");
     const [kind, file] = [text.slice(0, at), text.slice(at + 1)];
     if (at <= 0 || file === "")
-      throw new UserError(EXIT.option, `--report ${text}: write KIND=FILE, such as json=report.json`);
+      throw new UserError(EXIT.option, `--report ${text}: expected KIND=FILE, such as json=report.json`);
     if (!kinds.includes(kind))
       throw new UserError(
         EXIT.option,
-        `--report: there is no kind ${JSON.stringify(kind)}${didYouMean(kind, kinds)}`,
+        `--report: unknown kind ${JSON.stringify(kind)}${didYouMean(kind, kinds)}`,
       );
     if (file === STANDARD_OUTPUT) return standardOutput(kind, REPORT_KINDS[kind].of, values);
     const directory = statOf(dirname(resolve(file)));
@@ -45,7 +45,7 @@ export async function reportTargets({ values, specs }: Arguments): Promise<Targe
     if (specs.some((given) => isSameFile(given, file)))
       throw new UserError(
         EXIT.option,
-        `--report ${text}: would overwrite what is checked; name another file`,
+        `--report ${text}: the report would overwrite an input file; choose another file`,
       );
     return { kind, file };
   });
@@ -60,12 +60,12 @@ function standardOutput(kind: string, of: "run" | "trace", values: Arguments["va
   if (of === "trace")
     throw new UserError(
       EXIT.option,
-      `--report ${kind}=-: ${kind} writes a file for each counterexample; name a file`,
+      `--report ${kind}=-: ${kind} writes one file for each counterexample, so it cannot use standard output; give a file name`,
     );
   if (values.get("format")?.includes("json") === true)
     throw new UserError(
       EXIT.option,
-      `--report ${kind}=- and --format json both want standard output; write one of them to a file`,
+      `--report ${kind}=- and --format json cannot both use standard output; write the report to a file`,
     );
   return { kind, file: STANDARD_OUTPUT };
 }
@@ -118,6 +118,6 @@ export function writeReport(kind: string, { file, text }: ReportFile): void {
     if (text !== null) return writeFileSync(file, text);
     // Remove the file of an earlier run, which could be mistaken for this run's.
     rmSync(file, { force: true });
-    process.stderr.write(`dscheck: there is no counterexample, so ${file} (${kind}) is not written\n`);
+    process.stderr.write(`dscheck: there is no counterexample, so ${file} (${kind}) was not written\n`);
   });
 }

@@ -54,8 +54,8 @@ export async function readBase(
       );
     return unknown(
       why === null
-        ? `the base ${revision} is not in this clone (on GitHub, check out with fetch-depth: 0)`
-        : `the base ${revision} cannot be read: ${why}`,
+        ? `the base revision ${revision} is not in this clone (on GitHub, check out with fetch-depth: 0)`
+        : `the base revision ${revision} cannot be read: ${why}`,
     );
   }
   const directory = temporaryDirectory("dscheck-base");

@@ -77,7 +77,7 @@ export class CiCheckpoints {
       const config = displayPath(this.#config.file);
       this.#remove(
         name,
-        `${what} is no check of ${config} any more; its checkpoint with ${statesOf(manifest)} is removed`,
+        `${config} no longer has the check ${what}; removing its checkpoint (${statesOf(manifest)})`,
       );
     }
   }
@@ -129,9 +129,9 @@ export class CiCheckpoints {
     let line: string | null = null;
     for (const name of this.#names(this.#startOf(check)))
       for (const { directory, version, states, isLater } of otherSearches(join(this.#directory, name))) {
-        const why = isLater ? `is of the later dscheck ${version}` : takeOver(directory, own, now);
+        const why = isLater ? `is from the newer dscheck ${version}` : takeOver(directory, own, now);
         if (why === null) return;
-        line ??= `${check.name}: begins anew, as its checkpoint with ${plural(states, "state")} ${why}; it stays in ${displayPath(directory)} for dscheck ${version}`;
+        line ??= `${check.name}: the search starts over, because its checkpoint (${plural(states, "state")}) ${why}; the checkpoint stays in ${displayPath(directory)} for dscheck ${version}`;
       }
     if (line !== null) this.#warn(line);
   }
@@ -141,7 +141,7 @@ export class CiCheckpoints {
     try {
       return lockCheckpoint(directory);
     } catch (error) {
-      this.#warn(`${check.name}: begins anew and keeps nothing, as ${(error as Error).message}`);
+      this.#warn(`${check.name}: starting over without a checkpoint: ${(error as Error).message}`);
       return null;
     }
   }
@@ -168,7 +168,7 @@ export class CiCheckpoints {
       const directory = ownDirectory(join(this.#directory, name));
       const why = whyNot(directory, about);
       if (why !== null || isEmpty(directory) || !this.#rename(name, own))
-        this.#remove(name, restartMessage(check, directory, why ?? "is there twice"));
+        this.#remove(name, restartMessage(check, directory, why ?? "is a duplicate"));
     }
   }
 
@@ -236,7 +236,7 @@ function short(text: string): string {
 }
 
 function restartMessage({ name }: CiCheck, directory: string, why: string): string {
-  return `${name}: begins anew, as its checkpoint with ${statesOf(manifestIn(directory))} ${why}`;
+  return `${name}: the search starts over, because its checkpoint (${statesOf(manifestIn(directory))}) ${why}`;
 }
 
 function statesOf(manifest: Manifest | null): string {

@@ -50,7 +50,7 @@ async function ci(given: Arguments, json: boolean): Promise<number> {
   const colours = paint();
   const sourceRoot = rootOf(config.directory);
   interruptible();
-  if (!json) await printOn(`${plural(config.checks.length, "check")} of ${displayPath(config.file)}\n`);
+  if (!json) await printOn(`${plural(config.checks.length, "check")} in ${displayPath(config.file)}\n`);
   const cacheRoot = cacheDirectory(given, config);
   const cache = cacheRoot === null ? null : new ResultCache(cacheRoot, warn);
   const checkpoints = cacheRoot === null ? null : new CiCheckpoints(cacheRoot, config, base, warn);
@@ -163,7 +163,7 @@ async function baseFor({ values, flags }: Arguments, config: LoadedConfig): Prom
   const revision = given ?? baseOfEnvironment(process.env);
   if (revision !== null) return readBase(config, revision, given !== undefined, warn);
   if (flags.has("changed-only"))
-    throw wrongOption("--changed-only has no effect without a base; add --base REV");
+    throw wrongOption("--changed-only requires a base revision; add --base REVISION");
   return null;
 }
 

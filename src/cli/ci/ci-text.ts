@@ -66,7 +66,7 @@ export function ciRowLines(row: CiRow, paint: Paint): string[] {
     lines.push(...hang(`${indent}  `, text, WIDTH));
   };
   say(resultText(row));
-  if (row.changed !== null) say(row.changed ? "changed since the base" : "unchanged since the base");
+  if (row.changed !== null) say(`${row.changed ? "changed" : "unchanged"} since the base revision`);
   for (const difference of differences) say(difference);
   // Print only these kinds of warnings. The kinds that fail a check were already printed with `differences`.
   const specWarnings =
@@ -85,7 +85,7 @@ export function ciRowLines(row: CiRow, paint: Paint): string[] {
 function resultText({ input, why, cached, key, statesBefore }: CiRow): string {
   if (input === null) return why ?? "";
   const { verdict, states, seconds } = input.result;
-  const time = `${duration(seconds)}${statesBefore > 0 ? " with the runs before" : ""}`;
+  const time = `${duration(seconds)}${statesBefore > 0 ? " including earlier runs" : ""}`;
   const from = cached ? `result from the cache, key ${shortKey(key)}` : time;
   return `${verdict}, ${plural(states.distinct, "state")}, ${from}`;
 }

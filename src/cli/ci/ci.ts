@@ -79,7 +79,7 @@ export async function runChecks(checks: readonly LookedUp[], options: CiOptions)
   const isOver = (): string | null => {
     if (options.signal.aborted) return "interrupted";
     if (options.failFast && rows.some(({ good }) => good === false))
-      return "--fail-fast: a check before it failed";
+      return "--fail-fast: an earlier check failed";
     return null;
   };
   for (const looked of checks) {
@@ -98,18 +98,18 @@ async function rowOf(looked: LookedUp, options: CiOptions, secondsLeft: number):
   if (known !== null) return { ...rowFrom(check, known), ...more, cached: true };
   if (!runs)
     return {
-      ...notRun(check, "--changed-only: unchanged since the base, and its result is not known"),
+      ...notRun(check, "--changed-only: unchanged since the base revision, and no result is cached"),
       ...more,
     };
   // A check that gets no time has no result, so it must not count as a pass.
   if (secondsLeft < SECONDS_MIN)
-    return { ...notRun(check, `--max-seconds ${options.secondsMax} is used up`), ...more, good: false };
+    return { ...notRun(check, `--max-seconds ${options.secondsMax} was reached`), ...more, good: false };
   const maxSeconds = Math.min(check.maxSeconds ?? Number.POSITIVE_INFINITY, Number(secondsLeft.toFixed(1)));
   const budgeted = Number.isFinite(maxSeconds) ? { ...check, maxSeconds } : check;
   const { found, ...resumed } = await runWithCheckpoint(budgeted, key, options);
   if (found === null) {
     const { statesKept } = resumed;
-    const saved = statesKept === 0 ? "" : `; the next run goes on from ${plural(statesKept, "state")}`;
+    const saved = statesKept === 0 ? "" : `; the next run resumes from ${plural(statesKept, "state")}`;
     return { ...notRun(check, `interrupted${saved}`), ...more, ...resumed };
   }
   return { ...rowFrom(check, found, resumed), ...more };
@@ -193,13 +193,13 @@ function unfinished(
 ): string[] {
   const next =
     statesKept > statesBefore
-      ? "the next run goes on from there"
-      : "it got no further than the run before; raise the budget";
+      ? "the next run resumes the search"
+      : "the search got no further than in the previous run; raise the limit";
   const { stopped } = result;
   if (stopped?.by !== "seconds")
     return [`unfinished: ${next}`, report.error?.message ?? verdictInWords(run, result)];
   const budget = run.limits.seconds === maxSeconds ? `maxSeconds ${maxSeconds}` : "--max-seconds";
-  const reported = `unfinished: ${budget} is used up; ${next}`;
+  const reported = `unfinished: the time limit (${budget}) was reached; ${next}`;
   return stopped.growing === "" ? [reported] : [reported, stopped.growing];
 }
 
@@ -208,9 +208,9 @@ function differencesOf(check: CiCheck, { run, result, report }: ReportInput): st
     outcome: (expected) => {
       const isWarned = result.verdict.startsWith("holds") && expected === "holds-without-warnings";
       const found = isWarned ? report.warnings.map(warningText).join("; ") : verdictInWords(run, result);
-      return `expected ${expected}, but: ${found}`;
+      return `expected ${expected}, got: ${found}`;
     },
-    count: (name, found, expected) => `${name} ${found ?? "none"}, expected ${expected}`,
+    count: (name, found, expected) => `counts.${name}: expected ${expected}, got ${found ?? "none"}`,
   });
 }
 

@@ -47,11 +47,11 @@ export function checkAllowances({ allow = {} }: CiCheck, spec: string, model: Mo
   for (const field of ALLOWANCES)
     for (const name of allow[field] ?? []) {
       const names = known[field].map((one) => one.name);
-      const what = field === "vacuous" ? "property that may be vacuous and is named" : "action";
+      const what = field === "vacuous" ? "possibly vacuous property" : "action";
       if (!names.includes(name))
         throw new UserError(
           EXIT.option,
-          `allow.${field}: ${spec} has no ${what} ${name} with these parameters${didYouMean(name, names)}`,
+          `allow.${field}: ${spec} has no ${what} named ${name} with these parameters${didYouMean(name, names)}`,
         );
     }
 }
@@ -66,12 +66,12 @@ export function coverageOf({ expect, allow = {} }: CiCheck, { run, result }: Rep
       .filter((warning) => levelOf(warning, allowed) === "error")
       .map((warning) => {
         const field = ALLOWANCES.find((one) => KINDS[one] === warning.kind);
-        return `${warningText(warning)}; if that is meant, add it to allow.${field}`;
+        return `${warningText(warning)}; if this is intended, add it to allow.${field}`;
       }),
     unused: ALLOWANCES.flatMap((field) =>
       (allow[field] ?? [])
         .filter((name) => !warnings.some((one) => one.kind === KINDS[field] && one.name === name))
-        .map((name) => `allow.${field}: ${name} is not needed any more; remove it`),
+        .map((name) => `allow.${field}: ${name} no longer needs this exception; remove it from the list`),
     ),
     allowed,
   };

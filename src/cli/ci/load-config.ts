@@ -43,12 +43,12 @@ export function configFile(given: string | null): string {
   if (other !== undefined)
     throw new UserError(
       EXIT.spec,
-      `${displayPath(other)}: a configuration is an ES module; name it dscheck.config.js, and write "export default defineConfig({ ... })" in it`,
+      `${displayPath(other)}: the configuration must be an ES module; rename the file to dscheck.config.js, and write "export default defineConfig({ ... })" in it`,
     );
   throw new UserError(
     EXIT.spec,
     given === null
-      ? `there is no dscheck.config.ts in ${process.cwd()}; write one (${documentPath("CI.md")}), or name it with --config FILE`
+      ? `there is no dscheck.config.ts in ${process.cwd()}; create one (see ${documentPath("CI.md")}), or give another file with --config FILE`
       : `--config ${given}: there is no such file`,
   );
 }
@@ -68,13 +68,13 @@ export async function loadConfig(file: string): Promise<LoadedConfig> {
       const at = bundled.locateError(error);
       const place = at === null ? null : { ...at, file: displayPath(at.file) };
       const where = place === null ? displayPath(file) : `${place.file}:${place.line}`;
-      throw new UserError(EXIT.spec, `${where}: threw while it was loaded: ${describeThrown(error)}`, place);
+      throw new UserError(EXIT.spec, `${where}: threw while loading: ${describeThrown(error)}`, place);
     })) as { readonly default?: unknown };
     const config = module.default;
     if (!(config instanceof Config))
       throw new UserError(
         EXIT.spec,
-        `${displayPath(file)}:1: has no configuration as default export; write "export default defineConfig({ ... })"`,
+        `${displayPath(file)}:1: the default export must be a configuration; write "export default defineConfig({ ... })"`,
         { file: displayPath(file), line: 1, column: 1 },
       );
     const made = bundled.locateError(config.made);
@@ -100,15 +100,15 @@ class Reader {
     const definition = this.#object(given, "defineConfig()", ["checks", "reportDirectory", "reports"]);
     const { checks, reportDirectory = "dscheck-report", reports = CI_REPORTS } = definition;
     if (!Array.isArray(checks) || checks.length === 0)
-      throw this.#wrong("checks", `${show(checks)} is not a list of checks with at least one`);
+      throw this.#wrong("checks", `expected a list of at least one check, got ${show(checks)}`);
     if (typeof reportDirectory !== "string" || reportDirectory === "")
-      throw this.#wrong("reportDirectory", `${show(reportDirectory)} is not the name of a directory`);
-    if (!Array.isArray(reports)) throw this.#wrong("reports", `${show(reports)} is not a list`);
+      throw this.#wrong("reportDirectory", `expected a directory name, got ${show(reportDirectory)}`);
+    if (!Array.isArray(reports)) throw this.#wrong("reports", `expected a list, got ${show(reports)}`);
     for (const report of reports as unknown[])
       if (!CI_REPORTS.some((known) => known === report))
         throw this.#wrong(
           "reports",
-          `there is no report ${show(report)}; choose from ${CI_REPORTS.join(", ")}`,
+          `unknown report ${show(report)}; choose from ${CI_REPORTS.join(", ")}`,
           report,
         );
     const directory = dirname(this.#file);
@@ -116,7 +116,7 @@ class Reader {
     for (const { index, name, spec } of read) {
       const first = read.findIndex((other) => other.name === name);
       if (first !== index)
-        throw this.#wrong(`checks[${index}]`, `is the same as checks[${first}]: ${name}`, spec);
+        throw this.#wrong(`checks[${index}]`, `this check is a duplicate of checks[${first}]: ${name}`, spec);
     }
     return {
       file: this.#file,
@@ -131,19 +131,19 @@ class Reader {
     const what = `checks[${index}]`;
     const check = this.#object(given, what, CHECK_FIELDS) as { readonly [K in keyof CheckConfig]?: unknown };
     const { spec, parameters = {}, counts = {}, allow = {}, expect = "holds" } = check;
-    if (typeof spec !== "string") throw this.#wrong(what, `spec is ${show(spec)}, not the name of a file`);
+    if (typeof spec !== "string") throw this.#wrong(what, `spec must be a file name, got ${show(spec)}`);
     const path = resolve(dirname(this.#file), spec);
     if (!isFile(path)) throw this.#wrong(what, `there is no file ${displayPath(path)}`, spec);
     if (typeof parameters !== "object" || parameters === null || Array.isArray(parameters))
-      throw this.#wrong(what, `parameters is ${show(parameters)}, not an object of values by name`, spec);
+      throw this.#wrong(what, `parameters must be an object, got ${show(parameters)}`, spec);
     for (const [name, count] of Object.entries(this.#object(counts, `${what}: counts`, COUNTS)))
       if (!Number.isSafeInteger(count) || Number(count) < 0)
-        throw this.#wrong(what, `counts: ${name} is ${show(count)}, not a whole number`, spec);
+        throw this.#wrong(what, `counts.${name} must be a whole number, got ${show(count)}`, spec);
     for (const [name, names] of Object.entries(this.#object(allow, `${what}: allow`, ALLOWANCES)))
       if (!Array.isArray(names) || !names.every((one) => typeof one === "string"))
-        throw this.#wrong(what, `allow: ${name} is ${show(names)}, not a list of names`, spec);
+        throw this.#wrong(what, `allow.${name} must be a list of names, got ${show(names)}`, spec);
     if (check.allow !== undefined && expect !== "holds")
-      throw this.#wrong(what, `allow has no effect with expect: ${show(expect)}; remove it`, spec);
+      throw this.#wrong(what, `allow has no effect with expect: ${show(expect)}; remove allow`, spec);
     try {
       checkOptions(optionsOf({ ...check, parameters, expect }), "program");
     } catch (error) {
@@ -167,10 +167,10 @@ class Reader {
 
   #object(given: unknown, what: string, fields: readonly string[]): Readonly<Record<string, unknown>> {
     if (typeof given !== "object" || given === null || Array.isArray(given))
-      throw this.#wrong(what, `${show(given)} is not an object`);
+      throw this.#wrong(what, `expected an object, got ${show(given)}`);
     for (const name of Object.keys(given))
       if (!fields.includes(name))
-        throw this.#wrong(what, `there is no field ${name}${didYouMean(name, fields)}`, name);
+        throw this.#wrong(what, `unknown field ${name}${didYouMean(name, fields)}`, name);
     return given as Readonly<Record<string, unknown>>;
   }
 
@@ -220,5 +220,5 @@ function isFile(path: string): boolean {
 }
 
 function show(value: unknown): string {
-  return value === undefined ? "missing" : (JSON.stringify(value) ?? String(value));
+  return value === undefined ? "nothing" : (JSON.stringify(value) ?? String(value));
 }

@@ -22,7 +22,7 @@ export function describeText(described: Description, paint: Paint, width: number
   section("Parameters (--set NAME=VALUE)", others.map(parameterRow));
   section("Faults (--faults NAME=N)", [
     ...faults.map(parameterRow),
-    ...described.faults.map(({ name, meaning }) => [`${name}=0`, `${meaning} (of any spec)`]),
+    ...described.faults.map(({ name, meaning }) => [`${name}=0`, `${meaning} (standard fault)`]),
   ]);
   section(
     "Ids",
@@ -111,7 +111,7 @@ function placeIn(described: Description, location: Description["location"]): str
 
 const ROLES: Readonly<Record<Description["variables"][number]["role"], string>> = {
   cell: "one value",
-  perNode: "one value for each",
+  perNode: "one value per id",
   budget: "budget",
   history: "history, for properties only",
   mailbox: "mailboxes of a network",

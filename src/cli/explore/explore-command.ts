@@ -31,12 +31,12 @@ export async function exploreCommand(given: Arguments, json: boolean): Promise<n
   const { url, version, spec } = await thread.call("explore", given.spec!, options, { host, port, at });
   if (!isLoopback(host))
     process.stderr.write(
-      `dscheck: --host ${host}: whoever can reach this address and knows the link can explore the spec\n`,
+      `dscheck: --host ${host}: anyone who can reach this address and knows the link can explore the spec\n`,
     );
   await print(
     json
       ? jsonText({ dscheck: version, schemaVersion: 1, spec, url })
-      : `${spec} is at ${url}\nCtrl-C ends it.\n`,
+      : `${spec} is at ${url}\nPress Ctrl-C to stop.\n`,
   );
   // Ctrl-C is the normal way to end this command, so an interrupt is not an error.
   await thread.failure.catch((error: unknown) => {
@@ -50,7 +50,7 @@ function portOf({ values }: Arguments): number {
   const text = values.get("port")?.[0] ?? "0";
   if (!/^\d{1,5}$/.test(text) || Number(text) > 65_535)
     throw wrongOption(
-      `--port: ${JSON.stringify(text)} is not a port; choose 1 to 65535, or 0 for any that is free`,
+      `--port: expected a number from 1 to 65535, or 0 for any free port, got ${JSON.stringify(text)}`,
     );
   return Number(text);
 }

@@ -102,13 +102,13 @@ export function linkedPath(text: string, { run, session }: Pick<LiveModel, "run"
   const link = parseLink(text.replace(/^#/, ""));
   if (link === null)
     throw wrongOption(
-      `--at: ${JSON.stringify(text)} is not a path; copy what stands behind the # of a link, such as 0.2.1`,
+      `--at: ${JSON.stringify(text)} is not a path; copy the part after # from a link, such as 0.2.1`,
     );
   const { path, digest, cutShort } = session.describe(link.path, link.path.length);
   if (cutShort !== null) throw wrongOption(`--at ${text}: ${cutShort}`);
   if (link.digest !== null && link.digest !== digest)
     throw wrongOption(
-      `--at ${text}: this path leads to another state of ${run.spec} here; the link is from another version of the spec, or from other parameters`,
+      `--at ${text}: this path now leads to a different state of ${run.spec}; the link was made with another version of the spec or with other parameters`,
     );
   return { path, digest };
 }
@@ -122,7 +122,7 @@ function commandFor(command: string, { file }: LoadedFile, { parameters, files }
 async function scenario(run: RunInfo, session: Session, path: Path, spec: string): Promise<string> {
   const { path: found, cutShort, steps, failures } = session.describe(path);
   if (cutShort !== null) throw wrongOption(cutShort);
-  if (steps.length === 0) throw wrongOption("a scenario begins with an initial state; pick one");
+  if (steps.length === 0) throw wrongOption("a scenario must start with an initial state; pick one first");
   const before = new Set(found.slice(1).flatMap((_, at) => session.failing(found.slice(0, at + 1))));
   const claimed = failures.find(({ property }) => !before.has(property));
   const violation: Violation = { ...(claimed ?? NOTHING), trace: steps };

@@ -43,17 +43,14 @@ async function listen(host: string, port: number, start: () => Promise<Listening
       case "EADDRINUSE":
         throw new UserError(
           EXIT.system,
-          `--port ${port}: the port is in use; choose another, or leave it out for one that is free`,
+          `--port ${port}: the port is in use; choose another port, or omit --port to use any free port`,
         );
       case "EACCES":
-        throw new UserError(
-          EXIT.system,
-          `--port ${port}: this user may not listen there; choose one above 1023`,
-        );
+        throw new UserError(EXIT.system, `--port ${port}: permission denied; choose a port above 1023`);
       case "EADDRNOTAVAIL":
       case "ENOTFOUND":
       case "EAI_AGAIN":
-        throw wrongOption(`--host ${host}: is no address of this machine; leave it out for 127.0.0.1`);
+        throw wrongOption(`--host ${host}: not an address of this machine; omit --host to use 127.0.0.1`);
       default:
         throw new UserError(EXIT.system, `cannot listen on ${host}, port ${port}: ${message}`);
     }

@@ -63,7 +63,7 @@ export function packed(): Buffer {
     if (status === 0 && name !== undefined) return readFileSync(join(directory, name));
     const isMissing = (error as NodeJS.ErrnoException | undefined)?.code === "ENOENT";
     const why = isMissing
-      ? "there is no npm in PATH"
+      ? "npm was not found in PATH"
       : `npm pack failed: ${error?.message ?? oneLine(stderr)}`;
     throw new UserError(EXIT.system, `cannot pack dscheck for the project: ${why}`);
   } finally {
@@ -87,16 +87,16 @@ export function wrongDependency(
   const { name, dependencies, devDependencies } = manifestIn(text);
   const range = devDependencies?.dscheck ?? dependencies?.dscheck;
   if (name === "dscheck") return null;
-  if (range === undefined) return "lacks dscheck among its dependencies";
+  if (range === undefined) return "does not list dscheck as a dependency";
   const path = /^(?:file|link):(.*)$/.exec(range)?.[1];
   if (path === undefined)
     return dscheck.file !== null && VERSIONS.test(range) && !isFromRegistry(project, lockFile)
-      ? `asks a registry for dscheck ${range}, which was never installed from one`
+      ? `requires dscheck ${range} from a registry, but dscheck was never installed from a registry`
       : null;
   const file = resolve(project, path);
-  if (!existsSync(file)) return `names ${path} for dscheck, which was missing`;
+  if (!existsSync(file)) return `installs dscheck from ${path}, but that path was not found`;
   return pathInside(repositoryRoot(project) ?? project, file) === null
-    ? `has dscheck from ${path}, outside of the project, where no other machine finds it`
+    ? `installs dscheck from ${path}, which is outside the project, so other machines cannot install it`
     : null;
 }
 

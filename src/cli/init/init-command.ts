@@ -22,7 +22,7 @@ export async function initCommand({ spec: given, values }: Arguments): Promise<n
   const pattern = values.get("pattern")?.[0];
   const start = (pattern === undefined ? tlaStart(named) : null) ?? (await startOf(pattern));
   if (existsSync(named) && !statSync(named).isDirectory())
-    throw new UserError(EXIT.option, `${given}: is a file; name the directory of the project`);
+    throw new UserError(EXIT.option, `${given} is a file; give the directory of the project`);
   attempt(`cannot write ${given ?? "."}`, () => mkdirSync(named, { recursive: true }));
   const directory = realPath(named);
   const has = (path: string): boolean => existsSync(join(directory, path));
@@ -49,12 +49,12 @@ export async function initCommand({ spec: given, values }: Arguments): Promise<n
   const steps = installSteps(project, dscheck, written, isAdded);
   const { lockFile, run } = project.manager;
   if (written.some(({ path }) => path === start.spec))
-    steps.push([`${run} dscheck ${start.firstCheck.map(shellWord).join(" ")}`, "a counterexample"]);
-  steps.push([`${run} dscheck ci`, "all checks of dscheck.config.ts"]);
+    steps.push([`${run} dscheck ${start.firstCheck.map(shellWord).join(" ")}`, "find a counterexample"]);
+  steps.push([`${run} dscheck ci`, "run all checks in dscheck.config.ts"]);
   const end = [
     "",
-    `Commit ${lockFile} with the rest: CI installs what it names.`,
-    "For specs in TLA+ see node_modules/dscheck/docs/TLA.md.",
+    `Commit ${lockFile} together with the other files: CI installs the versions that it lists.`,
+    "For TLA+ specs, see node_modules/dscheck/docs/TLA.md.",
   ];
   await print(`${[...fileLines(written, left), "Next", ...table(steps), ...end].join("\n")}\n`);
   return EXIT.ok;
@@ -70,8 +70,8 @@ function fileLines(written: readonly InitFile[], left: readonly LeftFile[]): str
   if (written.length > 0) said.push("Wrote", ...table(written.map(({ path, what }) => [path, what])), "");
   if (left.length > 0)
     said.push(
-      "Already there, and not changed",
-      ...table(left.map(({ path, lacks }) => [path, lacks ?? "needs nothing"])),
+      "Already present (not changed)",
+      ...table(left.map(({ path, lacks }) => [path, lacks ?? "no change needed"])),
       "",
     );
   return said;
@@ -95,7 +95,7 @@ function installSteps(
   if (isAdded && !wrote("package.json")) steps.push([`${add} dscheck@${dscheck.range}`, ""]);
   else if (!has("node_modules/dscheck") || !has(lockFile)) steps.push([`${name} install`, ""]);
   if (isAdded && dscheck.file !== null && git(["check-ignore", "--quiet", dscheck.file], directory) !== null)
-    steps.push([`git add --force ${dscheck.file}`, "git ignores it, and CI needs it"]);
+    steps.push([`git add --force ${dscheck.file}`, "git ignores this file, but CI needs it"]);
   return steps;
 }
 

@@ -61,7 +61,7 @@ const MANAGERS: readonly PackageManager[] = [
     run: "pnpm exec",
     setting: {
       command: `pnpm approve-builds ${shellWord("!esbuild")}`,
-      why: "pnpm 11 fails until that is decided, and dscheck needs no script of esbuild",
+      why: "pnpm 11 fails until you allow or deny esbuild's install script; dscheck does not need the script",
       isMade: (textOf) => /\besbuild\b/.test(textOf("pnpm-workspace.yaml")),
     },
   },
@@ -73,7 +73,7 @@ const MANAGERS: readonly PackageManager[] = [
     run: "yarn run",
     setting: {
       command: "yarn config set nodeLinker node-modules",
-      why: "dscheck does not run with Plug'n'Play",
+      why: "dscheck does not support Yarn's Plug'n'Play",
       isMade: (textOf) =>
         /^nodeLinker: *["']?(?:node-modules|pnpm)\b/m.test(textOf(".yarnrc.yml")) ||
         // Yarn 1 does not use Plug'n'Play by default.
@@ -108,12 +108,12 @@ export function initFiles(
           // Declare that esbuild's install script is not needed. npm asks the user about any script not listed here.
           allowScripts: { esbuild: false },
         }),
-      what: `dscheck ${dscheck.version} and the script "check"`,
+      what: `adds dscheck ${dscheck.version} and a "check" script`,
       lacks: (present) => {
         const mistake = manifestMistake(present.toString());
-        if (mistake !== null) return `is not JSON: ${mistake}; repair it before the commands below`;
+        if (mistake !== null) return `is not valid JSON: ${mistake}; fix it before you continue`;
         const wrong = wrongDependency(present.toString(), directory, dscheck, manager.lockFile);
-        return wrong === null ? null : `${wrong}; the ${manager.name} command below mends that`;
+        return wrong === null ? null : `${wrong}; the ${manager.name} command below fixes this`;
       },
     },
     ...(dscheck.file === null
@@ -122,27 +122,27 @@ export function initFiles(
           {
             path: dscheck.file,
             content: packed,
-            what: "dscheck itself, to be installed from here",
+            what: "a copy of dscheck, which the project installs",
             lacks: (present: Buffer) =>
               present.equals(packed())
                 ? null
-                : "is not the dscheck that you run now; to have that, remove this file and run init again",
+                : "differs from the dscheck that you are running; to update it, delete this file and run dscheck init again",
           },
         ]),
     ...start.files.map(({ path, text, what }) => ({ path, content: () => text, what, lacks: nothing })),
     {
       path: "dscheck.config.ts",
       content: () => start.config,
-      what: "what dscheck ci checks",
+      what: "the checks that dscheck ci runs",
       lacks: (present) =>
         present.includes(start.spec)
           ? null
-          : `does not list ${start.spec}, so dscheck ci does not check that`,
+          : `does not list ${start.spec}, so dscheck ci does not check that spec`,
     },
     {
       path: ".github/workflows/dscheck.yml",
       content: () => workflow(manager),
-      what: "dscheck ci for every change, on GitHub",
+      what: "runs dscheck ci in GitHub Actions",
       lacks: (present) =>
         /dscheck(@\S+)? ci|run check|uses: .*dscheck/.test(present.toString())
           ? null
@@ -151,16 +151,16 @@ export function initFiles(
     {
       path: "tsconfig.json",
       content: () => jsonText(TSCONFIG),
-      what: "for the editor and the compiler",
+      what: "TypeScript settings for your editor",
       lacks: (present) =>
         /allowImportingTsExtensions|rewriteRelativeImportExtensions/.test(present.toString())
           ? null
-          : 'lacks "allowImportingTsExtensions": true, without which the editor marks imports such as "./raft.ts" as wrong',
+          : 'lacks "allowImportingTsExtensions": true; add it, or your editor will report imports such as "./raft.ts" as errors',
     },
     {
       path: ".gitignore",
       content: () => IGNORED.map((line) => `${line}\n`).join(""),
-      what: "what is installed, and reports",
+      what: "keeps installed packages and reports out of git",
       lacks: (present) => {
         const lines = present
           .toString()
@@ -169,7 +169,7 @@ export function initFiles(
         const absent = IGNORED.filter((line) => !lines.includes(line));
         return absent.length === 0
           ? null
-          : `lacks ${absent.join(" and ")}, so git offers ${absent.length === 1 ? "that" : "these"} for a commit`;
+          : `does not list ${absent.join(" and ")}; add ${absent.length === 1 ? "it" : "them"}, so that generated files are not committed`;
       },
     },
   ];
@@ -209,7 +209,7 @@ jobs:
     steps:
       - uses: actions/checkout@v6
         with:
-          fetch-depth: 0 # for what has changed since the base
+          fetch-depth: 0 # fetch the full history, so that dscheck can compare with the base branch
       - uses: actions/setup-node@v6
         with:
           node-version: 22
@@ -219,10 +219,11 @@ ${setUp.map((line) => `      - run: ${line}`).join("\n")}
           path: node_modules/.cache/dscheck
           key: dscheck-\${{ github.run_id }}-\${{ github.run_attempt }}
           restore-keys: dscheck-
-      # Less than timeout-minutes, so that there is time to keep what is unfinished; the next run goes on with it.
+      # Keep --max-seconds below timeout-minutes, so that dscheck has time to save an unfinished search.
+      # The next run resumes that search from the cache.
       - run: ${run} dscheck ci --max-seconds 1500
       - uses: actions/cache/save@v5
-        if: \${{ !cancelled() }} # also after a failure
+        if: \${{ !cancelled() }} # save the cache even if a check failed
         with:
           path: node_modules/.cache/dscheck
           key: dscheck-\${{ github.run_id }}-\${{ github.run_attempt }}

@@ -25,7 +25,7 @@ export async function startOf(patternId: string | undefined): Promise<Start> {
   const file = {
     path: SPEC,
     text: packaged("first/lock-service.ts"),
-    what: "a first spec: a lock that expires",
+    what: "an example spec: a lock that expires",
   };
   return { spec: SPEC, files: [file], config: CONFIG, firstCheck: [SPEC] };
 }
@@ -37,11 +37,12 @@ function fromPattern(pattern: Pattern): Start {
   const files = withImports(pattern.spec).map((file) => ({
     path: pathOf(file),
     text: packaged(file),
-    what: file === pattern.spec ? `a first spec: ${pattern.name}` : "a part of it",
+    what: file === pattern.spec ? `an example spec: ${pattern.name}` : "imported by the spec",
   }));
   const config = `import { defineConfig } from "dscheck";
 
-// What \`npx dscheck ci\` checks. A check that expects a counterexample fails when there is none any more.
+// The checks that \`npx dscheck ci\` runs. By default, a check passes if all properties hold.
+// A check that expects a violation fails if dscheck no longer finds that violation.
 export default defineConfig({
   checks: [
 ${pattern.runs.map((run) => checkText(spec, run)).join("")}  ],
@@ -82,15 +83,16 @@ function literal(value: unknown): string {
 
 const CONFIG = `import { defineConfig } from "dscheck";
 
-// What \`npx dscheck ci\` checks: each spec with some parameter values, and what should come of it. What holds must also
-// have covered its spec; an action that may never happen there is named by allow: { neverEnabled: ["Expire"] }.
+// The checks that \`npx dscheck ci\` runs. Each check names a spec, its parameter values and the expected result.
+// By default, a check passes if all properties hold (not just vacuously) and every action is enabled in some state.
+// To accept an action that is never enabled, add this to the check: allow: { neverEnabled: ["Expire"] }
 export default defineConfig({
   checks: [
-    // The lock alone is not safe. A check that expects a counterexample fails when there is none any more.
+    // Without fencing, the lock is not safe. This check passes only if dscheck finds a violation of NoStaleWrite.
     { spec: "${SPEC}", expect: "violated:NoStaleWrite" },
-    // With fencing it is, within these bounds,
+    // With fencing, all properties hold within the default bounds.
     { spec: "${SPEC}", parameters: { fencing: true } },
-    // and within larger ones.
+    // They also hold within larger bounds. maxSeconds limits the time of this search.
     {
       spec: "${SPEC}",
       parameters: { fencing: true, clients: 3, grants: 4, expiries: 2 },

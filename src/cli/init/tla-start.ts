@@ -13,8 +13,10 @@ export function tlaStart(directory: string): Start | null {
   if (first === undefined) return null;
   const config = `import { defineConfig } from "dscheck";
 
-// What \`npx dscheck ci\` checks: each module with the .cfg of its name. A check may have config: "Other.cfg", and
-// parameters: { N: 4 } in place of constants. An action that may never happen is named by allow: { neverEnabled: ["Crash"] }.
+// The checks that \`npx dscheck ci\` runs. Foo.tla is checked with Foo.cfg. You can add these fields to a check:
+//   config: "Other.cfg"                  use another .cfg file
+//   parameters: { N: 4 }                 override constants of the .cfg file
+//   allow: { neverEnabled: ["Crash"] }   accept an action that is never enabled (otherwise the check fails)
 export default defineConfig({
   checks: [
 ${specs.map((spec) => `    { spec: ${JSON.stringify(spec)} },\n`).join("")}  ],

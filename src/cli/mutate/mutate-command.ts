@@ -21,7 +21,7 @@ import { mutationText } from "./mutation-text.ts";
 
 export async function mutateCommand(given: Arguments, json: boolean): Promise<number> {
   const options = checkOptions(rawOptions(given), "command");
-  refuseTla(given.spec!, "mutate", "it changes the text of TypeScript");
+  refuseTla(given.spec!, "mutate", "it can only change TypeScript source code");
   const path = specPath(given.spec!);
   interruptible();
   const started = performance.now();
@@ -62,7 +62,7 @@ function mustHold({ run, report }: FinishedRun): void {
   if (report.verdict === "holds" || report.verdict === "holds-within") return;
   throw new UserError(
     EXIT.different,
-    `${run.file} must hold before its rules are changed, and it is ${report.verdict}; see ${run.command}`,
+    `mutate requires a spec that holds, but the verdict for ${run.file} is ${report.verdict}; for details, run ${run.command}`,
   );
 }
 

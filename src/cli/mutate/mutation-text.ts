@@ -16,7 +16,7 @@ export function mutationText(report: MutationReport, paint: Paint, width: number
     if (change.file !== file) lines.push(paint.strong(change.file));
     file = change.file;
     const alike = changes.filter((other) => other.like === at).length;
-    const others = alike === 0 ? "" : `; ${plural(alike, "more change")} like it`;
+    const others = alike === 0 ? "" : `; ${plural(alike, "more change")} like this one`;
     lines.push(...changeLines(change, `${difference(change, states)}${others}`, paint), "");
   }
   lines.push(...hang("", totals(report), width));
@@ -32,13 +32,14 @@ function changeLines({ line, before, after }: TriedChange, remark: string, paint
 }
 
 function difference({ outcome, states }: TriedChange, original: Counts): string {
-  if (states === null) return "came to no end in time";
+  if (states === null) return "undecided: the search ran out of time or memory";
   const ofStates = `${plural(states.distinct, "state")} instead of ${grouped(original.distinct)}`;
-  if (outcome === "undecided") return `given up after ${ofStates}, of which none is wrong`;
+  if (outcome === "undecided")
+    return `undecided: no violation in the first ${plural(states.distinct, "state")} (the original spec has ${grouped(original.distinct)})`;
   if (states.distinct !== original.distinct) return ofStates;
   if (states.generated !== original.generated)
     return `${plural(states.generated, "step")} instead of ${grouped(original.generated)}`;
-  return "as many states and steps, but others";
+  return "the counts are unchanged, but some states or steps differ from the original";
 }
 
 function totals(report: MutationReport): string {
@@ -48,7 +49,7 @@ function totals(report: MutationReport): string {
       ["noticed", "noticed"],
       ["survived", "not noticed"],
       ["undecided", "undecided"],
-      ["same-counts", "without a difference"],
+      ["same-counts", "with no effect"],
     ] as const
   ).flatMap(([outcome, words]) => {
     const count = countOf(report, outcome);
@@ -58,7 +59,9 @@ function totals(report: MutationReport): string {
     `${[`${plural(changes.length, "change")} tried`, counted.join(", ")].filter(Boolean).join(": ")}.`,
   ];
   if (untried > 0) remarks.push(`Interrupted: ${grouped(untried)} not tried.`);
-  if (notRun > 0) remarks.push(`${grouped(notRun)} more in code that did not run.`);
-  for (const { file, message } of unread) remarks.push(`${file} was left as it is: ${message}.`);
+  if (notRun > 0)
+    remarks.push(`Skipped ${plural(notRun, "change")} in code that is never executed with these parameters.`);
+  for (const { file, message } of unread)
+    remarks.push(`${file} could not be parsed, so it was not mutated: ${message}.`);
   return remarks.join(" ");
 }

@@ -36,7 +36,7 @@ export async function sparkCommand(given: Arguments, json: boolean): Promise<num
   const quiet = given.flags.has("quiet");
   const targets = await reportTargets(given);
   expectEffect(given, json, targets);
-  refuseTla(given.spec!, "spark", "check it on one machine, with --disk if memory is short");
+  refuseTla(given.spec!, "spark", "check it on one machine, and add --disk if it does not fit in memory");
   const path = specPath(given.spec!);
   const progress = progressLine(quiet ? null : process.stderr, { estimate: false });
   interruptible();
@@ -75,16 +75,16 @@ function sparkOptions({ values }: Arguments): {
   const url = needed("storage", "hdfs:///dscheck/raft");
   if (!/^[a-z][a-z0-9+.-]*:\//i.test(url))
     throw wrongOption(
-      `--storage ${url}: write a URL that every machine understands, such as hdfs:///dscheck, s3://bucket/dscheck, or file:/ and a shared directory`,
+      `--storage ${url}: expected a URL that every machine can access, such as hdfs:///dscheck, s3://bucket/dscheck or file:/shared/dscheck`,
     );
   const [partitions = null] = values.get("partitions") ?? [];
   if (partitions !== null && !/^[1-9]\d{0,5}$/.test(partitions))
-    throw wrongOption(`--partitions: ${partitions} is no whole number from 1 to 999999`);
+    throw wrongOption(`--partitions: expected a whole number from 1 to 999999, got ${partitions}`);
   const settings = values.get("conf") ?? [];
   const wrong = settings.find((setting) => !/^[^=]+=/.test(setting));
-  if (wrong !== undefined) throw wrongOption(`--conf ${wrong}: write NAME=VALUE`);
+  if (wrong !== undefined) throw wrongOption(`--conf ${wrong}: expected NAME=VALUE`);
   if (settings.length > 0 && master.startsWith("session:"))
-    throw wrongOption("--conf has no effect on a session that exists; remove it");
+    throw wrongOption("--conf has no effect on an existing Spark session; remove --conf");
   const [node = process.execPath] = values.get("node") ?? [];
   if (statOf(node)?.isFile() !== true) throw wrongOption(`--node ${node}: there is no such file`);
   return {

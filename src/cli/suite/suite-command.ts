@@ -20,7 +20,7 @@ export async function suiteCommand(given: Arguments, json: boolean): Promise<num
     .filter(({ spec }) => given.specs.every((word) => spec.includes(word)));
   if (rows.length === 0)
     throw wrongOption(
-      `no recorded model is of a spec named ${given.specs.join(" ")}; dscheck suite alone has them all`,
+      `no packaged spec matches ${given.specs.join(" ")}; change the filter, or add --all to include the large models`,
     );
   const colours = paint();
   interruptible();

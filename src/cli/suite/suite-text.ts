@@ -55,7 +55,7 @@ export function suiteRowLines(row: SuiteRow, paint: Paint): string[] {
 export function suiteEnd(rows: readonly SuiteRow[], total: number, paint: Paint): string {
   const different = rows.filter((row) => row.differences.length > 0).length;
   const missing = total - rows.length;
-  const parts = [`${rows.length - different} of ${total} models as recorded`];
+  const parts = [`${rows.length - different} of ${total} models match their recorded results`];
   if (different > 0) parts.push(`${different} different`);
   if (missing > 0) parts.push(`${missing} not run`);
   return (different + missing === 0 ? paint.good : paint.bad)(parts.join(", "));

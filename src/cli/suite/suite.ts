@@ -124,8 +124,8 @@ export function commandOf(check: RecordedCheck, resources: Resources): string {
 /** Returns one message for each value of `report` that differs from the recorded value. */
 export function differencesOf(check: RecordedCheck, report: CheckReport): string[] {
   return differencesFrom(check, report, {
-    outcome: (recorded) => `verdict ${report.verdict}, recorded ${recorded}`,
+    outcome: (recorded) => `verdict: recorded ${recorded}, got ${report.verdict}`,
     count: (name, found, recorded) =>
-      `${name === "traceLength" ? "trace length" : name} ${found ?? "none"}, recorded ${recorded}`,
+      `${name === "traceLength" ? "trace length" : name}: recorded ${recorded}, got ${found ?? "none"}`,
   });
 }

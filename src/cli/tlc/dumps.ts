@@ -44,7 +44,7 @@ export function traceWriter(run: TlcRun): (checked: FinishedRun) => void {
 /** Checks an output path and creates its directory, as TLC does. */
 function prepared(file: string, { words: [spec] }: TlcRun): string {
   if (isSameFile(file, spec) || statOf(file)?.isDirectory() === true)
-    throw wrongFlag(`${file} is the spec or a directory, and cannot be written; name another file`);
+    throw wrongFlag(`cannot write ${file}: it is the spec or a directory; choose another file`);
   try {
     mkdirSync(dirname(file), { recursive: true });
     return file;

@@ -26,7 +26,7 @@ const VALUE_COUNTS = new Map(
   ].flatMap((names, count) => names.split(" ").map((name) => [name.toLowerCase(), count] as const)),
 );
 
-const OF_JVM = "that only tunes the JVM or TLC's storage of fingerprints and states";
+const OF_JVM = "such options only tune the JVM, or how TLC stores fingerprints and states";
 
 /** Options that cannot change a verdict, with the reason why they have no effect. */
 const IGNORED: readonly (readonly [RegExp, string])[] = [
@@ -34,20 +34,20 @@ const IGNORED: readonly (readonly [RegExp, string])[] = [
   [/^-Dtlc2\.(TLC\.(ide|progressInterval)|tool\.ModelChecker\.BAQueue)=/, OF_JVM],
   [/^-Dtlc2\.tool\.queue\./, "dscheck always searches breadth-first"],
   [/^-cleanup$/, "dscheck removes its own files when a search ends"],
-  [/^-(nowarning|terse)$/, "dscheck always prints its warnings, and whole values"],
+  [/^-(nowarning|terse)$/, "dscheck always prints warnings, and prints values in full"],
   [/^-maxSetSize$/, "dscheck has its own limit on the size of a set"],
-  [/^-teSpecOutDir$/, "dscheck writes no spec for exploring a trace"],
+  [/^-teSpecOutDir$/, "dscheck does not write a trace exploration spec"],
 ];
 
 const REMEDIES: Readonly<Record<string, string>> = {
-  "-dfid": "--max-depth N limits the depth of the search",
-  "-aril": "remove it; -seed alone repeats the walks",
+  "-dfid": "use --max-depth N to limit the depth of the search",
+  "-aril": "remove it, because -seed is enough to repeat a simulation",
   "-generate": "use -simulate",
   "-generateSpecTE": "use -dumpTrace tla FILE, or dscheck explore",
   "-loadTrace": "use dscheck replay FILE",
   "-debugger": "use dscheck repl or dscheck explore",
-  "-inv": "define the invariant in a module, and name it in the configuration",
-  "-postCondition": "name it under POSTCONDITION in the configuration",
+  "-inv": "define the invariant in a module, and list it under INVARIANT in the .cfg file",
+  "-postCondition": "list the operator under POSTCONDITION in the .cfg file",
 };
 
 /** Returns the error for an invalid command line. Its exit code is 1, as in TLC. */
@@ -66,7 +66,7 @@ export function translate(line: readonly string[]): TlcRun {
   }
   if (specs.length !== 1)
     throw wrongFlag(
-      `write dscheck tlc [options] Spec, with one spec; this names ${specs.join(", ") || "none"}`,
+      `expected one spec, got ${specs.join(", ") || "none"}; usage: dscheck tlc [options] Spec`,
     );
   const spec = `${specs[0].replace(/\.tla$/, "")}.tla`;
   run.words.unshift(spec);
@@ -100,7 +100,7 @@ function readFlag(flag: string, rest: string[], { words, ignored, given, traces 
 export function numberOf({ given }: TlcRun, flag: string): number | undefined {
   const [text] = given.get(flag) ?? [];
   if (text !== undefined && !/^\d+$/.test(text))
-    throw wrongFlag(`${flag} ${text}: write a whole number, 0 or more`);
+    throw wrongFlag(`${flag} ${text}: expected a whole number, 0 or more`);
   return text === undefined ? undefined : Number(text);
 }
 
@@ -119,7 +119,7 @@ function fileWords(spec: string, { given, ignored }: TlcRun): string[] {
     for (const list of given.get(flag) ?? []) {
       paths.push(...list.split(delimiter));
       if (flag !== "-dtla-library" && /\.jar\b/.test(list))
-        ignored.set(`the jars of ${flag}`, "dscheck runs no Java");
+        ignored.set(`the .jar files in ${flag}`, "dscheck does not run Java code");
     }
   return [...words, ...[...new Set(paths)].filter(hasModules).flatMap((path) => ["--library", path])];
 }
@@ -129,11 +129,11 @@ function searchWords(run: TlcRun): string[] {
   const [workers = "1"] = given.get("-workers") ?? [];
   const [strategy = "final"] = given.get("-lncheck") ?? [];
   if (!/final$/i.test(strategy))
-    ignored.set(`-lncheck ${strategy}`, "dscheck decides liveness after the search");
+    ignored.set(`-lncheck ${strategy}`, "dscheck checks liveness only after the search");
   if (given.has("-simulate") && workers !== "1")
-    ignored.set("-workers on speed", "one thread takes the walks of all workers");
+    ignored.set("-workers as a thread count", "with -simulate, one thread runs the walks of all workers");
   if (given.has("-depth") && !given.has("-simulate"))
-    ignored.set("-depth", "as in TLC, it limits only -simulate");
+    ignored.set("-depth", "as in TLC, it applies only to -simulate");
   return [
     ...(workers.toLowerCase() === "auto" || words.includes("--workers") ? [] : ["--workers", workers]),
     ...(given.has("-deadlock") ? ["--no-deadlock"] : []),
@@ -150,12 +150,12 @@ function checkpointWords(spec: string, run: TlcRun): string[] {
   const [recovered] = given.get("-recover") ?? [];
   const [metadir] = given.get("-metadir") ?? [];
   const ordered = ["-simulate", "-dump"].find((flag) => given.has(flag));
-  if (ordered && minutes > 0) ignored.set("-checkpoint", `dscheck writes no checkpoint with ${ordered}`);
+  if (ordered && minutes > 0) ignored.set("-checkpoint", `dscheck cannot checkpoint a run with ${ordered}`);
   const writesCheckpoints = minutes > 0 && !ordered;
   if (metadir !== undefined && (!writesCheckpoints || recovered !== undefined))
     ignored.set(
       "-metadir",
-      "dscheck writes there only the checkpoints of a new search with -checkpoint MINUTES",
+      "dscheck uses this directory only for the checkpoints of a new search (-checkpoint MINUTES)",
     );
   if (!writesCheckpoints && recovered === undefined) return [];
   const started = new Date().toISOString().slice(2, -1).replaceAll(/[T:]/g, "-");

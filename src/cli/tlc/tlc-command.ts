@@ -51,16 +51,16 @@ export async function tlcCommand(line: readonly string[]): Promise<number> {
     throw error instanceof UserError && error.isOfConfig ? new UserError(EXIT.option, error.message) : error;
   });
   if (!walks && seed !== undefined && !(SEED in checked.run.parameters))
-    noteIgnored("-seed", "the spec draws nothing at random");
+    noteIgnored("-seed", "the spec makes no random choices");
   if (isCheckpointOptional && checked.result.inOrder)
-    noteIgnored("-checkpoint", `dscheck writes no checkpoint of a spec with ${checked.result.inOrder}`);
+    noteIgnored("-checkpoint", `dscheck cannot checkpoint a spec that uses ${checked.result.inOrder}`);
   if (!json) await print(closingLines(checked, run.given.has("-tool")));
   writeTraces(checked);
   return given.values.has("expect") ? checked.report.exitCode : exitCodeOf(checked, run);
 }
 
 function noteIgnored(flags: string, why: string): void {
-  process.stderr.write(`dscheck: no effect of ${flags}: ${why}\n`);
+  process.stderr.write(`dscheck: ignoring ${flags}: ${why}\n`);
 }
 
 function checkOf(run: TlcRun): Arguments {
@@ -72,7 +72,7 @@ function checkOf(run: TlcRun): Arguments {
   ];
   for (const flag of flags) {
     const other = flags.find((one) => EXCLUDED[flag]?.test(one));
-    if (other !== undefined) throw wrongFlag(`${other} is not supported with ${flag}; remove it`);
+    if (other !== undefined) throw wrongFlag(`${other} is not supported with ${flag}; remove ${other}`);
   }
   return run.given.has("-recover") ? { ...given, flags: new Set([...given.flags, "resume"]) } : given;
 }
@@ -80,7 +80,7 @@ function checkOf(run: TlcRun): Arguments {
 /** Returns the value of `-seed`, reduced from TLC's signed 64 bits to dscheck's 31 bits. */
 function seedOf({ given }: TlcRun): number | undefined {
   const [text] = given.get("-seed") ?? [];
-  if (text !== undefined && !/^-?\d+$/.test(text)) throw wrongFlag(`-seed ${text}: write a whole number`);
+  if (text !== undefined && !/^-?\d+$/.test(text)) throw wrongFlag(`-seed ${text}: expected an integer`);
   return text === undefined ? undefined : Number(BigInt.asUintN(31, BigInt(text)));
 }
 
@@ -88,7 +88,7 @@ function walksOf(run: TlcRun, seed: number): Walks {
   const [setting] = run.given.get("-simulate")!;
   if (setting !== undefined && !/^num=[1-9]\d*$/.test(setting))
     throw wrongFlag(
-      `-simulate ${setting} is not supported; write -simulate, or -simulate num=N with N above 0`,
+      `-simulate ${setting} is not supported; use -simulate, or -simulate num=N with N above 0`,
     );
   // In TLC, a depth of -1 means no limit.
   const depth = run.given.get("-depth")?.[0] === "-1" ? 2 ** 31 - 1 : (numberOf(run, "-depth") ?? 100);

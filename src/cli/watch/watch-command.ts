@@ -40,7 +40,7 @@ export async function watchCommand(given: Arguments, json: boolean): Promise<num
   const other = [...given.values.keys(), ...given.flags].find((name) => !GOES_WITH_WATCH.has(name));
   if (other !== undefined || json)
     throw wrongOption(
-      `--${json ? "format json" : other} does not go with --watch, which prints differences for people; remove one`,
+      `--${json ? "format json" : other} cannot be combined with --watch, which only prints differences as text; remove one`,
     );
   if (given.flags.has("quiet") && given.flags.has("full-states"))
     throw wrongOption("--full-states has no effect with --quiet; remove one");
@@ -172,7 +172,7 @@ class Watch {
     if (count === this.#filesReported) return;
     this.#filesReported = count;
     const others = count <= 1 ? "" : ` and ${plural(count - 1, "file")} that it imports`;
-    await printOn(`\n${paint().faint(`Watching ${displayPath(this.#path)}${others}; Ctrl-C ends.`)}\n`);
+    await printOn(`\n${paint().faint(`Watching ${displayPath(this.#path)}${others} (Ctrl-C to stop)`)}\n`);
   }
 }
 

@@ -46,7 +46,7 @@ export function differences(before: CheckReport, after: CheckReport): string[][]
   changed("verdict", before.verdict, after.verdict);
   for (const name of namesOf(before.parameters, after.parameters))
     changed(`parameter ${name}`, before.parameters[name], after.parameters[name]);
-  changed("symmetry of", before.symmetry.join(", "), after.symmetry.join(", "));
+  changed("symmetry", before.symmetry.join(", "), after.symmetry.join(", "));
   for (const count of ["generated", "distinct", "depth"] as const)
     changed(count, before.states[count], after.states[count]);
   propertyRows(before, after, changed);
@@ -56,7 +56,7 @@ export function differences(before: CheckReport, after: CheckReport): string[][]
   const [hitBefore, hitAfter] = [hit(before), hit(after)];
   for (const name of namesOf(hitBefore, hitAfter)) {
     const said = (bound: boolean | undefined): string | undefined =>
-      bound === undefined ? undefined : bound ? "cuts something off" : "cuts nothing off";
+      bound === undefined ? undefined : bound ? "reached" : "not reached";
     changed(`bound ${name}`, said(hitBefore[name]), said(hitAfter[name]));
   }
   violationRows(before, after, rows);
@@ -93,7 +93,7 @@ function actionRows(before: CheckReport, after: CheckReport, rows: string[][]): 
   for (const name of namesOf(from, to)) {
     const [was, is] = [from[name]?.enabled, to[name]?.enabled];
     if (was === undefined) rows.push([`action ${name}`, is === 0 ? "new; never enabled" : "new"]);
-    else if (is === undefined) rows.push([`action ${name}`, "gone"]);
+    else if (is === undefined) rows.push([`action ${name}`, "removed"]);
     else if (was === 0 && is > 0) rows.push([`action ${name}`, "never enabled -> enabled"]);
     else if (was > 0 && is === 0)
       rows.push([`action ${name}`, `enabled -> never enabled${complete(after) ? "" : " so far"}`]);
@@ -109,7 +109,7 @@ function violationRows(before: CheckReport, after: CheckReport, rows: string[][]
       `counterexample to ${violation.property}${violation.instance}`,
       was === undefined
         ? `new: ${plural(violation.steps, "step")}`
-        : `another: ${was.steps} -> ${plural(violation.steps, "step")}`,
+        : `changed: ${was.steps} -> ${plural(violation.steps, "step")}`,
     ]);
   }
 }
