@@ -55,13 +55,13 @@ interface Rule {
 /** Validates the shape of a map, as far as that is possible without a model. */
 export function asMap(given: unknown): AnyMap {
   if (!isPlainObject(given) || given.kind === undefined || !isPlainObject(given.events))
-    throw new MapError('the default export is no map; write "export default defineMap({ kind, events })"');
-  checkNames("a map has no field", given, ["parameters", "kind", "events", "unseen", "machine", "time"]);
+    throw new MapError('the file exports no log map; write "export default defineMap({ kind, events })"');
+  checkNames("unknown map field", given, ["parameters", "kind", "events", "unseen", "machine", "time"]);
   for (const name of ["kind", "machine", "time"]) if (name in given) checkFunction(given[name], name);
   if ("unseen" in given && !Array.isArray(given.unseen))
-    throw new MapError("unseen is no list; write the names of actions in [ ]");
+    throw new MapError('the field "unseen" must be an array of action names');
   if ("parameters" in given && !isPlainObject(given.parameters))
-    throw new MapError("parameters is no object; write parameters: { nodes: 3 }");
+    throw new MapError('the field "parameters" must be an object, such as { nodes: 3 }');
   return given as unknown as AnyMap;
 }
 
@@ -80,7 +80,7 @@ export class EventReader {
     this.#map = map;
     for (const [kind, given] of Object.entries(map.events)) {
       if (Array.isArray(given) && given.length === 0)
-        throw new MapError(`events.${kind} has no rule; write "ignore" if its lines say nothing`);
+        throw new MapError(`events.${kind} has no rule; add one, or write "ignore" to skip these log lines`);
       const rules = given === "ignore" ? [] : [given].flat();
       this.#rules.set(
         kind,
@@ -97,11 +97,11 @@ export class EventReader {
   read(event: unknown): Pick<Line, "kind" | "time" | "claims"> | null {
     const kind = called(this.#map.kind, event, "kind");
     if (typeof kind !== "string")
-      throw new MapError(`the map's kind gave ${JSON.stringify(kind)}; return a key of events`);
+      throw new MapError(`the map's kind() returned ${JSON.stringify(kind)}; expected a key of "events"`);
     const rules = this.#rules.get(kind);
     if (rules === undefined)
       throw new MapError(
-        `the map has no rule, and no "ignore", for the event ${JSON.stringify(kind)}${didYouMean(kind.slice(0, 100), [...this.#rules.keys()])}`,
+        `the map's "events" has no entry (a rule or "ignore") for the event ${JSON.stringify(kind)}${didYouMean(kind.slice(0, 100), [...this.#rules.keys()])}`,
       );
     if (rules.length === 0) return null;
     const claims = rules.map((rule) => this.#claimOf(rule, event, `events.${kind}`));
@@ -114,7 +114,7 @@ export class EventReader {
     const machine = called(this.#map.machine, event, "machine");
     if (typeof machine === "string" || Number.isSafeInteger(machine)) return String(machine);
     throw new MapError(
-      `the map's machine gave ${JSON.stringify(machine)}; return a string or a whole number`,
+      `the map's machine() returned ${JSON.stringify(machine)}; expected a string or a whole number`,
     );
   }
 
@@ -122,7 +122,7 @@ export class EventReader {
     if (this.#map.time === undefined) return null;
     const time = called(this.#map.time, event, "time");
     if (Number.isFinite(time)) return time as number;
-    throw new MapError(`the map's time gave ${JSON.stringify(time)}; return a number`);
+    throw new MapError(`the map's time() returned ${JSON.stringify(time)}; expected a number`);
   }
 
   #action(name: unknown, where: string): ActionDefinition {
@@ -130,13 +130,13 @@ export class EventReader {
     const action = actions.find((one) => one.name === name);
     if (action !== undefined) return action;
     const hint = didYouMean(String(name), namesOf(actions));
-    throw new MapError(`${where}: the spec has no action ${String(name)} with these parameters${hint}`);
+    throw new MapError(`${where}: the spec, as configured, has no action ${String(name)}${hint}`);
   }
 
   #ruleOf(given: unknown, where: string): Rule {
     if (!isPlainObject(given) || !("action" in given || "state" in given))
       throw new MapError(
-        `${where} is no rule; write { action: "Name" }, { state: (event) => ... } or "ignore"`,
+        `${where} is not a valid rule; write { action: "Name" }, { state: (event) => ... } or "ignore"`,
       );
     const { action: name, ...functions } = given;
     const action = "action" in given ? this.#action(name, where) : null;
@@ -144,7 +144,7 @@ export class EventReader {
       action === null
         ? ["state"]
         : [action.receive === null ? "arguments" : "message", "sends", "before", "after"];
-    checkNames(`${where}: a rule for ${action?.name ?? "a state"} has no field`, functions, known);
+    checkNames(`${where}: the rule for ${action?.name ?? "a state"} has an unknown field`, functions, known);
     for (const [field, one] of Object.entries(functions)) checkFunction(one, `${where}.${field}`);
     return { action, instances: action === null ? [] : instancesOf([action]), functions };
   }
@@ -154,7 +154,7 @@ export class EventReader {
       if (functions[field] === undefined) return {};
       const pattern = called(functions[field], event, `${where}.${field}`);
       checkPattern(pattern, `${where}.${field}`);
-      if (pattern === null) throw new MapError(`${where}.${field} gave null; return {} to show nothing`);
+      if (pattern === null) throw new MapError(`${where}.${field} returned null; use {} to match anything`);
       return pattern;
     };
     const parts = (field: string): ShownPart[] => this.#partsOf(shown(field), `${where}.${field}`);
@@ -172,7 +172,7 @@ export class EventReader {
   }
 
   #partsOf(state: unknown, where: string): ShownPart[] {
-    if (!isPlainObject(state)) throw new MapError(`${where} gave no object; return { variable: value }`);
+    if (!isPlainObject(state)) throw new MapError(`${where} must return an object: { variable: value }`);
     const { variables } = this.#model;
     return Object.entries(state).flatMap(([name, pattern]) => {
       const variable = variables.find((one) => one.name === name);
@@ -181,7 +181,7 @@ export class EventReader {
           `${where}: the spec has no variable ${name}${didYouMean(name, namesOf(variables))}`,
         );
       if (variable.role === "budget")
-        throw new MapError(`${where}: ${name} is a budget, which a log cannot show`);
+        throw new MapError(`${where}: ${name} is a budget, which cannot be compared with a log; remove it`);
       return ownedParts(variable, [], pattern, `${where}.${name}`);
     });
   }
@@ -197,7 +197,7 @@ function ownedParts(
   if (set === undefined) return [{ kind, slot: kind.locate(owners), pattern }];
   const members = membersOf(set);
   if (!isPlainObject(pattern))
-    throw new MapError(`${where} has a value for each ${set.name}; write { ${nameOfId(members[0])}: value }`);
+    throw new MapError(`${where} needs a value per ${set.name}; write { ${nameOfId(members[0])}: value }`);
   return Object.entries(pattern).flatMap(([name, part]) => {
     const owner = members.find((id) => nameOfId(id) === name);
     if (owner === undefined) throw unknownId(name, members, where);
@@ -215,7 +215,7 @@ function instancesFor(
   if (receive !== null && typeof argument === "function") return all;
   if (!isPlainObject(argument))
     throw new MapError(
-      `${where}.${receive === null ? "arguments" : "message"} gave no object; return { name: value }`,
+      `${where}.${receive === null ? "arguments" : "message"} must return an object: { name: value }`,
     );
   if (receive === null)
     checkNames(`${where}: ${action.name} has no argument`, argument, namesOf([...bindings, ...computed]));
@@ -240,7 +240,7 @@ function namesOf(all: readonly { readonly name: string }[]): string[] {
 
 function unknownId(name: unknown, ids: readonly Id[], where: string): MapError {
   return new MapError(
-    `${where}: ${JSON.stringify(name)} is none of ${ids.map(nameOfId).join(", ")}; use these names, or give the spec more ids`,
+    `${where}: unknown id ${JSON.stringify(name)}; use one of ${ids.map(nameOfId).join(", ")}, or give the spec more ids`,
   );
 }
 
@@ -248,12 +248,12 @@ function called(fn: unknown, event: unknown, name: string): unknown {
   try {
     return (fn as (event: unknown) => unknown)(event);
   } catch (cause) {
-    throw new MapError(`the map's ${name} threw: ${messageOf(cause)}`, { cause });
+    throw new MapError(`the map's ${name}() threw: ${messageOf(cause)}`, { cause });
   }
 }
 
 function checkFunction(given: unknown, name: string): void {
-  if (typeof given !== "function") throw new MapError(`${name} is no function; write (event) => ...`);
+  if (typeof given !== "function") throw new MapError(`${name} must be a function: (event) => ...`);
 }
 
 function checkNames(start: string, given: Fields, known: readonly string[]): void {

@@ -223,23 +223,23 @@ function reasonOf({ cause, claim, call, refused, assertion, differences }: Attem
   const step = call === undefined ? claim.action?.name : textOf(call);
   switch (cause) {
     case "state":
-      return `the spec is in another state${step === undefined ? "" : ` before ${step}`}`;
+      return `the logged state differs from the spec's state${step === undefined ? "" : ` before ${step}`}`;
     case "argument":
-      return `the ranges of ${step} do not have these arguments`;
+      return `the logged arguments are outside the parameter ranges of ${step}`;
     case "message":
-      return `the network has no such message for ${step}${differences.length === 0 ? "" : "; the nearest one differs"}`;
+      return `the network has no matching message for ${step}${differences.length === 0 ? "" : "; the closest message has different values"}`;
     case "guard":
       return `${step} is not enabled`;
     case "assertion":
       return `${step} fails an assertion: ${assertion!.message}`;
     case "result":
-      return `${step} has another result`;
+      return `the result of ${step} in the spec differs from the log`;
     case "refused": {
       const { code, kind } = refused!;
-      if (code === "spend") return `${step} is switched off: the budget ${kind.name} is 0`;
+      if (code === "spend") return `${step} is disabled: the budget ${kind.name} is 0`;
       return code === "remove"
-        ? `${step} discards a message that ${kind.name} does not have`
-        : `${step} may send its message once, and has sent it`;
+        ? `${step} discards a message that is not in the network ${kind.name}`
+        : `${step} is disabled: it uses sendOnce, and the message was already sent`;
     }
   }
 }

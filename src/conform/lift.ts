@@ -19,7 +19,9 @@ export function liftLimits({ bounds, variables, constraints, givenSteps }: Model
     const source = State.sourceOfReturned(this);
     if (source !== asking.source) asking = { source, count: 0 };
     if (++asking.count > QUESTIONS_MAX)
-      throw new Error(`a loop ends only at the bound ${bound.name}, which is lifted; give it another end`);
+      throw new Error(
+        `a loop seems to end only at the bound ${bound.name}, but conform does not apply bounds; add another exit condition`,
+      );
     return within.call(this, bound, lifted.includes(bound) ? bound.limit : amount);
   };
   const names = [...budgets, ...lifted, ...constraints].map(({ name }) => name);

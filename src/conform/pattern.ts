@@ -36,17 +36,17 @@ const NESTING_MAX = 200;
 export function checkPattern(pattern: unknown, path: string, depth = 0): void {
   if (depth > NESTING_MAX)
     throw new MapError(
-      `${path.slice(0, 60)}... is nested more than ${NESTING_MAX} levels deep; show less of it`,
+      `${path.slice(0, 60)}... is nested more than ${NESTING_MAX} levels deep; return a less deeply nested value from the map`,
     );
   if (pattern === undefined || Number.isNaN(pattern))
     throw new MapError(
-      `${path} is ${pattern}; does the line lack a field? Leave out what a line does not show`,
+      `${path} is ${pattern}; the log line may lack a field. In the map, omit the values that the line does not contain`,
     );
   if (Number.isInteger(pattern) && !Number.isSafeInteger(pattern))
-    throw new MapError(`${path} is ${pattern}, too large for JSON to keep its digits; log it as a string`);
+    throw new MapError(`${path} is ${pattern}, which is too large to be read exactly; log it as a string`);
   if (typeof pattern !== "object" || pattern === null) return;
   if (!Array.isArray(pattern) && !isPlainObject(pattern))
-    throw new MapError(`${path} is no plain data; write an array, an object literal or a function`);
+    throw new MapError(`${path} is not plain data; use an array, an object literal or a function`);
   for (const [key, part] of Object.entries(pattern)) checkPattern(part, `${path}.${key}`, depth + 1);
 }
 
@@ -64,7 +64,7 @@ export function fits(pattern: unknown, value: unknown): boolean {
     return mapPatterns(pattern, value).every(([, shown, part]) => part !== ABSENT && fits(shown, part));
   if (hasItems(value) && Object.keys(pattern).length === 0)
     throw new MapError(
-      "{} shows nothing of a List or Set; log it as an array (JSON writes a native Set as {})",
+      "the log has {} where the spec has a List or Set; log the value as an array (JSON.stringify writes a native Set as {})",
     );
   for (const key in pattern) {
     const shown = (pattern as Record<string, unknown>)[key];
@@ -163,7 +163,7 @@ function partOf(value: object, key: string): unknown {
     return value.has(key) ? value.get(key) : value.find((_, one) => toItfName(one) === key, null, ABSENT);
   if (!hasItems(value)) return Object.hasOwn(value, key) ? (value as Record<string, unknown>)[key] : ABSENT;
   if (key === "size") return sizeOf(value);
-  throw new MapError(`a List or Set has no field ${key}; show it as an array, or by size or has`);
+  throw new MapError(`a List or Set has no field ${key}; match it with an array, { size } or { has }`);
 }
 
 function passes(test: (value: unknown) => unknown, value: unknown): boolean {
@@ -177,10 +177,10 @@ function passes(test: (value: unknown) => unknown, value: unknown): boolean {
       refusal: (message, stack) => Object.assign(stack, { message: `it ${message}` }),
     });
   } catch (cause) {
-    throw new MapError(`a test of the map threw: ${messageOf(cause)}`, { cause });
+    throw new MapError(`a predicate in the map threw: ${messageOf(cause)}`, { cause });
   }
   if (typeof answer === "boolean") return answer;
-  throw new MapError(`a test of the map gave a value of type ${typeof answer}; return true or false`);
+  throw new MapError(`a predicate in the map must return true or false, got type ${typeof answer}`);
 }
 
 function hasParts(value: unknown): value is object {

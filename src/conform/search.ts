@@ -51,7 +51,7 @@ export interface Problem {
 export class Stop extends Error {
   readonly by: "states" | "seconds";
   constructor(by: Stop["by"]) {
-    super(`stopped at the limit of ${by}`);
+    super(`stopped at --max-${by}`);
     this.by = by;
   }
 }
@@ -291,7 +291,7 @@ class Pass {
       return call();
     } catch (error) {
       if (!(error instanceof EvaluationError)) throw error;
-      if (unseenCount > 0) error.message += ", in a run with unseen steps, which no budget limits";
+      if (unseenCount > 0) error.message += " (in a behaviour with unseen steps; budgets do not limit them)";
       this.thrown ??= { error, line };
       this.#hasLostClean ||= broken === null;
       return undefined;

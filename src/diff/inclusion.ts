@@ -297,5 +297,5 @@ function shortestPath({ firstStep, label, target }: TransitionSystem, word: read
       queue.push(to);
     }
   }
-  throw new Error("no steps are observed as this word");
+  throw new Error("no path produces this sequence of observed steps");
 }

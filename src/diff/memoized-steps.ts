@@ -108,7 +108,7 @@ export class MemoizedSteps {
     } catch (error) {
       if (!(error instanceof NotDeterministicError)) throw error;
       throw new RuleError(
-        `action ${instance.action.name} reads different things in the same state; actions must be pure`,
+        `action ${instance.action.name} read different variables in two evaluations of the same state; actions must be pure`,
       );
     }
     return made;

@@ -57,7 +57,7 @@ export class BackgroundSearch {
       const wanted = result.failure?.ignoreOff;
       if (wanted !== undefined) {
         this.ignoreOffWanted = [...(this.#options.ignoreOff ?? []), ...wanted];
-        const message = `${result.failure!.message}. Reload the spec, which switches it off, and search again`;
+        const message = `${result.failure!.message}. Reload the spec to switch m.ignore off, then search again`;
         this.#status = { state: "failed", message, needsReload: true };
         return;
       }
@@ -78,15 +78,15 @@ export class BackgroundSearch {
   }
 }
 
-/** Returns a line such as `No violation in 4,321 distinct states to depth 9 in 0.31 s, all within the bounds`. */
+/** Returns a line such as `No violation in 4,321 distinct states to depth 9 in 0.31 s; a bound was reached`. */
 function summaryOf({ stopped, states, seconds, violations, bounds, properties }: SearchResult): string {
   const found = violations.length === 0 ? "No violation" : plural(violations.length, "violation");
   const size = `${plural(states.distinct, "distinct state")} to depth ${grouped(states.depth)} in ${duration(seconds)}`;
   let reason = "";
   if (stopped !== null)
     reason =
-      stopped.by === "interrupt" ? ", stopped before the end" : `, stopped at the limit of ${stopped.by}`;
-  else if (violations.length === 0 && bounds.some(({ hit }) => hit)) reason = ", all within the bounds";
+      stopped.by === "interrupt" ? "; interrupted" : `; incomplete, a limit was reached (${stopped.by})`;
+  else if (violations.length === 0 && bounds.some(({ hit }) => hit)) reason = "; a bound was reached";
   const open = properties.filter(({ kind, verdict }) => kind === "temporal" && verdict === "undecided");
   if (stopped === null && open.length > 0)
     reason += `; not decided: ${open.map(({ name }) => name).join(", ")}`;

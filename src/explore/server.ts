@@ -121,18 +121,18 @@ class ExploreServer {
   } {
     const { host, origin, "sec-fetch-site": site } = headers;
     if (host === undefined || !this.#isOwnHost(host))
-      throw new RequestError(403, "this server answers to its own address only");
+      throw new RequestError(403, "unexpected Host header; use the URL that dscheck explore printed");
     if (origin !== undefined && origin !== `http://${host}`)
-      throw new RequestError(403, "pages of other origins are not answered");
+      throw new RequestError(403, "cross-origin requests are not allowed");
     const { pathname, searchParams } = new URL(url, "http://localhost");
     const [, secret = "", ...rest] = pathname.split("/");
     const given = Buffer.from(secret);
     if (given.length !== this.#secret.length || !timingSafeEqual(given, this.#secret))
-      throw new RequestError(404, "there is nothing here; use the address that dscheck explore printed");
+      throw new RequestError(404, "not found; use the full URL that dscheck explore printed");
     const below = rest.join("/");
     // Another site may link to the page, but must not call the API.
     if (below !== "" && site !== undefined && site !== "same-origin" && site !== "none")
-      throw new RequestError(403, "pages of other origins are not answered");
+      throw new RequestError(403, "cross-origin requests are not allowed");
     return { pathname: rest.length === 0 ? null : below, searchParams };
   }
 
@@ -154,7 +154,7 @@ class ExploreServer {
       case "api/state": {
         allow(request, "GET");
         const from = given.get("from") ?? "0";
-        if (!/^\d{1,6}$/.test(from)) throw new RequestError(400, `from: ${quoted(from)} is not a step`);
+        if (!/^\d{1,6}$/.test(from)) throw new RequestError(400, `from: ${quoted(from)} is not a number`);
         return {
           ...this.#model.session.describe(pathGiven(given.get("path")), Number(from)),
           loading: this.#loading,
@@ -175,7 +175,7 @@ class ExploreServer {
         allow(request, "POST");
         return this.#reload(pathGiven(await bodyOf(request)));
       default:
-        throw new RequestError(404, `there is no ${quoted(what)}`);
+        throw new RequestError(404, `unknown endpoint ${quoted(what)}`);
     }
   }
 
@@ -189,7 +189,7 @@ class ExploreServer {
 
   /** Reloads the spec, one reload at a time. The old model is served during the load, and stays if the load fails. */
   async #reload(path: Path): Promise<ReloadAnswer> {
-    if (this.#reloading !== null) throw new RequestError(409, "the spec is being loaded already");
+    if (this.#reloading !== null) throw new RequestError(409, "the spec is already being reloaded");
     this.#reloading = (async () => {
       const model = await this.#backend.load();
       const old = this.#model;
@@ -227,12 +227,12 @@ function send(response: ServerResponse, status: number, type: string, body: stri
 
 function allow({ method }: IncomingMessage, wanted: "GET" | "POST"): void {
   if (method !== wanted && !(wanted === "GET" && method === "HEAD"))
-    throw new RequestError(405, `${method} is not possible here; use ${wanted}`);
+    throw new RequestError(405, `the method ${method} is not allowed here; use ${wanted}`);
 }
 
 function pathGiven(text: string | null): Path {
   const path = parsePath(text ?? "");
-  if (path === null) throw new RequestError(400, `path: ${quoted(text!)} is not a path, such as 0.2.1`);
+  if (path === null) throw new RequestError(400, `path: expected a path such as 0.2.1, got ${quoted(text!)}`);
   return path;
 }
 
@@ -240,7 +240,7 @@ async function bodyOf(request: IncomingMessage): Promise<string> {
   let body = "";
   for await (const chunk of request.setEncoding("utf8")) {
     body += chunk;
-    if (body.length > BODY_BYTES_MAX) throw new RequestError(413, "the body is too long for a path");
+    if (body.length > BODY_BYTES_MAX) throw new RequestError(413, "the request body is too large");
   }
   return body;
 }

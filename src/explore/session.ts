@@ -212,7 +212,7 @@ export class Session {
         ({ text, parts }) => text === action && JSON.stringify(this.#stateOf(parts)) === wanted,
       );
       if (at < 0)
-        throw new Error(`step ${step} of the trace (${action ?? "initial state"}) is not found again`);
+        throw new Error(`cannot reproduce step ${step} of the trace (${action ?? "initial state"})`);
       path.push(at);
       choices = this.#choicesAt(choices[at].parts);
     }
@@ -255,13 +255,13 @@ export class Session {
       if (found === undefined)
         return {
           path: carried,
-          told: `${step.text} is no longer possible after step ${at}: the path ends there`,
+          told: `${step.text} is no longer enabled after step ${at}, so the path ends there`,
         };
       isSame &&= equal(found);
       carried.push(choices.indexOf(found));
       parts = found.parts;
     }
-    return { path: carried, told: isSame ? null : "the same steps lead to other states now" };
+    return { path: carried, told: isSame ? null : "the same steps now lead to different states" };
   }
 
   #follow(path: Path): Followed {
@@ -270,7 +270,7 @@ export class Session {
     if (first === undefined) return { path: [], states: [], made: [], cutShort: null };
     const start = this.#initial[first];
     if (start === undefined) {
-      const cutShort = `there is no initial state ${first + 1}: the spec has ${this.#initial.length}`;
+      const cutShort = `there is no initial state ${first + 1}: the spec has only ${this.#initial.length}`;
       return { ...this.#follow([]), cutShort };
     }
     const states: Parts[] = [start];
@@ -279,7 +279,7 @@ export class Session {
       const choices = this.#choicesAt(states.at(-1)!);
       const next = choices[choice];
       if (next === undefined) {
-        const cutShort = `there is no choice ${choice} after step ${made.length}, only ${choices.length}: the path ends there`;
+        const cutShort = `there is no choice ${choice} after step ${made.length}: that state has ${plural(choices.length, "choice")}, numbered from 0`;
         return { path: wanted.slice(0, states.length), states, made, cutShort };
       }
       made.push(next);

@@ -94,7 +94,7 @@ async function unchanged(thread: Searcher, { file, states }: FinishedRun["report
   const { generated, distinct, depth } = searched.states;
   if (generated !== states.generated || distinct !== states.distinct || depth !== states.depth)
     throw new InternalError(
-      `${file} has ${JSON.stringify(searched.states)} with no change made, and ${JSON.stringify(states)} as it is written`,
+      `${file}: the state counts with no mutant active, ${JSON.stringify(searched.states)}, differ from those of the original spec, ${JSON.stringify(states)}`,
     );
   return searched;
 }

@@ -48,7 +48,7 @@ export interface Searched {
   readonly isComplete: boolean;
 }
 
-/** Bit flags that say who has executed a mutant's code: a protocol rule (see RULES), or any other spec function. */
+/** Bit flags that record whether a protocol rule (see RULES) or another spec function has executed a mutant's code. */
 export const EXECUTED = { byRules: 1, elsewhere: 2 } as const;
 
 /** The maximum memory for a search. The same memory is wiped and reused for each mutant. */

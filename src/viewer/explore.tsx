@@ -32,7 +32,7 @@ const world: LiveWorld = {
 
 async function open(): Promise<void> {
   const root = document.getElementById("app");
-  if (root === null) throw new Error("the page lacks its elements");
+  if (root === null) throw new Error("the page has no #app element");
   const bar = document.createElement("div");
   bar.id = "explore-bar";
   root.before(bar);
@@ -40,7 +40,7 @@ async function open(): Promise<void> {
     show(await LiveSource.open(world), root, bar);
   } catch (error) {
     const said =
-      error instanceof AskError ? error.message : "dscheck explore does not answer; is it still running?";
+      error instanceof AskError ? error.message : "dscheck explore is not responding; is it still running?";
     bar.className = "explore-line gone";
     bar.setAttribute("role", "alert");
     bar.textContent = said;

@@ -73,7 +73,7 @@ export class LiveSource implements TraceSource {
     const answer = (await world.get(`api/state?path=${pathText(link?.path ?? [])}`)) as StateAnswer;
     const source = new LiveSource(world, model, answer);
     if (link === null && world.fragment() !== "")
-      source.#notice = `${JSON.stringify(world.fragment())} in the address is not a path`;
+      source.#notice = `${JSON.stringify(world.fragment())} after the # in the URL is not a valid path`;
     else if (link !== null) source.#notice = noticeOf(link, answer);
     world.setFragment(source.#fragment(), "replace");
     source.#notify();
@@ -123,7 +123,7 @@ export class LiveSource implements TraceSource {
     if (fragment === this.#fragment()) return;
     const link = parseLink(fragment);
     if (link !== null) void this.#go(link, "replace");
-    else this.#reportError(`${JSON.stringify(fragment)} in the address is not a path`);
+    else this.#reportError(`${JSON.stringify(fragment)} after the # in the URL is not a valid path`);
   }
 
   openTrace({ path }: FoundTrace): void {
@@ -153,7 +153,7 @@ export class LiveSource implements TraceSource {
         pathText(this.#answer.path),
       )) as ReloadAnswer;
       await this.#show(path, "replace");
-      this.#notice = `The spec was loaded again${told === null ? "" : `; ${told}`}.`;
+      this.#notice = `The spec was reloaded${told === null ? "" : `; ${told}`}.`;
     });
   }
 
@@ -236,7 +236,7 @@ export class LiveSource implements TraceSource {
     }
     const { search } = this.#model.status;
     if (search.state === "failed") throw new AskError(`the search failed: ${search.message}`);
-    if (search.state !== "done") throw new AskError("the search was ended by another page");
+    if (search.state !== "done") throw new AskError("the search was cancelled from another browser tab");
     const found = search.found.find((one) => one.property === property);
     if (found === undefined)
       throw new AskError(
@@ -315,9 +315,9 @@ function withRelevance(steps: readonly TraceStep[], relevant: readonly number[])
 }
 
 function noticeOf(link: Link, answer: StateAnswer): string | null {
-  if (answer.cutShort !== null) return `This link does not fit the spec: ${answer.cutShort}.`;
+  if (answer.cutShort !== null) return `This link does not match the spec: ${answer.cutShort}.`;
   if (link.digest !== null && link.digest !== answer.digest)
-    return "This link was made with another version of the spec, or with other parameters: it leads to another state here.";
+    return "This link was created with a different version of the spec or different parameters, so it now leads to a different state.";
   return null;
 }
 
@@ -331,7 +331,7 @@ function choiceOf(offer: Offer, wasTaken: boolean, networks: readonly string[]):
   const { action, actionName, fault, violates, repeats } = offer;
   const notes = [
     ...(wasTaken ? ["taken before"] : []),
-    ...(repeats === null ? [] : [`the state of step ${repeats} again`]),
+    ...(repeats === null ? [] : [`back to the state of step ${repeats}`]),
   ];
   return { action, actionName, fault, violates, notes, detail: detailOf(offer, networks) };
 }
@@ -348,7 +348,7 @@ function detailOf(
     ...received.map((one) => `receives ${message(one)}`),
     ...(discarded.length === 0 ? [] : [`discards ${discarded.map(message).join(", ")}`]),
     ...lost.map((one) => `loses ${message(one)}`),
-    ...doubled.map((one) => `doubles ${message(one)}`),
+    ...doubled.map((one) => `duplicates ${message(one)}`),
     ...(sent.length === 0 ? [] : [`sends ${sent.map(message).join(", ")}`]),
     ...changesByOwner(changes),
   ];

@@ -18,9 +18,9 @@ export function snapshotOfReport(text: string): Snapshot {
   const report = parsed(text);
   const { model } = report;
   if (report.error !== null && model === null)
-    throw new ReportFileError(`the run that it reports never began: ${report.error.message}`);
+    throw new ReportFileError(`the check in this report failed to start: ${report.error.message}`);
   if (model === undefined || model === null)
-    throw new ReportFileError("it lacks `model`, as it is from an older dscheck; run the check again");
+    throw new ReportFileError("the report is from an older dscheck and lacks `model`; run the check again");
   const namesOf = (...roles: readonly string[]): string[] =>
     model.variables.filter(({ role }) => roles.includes(role)).map(({ name }) => name);
   const { states, violations } = report;
@@ -60,13 +60,13 @@ function parsed(text: string): CheckReport {
     report = JSON.parse(text) as typeof report;
   } catch {
     throw new ReportFileError(
-      `it is no JSON: ${jsonMistake(text)}; \`dscheck SPEC --format json\` prints a report`,
+      `the file is not valid JSON: ${jsonMistake(text)}; \`dscheck SPEC --format json\` prints a report`,
     );
   }
   if (typeof report?.dscheck !== "string" || !Array.isArray(report.violations))
-    throw new ReportFileError("it is no report of a check; `dscheck SPEC --format json` prints one");
+    throw new ReportFileError("the file is not a check report; `dscheck SPEC --format json` prints one");
   if (report.schemaVersion !== 1)
-    throw new ReportFileError(`its schemaVersion is ${report.schemaVersion}, and this page reads 1`);
+    throw new ReportFileError(`schemaVersion ${report.schemaVersion} is not supported; expected 1`);
   return report as CheckReport;
 }
 

@@ -39,8 +39,8 @@ export class ReportSource implements TraceSource {
           error: null,
         });
       } catch (error) {
-        const why = error instanceof ReportFileError ? error.message : "it could not be read";
-        this.#show(this.#shown, { from: null, error: `${file.name} is not shown: ${why}.` });
+        const why = error instanceof ReportFileError ? error.message : "the file could not be read";
+        this.#show(this.#shown, { from: null, error: `Cannot open ${file.name}: ${why}.` });
       }
     },
     openLink: async (text) => {
@@ -48,7 +48,7 @@ export class ReportSource implements TraceSource {
         this.#show(unpackSnapshot(await fromText(text)), { from: LINK, error: null });
       } catch {
         const error =
-          "The trace in the link cannot be read: it was cut, or is from another version of dscheck.";
+          "The trace in the link cannot be read: the link was truncated, or is from another version of dscheck.";
         this.#show(this.#own, { from: null, error });
       }
     },
@@ -86,6 +86,6 @@ export async function fromText(text: string): Promise<PackedSnapshot> {
   const bytes = Uint8Array.from(binary, (letter) => letter.charCodeAt(0));
   const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate-raw"));
   const packed = JSON.parse(await new Response(stream).text()) as PackedSnapshot;
-  if (packed.format !== 1) throw new Error("another format");
+  if (packed.format !== 1) throw new Error("unsupported trace format");
   return packed;
 }

@@ -30,7 +30,7 @@ export function changeText(change: Change): string {
       ...itemTexts(change, "added").map((text) => `+${text}`),
       ...itemTexts(change, "removed").map((text) => `−${text}`),
     ].join(" ");
-  return change.after === undefined ? "gone" : `→ ${format(change.after)}`;
+  return change.after === undefined ? "removed" : `→ ${format(change.after)}`;
 }
 
 export function messageText(message: TraceMessage, networks: readonly string[]): string {
@@ -59,7 +59,7 @@ export function announcementOf(
   return [
     `Step ${step.step} of ${stepCount - 1}: ${step.action ?? ""}.`,
     ...(step.fault ? ["A fault."] : []),
-    ...(step.relevant ? ["The failed property depends on it."] : []),
+    ...(step.relevant ? ["The failed property depends on this step."] : []),
     ...MESSAGE_WORDS.filter((word) => step[word].length > 0).map(
       (word) => `${word[0].toUpperCase()}${word.slice(1)} ${listText(step[word])}.`,
     ),

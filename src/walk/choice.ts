@@ -55,7 +55,7 @@ export function stepChoice(
 
 function placeIn(keys: readonly string[], stepper: Stepper, parts: Parts): number {
   const at = keys.indexOf(stepper.keyOf(parts));
-  if (at < 0) throw new Error("a step of the trace is not found again among the steps that are possible");
+  if (at < 0) throw new Error("cannot reproduce a step of the trace: no enabled step matches it");
   return at + 1;
 }
 

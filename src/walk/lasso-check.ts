@@ -31,16 +31,16 @@ export function endingOf(
 ): Ending {
   const { states, loopTo } = lasso;
   const refuse = (why: string): never => {
-    throw new Error(`the run that should break ${property.name} ${why}`);
+    throw new Error(`the counterexample to ${property.name} is invalid: it ${why}`);
   };
-  if (stepper.keyOf(states.at(-1)!) !== stepper.keyOf(states[loopTo])) refuse("does not close");
+  if (stepper.keyOf(states.at(-1)!) !== stepper.keyOf(states[loopTo])) refuse("does not end in a loop");
   const predicate = (kind: PropertyDefinition["kind"] | "premise") => (parts: Parts) =>
     ask({ kind, of: property }, bound, readerOf(parts)) === true;
   const [goal, premise] = [predicate(property.kind), predicate("premise")];
-  if (!isViolated(property, lasso, goal, premise)) refuse("does not break it");
+  if (!isViolated(property, lasso, goal, premise)) refuse("does not violate the property");
   const fair = processesOf(stepper, lasso);
   const unfair = fair.find(({ takenAt, impossibleAt }) => takenAt === null && impossibleAt === null);
-  if (unfair !== undefined) refuse(`is not fair to ${unfair.name}`);
+  if (unfair !== undefined) refuse(`violates the fairness condition of ${unfair.name}`);
   const due = property.kind === "leadsTo" ? { dueAt: dueIn(lasso, goal, premise) } : {};
   return { loopTo, ...due, fair };
 }

@@ -156,9 +156,9 @@ export function findingsAt(
   const findings = [...failed];
   // The search does not expand a state that violates a constraint.
   if (stepper.constraintsBroken(parts).length > 0) return findings;
-  const { successors, errors, cut } = evaluated("a history", () => stepper.expand(parts));
+  const { successors, errors, cut } = evaluated("a history update", () => stepper.expand(parts));
   if (errors.length > 0) findings.push(...failedActions(stepper, path));
-  else if (successors.length === 0 && !cut && !evaluated("a final state", () => stepper.isFinal(parts)))
+  else if (successors.length === 0 && !cut && !evaluated("m.final()", () => stepper.isFinal(parts)))
     findings.push(deadlock(path.states.length - 1));
   return findings;
 }
@@ -178,7 +178,7 @@ function deadlock(step: number): Failure {
 }
 
 function initialState(stepper: Stepper, wanted: Scenario["initial"], recording: Recording): Parts {
-  const all = evaluated("an initial state", () => differentInitialStates(stepper));
+  const all = evaluated("computing an initial state", () => differentInitialStates(stepper));
   if (typeof wanted === "number") {
     const chosen = all[wanted - 1];
     if (chosen === undefined) throw new ScenarioError(0, { kind: "no-choice", count: all.length });
@@ -208,7 +208,7 @@ function successorFor(
   step: number,
   recording: Recording,
 ): Successor {
-  const { successors, errors } = evaluated("a history", () => stepper.expand(parts));
+  const { successors, errors } = evaluated("a history update", () => stepper.expand(parts));
   const named = successors.filter(
     ({ text, instance, argument }) =>
       (wanted.nameOnly === true ? actionName(instance, argument) : text) === wanted.action,
@@ -282,14 +282,14 @@ export function judge(run: ScenarioRun, claim: Claim): string | null {
     if (first !== undefined) return `${findingText(first)} ${stepText(first.step)}`;
     return claim.name === null || run.reached.includes(claim.name)
       ? null
-      : `${claim.name} is false at the end`;
+      : `${claim.name} is false in the last state`;
   }
   const found = run.findings.filter((finding) => isClaimed(finding, claim));
   const early = found.find(({ step }) => step < last);
-  if (early !== undefined) return `${findingText(early)} before the end, ${stepText(early.step)}`;
+  if (early !== undefined) return `${findingText(early)} ${stepText(early.step)}, before the scenario ends`;
   if (found.length > 0) return null;
   const other = run.findings.find(({ step }) => step === last);
-  return other === undefined ? "nothing fails at the end" : `at the end ${findingText(other)}`;
+  return other === undefined ? "nothing fails at the end" : `instead, ${findingText(other)} at the end`;
 }
 
 function isClaimed({ kind, name }: Failure, claim: Claim): boolean {
@@ -313,7 +313,7 @@ function findingText({ kind, name, instance }: Failure): string {
     case "temporal":
       return `${name}${instance} is violated`;
     case "deadlock":
-      return "nothing is possible";
+      return "a deadlock occurs";
     case "assertion":
       return `an assertion in ${name}${instance} fails`;
     case "action-error":

@@ -163,7 +163,7 @@ export class Stepper {
     });
     if (made.length > 0) return made;
     throw new SpecError(
-      `m.startAfter(): step ${at + 1}, ${step}, is not possible${didYouMean(step, [...names])}`,
+      `m.startAfter(): step ${at + 1}, ${step}, is not enabled${didYouMean(step, [...names])}`,
     );
   }
 

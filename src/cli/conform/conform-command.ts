@@ -34,14 +34,14 @@ import { expandWildcards } from "./wildcards.ts";
 /** Extra time that a thread gets after --max-seconds to explain where its search stopped. */
 const GRACE_MS = 3000;
 
-const USAGE = "write dscheck conform LOG... --map MAP SPEC";
+const USAGE = "usage: dscheck conform LOG... --map MAP SPEC";
 
 export async function conformCommand(typed: Arguments, json: boolean): Promise<number> {
   const specs = [...typed.specs.slice(0, -1).flatMap(expandWildcards), ...typed.specs.slice(-1)];
   const given = { ...typed, specs };
   const began = performance.now();
   const map = given.values.get("map")?.[0];
-  if (map === undefined) throw wrongOption(`no map given; ${USAGE}`);
+  if (map === undefined) throw wrongOption(`the option --map is required; ${USAGE}`);
   const files = logFiles(given);
   const targets = await targetsOf(given, map);
   const setup = await setupOf(given, map, targets);
@@ -69,16 +69,16 @@ export async function conformCommand(typed: Arguments, json: boolean): Promise<n
 
 function logFiles({ specs }: Arguments): readonly string[] {
   const files = specs.slice(0, -1);
-  if (files.length === 0) throw wrongOption(`conform needs a log and a spec; ${USAGE}`);
+  if (files.length === 0) throw wrongOption(`conform requires a log file and a spec file; ${USAGE}`);
   const seen = new Set<string>();
   for (const file of files) {
     if (seen.has(resolve(file))) throw wrongOption(`the log ${file} is given twice; give it once`);
     seen.add(resolve(file));
     if (file === STANDARD_INPUT) continue;
     const stat = statOf(file);
-    if (stat === undefined) throw wrongOption(`${file}: there is no such log`);
-    if (stat.isDirectory()) throw wrongOption(`${file}: is a directory; name the logs in it`);
-    if (/\.m?[tj]s$/.test(file)) throw wrongOption(`${file} is no log, and the spec comes last; ${USAGE}`);
+    if (stat === undefined) throw wrongOption(`${file}: there is no such log file`);
+    if (stat.isDirectory()) throw wrongOption(`${file}: is a directory; pass the log files in it instead`);
+    if (/\.m?[tj]s$/.test(file)) throw wrongOption(`${file} is not a log; put the spec last; ${USAGE}`);
   }
   return files;
 }
@@ -91,7 +91,7 @@ async function targetsOf(given: Arguments, map: string): Promise<Target[]> {
   const other = targets.find(({ kind }) => !Object.hasOwn(FORMATS, kind));
   if (other !== undefined)
     throw wrongOption(
-      `--report ${other.kind}=${other.file}: conform writes ${Object.keys(FORMATS).join(", ")}`,
+      `--report ${other.kind}=${other.file}: conform does not support this format; use one of ${Object.keys(FORMATS).join(", ")}`,
     );
   // Empty the old reports now. If this run fails, they could be mistaken for its result.
   for (const { kind, file } of targets)
@@ -102,15 +102,15 @@ async function targetsOf(given: Arguments, map: string): Promise<Target[]> {
 async function setupOf(given: Arguments, map: string, targets: readonly Target[]): Promise<Setup> {
   const options = checkOptions(rawOptions(given), "command");
   const isMerged = given.flags.has("merge");
-  const unseenMax = numberOf(given, "unseen", /^\d{1,9}$/, "a whole number from 0");
+  const unseenMax = numberOf(given, "unseen", /^\d{1,9}$/, "a whole number >= 0");
   const skew = numberOf(
     given,
     "skew",
     /^\d+(\.\d+)?(e-?\d+)?$/,
-    "a number from 0, in the unit of the map's time",
+    "a number >= 0, in the unit that the map's time() function returns",
   );
   if (skew !== null && !isMerged) throw wrongOption("--skew has no effect without --merge");
-  refuseTla(given.specs.at(-1)!, "conform", "a map needs the variables of a TypeScript spec");
+  refuseTla(given.specs.at(-1)!, "conform", "a log map requires a TypeScript spec");
   const [specFile, mapFile] = [specPath(given.specs.at(-1)!), specPath(map)];
   const specBundle = await bundle(specFile, new Map(), [reportConditions]);
   const dataOf = ({ file, inputs, readers, links }: BundleFile): BundleFile => ({
@@ -133,7 +133,7 @@ async function setupOf(given: Arguments, map: string, targets: readonly Target[]
 
 function numberOf({ values }: Arguments, name: string, form: RegExp, wanted: string): number | null {
   const text = values.get(name)?.[0];
-  if (text !== undefined && !form.test(text)) throw wrongOption(`--${name} ${text}: give ${wanted}`);
+  if (text !== undefined && !form.test(text)) throw wrongOption(`--${name} ${text}: expected ${wanted}`);
   return text === undefined ? null : Number(text);
 }
 
@@ -167,7 +167,7 @@ async function judgeAll(
     if ((error as NodeJS.ErrnoException).code !== "ERR_WORKER_OUT_OF_MEMORY") throw error;
     throw new UserError(
       EXIT.stopped,
-      "no verdict: a log needs more memory than Node.js gives a thread; raise it with NODE_OPTIONS=--max-old-space-size=MEGABYTES",
+      "no verdict: Node.js ran out of memory while checking a log; raise its limit with NODE_OPTIONS=--max-old-space-size=MEGABYTES",
     );
   } finally {
     await Promise.all(threads.map((thread) => thread.end()));
@@ -181,7 +181,7 @@ function inTime(
   secondsMax: number | null,
 ): Promise<Judged> {
   if (secondsMax === null) return answer;
-  const message = `${files[0]}: no verdict long after --max-seconds; does a function of the spec or the map never return?`;
+  const message = `${files[0]}: no verdict: the check was still running long after --max-seconds; look for an infinite loop in the spec or the map`;
   return new Promise((done, failed) => {
     const timer = setTimeout(
       () => failed(new UserError(EXIT.stopped, message)),

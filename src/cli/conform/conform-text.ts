@@ -9,7 +9,7 @@ import { findingsOf } from "./findings.ts";
 const WORDS: Readonly<Record<LogResult["verdict"], readonly [headline: string, ofLogs: string]>> = {
   conforms: ["CONFORMS", "explained by the spec"],
   mismatch: ["DOES NOT CONFORM", "with a line that the spec does not explain"],
-  violated: ["VIOLATED", "explained only by runs that violate a property"],
+  violated: ["VIOLATED", "explained only by behaviours that violate a property"],
   stopped: ["NO VERDICT", "stopped at a limit"],
   failed: ["NO VERDICT", "not checked because of an error"],
 };
@@ -50,22 +50,22 @@ export function summaryOf(report: ConformReport): (readonly [label: string, text
   const lines = logs.reduce((sum, log) => sum + log.lines, 0);
   const gaps = [
     ...(coverage.never.length === 0 ? [] : [`never taken: ${coverage.never.join(", ")}`]),
-    ...(coverage.onlyUnseen.length === 0 ? [] : [`only unseen: ${coverage.onlyUnseen.join(", ")}`]),
+    ...(coverage.onlyUnseen.length === 0 ? [] : [`taken, not logged: ${coverage.onlyUnseen.join(", ")}`]),
   ];
   return [
     ["Verdict", `${WORDS[verdict][0]}: ${counts.join("; ")}.`],
     [
       "Lines",
-      `${grouped(lines)} explained; at most ${plural(states, "state")} at a time${at === null ? "" : ` (${at.file}:${at.line})`}`,
+      `${grouped(lines)} explained; at most ${plural(states, "possible state")} at a time${at === null ? "" : ` (${at.file}:${at.line})`}`,
     ],
     [
       "Unseen",
       unseen.actions.length === 0
-        ? "no action"
-        : `up to ${plural(unseen.max, "step")} between two lines, of ${unseen.actions.join(", ")}`,
+        ? "no action may happen without a log line"
+        : `up to ${plural(unseen.max, "unlogged step")} between two log lines; actions: ${unseen.actions.join(", ")}`,
     ],
     ["Checked", properties.join(", ") || "no property"],
-    ...(lifted.length === 0 ? [] : [["Lifted", lifted.join(", ")] as const]),
+    ...(lifted.length === 0 ? [] : [["Lifted", `limits not applied: ${lifted.join(", ")}`] as const]),
     ["Actions", gaps.join("; ") || "all were taken"],
     ["Time", duration(report.seconds)],
   ];

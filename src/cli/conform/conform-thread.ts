@@ -76,7 +76,7 @@ class Judge {
   #answer(): Answer {
     const { reader, setup } = subject;
     const onCut = ({ file, line }: LogPlace) =>
-      this.#notes.push(`the last line, ${file}:${line}, is cut off, and was left out`);
+      this.#notes.push(`the last line, ${file}:${line}, is incomplete and was skipped`);
     const sources = this.#files.map((file) => jsonLines(file, chunksOf(file, this.#checkTime), onCut));
     try {
       const log = setup.isMerged
@@ -127,7 +127,7 @@ class Judge {
     const { property, instance, last } = broken!;
     writeSync(
       2,
-      `${logLine(`dscheck: line ${last?.line.line ?? 1} violates ${property.name}${instance}; reading on`)}\n`,
+      `${logLine(`dscheck: line ${last?.line.line ?? 1} violates ${property.name}${instance}; continuing to read the log`)}\n`,
     );
   }
 
@@ -169,22 +169,22 @@ class Judge {
     const spent = [...this.#steps.budgetsRead].filter(
       ({ firstSlot, limit }) => limit > 0 && (frontier[0].parts[firstSlot] as number) <= 0,
     );
-    const unseen = `runs with more than ${plural(subject.info.unseen.max, "unseen step")} between two lines were not tried; see --unseen`;
+    const unseen = `behaviours with more than ${plural(subject.info.unseen.max, "unseen step")} between two log lines were not explored; raise --unseen to allow more`;
     return [
       ...(isCut && stoppedBy === null ? [unseen] : []),
       ...spent.map(
         ({ name }) =>
-          `the budget ${name} is used up, and the spec reads it with s.left(); raise its parameter`,
+          `the budget ${name} is used up, and the spec reads it with s.left(); raise the parameter that sets this budget`,
       ),
     ];
   }
 
   #stopped(by: Stop["by"]): Pick<LogResult, "verdict" | "exitCode" | "error"> {
     const remedies = [
-      "raise it",
+      "raise that limit",
       ...(subject.reader.unseen.length > 0 ? ["lower --unseen"] : []),
-      ...(subject.setup.isMerged ? ["bound the clocks with --skew"] : []),
-      ...(by === "states" ? ["show more in the map"] : []),
+      ...(subject.setup.isMerged ? ["limit the clock difference between machines with --skew"] : []),
+      ...(by === "states" ? ["make the map extract more values from each log line"] : []),
     ];
     const { file, line } = this.#at;
     const message = `the search stopped at --max-${by}; ${remedies.join(", or ")}`;
@@ -217,7 +217,7 @@ class Judge {
 
 function suspicionOf({ property, instance, step }: BrokenProperty): string {
   const where = step === null ? "the initial state" : `${step.file}:${step.line}`;
-  return `${where} violates ${property}${instance} in the orders of lines that were tried`;
+  return `${where} violates ${property}${instance} in the interleavings of log lines that were tried; another interleaving may avoid the violation`;
 }
 
 function takenBy(path: Path): LogResult["taken"] {

@@ -40,12 +40,12 @@ export function findingsOf(log: LogResult): Finding[] {
   const rows: Row[] =
     widest.at === null
       ? []
-      : [["widest", `${plural(widest.states, "state")} at ${lineText(widest.at, error)}`]];
+      : [["peak", `${plural(widest.states, "possible state")} at ${lineText(widest.at, error)}`]];
   const rule = verdict === "stopped" ? "dscheck/no-verdict" : "dscheck/not-checked";
   return [
     { rule, level: "error", at: error, title: error.message, rows, location: null },
     ...found.map(
-      (one): Finding => ({ ...one, level: "warning", title: `in the runs that were tried, ${one.title}` }),
+      (one): Finding => ({ ...one, level: "warning", title: `in the behaviours explored, ${one.title}` }),
     ),
   ];
 }
@@ -70,29 +70,29 @@ function mismatchFinding({ mismatches, lines, frontier }: LogResult): Finding {
       ),
     ),
     ...rowsOf(
-      hasGuard ? "guard" : "decided",
+      hasGuard ? "guard" : "condition",
       conditions.map((one) => `${cut(one.text, VALUE_LENGTH_MAX)} is ${one.value}${placeText(one.location)}`),
     ),
     ...readRows(reads, first),
-    ...rowsOf("assumed", assumed.length === 0 ? [] : [`${some(assumed).join(", ")}, unseen`]),
-    ["allowed", enabled.length === 0 ? "no step" : some(enabled).join(", ")],
+    ...rowsOf("assumed", assumed.length === 0 ? [] : [`${some(assumed).join(", ")} (not logged)`]),
+    ["enabled", enabled.length === 0 ? "no step" : some(enabled).join(", ")],
     ...rowsOf(
-      "stuck too",
+      "blocked",
       others.map(
         (one) =>
           `${one.file}:${one.line}: ${[one.reason, ...one.differences.slice(0, 1).map(differenceText)].join(": ")}`,
       ),
     ),
     [
-      "before",
-      `the spec explains ${plural(lines, "line")}, and is then in ${frontier === 1 ? "one state" : `one of ${grouped(frontier)} states`}`,
+      "so far",
+      `the spec explains ${plural(lines, "log line")}, leaving ${plural(frontier, "possible state")}`,
     ],
   ];
   return {
     rule: "dscheck/mismatch",
     level: "error",
     at: first,
-    title: `the spec does not explain ${first.event}`,
+    title: `the spec does not explain the event ${first.event}`,
     rows,
     location,
   };
@@ -104,7 +104,7 @@ function violationFinding(violation: BrokenProperty, { files }: LogResult): Find
   const by =
     step === null
       ? "in the initial state"
-      : `by ${step.action}${step.unseen ? ", unseen before this line" : ""}`;
+      : `by ${step.action}${step.unseen ? ", an unseen step before this line" : ""}`;
   return {
     rule: property,
     level: "error",
@@ -116,7 +116,7 @@ function violationFinding(violation: BrokenProperty, { files }: LogResult): Find
 }
 
 function differenceText({ what, logged, spec }: WrongValue): string {
-  return `${what}: the log has ${valueText(logged)}, the spec ${valueText(spec)}`;
+  return `${what}: the log has ${valueText(logged)}, the spec has ${valueText(spec)}`;
 }
 
 function readRows(reads: readonly SpecValue[], here: LogPlace): Row[] {
@@ -137,8 +137,8 @@ function some(texts: readonly string[]): readonly string[] {
 }
 
 function writtenText(step: StepAt | null, here: LogPlace): string {
-  if (step === null) return "as at the start";
-  return `written ${step.unseen ? "unseen before" : "at"} ${lineText(step, here)} by ${step.action}`;
+  if (step === null) return "unchanged since the initial state";
+  return `written ${step.unseen ? "before" : "at"} ${lineText(step, here)} by ${step.unseen ? "the unseen step " : ""}${step.action}`;
 }
 
 function lineText({ file, line }: LogPlace, here: LogPlace): string {

@@ -31,7 +31,7 @@ const NEWLINE = 0x0a;
 export function* chunksOf(file: string, onWait: () => void): Generator<Buffer> {
   let descriptor = 0;
   const buffer = Buffer.alloc(CHUNK_BYTES);
-  // No thread notifies this word, so waiting on it is just a sleep.
+  // No thread notifies this array, so waiting on it is just a sleep.
   const sleeper = new Int32Array(new SharedArrayBuffer(4));
   try {
     for (;;) {
@@ -93,9 +93,9 @@ export function* jsonLines(
             .trimEnd().length,
         ),
       );
-      throw new LogError(at, `the line is not JSON: ${mistake}; a log has one JSON value on each line`);
+      throw new LogError(at, `invalid JSON: ${mistake}; a log must have one JSON value on each line`);
     }
-    if (!isUtf8(bytes)) throw new LogError(at, "the line is not UTF-8; convert the log");
+    if (!isUtf8(bytes)) throw new LogError(at, "the line is not valid UTF-8; convert the log to UTF-8");
     yield { ...at, text, event };
   }
 }
@@ -143,7 +143,7 @@ function* unpacked(file: string, chunks: Iterable<Buffer>): Generator<Buffer> {
   } catch (error) {
     throw new LogError(
       { file, line: 1 },
-      `the gzip file is damaged: ${messageOf(error)}; zcat gives what is left of it`,
+      `the gzip file is damaged: ${messageOf(error)}; use zcat to recover the readable part`,
     );
   }
 }

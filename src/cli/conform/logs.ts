@@ -40,7 +40,7 @@ export function orderedLog(source: Iterator<JsonLine>, reader: EventReader, isLi
       const early = lines.findLast(({ time }, at) => at > 0 && time !== null && time < lines[at - 1].time!);
       if (early === undefined) return [];
       return [
-        `the time goes back at line ${early.line}; if lines of different machines are out of order, use --merge`,
+        `the timestamp goes backwards at line ${early.line}; if lines of different machines are out of order, use --merge`,
       ];
     },
   };
@@ -66,7 +66,7 @@ export function mergedLog(
       if (skew !== null && back > skew)
         throw new LogError(
           line,
-          `the clock of ${machine} goes back by ${back}, more than --skew ${skew}; raise it`,
+          `the clock of ${machine} goes backwards by ${back}, which is more than --skew ${skew}; raise --skew`,
         );
       // Clamp the time so that it never decreases within one machine.
       lines.push(back > 0 ? { ...line, time: lines.at(-1)!.time } : line);
@@ -88,11 +88,11 @@ export function mergedLog(
       const free = this.heads(positions).map(({ machine }) => machine);
       const held = machines.flatMap((lines, at) => (free.includes(at) ? [] : (lines[positions[at]] ?? [])));
       return [
-        ...held.map(({ file, line }) => `--skew ${skew} keeps ${file}:${line} from coming first`),
+        ...held.map(({ file, line }) => `${file}:${line} cannot be ordered earlier with --skew ${skew}`),
         ...(ended.length === 0
           ? []
           : [
-              `the lines of ${ended.join(", ")} have ended here; if they were cut off, messages of later steps are missing`,
+              `the log has no more lines from ${ended.join(", ")}; if it was truncated, the messages sent in the lost lines are missing`,
             ]),
       ];
     },

@@ -81,15 +81,15 @@ async function opened(setup: Setup): Promise<Subject> {
   const other = selected?.find((name) => !properties.some((property) => property.name === name));
   if (other !== undefined)
     throw wrongOption(
-      `--property ${other}: a log can violate only invariants and step properties; name one of those`,
+      `--property ${other}: conform checks only invariants and step properties; choose a property of one of these kinds`,
     );
   if (setup.unseenMax !== null && reader.unseen.length === 0)
-    throw wrongOption(`--unseen has no effect: ${setup.map.file} lets no action happen unseen; remove it`);
+    throw wrongOption(`--unseen has no effect: ${setup.map.file} allows no unlogged steps; remove --unseen`);
   if (setup.skew !== null && map.time === undefined)
-    throw wrongOption(`--skew has no effect: ${setup.map.file} has no function time; add one`);
+    throw wrongOption(`--skew requires a time() function in ${setup.map.file}; add one, or remove --skew`);
   if (setup.isMerged && setup.fileCount === 1 && map.machine === undefined)
     throw wrongOption(
-      `--merge has no effect on one file: ${setup.map.file} has no function machine; add one`,
+      `--merge has no effect on a single log file, because ${setup.map.file} has no machine() function; add one, or remove --merge`,
     );
   if (options.parameters.some(({ by }) => by === "faults")) {
     const none = options.parameters.filter(({ by }) => by === "faults").map(({ name }) => [name, 0]);
@@ -123,13 +123,13 @@ function checkFaults(model: Model, faultless: Model, { logged, unseen }: EventRe
   const added = model.actions.filter(({ name }) => !namesOf(faultless.actions).includes(name));
   if (added.length > 0 && !added.some((action) => logged.includes(action) || unseen.includes(action)))
     throw wrongOption(
-      `--faults has no effect: ${map} has no rule for ${namesOf(added).join(", ")}; add to its list unseen`,
+      `--faults has no effect: ${map} has no rule for ${namesOf(added).join(", ")}; add a rule, or add each fault action to the map's "unseen" list`,
     );
 }
 
 async function importMap(bundle: Bundle): Promise<AnyMap> {
   const module = await import(bundle.url).catch((error: unknown) => {
-    throw new MapError(`threw while it was loaded: ${describeThrown(error)}${placeOfError(error, [bundle])}`);
+    throw new MapError(`cannot load the map: ${describeThrown(error)}${placeOfError(error, [bundle])}`);
   });
   return asMap(module.default);
 }

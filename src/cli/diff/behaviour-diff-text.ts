@@ -11,7 +11,7 @@ import type {
   PropertyChange,
   VersionInput,
 } from "../../diff/behaviour-diff.ts";
-import { capital, columns, duration, grouped, hang, plural } from "../../report/layout.ts";
+import { columns, duration, grouped, hang, plural } from "../../report/layout.ts";
 import { type TextOptions, violationLines } from "../../report/text/trace-text.ts";
 import type { PropertyVerdict, Verdict } from "../../search/result.ts";
 import type { TraceStep } from "../../walk/trace.ts";
@@ -51,13 +51,13 @@ export function verdictOf(input: DiffInput, { same, changes, behaviours }: DiffR
   const undecided = undecidedOf(input, { newNotOld, oldNotNew });
   if (same === true) {
     const pairs = grouped(newNotOld.pairs + oldNotNew.pairs);
-    return `SAME: the same verdicts, and the same behaviours within these bounds (${pairs} pairs explored).`;
+    return `SAME: the same verdicts, and the same behaviours within these bounds (${pairs} state pairs explored).`;
   }
   const open = undecided.length === 0 ? "" : ` Undecided: ${undecided.join("; ")}.`;
   if (same === null) return `UNDECIDED: no difference was found before a limit was reached.${open}`;
   const parts: string[] = [];
-  if (newNotOld.outcome === "found") parts.push("new has behaviours that old has not");
-  if (oldNotNew.outcome === "found") parts.push("old has behaviours that new has not");
+  if (newNotOld.outcome === "found") parts.push("the new version has behaviours that the old version lacks");
+  if (oldNotNew.outcome === "found") parts.push("the old version has behaviours that the new version lacks");
   if (parts.length === 0 && undecided.length === 0)
     parts.push("the same behaviours, but not the same verdicts");
   else if (changes.verdict !== null || changes.properties.length > 0 || changes.failures.length > 0)
@@ -77,10 +77,12 @@ function undecidedOf(
     ["old", "new", oldNotNew] as const,
   ])
     if (outcome === "undecided" && limit !== null)
-      texts.push(`whether ${side} has behaviours that ${other} has not (--${limit} ${grouped(at[limit])})`);
+      texts.push(
+        `whether the ${side} version has behaviours that the ${other} version lacks (stopped at --${limit} ${grouped(at[limit])})`,
+      );
   for (const [side, { result }] of [["old", old] as const, ["new", now] as const])
     if (result.stopped !== null)
-      texts.push(`the verdict of ${side} (${result.stopped.message.split(":", 1)[0]})`);
+      texts.push(`the verdict of the ${side} version (${result.stopped.message.split(":", 1)[0]})`);
   return texts;
 }
 
@@ -105,7 +107,7 @@ export function changeGroups({ old, new: now }: DiffInput, { changes }: DiffRepo
       label: "Failures",
       rows: changes.failures.map(({ name, change }) => [
         signed(change, name),
-        change === "added" ? "new" : "gone",
+        change === "added" ? "new" : "no longer occurs",
       ]),
     },
     { label: "Properties", rows: changes.properties.map(propertyRow) },
@@ -126,7 +128,7 @@ function codeText({ functions }: CodeChanges): string {
   if (functions.length === 0) return "differs outside of actions, properties and helpers";
   const listed = functions.slice(0, FUNCTIONS_MAX).map(({ kind, name, change }) => {
     const what = kind === name ? kind : `${kind} ${name}`;
-    return change === "text" ? what : `${what} (${change === "added" ? "new" : "gone"})`;
+    return change === "text" ? what : `${what} (${change === "added" ? "added" : "removed"})`;
   });
   const more = functions.length - listed.length;
   return `differs in ${listed.join(", ")}${more > 0 ? ` and ${more} more` : ""}`;
@@ -174,7 +176,7 @@ function propertyVerdict(verdict: PropertyVerdict, steps: number | null): string
     case "unreached":
       return "NOT REACHED";
     case "vacuous":
-      return "VACUOUS (it says nothing about any state)";
+      return "VACUOUS (its premise is never true)";
     case "not-checked":
       return "not checked";
     default:
@@ -204,14 +206,14 @@ function parameterRow({ name, ...of }: ParameterChange): [string, string] {
     of.old.default === of.new.default ? "" : `default ${of.old.default} -> ${of.new.default}; `;
   const values =
     of.old.value === of.new.value
-      ? `both compared with ${of.new.value}`
-      : `compared with ${of.old.value} -> ${of.new.value}`;
+      ? `both versions were checked with ${of.new.value}`
+      : `checked with ${of.old.value} (old) and ${of.new.value} (new)`;
   return [name, `${defaults}${values}`];
 }
 
 function boundRow({ name, ...of }: BoundChange): [string, string] {
   const text = (bound: NonNullable<BoundChange["old"]>): string =>
-    `${bound.limit === null ? bound.kind : grouped(bound.limit)}${bound.hit ? " (cuts something off)" : ""}`;
+    `${bound.limit === null ? bound.kind : grouped(bound.limit)}${bound.hit ? " (reached)" : ""}`;
   if (of.old === null) return [signed("added", name), text(of.new!)];
   if (of.new === null) return [signed("removed", name), `was: ${text(of.old)}`];
   return [name, `${text(of.old)} -> ${text(of.new)}`];
@@ -225,27 +227,27 @@ export function behaviourLines(input: DiffInput, side: "old" | "new", options: T
   if (difference === null) {
     const both = input.gained.difference === null && input.lost.difference === null;
     if (both || undecided !== null) return [];
-    return hang("", `Every behaviour of ${side} is one of ${other}, within these bounds.`, width);
+    return hang("", `Within the bounds, the ${other} version has all behaviours of the ${side} one.`, width);
   }
   const { word, instead, isShortest, trace } = difference;
-  const which = isShortest
-    ? "A shortest behaviour"
-    : `A behaviour (--max-states ${grouped(input.limits.states)} was reached; there may be a shorter one)`;
-  const lines = hang("", `${which} that only ${side} has:`, width).map(paint.strong);
+  const caveat = ` (--max-states ${grouped(input.limits.states)} was reached, so there may be a shorter one)`;
+  const which = `behaviour that only the ${side} version has`;
+  const title = isShortest ? `A shortest ${which}:` : `A ${which}${caveat}:`;
+  const lines = hang("", title, width).map(paint.strong);
   lines.push("", ...traceLines(trace, input[side], options), "");
   const last = word[word.length - 1];
   const isHidden = trace.slice(1).some((step) => !step.relevant);
   if (isHidden && word.length > 1)
-    lines.push(...hang("", `Observed before: ${word.slice(0, -1).join(" | ")}`, width));
-  lines.push(...hang("", `${capital(side)} goes on with: ${last}`, width).map(paint.strong));
+    lines.push(...hang("", `Observed in both versions: ${word.slice(0, -1).join(" | ")}`, width));
+  lines.push(...hang("", `The ${side} version continues with: ${last}`, width).map(paint.strong));
   const listed = instead.slice(0, INSTEAD_MAX).join(" | ");
   const more = instead.length - INSTEAD_MAX;
   lines.push(
     ...hang(
       "",
       instead.length === 0
-        ? `${capital(other)} cannot; nothing more is observed of it.`
-        : `${capital(other)} cannot; it could go on with: ${listed}${more > 0 ? ` | and ${more} more` : ""}`,
+        ? `The ${other} version cannot take this step, or any other observed step.`
+        : `The ${other} version cannot take this step; it can continue with: ${listed}${more > 0 ? ` | and ${more} more` : ""}`,
       width,
     ),
   );
@@ -271,7 +273,7 @@ function traceLines(trace: readonly TraceStep[], { run }: VersionInput, options:
   // Drop the headline and the legend, which are written for a counterexample.
   const steps = lines.slice(lines.indexOf("", 2) + 1);
   const isMarked = isHidden && trace.slice(1).some((step) => step.relevant);
-  const legend = isMarked ? [options.paint.faint("Steps marked * are observed."), ""] : [];
+  const legend = isMarked ? [options.paint.faint("Only the steps marked * are observed."), ""] : [];
   return [...legend, ...steps];
 }
 
@@ -294,13 +296,13 @@ function lastLines(input: DiffInput, { changes }: DiffReport, width: number): st
     .map(([what, noun, count]) => what + plural(count, noun).replace(/ys$/, "ies"));
   const explored = (["old", "new"] as const).map((side) => {
     const { states, steps, isComplete } = input[side].behaviours;
-    return `${side} ${isComplete ? "" : "in part: "}${plural(states, "state")}, ${plural(steps, "step")}`;
+    return `${side} ${isComplete ? "" : "(incomplete) "}${plural(states, "state")}, ${plural(steps, "step")}`;
   });
   const pairs = grouped(input.gained.pairs + input.lost.pairs);
   const groups: [string, string][] = [
-    ["The same", same.length === 0 ? "nothing" : same.join(", ")],
-    ["Explored", `${explored.join("; ")}; ${pairs} pairs; without symmetry, in ${duration(seconds)}`],
+    ["Unchanged", same.length === 0 ? "nothing" : same.join(", ")],
+    ["Explored", `${explored.join("; ")}; ${pairs} state pairs; without symmetry, in ${duration(seconds)}`],
   ];
-  if (!observe.includes("ends")) groups.push(["Not seen", "where behaviours end (--observe ends)"]);
+  if (!observe.includes("ends")) groups.push(["Ignored", "how behaviours end (add --observe ends)"]);
   return groups.flatMap(([label, how]) => groupLines({ label, rows: [["", how]] }, width));
 }

@@ -71,7 +71,7 @@ function versionSources(
   }
   if (second !== undefined)
     throw wrongOption(
-      `--base ${base} takes the old version from git, so only one file can be named; remove ${first}`,
+      `--base ${base} takes the old version from git, so diff accepts only one spec file; remove ${first}`,
     );
   const newer = fileSource("new", first);
   const { path, root } = fileAtRevision(newer.path, base, scratch);
@@ -91,7 +91,7 @@ function limitOf({ values }: Arguments, name: "max-states" | "max-pairs", otherw
   const count = wholeNumber(text);
   if (count === null) throw wrongOption(`--${name}: ${JSON.stringify(text)} is not a whole number`);
   if (count < 1 || count > LIMIT_MAX)
-    throw wrongOption(`--${name}: ${count} is out of range; choose 1 to ${LIMIT_MAX}`);
+    throw wrongOption(`--${name}: ${count} is out of range; expected 1 to ${LIMIT_MAX}`);
   return count;
 }
 
@@ -168,7 +168,7 @@ async function compared(a: TransitionSystem, b: TransitionSystem, pairsMax: numb
     if (done === true) return value;
     await new Promise((resume) => setImmediate(resume));
     if (interrupted.aborted)
-      throw new UserError(EXIT.interrupted, "interrupted while behaviours were compared; no verdict");
+      throw new UserError(EXIT.interrupted, "interrupted while comparing behaviours; no verdict");
   }
 }
 
@@ -198,7 +198,7 @@ async function diffTargets(given: Arguments): Promise<Target[]> {
   for (const { kind, file } of targets)
     if (!KINDS.includes(kind))
       throw wrongOption(
-        `--report ${kind}=${file}: ${kind} tells one check; of a comparison there are ${KINDS.join(", ")}`,
+        `--report ${kind}=${file}: diff does not support this format; use one of ${KINDS.join(", ")}`,
       );
   return targets;
 }

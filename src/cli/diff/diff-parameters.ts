@@ -80,7 +80,7 @@ function readPair(text: string, by: "set" | "faults"): Given {
   const match = /^\s*(?:(old|new):)?([^=]*[^=\s])\s*=(.+)$/s.exec(text);
   if (match === null)
     throw wrongOption(
-      `--${by} ${text}: write ${by === "set" ? "name=value" : "fault=count, or several with commas"}; old:${by === "set" ? "name=value" : "fault=count"} for one version alone`,
+      `--${by} ${text}: expected ${by === "set" ? "NAME=VALUE" : "FAULT=COUNT[,FAULT=COUNT...]"}; add the prefix old: or new: to set a value for only one version`,
     );
   const [, side, name, value] = match;
   return { side: side === "old" || side === "new" ? side : null, name: name, value: value, by };
@@ -94,6 +94,6 @@ function checkKnown({ side, name, value, by }: Given, older: DeclaringSide, newe
   const [has, lacks] = inOld ? [older, newer] : [newer, older];
   const option = by === "nodes" ? `--nodes ${value}` : `--${by} ${name}=${value}`;
   throw wrongOption(
-    `${option}: ${lacks.label} has no parameter ${name}; write --${by === "nodes" ? "set" : by} ${has.side}:${name}=${value}`,
+    `${option}: ${lacks.label} has no parameter ${name}; to set it for the ${has.side} version only, write --${by === "nodes" ? "set" : by} ${has.side}:${name}=${value}`,
   );
 }

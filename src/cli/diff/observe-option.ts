@@ -32,7 +32,7 @@ function withItem(observed: Observation, item: string): Observation {
   const names = colon < 0 ? null : item.slice(colon + 1).split(",");
   if (names?.includes("") === true) throw wrongOption(`--observe ${item}: a name is missing`);
   const needsNames = (): readonly string[] => {
-    if (names === null) throw wrongOption(`--observe ${item}: write ${kind}:NAME, or several with commas`);
+    if (names === null) throw wrongOption(`--observe ${item}: expected ${kind}:NAME[,NAME...]`);
     return names;
   };
   const takesNone = (): void => {
@@ -41,16 +41,16 @@ function withItem(observed: Observation, item: string): Observation {
   switch (kind) {
     case "actions":
       takesNone();
-      if (observed.actions.length > 0) throw redundant("action:...", "actions");
+      if (observed.actions.length > 0) throw redundant("action:...", "--observe actions");
       return { ...observed, actions: "all" };
     case "action":
-      if (observed.actions === "all") throw redundant(item, "actions");
+      if (observed.actions === "all") throw redundant(item, "--observe actions");
       return { ...observed, actions: [...observed.actions, ...needsNames()] };
     case "variable": {
       const variables = needsNames().map((text) => {
         const [name = "", ...path] = text.split(".");
         if (name === "" || path.includes(""))
-          throw wrongOption(`--observe ${item}: write variable:NAME.FIELD`);
+          throw wrongOption(`--observe ${item}: expected variable:NAME[.FIELD]`);
         return { name, path };
       });
       return { ...observed, variables: [...observed.variables, ...variables] };
@@ -69,7 +69,7 @@ function withItem(observed: Observation, item: string): Observation {
       return { ...observed, ends: true };
     default:
       throw wrongOption(
-        `--observe: there is nothing named ${JSON.stringify(kind)}; choose ${ITEMS.join(", ")}`,
+        `--observe: unknown value ${JSON.stringify(kind)}; expected one of ${ITEMS.join(", ")}`,
       );
   }
 }
@@ -85,7 +85,7 @@ function withTypes(
 }
 
 function redundant(item: string, because: string): Error {
-  return wrongOption(`--observe ${item} has no effect beside ${because}; remove one`);
+  return wrongOption(`--observe ${item} overlaps with ${because}; remove one of them`);
 }
 
 /** Throws a UserError unless each observed action is in at least one version, and each observed variable is in both. */
@@ -119,7 +119,7 @@ export function checkSeen(explored: readonly ExploredVersion[], labels: readonly
   for (const [unseen, label] of [[inOld, labels[0]] as const, [inNew, labels[1]] as const])
     for (const item of unseen)
       if (item.startsWith("variable:"))
-        throw wrongOption(`--observe ${item}: in ${label} this field is in no reachable state`);
+        throw wrongOption(`--observe ${item}: no reachable state of ${label} has this field`);
       else if (inOld.includes(item) && inNew.includes(item))
-        throw wrongOption(`--observe ${item}: in neither version is a message of this type sent or received`);
+        throw wrongOption(`--observe ${item}: neither version sends or receives a message of this type`);
 }

@@ -9,17 +9,17 @@ interface CommandHelp {
 }
 
 const COMMANDS = {
-  back: { short: "b", takes: "[N]", help: "take back the last step, or the last N" },
-  goto: { takes: "N", help: "back to the state after step N of the path; 0 is the start" },
-  until: { takes: "EXPRESSION", help: "take a shortest way to a state in which it is true" },
-  state: { help: "the whole state" },
-  steps: { takes: "[WORD]", help: "what is possible, with all that it does; or only steps with a word" },
-  trace: { help: "the path, and why something fails at its end" },
-  save: { takes: "FILE", help: "write the path as a scenario for dscheck replay and dscheck repl" },
-  link: { help: "the command that begins here, and the one that shows it in the browser" },
-  reload: { help: "load the spec as it is now, and keep the path as far as it is possible" },
-  help: { short: "?", help: "this text" },
-  quit: { short: "q", help: "end; Ctrl-D does, too" },
+  back: { short: "b", takes: "[N]", help: "undo the last step, or the last N steps" },
+  goto: { takes: "N", help: "go back to the state after step N; 0 is the initial state" },
+  until: { takes: "EXPRESSION", help: "take a shortest path to a state where EXPRESSION is true" },
+  state: { help: "print the whole state" },
+  steps: { takes: "[TEXT]", help: "list the enabled steps and their effects; TEXT filters the list" },
+  trace: { help: "print the path, and explain any failure in its last state" },
+  save: { takes: "FILE", help: "save the path as a scenario for dscheck replay and dscheck repl" },
+  link: { help: "print the commands that reopen this path in the repl and in the browser" },
+  reload: { help: "reload the spec, and keep the path as far as its steps are still enabled" },
+  help: { short: "?", help: "print this help" },
+  quit: { short: "q", help: "exit (or press Ctrl-D)" },
 } as const satisfies Readonly<Record<string, CommandHelp>>;
 
 export type CommandName = keyof typeof COMMANDS;
@@ -42,7 +42,7 @@ export function commandIn(line: string): Given | string | null {
   const { takes } = helpOf(name);
   if (rest !== "" && takes === undefined) return null;
   if (rest === "" && takes !== undefined && !takes.startsWith("["))
-    return `${name} needs ${takes}: ${helpOf(name).help}`;
+    return `missing argument; usage: ${name} ${takes} (${helpOf(name).help})`;
   return { name, rest };
 }
 
@@ -51,9 +51,9 @@ function helpOf(name: CommandName): CommandHelp {
 }
 
 const TLA_EXPRESSIONS = [
-  ["Len(log[n1])", "any expression of TLA+ without primes"],
+  ["Len(log[n1])", "any TLA+ expression without primes"],
   ["TypeOK", "a definition of the module"],
-  ["(state)", "a variable that is named as a command"],
+  ["(state)", "parentheses select a variable that has the name of a command"],
 ];
 
 export function helpLines(width: number, isTla = false): string[] {
@@ -69,25 +69,26 @@ export function helpLines(width: number, isTla = false): string[] {
     ...columns(
       [
         ["N", "take step N of the list"],
-        ["Timeout(n1)", "take this step; its name is enough where there is one of it"],
+        ["Timeout(n1)", "take this step; the action name alone is enough if only one step matches"],
         ...rows,
       ],
       "  ",
       width,
     ),
     "",
-    "Everything else is an expression about the present state:",
+    "Any other input is evaluated as an expression in the current state:",
     ...columns(
       isTla
         ? TLA_EXPRESSIONS
         : [
             ["server[n1].role", "a variable, as traces print it"],
-            ["s.get(server, n1)", "the same, as the spec has it"],
-            ["net.filter((m) => m.to === n2)", "the messages on their way; net[n2] are those to n2"],
-            ["nodes.every((i) => ...)", "an id set; p has the parameters"],
+            ["s.get(server, n1)", "a variable, as the spec reads it"],
+            ["net.filter((m) => m.to === n2)", "messages in flight; net[n2] lists the messages to n2"],
+            ["nodes.every((i) => ...)", "an id set, by its name or plural"],
+            ["p", "the parameters of the spec"],
             ["ElectionSafety", "whether an invariant holds, or a goal is reached"],
-            ["old = server[n1]", "keeps a value under a name"],
-            ["(state)", "a variable that is named as a command"],
+            ["old = server[n1]", "store a value under a name"],
+            ["(state)", "parentheses select a variable that has the name of a command"],
           ],
       "  ",
       width,

@@ -65,7 +65,7 @@ export class Expressions {
     } catch {
       // Compile the original text again, so that the error message does not refer to the added parentheses.
       const wrong = await withoutTypes(text).then(
-        () => "is no expression",
+        () => "this is not an expression",
         (error: Error) => error.message,
       );
       throw new UserError(EXIT.different, `${text}: ${wrong}`);
@@ -80,14 +80,14 @@ export class Expressions {
     if (name in globalThis) return (globalThis as Record<string, unknown>)[name];
     const hint = didYouMean(name, this.names);
     throw new Error(
-      `there is no ${name} here${hint.startsWith("; did") ? hint : "; state shows the variables"}`,
+      `${name} is not defined${hint.startsWith("; did") ? hint : '; type "state" to list the variables'}`,
     );
   }
 
   #bind(name: string, value: unknown): true {
     if (this.#names.has(name))
       throw new Error(
-        `${name} is of the spec, and an expression cannot change it; take a step, or use another name`,
+        `cannot assign to ${name}, because the spec defines this name; take a step to change the state, or use another name`,
       );
     this.#bindings.set(name, value);
     return true;

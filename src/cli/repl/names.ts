@@ -43,7 +43,7 @@ export function namesOf(
     name(property.name, ({ isTrue }) => {
       if (property.kind !== "step") return isTrue(property);
       throw new Error(
-        `${property.name} is about steps, not about one state; it is told when a step violates it`,
+        `${property.name} is a step property and cannot be evaluated in a single state; the repl reports any step that violates it`,
       );
     });
   return names;
@@ -136,10 +136,10 @@ function stateFor(state: StateView): object {
     const kind =
       typeof variable === "object" && variable !== null ? variablesByValue.get(variable) : undefined;
     if (kind !== undefined) return kind;
-    throw new Error(`s.${method}() takes a variable of the spec first, by its name`);
+    throw new Error(`the first argument of s.${method}() must be a variable of the spec`);
   };
   const refuse = (): never => {
-    throw new Error("an expression cannot change the state; take a step");
+    throw new Error("an expression cannot change the state; take a step instead");
   };
   return {
     ...Object.fromEntries(CHANGING.map((method) => [method, refuse])),

@@ -41,7 +41,7 @@ async function converse(walk: Session): Promise<number> {
     else if (wasInterrupted) lines.close();
     else {
       wasInterrupted = true;
-      process.stdout.write("\n(Ctrl-C again, Ctrl-D or quit ends it.)\n");
+      process.stdout.write('\n(To exit, press Ctrl-C again or Ctrl-D, or type "quit".)\n');
       lines.prompt();
     }
   });

@@ -34,7 +34,7 @@ export class ReplText {
   opening(set: readonly string[]): string[] {
     const { paint } = this.#options;
     const what = [this.#run.spec, this.#run.file, ...set].join("  ");
-    return [`${paint.strong(logLine(what))}${paint.faint("  (help lists the commands)")}`, ""];
+    return [`${paint.strong(logLine(what))}${paint.faint('  (type "help" for commands)')}`, ""];
   }
 
   /** Describes the last step of the path. */
@@ -48,7 +48,7 @@ export class ReplText {
   /** Describes the current position in the path, after `back`, `goto` or `reload`. */
   place({ steps }: StateAnswer): string[] {
     const step = steps.at(-1);
-    if (step === undefined) return ["before the initial state"];
+    if (step === undefined) return ["no initial state is selected yet"];
     return [step.step === 0 ? "at the initial state" : logLine(`after step ${step.step}, ${step.action}`)];
   }
 
@@ -60,17 +60,17 @@ export class ReplText {
     const still = now.failures.filter(isOld).map(({ property }) => property);
     const reached = now.reached.filter((name) => before?.reached.includes(name) !== true);
     const remarks: [string, (text: string) => string][] = [
-      ...(still.length === 0 ? [] : [[`Still: ${still.join(", ")}`, paint.bad] as const]),
+      ...(still.length === 0 ? [] : [[`Still failing: ${still.join(", ")}`, paint.bad] as const]),
       ...(reached.length === 0 ? [] : [[`Reached: ${reached.join(", ")}`, paint.good] as const]),
       ...now.outside.map(
         (name) =>
           [
-            `The constraint ${name} excludes this state; a check does not go on from here.`,
+            `The constraint ${name} excludes this state; a check does not explore its successors.`,
             paint.unsure,
           ] as const,
       ),
       ...(now.isCut && before?.isCut !== true && now.offers.length > 0
-        ? [["From here on a bound or budget keeps something from happening.", paint.faint] as const]
+        ? [["A bound or budget disables some actions in this state.", paint.faint] as const]
         : []),
     ].map(([text, colour]) => [text, colour]);
     return [
@@ -101,10 +101,10 @@ export class ReplText {
     if (offers.length === 0)
       return [
         end === "final"
-          ? "Nothing more is possible, as the spec says of this state."
+          ? "No action is enabled; the spec declares this state final."
           : end === "bound"
-            ? "Nothing more is possible: bounds or budgets cut it off."
-            : "Nothing more is possible.",
+            ? "No action is enabled, because a bound or budget was reached."
+            : "No step can be taken from this state.",
       ];
     const listed = offers.slice(0, LISTED_MAX);
     const widest = Math.min(44, Math.max(...listed.map(({ action }) => action.length)));
@@ -116,7 +116,7 @@ export class ReplText {
       return summary === "" || room < 8 ? action.trimEnd() : `${action}  ${paint.faint(cut(summary, room))}`;
     });
     const left = offers.length - listed.length;
-    if (left > 0) lines.push(paint.faint(`and ${left} more; steps lists them all`));
+    if (left > 0) lines.push(paint.faint(`and ${left} more; type "steps" to list them all`));
     return lines;
   }
 

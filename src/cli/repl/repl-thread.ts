@@ -47,7 +47,7 @@ export async function open(beginning: Beginning): Promise<Opened> {
     const loaded = await loadLiveModel(file, beginning.options, "repl");
     return use(loaded, at === null ? [] : linkedPath(at, loaded).path);
   }
-  if (at !== null) throw wrongOption(`--at has no effect with ${file}, which has its own steps; remove it`);
+  if (at !== null) throw wrongOption(`--at has no effect with ${file}, which has its own steps; remove --at`);
   const request = await requestIn(file, null);
   const given = beginning.options.parameters;
   const ofScenario = Object.entries(request.parameters)
@@ -130,7 +130,7 @@ export async function find(path: Path, text: string, statesMax: number, stop: In
     if (typeof answer === "boolean") return answer;
     throw new UserError(
       EXIT.different,
-      `until ${text}: gives ${answer === undefined || answer === null ? answer : `a ${typeof answer}`}, not true or false`,
+      `until ${text}: the expression must be true or false, but it is ${answer === undefined || answer === null ? answer : `of type ${typeof answer}`}`,
     );
   };
   // Pairs with the atomic write to `#stop` in `Session.interrupt` (session.ts).

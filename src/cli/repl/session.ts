@@ -7,7 +7,7 @@ import { EXIT, UserError } from "../../check/errors.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
 import { shellWord } from "../../check/system/shell.ts";
 import { linkText, type Path, type StateAnswer } from "../../explore/api.ts";
-import { grouped, plural } from "../../report/layout.ts";
+import { plural } from "../../report/layout.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import { specFrom } from "../check/report-files.ts";
 import { attempt } from "../files.ts";
@@ -118,7 +118,7 @@ export class Session {
       case "steps": {
         const lines = this.#text.steps(this.#here, rest);
         return this.#say(
-          lines.length > 0 ? lines : [`no step with ${rest === "" ? "any text" : rest} is possible here`],
+          lines.length > 0 ? lines : [rest === "" ? "no step is enabled" : `no enabled step matches ${rest}`],
         );
       }
       case "trace":
@@ -144,7 +144,7 @@ export class Session {
         throw new UserError(
           EXIT.different,
           offers.length === 0
-            ? "nothing is possible here"
+            ? "no step is enabled in this state"
             : `there is no step ${text}; choose 1 to ${offers.length}`,
         );
       await this.#advance([...path, at]);
@@ -170,10 +170,10 @@ export class Session {
     if (meant.length === 0)
       throw new UserError(
         EXIT.different,
-        `${text} is not possible here${hint.startsWith("; did") ? hint : "; steps lists what is"}`,
+        `${text} is not enabled in this state${hint.startsWith("; did") ? hint : '; type "steps" to list the enabled steps'}`,
       );
     const choices = meant.map((at) => `${at + 1} (${`${offers[at].action} ${offers[at].detail}`.trim()})`);
-    throw new UserError(EXIT.different, `${text} can be ${choices.join(" or ")}; take one by its number`);
+    throw new UserError(EXIT.different, `${text} is ambiguous; type a step number: ${choices.join(" or ")}`);
   }
 
   async #evaluate(text: string): Promise<void> {
@@ -187,20 +187,20 @@ export class Session {
     this.#expectState();
     const { path } = this.#here;
     const statesMax = this.#beginning.options.search.statesMax ?? STATES_MAX;
-    const says = (): unknown => process.stdout.isTTY && this.#print("(Ctrl-C ends the search.)\n");
+    const says = (): unknown => process.stdout.isTTY && this.#print("(Press Ctrl-C to stop the search.)\n");
     const silence = setTimeout(says, SILENCE_MS);
     const found = await this.#thread
       .call("find", path, text, statesMax, this.#stop)
       .finally(() => clearTimeout(silence));
-    const looked = `${plural(found.states, "state")}, to ${plural(found.depth, "step")} from here`;
+    const looked = `${plural(found.states, "state")}, up to ${plural(found.depth, "step")} from here`;
     if (found.path === null)
       throw new UserError(
         EXIT.different,
         found.ended === "all"
-          ? `no state that can be reached from here is so${found.isCut ? ", within the bounds" : ""}; there are ${grouped(found.states)}`
-          : `not found in ${looked}; ${found.ended === "limit" ? `it gave up there; --max-states N looks further, and a check with ${this.#isTla ? "its negation as an INVARIANT" : "m.reachable()"} is faster` : "you stopped it"}`,
+          ? `the expression is false in every state that is reachable from here${found.isCut ? " within the bounds" : ""} (${plural(found.states, "state")})`
+          : `no matching state was found in ${looked}; ${found.ended === "limit" ? `the state limit was reached. Restart with a higher --max-states, or run a check with ${this.#isTla ? "the negated expression as an INVARIANT" : "m.reachable()"}, which is faster` : "the search was interrupted"}`,
       );
-    if (found.path.length === path.length) await this.#say(["It is so here already."]);
+    if (found.path.length === path.length) await this.#say(["The expression is already true in this state."]);
     else await this.#advance(found.path);
   }
 
@@ -213,7 +213,7 @@ export class Session {
     const text = await this.#thread.call("scenario", this.#here.path, specFrom({ run })(file));
     attempt(`cannot write ${file}`, () => writeFileSync(file, text));
     await this.#say([
-      `${file} has ${plural(this.#here.steps.length - 1, "step")}; npx dscheck replay ${shellWord(file)}`,
+      `Saved ${plural(this.#here.steps.length - 1, "step")} to ${file}. To replay: npx dscheck replay ${shellWord(file)}`,
     ]);
   }
 
@@ -222,7 +222,7 @@ export class Session {
     this.#use(opened);
     this.#now = await this.#describe(opened.path);
     this.#saidOutdated = false;
-    await this.#say([`Loaded again${remark === null ? "" : `; ${remark}`}.`, ...this.#text.place(this.#now)]);
+    await this.#say([`Reloaded${remark === null ? "" : `; ${remark}`}.`, ...this.#text.place(this.#now)]);
     await this.#offer();
   }
 
@@ -246,8 +246,8 @@ export class Session {
       throw new UserError(
         EXIT.different,
         last <= 0
-          ? "this is the start"
-          : `the path has ${plural(last, "step")}; there is no step ${step < 0 ? "before the start" : step}`,
+          ? "the path has no steps yet; you are already at its start"
+          : `the path has ${plural(last, "step")}; ${step < 0 ? "cannot go back past the initial state" : `there is no step ${step}`}`,
       );
     this.#now = await this.#describe(this.#here.path.slice(0, step + 1));
     await this.#say(this.#text.place(this.#now));
@@ -273,14 +273,14 @@ export class Session {
     if (!isSame) this.#now = await this.#describe([]);
     throw new UserError(
       error instanceof UserError ? error.code : EXIT.system,
-      `${error.message}; ${isSame ? "the path is kept, what you named is not" : "the spec has changed meanwhile, so this is the start again"}`,
+      `${error.message}; ${isSame ? "the path is kept, but any values that you stored under a name are lost" : "the spec has changed since it was loaded, so the path was reset to its start"}`,
     );
   }
 
   async #reportOutdated(): Promise<void> {
     if (this.#saidOutdated || !(await this.#thread.call("isOutdated"))) return;
     this.#saidOutdated = true;
-    await this.#say([paint().unsure("The spec has been changed; reload loads it again.")]);
+    await this.#say([paint().unsure('The spec has changed on disk; type "reload" to load it.')]);
   }
 
   #use(opened: Opened): void {
@@ -337,5 +337,5 @@ function startThread(): Thread {
 
 function numberIn(text: string, command: CommandName): number {
   if (/^\d{1,6}$/.test(text)) return Number(text);
-  throw new UserError(EXIT.different, `${command} ${text}: ${JSON.stringify(text)} is not a number of steps`);
+  throw new UserError(EXIT.different, `${command} ${text}: expected a whole number of at most six digits`);
 }

@@ -96,7 +96,7 @@ function changeText(change: ReportedChange | undefined): string {
 }
 
 function membersText(members: readonly Itf[]): string {
-  if (members.length === 0) return "no further member";
+  if (members.length === 0) return "no extra member";
   return `the member${members.length === 1 ? "" : "s"} ${members.map(format).join(", ")}`;
 }
 

@@ -48,7 +48,7 @@ async function checkTargets(targets: readonly Target[]): Promise<void> {
     if (!ofTraces.includes(kind))
       throw new UserError(
         EXIT.option,
-        `--report ${kind}=${file}: ${kind} tells a whole check; of a replay there are ${ofTraces.join(", ")}${kind === "json" ? ", and --format json" : ""}`,
+        `--report ${kind}=${file}: replay does not support this format; use one of ${ofTraces.join(", ")}${kind === "json" ? ", or use --format json" : ""}`,
       );
 }
 

@@ -26,7 +26,7 @@ export async function replayFile(
   if (stepsOnly && request.mayDiffer === undefined)
     throw new UserError(
       EXIT.option,
-      `--steps-only has no effect on the scenario ${file}, which has only steps; remove it`,
+      `--steps-only has no effect on the scenario ${file}, which has no recorded values to ignore; remove the option`,
     );
   return runReplay({ ...request, ...(stepsOnly && { mayDiffer: true }), fullStates }, overrides, "command");
 }
@@ -42,14 +42,14 @@ export async function requestIn(file: string, violation: string | null): Promise
   if (violation !== null)
     throw new UserError(
       EXIT.option,
-      `--violation has no effect on the scenario ${file}; it chooses one of a JSON document`,
+      `--violation has no effect on the scenario ${file}; it applies only to the JSON report of a check`,
     );
   const { readScenario } = await import("./scenario-file.ts");
   try {
     return readScenario(file, text);
   } catch (error) {
     const mistake = /\.json$/i.test(file) ? jsonMistake(text) : null;
-    throw mistake === null ? error : new UserError(EXIT.option, `${file}: this is not JSON: ${mistake}`);
+    throw mistake === null ? error : new UserError(EXIT.option, `${file}: invalid JSON: ${mistake}`);
   }
 }
 
@@ -62,7 +62,7 @@ function readText(file: string): string {
       code === "ENOENT"
         ? "there is no such file"
         : code === "EISDIR"
-          ? "is a directory; name a scenario or a trace"
+          ? "is a directory; expected a scenario file or a trace file"
           : (error as Error).message;
     throw new UserError(EXIT.option, `${file}: ${what}`);
   }

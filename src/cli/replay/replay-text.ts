@@ -24,7 +24,7 @@ export function replayText(
     ...report.overridden.flatMap(({ parameter, scenario, used }) =>
       hang(
         "  ",
-        `${parameter}=${used} as the command line says; the scenario has ${scenario === null ? "the default" : scenario}`,
+        `${parameter}=${used} is set on the command line; the scenario has ${scenario === null ? "the default" : scenario}`,
         width,
       ),
     ),
@@ -44,19 +44,19 @@ function lastLines(report: ReplayReport, ending: Violation, { paint, width }: Te
   const how =
     differences === undefined
       ? ""
-      : ", by its steps only: the values above and the claim are those of the spec as it is now";
+      : " with --steps-only: the values above, and the check of the claim, use the current spec";
   say("Replayed", `${plural(steps, "step")}${source}${how}`);
   for (const difference of differences?.slice(0, DIFFERENCES_MAX) ?? []) {
     const where = difference.step === 0 ? "initial state" : `step ${difference.step}`;
     say("Differs", `${where}, ${differenceText(difference)}`, paint.unsure);
   }
   const more = (differences?.length ?? 0) - DIFFERENCES_MAX;
-  if (more > 0) say("Differs", `${plural(more, "more value")}; --format json has all`, paint.unsure);
+  if (more > 0) say("Differs", `${plural(more, "more value")}; --format json lists them all`, paint.unsure);
   for (const text of otherFindings(report, ending, steps)) say("Also", text, paint.unsure);
   for (const { step, constraint } of report.outside)
     say(
       "Outside",
-      `the constraint ${constraint} excludes the state after step ${step}; a check does not go on from there`,
+      `the constraint ${constraint} excludes the state after step ${step}; a check does not explore its successors`,
       paint.unsure,
     );
   if (report.reached.length > 0) say("Reached", report.reached.join(", "));
@@ -74,7 +74,7 @@ function otherFindings({ findings }: ReplayReport, ending: Violation, last: numb
     if (step === last && kind === ending.kind && property === ending.property) continue;
     const what =
       kind === "deadlock"
-        ? "nothing is possible"
+        ? "a deadlock occurs"
         : kind === "invariant" || kind === "step"
           ? `${property}${instance} is violated`
           : `${property}${instance} throws ${JSON.stringify(message)}`;

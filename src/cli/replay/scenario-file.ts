@@ -33,8 +33,8 @@ export function readScenario(file: string, text: string): FileRequest {
     const { line } = lines.linePos(error.pos[0]);
     // A no-break space looks like a blank, but YAML treats it as a letter.
     const hint =
-      text.split("\n")[line - 1]?.includes("\u00a0") === true ? "; replace its no-break space" : "";
-    throw new UserError(EXIT.option, `${file}:${line}: this is not YAML: ${error.message}${hint}`);
+      text.split("\n")[line - 1]?.includes("\u00a0") === true ? "; replace the line's no-break space" : "";
+    throw new UserError(EXIT.option, `${file}:${line}: invalid YAML: ${error.message}${hint}`);
   }
   return new Reader(file, document, lines).scenario();
 }
@@ -53,13 +53,13 @@ class Reader {
   scenario(): FileRequest {
     const top = this.#document.contents;
     if (!isMap(top))
-      throw this.#wrong(top, "a scenario has spec and steps; write spec: FILE, and steps: with a list");
+      throw this.#wrong(top, "a scenario must be a map with the fields spec (a file) and steps (a list)");
     const fields = this.#fieldsOf(top, FIELDS, "a scenario");
     this.#expectFormat(fields.get("format"));
-    const spec = this.#text(fields, "spec", top, "a file, relative to the scenario");
+    const spec = this.#text(fields, "spec", top, "the path of the spec, relative to the scenario file");
     const stepsNode = this.#needed(fields, "steps", top);
     if (!isSeq(stepsNode))
-      throw this.#wrong(stepsNode, "steps is a list of actions, each a line that begins with -");
+      throw this.#wrong(stepsNode, "steps must be a list of actions, such as [Timeout(n1)]");
     const stepNodes = stepsNode.items.map((item) => this.#resolved(item));
     const parameters = this.#parameters(fields.get("parameters"));
     const claimNode = fields.get("expect");
@@ -88,7 +88,7 @@ class Reader {
       if (typeof value === "string" && value !== "") return value;
       throw this.#wrong(
         fields.get(name)!,
-        `${name}: ${JSON.stringify(value)} is not a path; write it relative to the spec`,
+        `${name}: expected a path relative to the spec, got ${JSON.stringify(value)}`,
       );
     };
     const [config, library] = [fields.get("config"), fields.get("library")];
@@ -105,7 +105,7 @@ class Reader {
     if (format !== FORMATS.scenario)
       throw this.#wrong(
         node,
-        `format: ${JSON.stringify(format)} is not known here; this version of dscheck reads ${FORMATS.scenario}`,
+        `format ${JSON.stringify(format)} is not supported; this version of dscheck reads format ${FORMATS.scenario}`,
       );
   }
 
@@ -116,11 +116,11 @@ class Reader {
     const values: Record<string, ParameterValue> = {};
     const places = new Map<string, Node | null>();
     if (node === undefined) return { values, places };
-    if (!isMap(node)) throw this.#wrong(node, "parameters is a map of values by name, such as { nodes: 3 }");
+    if (!isMap(node)) throw this.#wrong(node, "parameters must be a map, such as { nodes: 3 }");
     for (const [name, value, key] of this.#entries(node)) {
       const given = this.#value(value);
       if (typeof given !== "number" && typeof given !== "boolean" && typeof given !== "string")
-        throw this.#wrong(key, `parameters: ${JSON.stringify(given)} is not a value for ${name}`);
+        throw this.#wrong(key, `${name}: expected a number, boolean or string, got ${JSON.stringify(given)}`);
       values[name] = given;
       places.set(name, key);
     }
@@ -133,7 +133,7 @@ class Reader {
     if (isFields(value)) return value;
     throw this.#wrong(
       node,
-      `initial: ${JSON.stringify(value)} is neither a place, from 1, nor a part of a state, such as { server: { n1: { role: leader } } }`,
+      `initial: expected the number of an initial state (1, 2, ...) or a partial state such as { server: { n1: { role: leader } } }, got ${JSON.stringify(value)}`,
     );
   }
 
@@ -142,15 +142,15 @@ class Reader {
     if (!isMap(node))
       throw this.#wrong(
         node,
-        `a step is an action, such as Timeout(n1), or { action: ..., message: ... }; this is ${JSON.stringify(this.#value(node))}`,
+        `a step must be an action such as Timeout(n1), or a map { action: ..., message: ... }; got ${JSON.stringify(this.#value(node))}`,
       );
     const fields = this.#fieldsOf(node, STEP_FIELDS, "a step");
-    const action = this.#text(fields, "action", node, "as traces have it, such as Timeout(n1)");
+    const action = this.#text(fields, "action", node, "an action as traces print it, such as Timeout(n1)");
     const [message, given, choice] = [fields.get("message"), fields.get("arguments"), fields.get("choice")];
     if (message !== undefined && given !== undefined)
       throw this.#wrong(
         given,
-        "a step has message or arguments, not both; message is short for arguments: { message: ... }",
+        'a step cannot have both "message" and "arguments"; "message: M" is short for "arguments: { message: M }"',
       );
     const pattern =
       message === undefined
@@ -161,7 +161,7 @@ class Reader {
     if (pattern !== null && !isFields(pattern))
       throw this.#wrong(
         given ?? null,
-        `arguments: ${JSON.stringify(pattern)} is not a map of values by name`,
+        `arguments: expected a map from argument names to values, got ${JSON.stringify(pattern)}`,
       );
     return {
       action,
@@ -173,14 +173,14 @@ class Reader {
   #choice(node: Node | null): number {
     const value = this.#value(node);
     if (typeof value === "number" && Number.isInteger(value) && value >= 1) return value;
-    throw this.#wrong(node, `choice: ${JSON.stringify(value)} is not a place, from 1`);
+    throw this.#wrong(node, `choice: expected a whole number >= 1, got ${JSON.stringify(value)}`);
   }
 
   #claim(node: Node | null): ReplayRequest["claim"] {
     const value = this.#value(node);
     const claim = typeof value === "string" ? parseClaim(value) : null;
     if (claim === null)
-      throw this.#wrong(node, `expect: ${JSON.stringify(value)} is no claim; write ${CLAIM_FORMS}`);
+      throw this.#wrong(node, `expect: invalid claim ${JSON.stringify(value)}; write ${CLAIM_FORMS}`);
     return claim;
   }
 
@@ -193,7 +193,7 @@ class Reader {
         const comma = fields.has("action") && value === null && !hint.startsWith("; did");
         throw this.#wrong(
           key,
-          `${what} has no field ${name}${comma ? "; quote an action that has a comma" : hint}`,
+          `${what} has no field ${name}${comma ? "; put the action in quotes if it contains a comma" : hint}`,
         );
       }
       fields.set(name, value);
@@ -211,7 +211,7 @@ class Reader {
 
   #needed(fields: ReadonlyMap<string, Node | null>, name: string, map: YAMLMap): Node | null {
     const node = fields.get(name);
-    if (node === undefined) throw this.#wrong(map, `${name} is missing`);
+    if (node === undefined) throw this.#wrong(map, `the field "${name}" is missing`);
     return node;
   }
 
@@ -219,10 +219,7 @@ class Reader {
     const node = this.#needed(fields, name, map);
     const value = this.#value(node);
     if (typeof value === "string" && value !== "") return value;
-    throw this.#wrong(
-      node ?? map,
-      `${name}: ${JSON.stringify(value)} is not ${name === "spec" ? "a file" : "an action"}; write it ${what}`,
-    );
+    throw this.#wrong(node ?? map, `${name}: expected ${what}; got ${JSON.stringify(value)}`);
   }
 
   #resolved(node: unknown): Node | null {
@@ -242,7 +239,7 @@ class Reader {
     if (Array.isArray(value)) return value.map((item: unknown) => this.#itf(item, node));
     if (typeof value === "object")
       return Object.fromEntries(Object.entries(value).map(([name, item]) => [name, this.#itf(item, node)]));
-    throw this.#wrong(node, `${String(value)} is no value of a state`);
+    throw this.#wrong(node, `${String(value)} is not a supported value in a scenario`);
   }
 
   #place(node: Node | null): string {

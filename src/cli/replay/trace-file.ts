@@ -33,12 +33,12 @@ export function readTrace(file: string, document: Fields, violation: string | nu
   const reader = new Reader(file);
   if ("#meta" in document) {
     if (violation !== null)
-      throw reader.wrong(`--violation has no effect on an ITF trace, which has one; remove it`);
+      throw reader.wrong("--violation has no effect on an ITF file, which has one trace; remove the option");
     return reader.itf(document);
   }
   if (document.schemaVersion !== FORMATS.report)
     throw reader.wrong(
-      `schemaVersion ${JSON.stringify(document.schemaVersion)} is not known here; this is ${FORMATS.report}`,
+      `schemaVersion ${JSON.stringify(document.schemaVersion)} is not supported; this version of dscheck reads schemaVersion ${FORMATS.report}`,
     );
   return reader.document(document, violation);
 }
@@ -54,21 +54,21 @@ class Reader {
     const { trace: replayed, expected } = document;
     if (replayed !== undefined && wanted !== null)
       throw this.wrong(
-        "--violation has no effect on the document of a replay, which has one trace; remove it",
+        "--violation has no effect on the JSON report of a replay, which holds only one trace; remove the option",
       );
     if (replayed !== undefined) {
       const outcome = isFields(expected) ? expected.outcome : null;
       if (outcome !== null && (typeof outcome !== "string" || parseClaim(outcome) === null))
-        throw this.wrong(`expected.outcome: ${JSON.stringify(outcome)} is no claim; write ${CLAIM_FORMS}`);
+        throw this.wrong(`expected.outcome: invalid claim ${JSON.stringify(outcome)}; write ${CLAIM_FORMS}`);
       return this.#request(document, "trace", replayed, outcome);
     }
     const violations = this.#list(document.violations, "violations");
     const at = this.#which(violations, wanted);
     const chosen = violations[at];
-    if (!isFields(chosen)) throw this.wrong(`violations[${at}] is not a violation`);
+    if (!isFields(chosen)) throw this.wrong(`violations[${at}] must be an object`);
     const { kind, property } = chosen;
     if (typeof kind !== "string" || typeof property !== "string")
-      throw this.wrong(`violations[${at}] has no kind or no property`);
+      throw this.wrong(`violations[${at}] must have "kind" and "property"`);
     return this.#request(document, `violations[${at}].trace`, chosen.trace, claimOf(kind, property));
   }
 
@@ -78,17 +78,17 @@ class Reader {
    */
   itf(document: Fields): FileRequest {
     const meta = document["#meta"];
-    if (!isFields(meta)) throw this.wrong("#meta is not a map");
+    if (!isFields(meta)) throw this.wrong("#meta must be an object");
     const { source, parameters, kind, property, "dscheck-format": format = `${FORMATS.trace}` } = meta;
     if (format !== `${FORMATS.trace}`)
       throw this.wrong(
-        `#meta.dscheck-format: ${JSON.stringify(format)} is not known here; this version of dscheck reads ${FORMATS.trace}`,
+        `#meta.dscheck-format ${JSON.stringify(format)} is not supported; this version of dscheck reads format ${FORMATS.trace}`,
       );
     if (typeof source !== "string" || typeof parameters !== "string")
-      throw this.wrong("#meta has no source or no parameters; only ITF traces of dscheck can be replayed");
+      throw this.wrong('#meta lacks "source" or "parameters"; only ITF traces from dscheck can be replayed');
     const states = this.#list(document.states, "states").map((state, at) => {
       if (isFields(state)) return state;
-      throw this.wrong(`states[${at}] is not a state`);
+      throw this.wrong(`states[${at}] must be an object`);
     });
     // Ignore the variables that the spec lacks, such as the trace's own two `mbt::` variables.
     const differencesFrom =
@@ -150,15 +150,17 @@ class Reader {
 
   #common(document: Fields): Omit<FileRequest, "scenario" | "claim"> {
     const { file, parameters, config, library } = document;
-    if (typeof file !== "string") throw this.wrong("file is missing, the path of the spec");
-    if (!isFields(parameters)) throw this.wrong("parameters is missing");
+    if (typeof file !== "string") throw this.wrong('the field "file" (the path of the spec) is missing');
+    if (!isFields(parameters)) throw this.wrong('the field "parameters" is missing');
     const values: Record<string, ParameterValue> = {};
     for (const [name, value] of Object.entries(parameters)) {
       if (typeof value !== "number" && typeof value !== "boolean" && typeof value !== "string")
-        throw this.wrong(`parameters.${name}: ${JSON.stringify(value)} is not a value`);
+        throw this.wrong(
+          `parameters.${name}: expected a number, boolean or string, got ${JSON.stringify(value)}`,
+        );
       values[name] = value;
     }
-    if (config !== undefined && typeof config !== "string") throw this.wrong("config is not a path");
+    if (config !== undefined && typeof config !== "string") throw this.wrong("config must be a path");
     const files = {
       ...(config === undefined ? {} : { config }),
       ...(library === undefined ? {} : { library: this.#list(library, "library").map(String) }),
@@ -175,14 +177,14 @@ class Reader {
   }
 
   #step(step: unknown, where: string): ScenarioStep {
-    if (!isFields(step)) throw this.wrong(`${where} is not a step`);
+    if (!isFields(step)) throw this.wrong(`${where} must be an object`);
     const { action, arguments: given, changed } = step;
-    if (typeof action !== "string") throw this.wrong(`${where}.action is not text`);
+    if (typeof action !== "string") throw this.wrong(`${where}.action must be a string`);
     if (!isFields(given)) throw this.wrong(`${where}.arguments is missing`);
     if (!isFields(changed)) throw this.wrong(`${where}.changed is missing`);
     const recorded = changed as Record<string, ReportedChange>;
     const wrong = Object.keys(recorded).find((path) => !isChange(recorded[path]));
-    if (wrong !== undefined) throw this.wrong(`${where}.changed: ${wrong} has no change`);
+    if (wrong !== undefined) throw this.wrong(`${where}.changed: the entry for ${wrong} is malformed`);
     return {
       action,
       arguments: given as ItfState,
@@ -193,14 +195,14 @@ class Reader {
   }
 
   #which(violations: readonly unknown[], wanted: string | null): number {
-    if (violations.length === 0) throw this.wrong("violations is empty: the check found nothing to replay");
+    if (violations.length === 0) throw this.wrong("the report has no violation to replay");
     if (wanted === null) return 0;
     const names = violations.map((one) => (isFields(one) ? String(one.property) : ""));
     if (/^\d+$/.test(wanted)) {
       const number = Number(wanted);
       if (number >= 1 && number <= violations.length) return number - 1;
       throw this.wrong(
-        `--violation ${wanted}: there ${violations.length === 1 ? "is 1" : `are ${violations.length}`}`,
+        `--violation ${wanted} is out of range: the report has ${violations.length} violation${violations.length === 1 ? "" : "s"}, numbered from 1`,
       );
     }
     const at = names.indexOf(wanted);
@@ -209,7 +211,7 @@ class Reader {
   }
 
   #list(value: unknown, where: string): readonly unknown[] {
-    if (!Array.isArray(value)) throw this.wrong(`${where} is not a list`);
+    if (!Array.isArray(value)) throw this.wrong(`${where} must be a list`);
     return value;
   }
 

@@ -93,7 +93,7 @@ export function DiagramPanel({ ui }: { readonly ui: UiState }) {
         class="diagram-scroll"
         role="listbox"
         tabIndex={0}
-        aria-label="Steps of the trace, from the first to the last"
+        aria-label="Steps of the trace, in order"
         aria-activedescendant={`step-${position}`}
         onScroll={(event) => setTop(coarse(event.currentTarget.scrollTop, look.height))}
       >
@@ -168,10 +168,10 @@ function Hidden({ ui }: { readonly ui: UiState }) {
 }
 
 function shownText({ chain, mostRelevant }: Diagram): string {
-  if (chain.size === 0) return "Shown are those that wrote what the failed property read.";
+  if (chain.size === 0) return "The steps shown wrote the values that the failed property read.";
   return chain.size === mostRelevant.size
-    ? "Shown are all causes of the failure."
-    : "Shown are the nearest causes of the failure, and each fault on the way to it.";
+    ? "All steps that led to the failure are shown."
+    : "The most direct causes of the failure are shown, and every fault that led to it.";
 }
 
 /** Estimates the width of the widest text by measuring only the longest one. Measuring all would be slow. */

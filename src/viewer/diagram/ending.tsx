@@ -28,7 +28,7 @@ export function EndingRow({ ui, rowHeight, middle }: EndingProps) {
         <Back from={top + middle} to={rowOf(shown, first) * rowHeight + middle} height={top + rowHeight} />
       )}
       <p class="ending" style={{ top: `${top}px`, height: `${2 * middle}px` }}>
-        <b>{first === null ? "stays so for ever" : "again and again"}</b>{" "}
+        <b>{first === null ? "stutters forever" : "repeats forever"}</b>{" "}
         <span class="faint">
           {first === null ? NOTHING_MUST_HAPPEN : afterLast(ending, ui.steps.value.length - 1)}
         </span>

@@ -81,7 +81,7 @@ export function valueChange(name: string, before: TraceStep | null, after: Trace
             ...itemTexts(change, "removed").map((text) => `−${text}`),
           ].join(" ")
         : change.after === undefined
-          ? "gone"
+          ? "removed"
           : format(change.after);
       return where === "" ? made : `${where} ${made}`;
     })

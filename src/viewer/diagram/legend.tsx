@@ -6,9 +6,9 @@ import { FATE_STYLES, Icon, RoleBand } from "./shapes.tsx";
 
 const FATE_NAMES: Readonly<Record<Fate, string>> = {
   received: "received",
-  overtaken: "late: a later one overtook it",
-  again: "the same one, received again",
-  copy: "a copy made by the network",
+  overtaken: "late: overtaken by a later message",
+  again: "received again",
+  copy: "duplicated by the network",
   lost: "lost",
   discarded: "discarded by its receiver, unread",
 };
@@ -22,7 +22,7 @@ export function Legend({ ui }: { readonly ui: UiState }) {
     <ul class="legend" aria-label="Legend">
       {steps.some(({ relevant }, at) => relevant && at > 0) && (
         <li>
-          <Icon name="star" /> decided the failure
+          <Icon name="star" /> led to the failure
         </li>
       )}
       {steps.some(({ fault }) => fault) && (
@@ -51,7 +51,7 @@ export function Legend({ ui }: { readonly ui: UiState }) {
               <circle class="line-ring" cx="7" cy="7" r="3.500" />
             </g>
           </svg>
-          on its way at the end
+          still in flight at the end
         </li>
       )}
       {roles?.values.map((value, role) => (

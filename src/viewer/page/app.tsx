@@ -92,16 +92,16 @@ function Help({ ui }: { readonly ui: UiState }) {
     >
       <h2 id="help-title">How to read this page</h2>
       <p>
-        Time runs downwards, a row a step. Each lane from top to bottom is a node, with what it is at each
-        time; dotted lanes are variables that belong to no node, with their values. A message waits beside the
-        lane of its sender and goes to its receiver in the row of the step that receives it. A square is a
-        step of a node's own, a circle the receipt of a message; faults have shapes of their own and a ϟ. ★
-        marks the steps that decided the failure. Where the last steps can repeat for ever, a line leads from
-        the end back to the first of them. The number in the address is the step: copy it to show it to
-        others.
+        Time runs downwards, one row per step. Each vertical lane is a node and shows its role over time. A
+        dotted lane shows the values of a variable that belongs to no node. A message runs down beside its
+        sender's lane, then crosses to the receiver at the step that receives it. A square is a local step,
+        and a circle is a step that receives a message. Faults have their own shapes and are marked ϟ. ★ marks
+        the steps that led to the failure. If the last steps repeat forever, an arrow leads from the end back
+        to the start of the loop. The URL records your position in the trace, so you can copy it to share this
+        step.
       </p>
       <table>
-        <caption>Keys</caption>
+        <caption>Keyboard shortcuts</caption>
         <tbody>
           {KEYS.filter(({ live }) => live !== true || isLive).map(({ shown, meaning }) => (
             <tr key={shown}>

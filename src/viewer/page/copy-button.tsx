@@ -15,7 +15,7 @@ export function CopyButton({ label, text, without = "", ui }: CopyProps) {
   const copy = async (): Promise<void> => {
     const made = await text();
     const message =
-      made === null ? without : (await copyText(made)) ? "Copied" : "The browser does not allow to copy";
+      made === null ? without : (await copyText(made)) ? "Copied" : "The browser blocked copying";
     setStatus(message);
     ui.notice.value = message;
     setTimeout(() => setStatus(null), 2000);

@@ -43,7 +43,7 @@ function StepPanel({ ui }: { readonly ui: UiState }) {
       <p class="badges">
         {step.relevant && !isFirst && (
           <span class="badge relevant">
-            <Icon name="star" /> decided the failure
+            <Icon name="star" /> led to the failure
           </span>
         )}
         {step.fault && (
@@ -81,13 +81,13 @@ function Mattered({ ui, step }: { readonly ui: UiState; readonly step: number })
   const by = [...new Set(causes.map((cause) => cause.by))].sort((a, b) => (a ?? -1) - (b ?? -1));
   if (by.length === 0) return null;
   return (
-    <ul class="mattered" aria-label="What of it mattered">
+    <ul class="mattered" aria-label="Changes in this step that led to the failure">
       {by.map((later) => (
         <li key={later}>
           <code>
             {[...new Set(causes.filter((cause) => cause.by === later).map(({ what }) => what))].join(", ")}
           </code>{" "}
-          mattered to{" "}
+          affected{" "}
           {later === null ? (
             "the failure itself"
           ) : (
@@ -117,10 +117,10 @@ function WhyPanel({ ui }: { readonly ui: UiState }) {
         <summary>
           <h2 id="why-title">
             {ending !== undefined
-              ? "Why this run is fair"
+              ? "Why this behaviour is fair"
               : kind === "deadlock"
-                ? "Why it is a deadlock"
-                : `What ${property}${instance} read when it failed`}
+                ? "Why this is a deadlock"
+                : `Values that ${property}${instance} read when it failed`}
           </h2>
         </summary>
         {ending !== undefined ? (
@@ -146,7 +146,7 @@ function FairTable({ ui, ending }: { readonly ui: UiState; readonly ending: Endi
     <table class="reads">
       <thead>
         <tr>
-          <th scope="col">must go on</th>
+          <th scope="col">fair action</th>
           <th scope="col">in the loop</th>
         </tr>
       </thead>
@@ -165,8 +165,8 @@ function FairTable({ ui, ending }: { readonly ui: UiState; readonly ending: Endi
 function withoutReads(kind: string): string {
   if (kind === "deadlock")
     return `No action is enabled in the last state${notation() === undefined ? ", and the state is not declared final" : ""}.`;
-  if (kind === "assertion" || kind === "action-error") return "The action ran in the last state.";
-  return "It read no part of the state.";
+  if (kind === "assertion" || kind === "action-error") return "The action failed in the last state.";
+  return "No state variable was read.";
 }
 
 interface ReadRow {
@@ -252,19 +252,19 @@ function EnabledPanel({ ui }: { readonly ui: UiState }) {
   const instead = before === null ? [] : before.enabled.filter((text) => text !== step.action);
   return (
     <section class="panel enabled" aria-labelledby="enabled-title">
-      <h2 id="enabled-title">What else was possible</h2>
+      <h2 id="enabled-title">Other enabled steps</h2>
       {before !== null && (
         <Actions
           title={`Instead of step ${step.step}`}
           texts={instead}
-          none={`Nothing: ${step.action} was the only step possible.`}
+          none={`${step.action} was the only enabled step.`}
         />
       )}
       {(before === null || isLast) && (
         <Actions
-          title={isLast ? "Next" : "From here"}
+          title={isLast ? "After the last step" : "In the initial state"}
           texts={next(step, ui)}
-          none="Nothing: no action is enabled."
+          none="No further step is enabled in this state."
         />
       )}
     </section>

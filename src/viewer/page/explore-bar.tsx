@@ -14,8 +14,8 @@ export function ExploreBar({ source, now, file }: BarProps) {
     <>
       {!now.isThere && (
         <div class="explore-line gone" role="alert">
-          dscheck explore no longer answers. Start it again, and open the link that it prints; “run it again”
-          below leads to this path.
+          dscheck explore is not responding. To return to this path, run the command under “Run details” below
+          and open the link that it prints.
         </div>
       )}
       {now.isThere && now.status.isOutdated && (
@@ -24,7 +24,7 @@ export function ExploreBar({ source, now, file }: BarProps) {
             ? "The search needs messages that m.ignore drops."
             : `${file}, or a file that it imports, has changed since it was loaded.`}
           <button type="button" onClick={() => source.reload()}>
-            Load it again
+            Reload the spec
           </button>
         </div>
       )}
@@ -32,11 +32,11 @@ export function ExploreBar({ source, now, file }: BarProps) {
         <div class="explore-line warn" role="status">
           {now.notice}
           <button type="button" onClick={() => source.dismissNotice()}>
-            Understood
+            Dismiss
           </button>
         </div>
       )}
-      <section class="explore-line" aria-label="Search and present state">
+      <section class="explore-line" aria-label="Search and current state">
         <Search source={source} search={now.status.search} />
         <span class="grow" />
         <Here now={now} />
@@ -108,10 +108,10 @@ function Here({ now: { reached, outside, isCut } }: { readonly now: ExploreSnaps
       ))}
       {outside.map((name) => (
         <span key={name} class="badge note">
-          outside {name}: a search does not go on from here
+          the constraint {name} excludes this state: a search does not explore its successors
         </span>
       ))}
-      {isCut && <span class="badge note">a bound or budget rules steps out here</span>}
+      {isCut && <span class="badge note">a bound or budget disables some actions in this state</span>}
     </span>
   );
 }

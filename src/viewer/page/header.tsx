@@ -46,11 +46,11 @@ export function Header({ ui }: { readonly ui: UiState }) {
           </label>
         )}
         <details class="about" open={ui.steps.value.length === 0 && live === null}>
-          <summary>The run: command, parameters, bounds, counts</summary>
+          <summary>Run details: command, parameters, bounds, counts</summary>
           <dl>
             {subject.command !== "" && (
               <>
-                <dt>run it again</dt>
+                <dt>command</dt>
                 <dd>
                   <code>{subject.command}</code>
                 </dd>
@@ -60,7 +60,7 @@ export function Header({ ui }: { readonly ui: UiState }) {
             <dd>{pairs(subject.parameters)}</dd>
             {hit.length > 0 && (
               <>
-                <dt>bounds that were hit</dt>
+                <dt>bounds reached</dt>
                 <dd>
                   {hit.map(({ name, limit }) => (limit === null ? name : `${name} ${limit}`)).join(", ")}
                 </dd>
@@ -83,7 +83,7 @@ export function Header({ ui }: { readonly ui: UiState }) {
           <CopyButton
             label="Copy a link with the trace"
             text={() => linkWithTrace(ui)}
-            without="Too long for a link: send the JSON report"
+            without="The trace is too long for a link; send the JSON report instead"
             ui={ui}
           />
         )}
@@ -122,7 +122,7 @@ function OpenReport({ reports }: { readonly reports: ReportCommands }) {
     <>
       <button
         type="button"
-        title="Shows the JSON report of another run here (dscheck SPEC --format json); drop its file anywhere"
+        title="Open a JSON report (from dscheck SPEC --format json). You can also drop the file onto this page."
         onClick={() => input.current?.click()}
       >
         Open a report
@@ -149,9 +149,9 @@ function OpenedLine({ ui }: { readonly ui: UiState }) {
   return (
     <p class="opened" role="status">
       {opened.error !== null && <span class="message">{opened.error}</span>}
-      {opened.from !== null && <span>This is the run of {opened.from}. It does not leave this machine.</span>}
+      {opened.from !== null && <span>Showing the report from {opened.from}. Nothing is uploaded.</span>}
       <button type="button" onClick={reports.close}>
-        {opened.from === null ? "Understood" : "Back to the run of this page"}
+        {opened.from === null ? "Dismiss" : "Back to the original report"}
       </button>
     </p>
   );
@@ -171,8 +171,8 @@ const THEMES: readonly Theme[] = ["system", "light", "dark"];
 
 function ThemeSwitch({ ui }: { readonly ui: UiState }) {
   return (
-    <label class="theme" title="Colours: as the system, light or dark">
-      <span class="hidden">Colours</span>
+    <label class="theme" title="Colour theme: automatic, light or dark">
+      <span class="hidden">Colour theme</span>
       <select
         value={ui.theme.value}
         onChange={(event) => {
@@ -205,7 +205,7 @@ export function Toolbar({ ui }: { readonly ui: UiState }) {
   return (
     <nav class="toolbar" aria-label="Steps">
       {button("⇤", "First step", row === 0, () => ui.select(shown[0]))}
-      {button("↑", "Step before", row === 0, () => ui.move(-1))}
+      {button("↑", "Previous step", row === 0, () => ui.move(-1))}
       <input
         class="slider"
         type="range"
@@ -228,7 +228,7 @@ export function Toolbar({ ui }: { readonly ui: UiState }) {
             checked={ui.causeOnly.value}
             onChange={(event) => ui.showCauseOnly(event.currentTarget.checked)}
           />
-          only the cause
+          causes only
         </label>
       )}
       {lanes.length > 1 && (

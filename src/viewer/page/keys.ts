@@ -15,28 +15,28 @@ const PAGE = 10;
 
 export const KEYS: readonly Key[] = [
   { keys: ["ArrowDown", "ArrowRight", "j"], shown: "↓ → j", meaning: "next step", act: (v) => v.move(1) },
-  { keys: ["ArrowUp", "ArrowLeft", "k"], shown: "↑ ← k", meaning: "step before", act: (v) => v.move(-1) },
-  { keys: ["PageDown"], shown: "PageDown", meaning: `${PAGE} steps on`, act: (v) => v.move(PAGE) },
+  { keys: ["ArrowUp", "ArrowLeft", "k"], shown: "↑ ← k", meaning: "previous step", act: (v) => v.move(-1) },
+  { keys: ["PageDown"], shown: "PageDown", meaning: `${PAGE} steps forward`, act: (v) => v.move(PAGE) },
   { keys: ["PageUp"], shown: "PageUp", meaning: `${PAGE} steps back`, act: (v) => v.move(-PAGE) },
   { keys: ["Home"], shown: "Home", meaning: "first step", act: (v) => v.move(Number.NEGATIVE_INFINITY) },
   { keys: ["End"], shown: "End", meaning: "last step", act: (v) => v.move(Number.POSITIVE_INFINITY) },
   {
     keys: ["n"],
     shown: "n",
-    meaning: "next ★ step: one that the failed property depends on",
+    meaning: "next ★ step (a step that led to the failure)",
     act: (v) => v.moveToRelevant(1),
   },
-  { keys: ["p"], shown: "p", meaning: "★ step before", act: (v) => v.moveToRelevant(-1) },
+  { keys: ["p"], shown: "p", meaning: "previous ★ step", act: (v) => v.moveToRelevant(-1) },
   {
     keys: ["r"],
     shown: "r",
-    meaning: "only the cause, or all steps",
+    meaning: "show only the causes of the failure, or all steps",
     act: (v) => v.showCauseOnly(!v.causeOnly.value),
   },
   {
     keys: ["c"],
     shown: "c",
-    meaning: "of the state only what changed, or all",
+    meaning: "show only the changed values, or the whole state",
     act: (v) => {
       v.changedOnly.value = !v.changedOnly.value;
     },
@@ -50,7 +50,7 @@ export const KEYS: readonly Key[] = [
   {
     keys: ["t"],
     shown: "t",
-    meaning: "light or dark",
+    meaning: "switch between the light and dark themes",
     act: (v) => {
       const dark =
         v.theme.value === "dark" ||
@@ -61,7 +61,7 @@ export const KEYS: readonly Key[] = [
   {
     keys: ["?"],
     shown: "?",
-    meaning: "this help",
+    meaning: "show this help",
     act: (v) => {
       v.helpOpen.value = true;
     },
@@ -69,7 +69,7 @@ export const KEYS: readonly Key[] = [
   {
     keys: ["1", "2", "3", "4", "5", "6", "7", "8", "9"],
     shown: "1 … 9",
-    meaning: "take the step of this number",
+    meaning: "take the step with this number",
     live: true,
     act: (v, key) => {
       const live = v.snapshot.value.live;
@@ -81,7 +81,7 @@ export const KEYS: readonly Key[] = [
   {
     keys: ["Backspace"],
     shown: "Backspace",
-    meaning: "take the last step back",
+    meaning: "undo the last step",
     live: true,
     act: (v) => {
       if (v.steps.value.length > 0) v.source.commands?.backTo(v.steps.value.length - 2);

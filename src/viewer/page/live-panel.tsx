@@ -24,7 +24,9 @@ export function LivePanel({ ui }: { readonly ui: UiState }) {
       )}
       {live.violated.map(({ property, instance, kind }) => (
         <p key={property + instance} class="violated" role="alert">
-          {kind === "deadlock" ? "This is a deadlock." : `${property}${instance} is violated here.`}
+          {kind === "deadlock"
+            ? "This is a deadlock."
+            : `${property}${instance} ${kind === "invariant" || kind === "step" ? "is violated" : "fails"} here.`}
         </p>
       ))}
       {atEnd ? <Choices ui={ui} live={live} commands={commands} /> : <BackHere ui={ui} commands={commands} />}
@@ -36,18 +38,18 @@ function BackHere({ ui, commands }: { readonly ui: UiState; readonly commands: L
   const step = ui.step.value?.step ?? 0;
   return (
     <p>
-      You look at step {step}, which is not the last.{" "}
+      You are viewing step {step}, which is not the last step.{" "}
       <button type="button" onClick={() => commands.backTo(step)}>
-        Go on from step {step}
+        Continue from step {step}
       </button>
     </p>
   );
 }
 
 const END_TEXTS = {
-  final: "No step is possible; the spec declares this a proper end.",
-  deadlock: "No step is possible: a deadlock.",
-  bound: "No step is possible within the bounds.",
+  final: "No action is enabled; the spec declares this state final.",
+  deadlock: "No action is enabled: this is a deadlock.",
+  bound: "No action is enabled, because a bound or budget was reached.",
 } as const;
 
 interface ChoicesProps {
