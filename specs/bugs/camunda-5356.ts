@@ -4,7 +4,9 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "camunda-5356",
   system: "Zeebe",
-  symptom: "Two leaders in one term",
+  symptom: "Two leaders are elected in one term",
+  cause: "A server resets its vote whenever it learns of a leader, so it can vote twice in one term.",
+  repair: "A server must keep its vote until its term changes.",
   happened:
     "A server reset its vote whenever it learned of a leader, and could then vote again in the same term.",
   inference: null,
@@ -20,7 +22,7 @@ export default {
       seconds: 1,
     },
     {
-      shows: "repaired: only a new term resets the vote",
+      shows: "repaired: a server resets its vote only in a new term",
       spec: "raft.ts",
       parameters: {},
       expect: "holds",

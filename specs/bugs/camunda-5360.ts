@@ -4,14 +4,17 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "camunda-5360",
   system: "Zeebe",
-  symptom: "A former leader has other committed entries than the rest",
+  symptom: "A former leader and the other servers commit different entries",
+  cause:
+    "While a leader steps down, it appends an entry with the new leader's term, so its log wrongly seems to match the new leader's log.",
+  repair: "A leader must stop appending entries before it adopts a later term.",
   happened:
-    "A leader that was stepping down appended an entry of its own with the new term. Its log then seemed to match that of the new leader.",
-  inference: "The late entry is appended in the step that adopts the term.",
+    "A leader that was stepping down appended its own entry with the new term. Its log then seemed to match the new leader's log.",
+  inference: "In the model, the old leader adopts the new term and appends the entry in one step.",
   sources: ["https://github.com/camunda/camunda/issues/5360"],
   runs: [
     {
-      shows: "a deposed leader appends in the term of its successor",
+      shows: "a leader that steps down appends an entry with the new leader's term",
       spec: "raft/reports/camunda-5360.ts",
       parameters: {},
       properties: ["StateMachineSafety"],

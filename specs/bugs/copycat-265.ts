@@ -5,13 +5,17 @@ export default {
   id: "copycat-265",
   system: "Copycat",
   symptom: "A follower applies an entry that the leader has replaced",
+  cause:
+    "A follower advances its commit index past the last entry that AppendEntries has matched, so it commits a stale entry of an earlier term.",
+  repair:
+    "A follower must not advance its commit index past the last entry that the AppendEntries message has matched.",
   happened:
-    "A follower took over a commit index beyond the entries that the message vouched for, and so committed an entry of its own earlier term.",
+    "A follower adopted a commit index beyond the entries that the leader's message had matched. It therefore committed a stale entry from an earlier term.",
   inference: null,
   sources: ["https://github.com/atomix/copycat/issues/265", "https://github.com/atomix/copycat/pull/266"],
   runs: [
     {
-      shows: "a follower commits beyond what it has compared",
+      shows: "a follower commits an entry that it has not matched against the leader's log",
       spec: "raft.ts",
       parameters: { bug: "commit-beyond-match" },
       properties: ["StateMachineSafety"],
@@ -20,7 +24,7 @@ export default {
       seconds: 1,
     },
     {
-      shows: "repaired: the commit index ends with the message",
+      shows: "repaired: a follower commits only the entries that AppendEntries has matched",
       spec: "raft.ts",
       parameters: {},
       expect: "holds",

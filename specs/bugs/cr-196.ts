@@ -4,14 +4,16 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "cr-196",
   system: "dqlite",
-  symptom: "Two leaders in one term",
+  symptom: "Two leaders are elected in one term",
+  cause: "A server erases its stored vote when it starts a pre-vote, so it can vote twice in one term.",
+  repair: "A pre-vote must not change the server's term or its vote.",
   happened:
-    "A server that began a pre-vote round forgot, on disk, whom it had voted for in its term, and could vote for another.",
+    "A server that started a pre-vote erased its vote for the current term from disk. It could then vote for a second candidate in that term.",
   inference: null,
   sources: ["https://github.com/canonical/raft/issues/196", "https://github.com/canonical/raft/pull/247"],
   runs: [
     {
-      shows: "two leaders in one term",
+      shows: "a pre-vote erases a server's vote, and two leaders are elected in one term",
       spec: "raft-pre-vote.ts",
       parameters: { forgets: true },
       expect: "violated:ElectionSafety",
@@ -19,7 +21,7 @@ export default {
       seconds: 1,
     },
     {
-      shows: "repaired: pre-vote changes neither term nor vote",
+      shows: "repaired: a pre-vote does not change the term or the vote",
       spec: "raft-pre-vote.ts",
       parameters: {},
       expect: "holds",

@@ -4,11 +4,14 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "cr-372",
   system: "dqlite",
-  symptom: "After a snapshot the log on disk keeps entries that were truncated, and the server may not start",
+  symptom: "After a snapshot, truncated entries stay on disk, and the server may fail to start",
+  cause:
+    "If a server truncates its log while it is taking a snapshot, it removes the entries from memory but never from disk.",
+  repair: "The truncation must wait until the snapshot is finished, and then remove the entries from disk.",
   happened:
-    "In Jepsen runs a server refused to start, because a closed segment began after the end of the last snapshot. The barrier of a snapshot owned all open segments. The barrier of a truncation then had none to wait for, so the truncation never ran on disk.",
+    "In Jepsen tests a server refused to start, because a closed segment (a log file) started after the end of the last snapshot. Snapshots and truncations each wait at a barrier for the open segments. The snapshot's barrier owned all open segments, so the truncation's barrier had no segment to wait for, and the truncation never ran on disk.",
   inference:
-    "The loss of a committed entry follows in the model, and was not reported. The traces do not show the refusal to start.",
+    "The model also loses a committed entry, but no such loss was reported. The traces do not show the server's refusal to start.",
   sources: ["https://github.com/canonical/raft/issues/372", "https://github.com/canonical/raft/pull/435"],
   runs: [
     {
@@ -20,7 +23,7 @@ export default {
       seconds: 3,
     },
     {
-      shows: "a restart reads the old entry, and a committed entry is lost",
+      shows: "a server reloads the old entry when it restarts, and a committed entry is lost",
       spec: "dqlite.ts",
       parameters: { maxElections: 3, requests: 3, defect: "truncation-lost" },
       properties: ["LeaderCompleteness"],

@@ -4,14 +4,20 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "cr-450",
   system: "dqlite",
-  symptom: "After a disk error a follower aborts when it must truncate its log",
+  symptom: "After a disk error, a follower aborts when it must truncate its log",
+  cause:
+    "A follower keeps an entry in memory after the write of that entry has failed, and later tries to remove the entry from disk.",
+  repair:
+    "When a write fails, the follower must remove the entry from memory and cancel the writes that are queued after it.",
   happened:
-    "In Jepsen runs with partitions and disk faults, servers failed the assertion index < uv->append_next_index. A follower kept an entry in memory although its write had failed. The repair removes that entry, and cancels the writes that are queued behind it.",
-  inference: "The order of events, since the report has no trace. Queued writes are not modelled.",
+    'In Jepsen tests with partitions and disk faults, servers failed the assertion "index < uv->append_next_index". A follower kept an entry in memory although the write of that entry had failed. The repair removes the entry, and cancels the writes that are queued after it.',
+  inference:
+    "The order of events is inferred, because the report has no trace. Queued writes are not modelled.",
   sources: ["https://github.com/canonical/raft/issues/450", "https://github.com/canonical/raft/pull/466"],
   runs: [
     {
-      shows: "the published assertion: a follower truncates at an entry that it never wrote",
+      shows:
+        "the published assertion fails: a follower truncates its log at an entry that it never wrote to disk",
       spec: "dqlite.ts",
       parameters: { nodes: 5, snapshots: 0, restart: 0, writeError: 1, defect: "failed-write-kept" },
       properties: [],

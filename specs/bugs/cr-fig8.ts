@@ -5,8 +5,12 @@ export default {
   id: "cr-fig8",
   system: "dqlite",
   symptom: "A committed entry is overwritten by a later leader",
+  cause:
+    "A leader commits an entry of an older term as soon as a majority stores it, which figure 8 of the Raft paper shows to be unsafe.",
+  repair:
+    "A leader must count replicas only for entries of its own term; older entries are then committed with them.",
   happened:
-    "Until pull request #336 (2022) a leader committed entries of older terms by counting who stores them, which figure 8 of the Raft paper shows to be unsafe.",
+    "Until pull request #336 (2022), a leader committed entries of older terms by counting their replicas. Figure 8 of the Raft paper shows that this is unsafe.",
   inference: null,
   sources: [
     "https://github.com/canonical/raft/pull/336",
@@ -14,7 +18,7 @@ export default {
   ],
   runs: [
     {
-      shows: "the mistake: an entry of an older term is committed",
+      shows: "a leader commits an entry of an older term by counting its replicas",
       spec: "raft.ts",
       parameters: { bug: "commit-old-term" },
       properties: ["LeaderCommitsOwnTerm"],
@@ -23,7 +27,7 @@ export default {
       seconds: 1,
     },
     {
-      shows: "figure 8: two servers apply different entries",
+      shows: "figure 8 of the Raft paper: two servers apply different entries at the same index",
       spec: "raft.ts",
       parameters: { bug: "commit-old-term", maxElections: 4, requests: 2, ghosts: false, lemmas: false },
       properties: ["StateMachineSafety"],
@@ -32,7 +36,7 @@ export default {
       seconds: 60,
     },
     {
-      shows: "repaired: an entry of the own term commits them",
+      shows: "repaired: a leader commits older entries only together with an entry of its own term",
       spec: "raft.ts",
       parameters: {},
       expect: "holds",

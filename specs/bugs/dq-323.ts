@@ -4,10 +4,14 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "dq-323",
   system: "dqlite",
-  symptom: "After members were stopped, clients look for a leader for ever",
+  symptom: "After some members are stopped, clients search for the leader forever",
+  cause:
+    "A leader that is demoted to a non-voter keeps leading, but only voters tell clients which server leads, so the leader never confirms its role.",
+  repair: "A leader must step down when it commits a configuration in which it is not a voter.",
   happened:
-    "A leader that was made a spare kept leading. A server of dqlite says who leads only if it has a vote itself, so everybody named the leader, and the leader knew of none.",
-  inference: "The hand-over of roles is one step here, of two servers. The loop begins when it is done.",
+    "A leader that was demoted to a spare (a non-voter) kept leading. A dqlite server tells clients which server leads only if it is a voter itself. So the other servers sent clients to the leader, and the leader answered that it knew of no leader.",
+  inference:
+    "The model has two servers, and changes their roles in one step. The endless search starts after that step.",
   sources: [
     "https://github.com/canonical/dqlite/issues/323",
     "https://github.com/canonical/raft/issues/234",
@@ -15,7 +19,7 @@ export default {
   ],
   runs: [
     {
-      shows: "heartbeats of a leader that no client finds",
+      shows: "a demoted leader keeps sending heartbeats, and clients never find a leader",
       spec: "dqlite-demotion.ts",
       parameters: { stepsDown: false },
       expect: "violated:LeaderFound",
@@ -23,7 +27,7 @@ export default {
       seconds: 1,
     },
     {
-      shows: "a leader without a vote",
+      shows: "a leader is demoted to a non-voter and keeps leading",
       spec: "raft-members.ts",
       parameters: {
         nodes: 2,
@@ -39,7 +43,7 @@ export default {
       seconds: 1,
     },
     {
-      shows: "repaired: it steps down, and another one is found",
+      shows: "repaired: the demoted leader steps down, and clients find a new leader",
       spec: "dqlite-demotion.ts",
       parameters: {},
       expect: "holds",
@@ -47,7 +51,7 @@ export default {
       seconds: 1,
     },
     {
-      shows: "repaired: it steps down when it has no vote",
+      shows: "repaired: a leader steps down when it is no longer a voter",
       spec: "raft-members.ts",
       parameters: { nodes: 2, founders: 2, does: "demote-itself", changes: 1, requests: 0, pending: "one" },
       expect: "holds",

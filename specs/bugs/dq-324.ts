@@ -5,13 +5,16 @@ export default {
   id: "dq-324",
   system: "dqlite",
   symptom: "The leader aborts when it is removed from the cluster",
+  cause:
+    "A leader that removes itself wrongly asserts that the removal is its last log entry, although it may append more entries.",
+  repair: "The assertion was deleted, because a leader may append entries until its removal is committed.",
   happened:
-    "A leader that removes itself leads until the change is committed, and may append entries after it. When such a write ended, the code asserted that the last entry is the change.",
+    "A leader that removes itself keeps leading until the removal is committed, and may append more entries in that time. When the write of such an entry finished, the code asserted that the last entry was the removal.",
   inference: null,
   sources: ["https://github.com/canonical/dqlite/issues/324", "https://github.com/canonical/raft/pull/233"],
   runs: [
     {
-      shows: "the assertion, when the write of another entry than the change ends",
+      shows: "the assertion fails when the leader writes another entry after its own removal",
       spec: "raft-members.ts",
       parameters: {
         nodes: 2,
@@ -28,7 +31,7 @@ export default {
       seconds: 1,
     },
     {
-      shows: "repaired: nothing is asserted",
+      shows: "repaired: the wrong assertion is deleted",
       spec: "raft-members.ts",
       parameters: {
         nodes: 2,

@@ -4,14 +4,18 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "et-10998",
   system: "etcd",
-  symptom: "No leader is elected after a learner was promoted and the leader failed",
+  symptom: "No leader is elected after a learner is promoted and the leader fails",
+  cause:
+    "A learner that has not yet heard of its promotion refuses to vote, but the remaining voter needs that vote to win.",
+  repair: "A server must be allowed to vote even if it believes that it is a learner.",
   happened:
-    "A promotion can be committed without the learner. It went on refusing its vote, which the remaining voter needed.",
-  inference: "A configuration counts here when it is appended; in etcd it counts when it is applied.",
+    "A learner's promotion can be committed before the learner hears of it. The learner then kept refusing to vote, although the remaining voter needed its vote.",
+  inference:
+    "In the model, a configuration takes effect when it is appended. In etcd, it takes effect when it is applied.",
   sources: ["https://github.com/etcd-io/etcd/pull/10998"],
   runs: [
     {
-      shows: "two of three voters run, and neither can win",
+      shows: "two of three voters are up, but neither can win an election",
       spec: "raft/reports/et-10998.ts",
       parameters: {},
       expect: "violated:Availability",
@@ -19,7 +23,7 @@ export default {
       seconds: 2,
     },
     {
-      shows: "repaired: learners vote",
+      shows: "repaired: learners may vote",
       spec: "raft/reports/et-10998.ts",
       parameters: { changed: false },
       expect: "holds",

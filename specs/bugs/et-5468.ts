@@ -6,14 +6,18 @@ const spec = "etcd-check-quorum.ts";
 export default {
   id: "et-5468",
   system: "etcd",
-  symptom: "A server that was cut off never takes part again",
+  symptom: "After a partition heals, the isolated server never rejoins the cluster",
+  cause:
+    "The server returns with a later term and ignores the leader, while check-quorum makes the other servers ignore its vote requests.",
+  repair:
+    "A server must answer a heartbeat of an earlier term with its own term, so that the leader steps down and a new election starts.",
   happened:
-    "With check-quorum, servers that hear from a leader ignore requests for their votes. A server that came back with a later term ignored the leader, and was ignored, for ever.",
+    "With check-quorum, servers that hear from a leader ignore vote requests. A server that returned with a later term ignored the leader, and the other servers ignored its vote requests. This continued forever.",
   inference: null,
   sources: ["https://github.com/etcd-io/etcd/pull/5451", "https://github.com/etcd-io/etcd/pull/5468"],
   runs: [
     {
-      shows: "heartbeats and requests for votes that nobody listens to",
+      shows: "the returned server ignores all heartbeats, and the other servers ignore all its vote requests",
       spec,
       parameters: { answers: false },
       expect: "violated:TakesPart",
@@ -21,7 +25,7 @@ export default {
       seconds: 1,
     },
     {
-      shows: "repaired: it answers a heartbeat with its term, and the leader steps down",
+      shows: "repaired: the returned server answers a heartbeat with its own term, and the leader steps down",
       spec,
       parameters: {},
       expect: "holds",

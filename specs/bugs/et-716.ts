@@ -4,15 +4,18 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "et-716",
   system: "etcd",
-  symptom: "Servers that join a cluster at the same time exit, all but one",
+  symptom: "When several servers join a cluster at the same time, all but one of them exit",
+  cause:
+    "The cause is unconfirmed; the model assumes that a new server counts towards the quorum before it can respond, so joins stall and time out.",
+  repair: "In the model, a server whose join request times out sends the request again instead of exiting.",
   happened:
-    "Starting several new servers against a running one made all but one of them exit with a timeout. A pause between them helped, mostly.",
+    "When several new servers joined a running server at once, all but one of them exited with a timeout. A pause between the joins usually helped.",
   inference:
-    "The mechanism: a server counts as a member, and for the quorum, before it has heard that it is one and can acknowledge anything.",
+    "The cause is inferred: a new server counts towards the quorum before it learns that it is a member, and so before it can acknowledge any entry.",
   sources: ["https://github.com/etcd-io/etcd/issues/716"],
   runs: [
     {
-      shows: "a cluster whose quorum does not run",
+      shows: "a new member times out and exits, so the cluster loses its quorum",
       spec: "etcd-join.ts",
       parameters: {},
       properties: ["LiveQuorum"],
@@ -21,7 +24,7 @@ export default {
       seconds: 1,
     },
     {
-      shows: "repaired: who was not answered asks again",
+      shows: "repaired: a server sends its join request again after a timeout",
       spec: "etcd-join.ts",
       parameters: { repair: true },
       expect: "holds",

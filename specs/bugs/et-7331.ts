@@ -5,13 +5,16 @@ export default {
   id: "et-7331",
   system: "etcd",
   symptom: "A linearizable read returns an old value after a leader change",
+  cause:
+    "A new leader serves reads before it has committed an entry of its own term, when its commit index may still be out of date.",
+  repair: "A new leader must commit an entry of its own term before it serves reads.",
   happened:
-    "A new leader used its commit index as the read index before its empty entry was committed. Until then that index can be lower than the one of the leader before it.",
+    "A new leader used its commit index as the read index before its no-op entry was committed. Until that commit, its commit index can be lower than the previous leader's.",
   inference: null,
   sources: ["https://github.com/etcd-io/etcd/issues/7331"],
   runs: [
     {
-      shows: "a new leader answers a read without the last write",
+      shows: "a new leader serves a read that misses the last write",
       spec: "raft/reports/et-7331.ts",
       parameters: {},
       expect: "violated:NoStaleRead",
@@ -19,7 +22,7 @@ export default {
       seconds: 2,
     },
     {
-      shows: "repaired: reads wait for a committed entry of the term",
+      shows: "repaired: a leader serves reads only after it has committed an entry of its own term",
       spec: "raft/reports/et-7331.ts",
       parameters: { changed: false },
       expect: "holds",

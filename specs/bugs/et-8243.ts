@@ -6,14 +6,17 @@ const spec = "etcd-pre-vote.ts";
 export default {
   id: "et-8243",
   system: "etcd",
-  symptom: "Two of three servers run, and elect no leader",
+  symptom: "Two of three servers are up, but they never elect a leader",
+  cause:
+    "One server is in an earlier term, so the other server discards its pre-vote requests and its pre-vote responses as stale.",
+  repair: "A pre-vote response must carry the term of the request, not the term of the responding server.",
   happened:
-    "One was back from a partition, with an early term, when the leader failed. The other ignored what it asked, and what it answered, because both had that term.",
+    "One server had returned from a partition with an earlier term when the leader failed. The other server ignored its pre-vote requests and its pre-vote responses, because they carried that earlier term.",
   inference: null,
   sources: ["https://github.com/etcd-io/etcd/issues/8243", "https://github.com/etcd-io/etcd/pull/8288"],
   runs: [
     {
-      shows: "pre-votes are asked for again and again, and never count",
+      shows: "two servers request pre-votes forever, and no pre-vote is ever counted",
       spec,
       parameters: { answers: "own-term", refuses: false },
       expect: "violated:LeaderElected",
@@ -21,7 +24,7 @@ export default {
       seconds: 1,
     },
     {
-      shows: "repaired: an answer has the term that it was asked for",
+      shows: "repaired: a pre-vote response carries the term of the request",
       spec,
       parameters: { refuses: false },
       expect: "holds",

@@ -4,15 +4,19 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "et-828",
   system: "etcd",
-  symptom: "Writes succeed although half of the machines are down, and two groups accept writes",
+  symptom: "Writes succeed although half of the servers are down, and two groups of servers accept writes",
+  cause:
+    "The leader automatically removes silent servers, which shrinks the quorum; in the model, two groups form only if two removals are pending at once.",
+  repair:
+    "etcd raised the removal delay to 30 minutes and later dropped automatic removal; the model instead allows only one membership change at a time.",
   happened:
-    "A leader removed machines that it had not heard from for some seconds, through the log. So the size of a quorum followed whoever was reachable. The delay was raised to 30 minutes, and the feature dropped later.",
+    "When a leader had not heard from a server for a few seconds, it removed that server through the log. So the quorum size depended on which servers were reachable. The delay was raised to 30 minutes, and the feature was dropped later.",
   inference:
-    "That two groups accept different writes needs two changes under way at once. With one at a time the checker finds no such thing within these bounds. The cluster without a leader is a finding in the model, not in the report.",
+    "In the model, two groups accept different writes only if two membership changes are pending at once. With one change at a time, dscheck finds no such trace within these bounds. Run 3 ends in a cluster without a leader; the report does not mention this problem.",
   sources: ["https://github.com/etcd-io/etcd/issues/828", "https://github.com/etcd-io/etcd/pull/835"],
   runs: [
     {
-      shows: "a write succeeds with half of the machines that an operator knows",
+      shows: "a write succeeds although half of the servers that the operator added are down",
       spec: "raft-members.ts",
       parameters: {
         nodes: 4,
@@ -31,7 +35,7 @@ export default {
       seconds: 4,
     },
     {
-      shows: "different entries are applied at an index, with two changes under way",
+      shows: "with two membership changes pending, servers apply different entries at the same index",
       spec: "raft-members.ts",
       parameters: { pending: "unlimited", effective: "commit", requests: 2, entriesMax: 2, started: true },
       properties: ["StateMachineSafety"],
@@ -41,7 +45,7 @@ export default {
     },
     {
       shows:
-        "with one change at a time, a removed leader can leave before the last member hears of the commit",
+        "with one membership change at a time, the cluster can be left without a leader: a removed leader leaves before the last member learns of the commit",
       spec: "raft-members.ts",
       parameters: {
         pending: "one",
@@ -57,7 +61,7 @@ export default {
       seconds: 15,
     },
     {
-      shows: "with one change at a time it is safe",
+      shows: "repaired: with one membership change at a time, the safety properties hold",
       spec: "raft-members.ts",
       parameters: { pending: "one", effective: "commit", requests: 2, entriesMax: 2, started: true },
       expect: "holds",

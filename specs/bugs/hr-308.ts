@@ -4,14 +4,16 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "hr-308",
   system: "hashicorp/raft",
-  symptom: "A leader without a quorum of voters does not step down",
+  symptom: "A leader does not step down although it cannot reach a quorum of voters",
+  cause: "When the leader checks that it can still reach a quorum, it also counts non-voters.",
+  repair: "The leader must count only voters when it checks its quorum.",
   happened:
-    "The check of the leader's lease counted all servers that the leader had contact with, including non-voters.",
-  inference: "The symptom; the pull request names only the cause.",
+    "When the leader checked its lease, it counted all servers that it could reach, including non-voters.",
+  inference: "The symptom is inferred, because the pull request names only the cause.",
   sources: ["https://github.com/hashicorp/raft/pull/308"],
   runs: [
     {
-      shows: "check-quorum counts non-voters",
+      shows: "a leader counts a non-voter towards its quorum, and does not step down",
       spec: "raft/reports/hr-308.ts",
       parameters: {},
       expect: "violated:LoneLeaderStepsDown",
@@ -19,7 +21,7 @@ export default {
       seconds: 1,
     },
     {
-      shows: "repaired: only voters count",
+      shows: "repaired: the leader counts only voters",
       spec: "raft/reports/hr-308.ts",
       parameters: { changed: false },
       expect: "holds",

@@ -5,14 +5,18 @@ export default {
   id: "hr-398",
   system: "hashicorp/raft",
   symptom: "A non-voter becomes leader for a short time after a leadership transfer",
+  cause:
+    "The leader can choose a non-voter as the target of a leadership transfer, and the non-voter then starts an election.",
+  repair:
+    "In the published repair, the leader chooses only among voters; in the model, a non-voter ignores the transfer request.",
   happened:
     "A leader could choose a non-voter as the target of a transfer, and that server started an election. The repair makes the leader choose among voters.",
   inference:
-    "The trace ends when the non-voter is a candidate. The repair here is in the target, which ignores the request.",
+    "The trace ends when the non-voter becomes a candidate. The model uses a different repair: the non-voter ignores the transfer request.",
   sources: ["https://github.com/hashicorp/raft/pull/398"],
   runs: [
     {
-      shows: "a transfer makes a non-voter a candidate",
+      shows: "a leadership transfer makes a non-voter a candidate",
       spec: "raft/reports/hr-398.ts",
       parameters: {},
       expect: "violated:OnlyVotersStand",
@@ -20,7 +24,7 @@ export default {
       seconds: 1,
     },
     {
-      shows: "repaired: a non-voter ignores a transfer",
+      shows: "repaired: a non-voter ignores a leadership transfer",
       spec: "raft/reports/hr-398.ts",
       parameters: { changed: false },
       expect: "holds",

@@ -5,13 +5,16 @@ export default {
   id: "hr-483",
   system: "hashicorp/raft",
   symptom: "A non-voter can become leader during a membership change",
+  cause:
+    "A non-voter starts an election if it loses contact with the leader before it knows that its latest configuration is committed.",
+  repair: "A non-voter must not start an election.",
   happened:
-    "A non-voter started an election when it lost its leader while its latest configuration was not known to be committed. This was seen with read replicas of Consul.",
-  inference: "The trace ends when the non-voter is a candidate.",
+    "A non-voter started an election when it lost contact with the leader before it knew that its latest configuration was committed. This was seen with Consul's read replicas.",
+  inference: "The trace ends when the non-voter becomes a candidate.",
   sources: ["https://github.com/hashicorp/raft/pull/483"],
   runs: [
     {
-      shows: "a non-voter becomes a candidate during a change",
+      shows: "a non-voter becomes a candidate during a membership change",
       spec: "raft/reports/hr-483.ts",
       parameters: {},
       expect: "violated:OnlyVotersStand",
@@ -19,7 +22,7 @@ export default {
       seconds: 2,
     },
     {
-      shows: "repaired: a non-voter starts no election",
+      shows: "repaired: a non-voter does not start an election",
       spec: "raft/reports/hr-483.ts",
       parameters: { changed: false },
       expect: "holds",

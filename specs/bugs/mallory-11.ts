@@ -5,10 +5,13 @@ export default {
   id: "mallory-11",
   system: "dqlite",
   symptom: "A server aborts when it must truncate its log after a snapshot (the snapshot-truncation bug)",
+  cause:
+    "The cause is unknown; the model tries two candidates: a snapshot that makes a truncation fail (defect #372), and a missing log segment file.",
+  repair: "No repair is known for the abort; defect #372 has a repair, which dscheck reproduce cr-372 shows.",
   happened:
-    "The fuzzer MALLORY cut two of five servers off, with an entry that the others lacked, and crashed their leader. After the partition healed, the second server had to remove that entry and failed. The paper attributes this to a snapshot. The matching report, #291, is the assertion i < n_segments: no closed segment contains the index of the truncation. A maintainer found that the server's open segment file was missing, but did not find out why. The report was closed with a change to the test harness; the library still has the assertion.",
+    'The fuzzer MALLORY isolated two of five servers, which had an entry that the others lacked. One of the two was the leader, and MALLORY crashed it. After the partition healed, the second server had to remove that entry, and failed. The paper attributes the failure to a snapshot. The matching report, issue #291, shows that the assertion "i < n_segments" failed: no closed segment (log file) contains the index at which the log must be truncated. A maintainer found that the server\'s open segment file was missing, but did not find out why. The report was closed after a change to the test harness; the library still has the assertion.',
   inference:
-    "The cause in MALLORY's run is unknown, so every cause shown here is inferred. Runs 1 and 2 show defect #372, in which a snapshot makes a truncation fail. It fits the paper's account, but we know of no source that links it to MALLORY, and here it does not reach the assertion. Run 3 reaches the assertion by deleting the open segment file, a fault that we assume from the maintainer's finding. No repair of that assertion is claimed. For the repair of #372, see dscheck reproduce cr-372.",
+    "The cause of the failure in MALLORY's test is unknown, so every cause shown here is inferred. Runs 1 and 2 show defect #372, in which a snapshot makes a truncation fail. This defect fits the paper's account, but we know of no source that links it to MALLORY, and in the model it does not trigger the assertion. Run 3 triggers the assertion by deleting the open segment file; we assume this fault because of the maintainer's finding. We claim no repair for the assertion failure. For the repair of #372, see dscheck reproduce cr-372.",
   sources: [
     "Meng, Pirlea, Roychoudhury, Sergey: Greybox fuzzing of distributed systems, CCS 2023, bug 11",
     "https://github.com/canonical/raft/issues/291",
@@ -27,7 +30,7 @@ export default {
     },
     {
       shows:
-        "the published scenario, with defect #372 as the inferred cause: five servers, and a partition that cuts off n1 and n2",
+        "the published scenario, with defect #372 as the assumed cause: a partition isolates n1 and n2 from the other three servers",
       spec: "dqlite.ts",
       parameters: {
         nodes: 5,
@@ -44,7 +47,7 @@ export default {
     },
     {
       shows:
-        "the published assertion, i < n_segments, with a deleted open segment as the inferred cause; #372 and #450 are repaired here",
+        'the published assertion "i < n_segments" fails, with a deleted segment file as the assumed cause (defects #372 and #450 are repaired in this run)',
       spec: "dqlite.ts",
       parameters: { snapshots: 0, restart: 0, lostSegment: 1 },
       properties: [],

@@ -5,13 +5,18 @@ export default {
   id: "microraft-1",
   system: "MicroRaft",
   symptom: "A leader under high load refuses operations",
+  cause:
+    "Under high load, operations arrive faster than the leader can commit them, so uncommitted entries pile up.",
+  repair:
+    "The leader must limit its uncommitted entries, and refuse an operation before appending it, so that a refused operation is never executed.",
   happened:
-    "A leader with too many entries that wait for their commit refuses new ones, and who was refused may be sure that the operation is never executed.",
+    "A leader that has too many uncommitted entries refuses new operations. A client can be sure that a refused operation is never executed.",
   inference: null,
   sources: ["https://github.com/MicroRaft/MicroRaft, its tutorial on fault tolerance"],
   runs: [
     {
-      shows: "it holds: few wait, and what was refused is never committed",
+      shows:
+        "with the safeguard: the number of uncommitted entries stays within the limit, and a refused operation is never committed",
       spec: "raft-clients.ts",
       parameters: { operations: 2, waitingMax: 1 },
       expect: "holds",
@@ -19,7 +24,7 @@ export default {
       seconds: 3,
     },
     {
-      shows: "a leader that refuses after it has appended: a refused operation is committed",
+      shows: "if the leader appends an operation before refusing it, the refused operation can be committed",
       spec: "raft-clients.ts",
       parameters: { operations: 2, waitingMax: 1, refuses: "after" },
       properties: ["RefusedIsFinal"],
@@ -28,7 +33,7 @@ export default {
       seconds: 1,
     },
     {
-      shows: "a leader that never refuses: too many wait",
+      shows: "if the leader never refuses an operation, it has too many uncommitted entries",
       spec: "raft-clients.ts",
       parameters: { operations: 2, waitingMax: 1, refuses: "never" },
       expect: "violated:FewWait",

@@ -4,14 +4,17 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "microraft-2",
   system: "MicroRaft",
-  symptom: "A minority fails, and servers come back under their name",
+  symptom: "A minority of the servers crash, and restart with the same ids",
+  cause:
+    "A server that restarts without its persistent state forgets its vote, so it can vote twice in one term.",
+  repair: "A server may restart with the same id only if it restores its term, vote and log from disk.",
   happened:
-    "Servers that come back with their disk are safe. Without persistence a restart under the same name is not: MicroRaft calls it a Byzantine fault.",
+    "A server can safely restart with the state on its disk. Without persistent state, a restart with the same id is unsafe: MicroRaft calls it a Byzantine fault.",
   inference: null,
   sources: ["https://github.com/MicroRaft/MicroRaft, its tutorial on fault tolerance"],
   runs: [
     {
-      shows: "it holds: one server crashes and comes back with its disk",
+      shows: "with the safeguard: a server crashes, and safely restarts from its disk",
       spec: "raft.ts",
       parameters: { restart: 1 },
       expect: "holds",
@@ -19,7 +22,8 @@ export default {
       seconds: 3,
     },
     {
-      shows: "it is available again: in the end a leader stays, and all have its log",
+      shows:
+        "with the safeguard: after the restart, the cluster eventually has a stable leader, and all servers have the leader's log",
       spec: "raft.ts",
       parameters: { maxElections: 1, requests: 1, restart: 1, calm: true },
       properties: ["LeaderStays", "LogsAgree"],
@@ -28,7 +32,7 @@ export default {
       seconds: 2,
     },
     {
-      shows: "without its vote: two leaders in one term",
+      shows: "if a server restarts without its vote, two leaders are elected in one term",
       spec: "raft.ts",
       parameters: { bug: "vote-not-persisted", restart: 1 },
       properties: ["ElectionSafety"],

@@ -5,13 +5,17 @@ export default {
   id: "microraft-3",
   system: "MicroRaft",
   symptom: "The leader fails, and an operation is executed twice",
+  cause:
+    "A client retries an operation after the leader fails, and the next leader commits both the original and the retry.",
+  repair:
+    "Servers must record the operations that they have applied and ignore duplicates, because Raft alone does not detect them.",
   happened:
-    "An operation that waited when the leader failed may be committed by the next one, or not. A client that submits it again may have it committed twice: Raft alone does not prevent that.",
+    "If an operation is pending when the leader fails, the next leader may or may not commit it. If the client retries, the operation may be committed twice. Raft alone does not prevent this.",
   inference: null,
   sources: ["https://github.com/MicroRaft/MicroRaft, its tutorial on fault tolerance"],
   runs: [
     {
-      shows: "an operation is executed twice",
+      shows: "a client retries an operation, and the operation is executed twice",
       spec: "raft-clients.ts",
       parameters: { retries: 1 },
       properties: ["AppliedOnce"],
@@ -20,7 +24,7 @@ export default {
       seconds: 2,
     },
     {
-      shows: "with servers that know what they have applied, it never is",
+      shows: "with the safeguard: servers ignore duplicates, so no operation is executed twice",
       spec: "raft-clients.ts",
       parameters: { retries: 1, repeats: "ignored" },
       expect: "holds",

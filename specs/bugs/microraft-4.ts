@@ -4,14 +4,17 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "microraft-4",
   system: "MicroRaft",
-  symptom: "A majority fails",
+  symptom: "A majority of the servers fail",
+  cause: "Without a majority, the leader cannot commit any operation that it accepts.",
+  repair:
+    "No safeguard keeps the cluster available; MicroRaft's leader steps down, and reports that the outcome of its pending operations is unknown.",
   happened:
-    "Nothing that a leader takes then is committed; it steps down, and what waited has no certain end.",
+    "While a majority is down, the leader cannot commit the operations that it accepts. The leader steps down, and the outcome of its pending operations is unknown.",
   inference: null,
   sources: ["https://github.com/MicroRaft/MicroRaft, its tutorial on fault tolerance"],
   runs: [
     {
-      shows: "it holds: with two of three servers down for good",
+      shows: "the safety properties hold even if two of three servers crash permanently",
       spec: "raft-clients.ts",
       parameters: { operations: 2, crash: 2 },
       expect: "holds",

@@ -4,15 +4,19 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "microraft-5",
   system: "MicroRaft",
-  symptom: "A partition cuts the leader off",
+  symptom: "A network partition isolates the leader",
+  cause:
+    "The majority elects a new leader while the isolated leader still accepts operations, so the cluster has two leaders.",
+  repair:
+    "Every commit requires a majority, so the old leader cannot commit an operation that it accepts after the new leader is elected.",
   happened:
-    "There may be two leaders, but only one that works: what the old one takes after the new one was elected, it never commits.",
+    "There may be two leaders, but only one of them is functional. The old leader never commits an operation that it accepts after the new leader was elected.",
   inference:
-    "What a functional leader is, precisely: a leader that commits, in its own term, what it takes while another leads a later term.",
+    'The precise definition of "only one functional leader" is ours: if a leader accepts an operation while another server leads a later term, it never commits that operation in its own term.',
   sources: ["https://github.com/MicroRaft/MicroRaft, its tutorial on fault tolerance"],
   runs: [
     {
-      shows: "it holds: one functional leader",
+      shows: "with the safeguard: during a partition, only one leader can commit new operations",
       spec: "raft-clients.ts",
       parameters: { operations: 2, partition: 1 },
       expect: "holds",
@@ -20,7 +24,7 @@ export default {
       seconds: 5,
     },
     {
-      shows: "with a quorum of less than a majority there are two",
+      shows: "if a quorum is smaller than a majority, two leaders can commit new operations",
       spec: "raft-clients.ts",
       parameters: { partition: 1, bug: "quorum-off-by-one" },
       properties: ["FunctionalLeader"],

@@ -4,13 +4,17 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "microraft-6",
   system: "MicroRaft",
-  symptom: "A server comes back with a part of its disk lost",
-  happened: "A server that lost the end of its log may elect a leader that lacks a committed entry.",
+  symptom: "A server restarts after losing some of the data on its disk",
+  cause: "A server that has lost the end of its log can vote for a candidate that lacks a committed entry.",
+  repair:
+    "A server must sync each entry to disk before it acknowledges the entry, and must restart with its whole log.",
+  happened:
+    "A server that has lost the end of its log may help to elect a leader that lacks a committed entry.",
   inference: null,
   sources: ["https://github.com/MicroRaft/MicroRaft, its tutorial on fault tolerance"],
   runs: [
     {
-      shows: "a leader lacks a committed entry",
+      shows: "a server loses its last entry in a restart, and the next leader lacks a committed entry",
       spec: "raft.ts",
       parameters: { bug: "last-entry-not-persisted", restart: 1 },
       properties: ["LeaderCompleteness"],
@@ -19,7 +23,8 @@ export default {
       seconds: 1,
     },
     {
-      shows: "a server that acknowledges entries before they are on disk, and loses power",
+      shows:
+        "a server acknowledges an entry before syncing it and then loses power, so the next leader lacks a committed entry",
       spec: "raft.ts",
       parameters: { bug: "entries-not-synced", powerLoss: 1 },
       properties: ["LeaderCompleteness"],
@@ -28,7 +33,7 @@ export default {
       seconds: 1,
     },
     {
-      shows: "with its whole log it holds",
+      shows: "with the safeguard: a server restarts with its whole log, and no committed entry is lost",
       spec: "raft.ts",
       parameters: { restart: 1 },
       expect: "holds",

@@ -5,13 +5,16 @@ export default {
   id: "nats-5689",
   system: "NATS",
   symptom: "A leader loses its whole log when a follower has a later term",
+  cause: "A leader erases its log when it receives an AppendEntries response with a later term.",
+  repair: "A leader that sees a later term must step down and keep its log.",
   happened:
-    "A leader reset its log when the answer to an AppendEntries had a later term. It could then vote for a server that was behind.",
-  inference: "The trace ends when a committed entry is on too few servers, before such a vote.",
+    "A leader erased its log when an AppendEntries response had a later term. It could then vote for a server whose log was out of date.",
+  inference:
+    "The trace ends as soon as too few servers store a committed entry. It does not show the vote for an out-of-date server.",
   sources: ["https://github.com/nats-io/nats-server/pull/5689"],
   runs: [
     {
-      shows: "an answer with a later term empties the log",
+      shows: "a leader erases its log after a response with a later term",
       spec: "raft/reports/nats-5689.ts",
       parameters: {},
       properties: ["QuorumHoldsCommittedEver"],

@@ -4,10 +4,12 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "nats-7698",
   system: "NATS",
-  symptom: "Two leaders in one term after a leader stepped down",
+  symptom: "Two leaders are elected in one term after a leader steps down",
+  cause: "A leader resets its vote when it steps down, so it can vote twice in one term.",
+  repair: "A server must keep its vote until its term changes.",
   happened:
     "A server reset its vote when it stepped down as leader, and during a leadership transfer. It could then vote again in the same term.",
-  inference: "The reset during a transfer is not modelled.",
+  inference: "The model leaves out the reset of the vote during a leadership transfer.",
   sources: ["https://github.com/nats-io/nats-server/pull/7698"],
   runs: [
     {

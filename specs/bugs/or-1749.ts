@@ -5,13 +5,18 @@ export default {
   id: "or-1749",
   system: "openraft",
   symptom: "A read returns an old value during a leadership transfer",
+  cause:
+    "During a leadership transfer, the old leader still serves reads under its lease, although the new leader can already commit writes.",
+  repair:
+    "In the published repair, the leader refuses reads during a transfer; in the model, the leader gives up its lease when it starts a transfer.",
   happened:
-    "A leader that had begun a transfer still served reads under its lease, while the new leader could already commit entries.",
-  inference: "The repair here revokes the lease; the published one refuses reads during a transfer.",
+    "A leader that had started a leadership transfer still served reads under its lease, while the new leader could already commit entries.",
+  inference:
+    "In the model, the repair revokes the lease. The published repair refuses reads during a transfer.",
   sources: ["https://github.com/databendlabs/openraft/pull/1749"],
   runs: [
     {
-      shows: "a leader uses its lease during a transfer",
+      shows: "a leader serves a stale read under its lease during a leadership transfer",
       spec: "raft/reports/or-1749.ts",
       parameters: {},
       expect: "violated:NoStaleRead",
@@ -19,7 +24,7 @@ export default {
       seconds: 6,
     },
     {
-      shows: "repaired: a transfer ends the lease",
+      shows: "repaired: a leadership transfer revokes the leader's lease",
       spec: "raft/reports/or-1749.ts",
       parameters: { changed: false },
       expect: "holds",

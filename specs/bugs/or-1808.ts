@@ -4,17 +4,22 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "or-1808",
   system: "openraft",
-  symptom: "After a snapshot a server uses a replaced configuration, and committed entries can be lost",
+  symptom:
+    "After installing a snapshot, a server uses an outdated configuration, and committed entries can be lost",
+  cause:
+    "A snapshot replaces a server's uncommitted configuration entry, but the server keeps using that configuration because it has the higher index.",
+  repair:
+    "When a snapshot replaces a server's configuration entry, the server must switch to the snapshot's configuration.",
   happened:
     "A server installed a snapshot that replaced its uncommitted configuration entry. It kept that configuration, because the snapshot's configuration had a lower index. It could then win an election with a quorum of the wrong members.",
-  inference: "The trace ends at the stale configuration, before a second quorum forms.",
+  inference: "The trace ends when the server uses the outdated configuration, before a second quorum forms.",
   sources: [
     "https://github.com/databendlabs/openraft/issues/1808",
     "https://github.com/databendlabs/openraft/pull/1809",
   ],
   runs: [
     {
-      shows: "a replaced configuration outlives a snapshot",
+      shows: "a server keeps using a configuration that a snapshot has replaced",
       spec: "raft/reports/or-1808.ts",
       parameters: {},
       expect: "violated:ConfigurationIsLatest",
@@ -22,7 +27,7 @@ export default {
       seconds: 4,
     },
     {
-      shows: "repaired: a snapshot resets a configuration that it covers",
+      shows: "repaired: a server switches to the configuration in the snapshot",
       spec: "raft/reports/or-1808.ts",
       parameters: { changed: false },
       expect: "holds",

@@ -4,14 +4,18 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "or-2091",
   system: "openraft",
-  symptom: "No leader is elected after a leader that removes itself has restarted",
+  symptom: "No leader is elected after a leader restarts during its own removal",
+  cause:
+    "Only the old leader has the entry that removes it, so it starts no election, and it refuses to vote for a server with a shorter log.",
+  repair:
+    "In the model, a removed server may start elections until its removal is committed, as in section 4.2.2 of Ongaro's dissertation.",
   happened:
-    "Only the old leader had the final configuration, in which it has no vote. It did not stand, and it refused the other server for its shorter log.",
-  inference: "The repair is the rule of section 4.2.2 of Ongaro's dissertation.",
+    "Only the old leader had the final configuration, in which it was not a voter. So it did not start an election. It also refused to vote for the other server, whose log was shorter.",
+  inference: "The model takes its repair from section 4.2.2 of Ongaro's dissertation.",
   sources: ["https://github.com/databendlabs/openraft/issues/2091"],
   runs: [
     {
-      shows: "the only server that could win does not stand",
+      shows: "the only server that could win never starts an election",
       spec: "raft/reports/or-2091.ts",
       parameters: {},
       expect: "violated:Availability",
@@ -19,7 +23,7 @@ export default {
       seconds: 1,
     },
     {
-      shows: "repaired: a removed server stands until its removal is committed",
+      shows: "repaired: a removed server may start elections until its removal is committed",
       spec: "raft/reports/or-2091.ts",
       parameters: { changed: false },
       expect: "holds",

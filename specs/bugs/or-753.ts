@@ -5,10 +5,13 @@ export default {
   id: "or-753",
   system: "openraft",
   symptom: "A follower that installed a snapshot can replicate wrong entries",
+  cause:
+    "A follower that installs a snapshot keeps its own entries at the indexes that the snapshot covers, even if they conflict with the snapshot.",
+  repair: "A follower that installs a snapshot must discard all log entries that the snapshot covers.",
   happened:
-    "A follower kept its own entries at the indexes that an installed snapshot covers. They could differ from those in the snapshot, and replicating them damaged data.",
+    "A follower kept its own entries at the indexes that an installed snapshot covered. These entries could differ from the snapshot, and replicating them corrupted data.",
   inference:
-    "The trace ends when the follower counts such an entry as committed, before it sends it to another server.",
+    "The trace ends when the follower treats a conflicting entry as committed, before it sends that entry to another server.",
   sources: ["https://github.com/databendlabs/openraft/pull/753"],
   runs: [
     {

@@ -6,11 +6,14 @@ const spec = "raft-disruption.ts";
 export default {
   id: "raft-disruption",
   system: "Raft",
-  symptom: "With one bad connection a cluster has a new leader all the time, and commits nothing",
+  symptom: "With one unreliable connection, a cluster changes its leader constantly and commits nothing",
+  cause:
+    "A disconnected server times out and increases its term, and that later term forces the leader to step down when the server reconnects.",
+  repair: "With pre-vote, a server increases its term only if it could win the election.",
   happened:
-    "A server that does not hear from the leader times out, and its later term deposes the leader as soon as anybody hears of it. Cloudflare's etcd was without a stable leader for hours when a switch failed in part.",
+    "A server that does not hear from the leader times out and increases its term. When the later term reaches the other servers, the leader must step down. Cloudflare's etcd cluster had no stable leader for hours when a switch partly failed.",
   inference:
-    "Here a server loses all its connections for a while, not one of them for good; what its term does to the others is the same.",
+    "In the model, a server loses all its connections temporarily, instead of one connection permanently. Its later term has the same effect on the other servers.",
   sources: [
     "Ongaro: Consensus: bridging theory and practice, 2014, section 9.6",
     "https://blog.cloudflare.com/a-byzantine-failure-in-the-real-world/",
@@ -18,7 +21,7 @@ export default {
   ],
   runs: [
     {
-      shows: "each leader is deposed before it commits an entry",
+      shows: "each leader is forced to step down before it commits an entry",
       spec,
       parameters: { preVote: false },
       expect: "violated:Committed",
@@ -26,7 +29,8 @@ export default {
       seconds: 1,
     },
     {
-      shows: "it holds where the server stays connected for long enough now and then",
+      shows:
+        "without pre-vote, an entry is still committed if the connection is sometimes stable for long enough",
       spec,
       parameters: { preVote: false, steady: true },
       expect: "holds",
@@ -34,7 +38,7 @@ export default {
       seconds: 1,
     },
     {
-      shows: "repaired: with pre-vote its term stays what it was",
+      shows: "repaired: with pre-vote, the disconnected server does not increase its term",
       spec,
       parameters: {},
       expect: "holds",

@@ -4,10 +4,14 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "rd-13018",
   system: "Redis Cluster",
-  symptom: "After a manual failover some nodes see circular replication, and slots without an owner",
+  symptom: "After a manual failover, some nodes see circular replication and hash slots without an owner",
+  cause:
+    "The old and the new primary announce a failover on separate links, and a node that hears the old primary first applies only half of the change.",
+  repair:
+    "A node must move the slots to the new primary when the old primary announces the failover, and must ignore messages of an older epoch.",
   happened:
-    "A failover is told by two messages on two links. Who hears the second one first makes the old primary a replica of a node that it takes for its replica, and deletes its slots. The first repair left a way to the same view by a message of an older epoch.",
-  inference: "The fields of messages are reduced to master, epoch and slots.",
+    "The new primary and the old primary each announce a failover on their own link. A node that hears the old primary first deletes the old primary's slots, and records each of the two nodes as a replica of the other. After the first repair, a message of an older epoch could still create the same cycle.",
+  inference: "In the model, a message has only three fields: master, epoch and slots.",
   sources: [
     "https://github.com/redis/redis/issues/13018",
     "https://github.com/redis/redis/pull/13055",
@@ -23,7 +27,8 @@ export default {
       seconds: 1,
     },
     {
-      shows: "the published repair: a message of an older epoch builds the circle all the same",
+      shows:
+        "not enough: after the first published repair, a message of an older epoch still causes circular replication",
       spec: "redis-failover.ts",
       parameters: { repair: "takeover" },
       expect: "violated:AcyclicReplication",
@@ -31,7 +36,7 @@ export default {
       seconds: 1,
     },
     {
-      shows: "repaired: what is of an older epoch is ignored, also after three failovers",
+      shows: "repaired: nodes also ignore messages of an older epoch (checked with three failovers)",
       spec: "redis-failover.ts",
       parameters: { repair: "takeover-and-epoch", failovers: 3, gossips: 3 },
       expect: "holds",

@@ -5,13 +5,17 @@ export default {
   id: "rd-9688",
   system: "Redis Cluster",
   symptom: "The buffer of a cluster link grows until clients get out-of-memory errors",
+  cause:
+    "A link fails in one direction, but messages from the other direction make the peer look alive, so the node keeps buffering data for it.",
+  repair:
+    "Redis closes a link whose buffer exceeds a limit, but the limit is off by default, and the failed link itself is still not detected.",
   happened:
-    "Nothing got through from one node to another, while the other direction worked. The link was not given up, because any data from the peer counts as a sign of life. The repair frees links above a limit, which is off by default.",
-  inference: "Time is counted in ticks.",
+    "No messages got through from one node to another, while the opposite direction worked. The sender kept the link open, because any data from the peer counted as a sign of life. The repair closes a link whose buffer exceeds a limit. The limit is off by default.",
+  inference: "The model counts time in discrete ticks.",
   sources: ["https://github.com/redis/redis/issues/9688", "https://github.com/redis/redis/pull/9774"],
   runs: [
     {
-      shows: "the buffer grows beyond its limit",
+      shows: "the link's buffer grows beyond its limit",
       spec: "redis-link.ts",
       parameters: {},
       properties: ["BufferBounded"],
@@ -20,7 +24,7 @@ export default {
       seconds: 1,
     },
     {
-      shows: "repaired: the link is freed",
+      shows: "repaired: a node closes a link whose buffer exceeds the limit",
       spec: "redis-link.ts",
       parameters: { frees: true },
       properties: ["BufferBounded"],
@@ -29,7 +33,8 @@ export default {
       seconds: 1,
     },
     {
-      shows: "but a link that is dead in one direction is still not noticed",
+      shows:
+        "not enough: with the buffer limit, a node still does not detect that a link has failed in one direction",
       spec: "redis-link.ts",
       parameters: { frees: true },
       properties: ["DeadLinkNoticed"],
@@ -38,7 +43,7 @@ export default {
       seconds: 1,
     },
     {
-      shows: "with signs of life counted by direction, it is",
+      shows: "repaired: a node that tracks each direction separately detects the failed link",
       spec: "redis-link.ts",
       parameters: { frees: true, separate: true },
       expect: "holds",

@@ -4,9 +4,12 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "rr-14",
   system: "RedisRaft",
-  symptom: "After a failover the new leader has no data",
+  symptom: "After a failover, the new leader has no data",
+  cause:
+    "When a follower applies a committed command, RedisRaft intercepts the command and submits it to Raft again instead of executing it.",
+  repair: "Every server must execute a committed command directly, without submitting it to Raft again.",
   happened:
-    "Every command that reached Redis was sent to Raft. When a committed entry was applied outside the context of a client, the command was sent to Raft again instead of being executed: followers never changed their data.",
+    "RedisRaft intercepted every command that reached Redis, and submitted it to Raft. When a server applied a committed entry outside a client's context, that command was also submitted to Raft instead of being executed. So followers never changed their data.",
   inference: null,
   sources: [
     "https://github.com/RedisLabs/redisraft/issues/14",
@@ -14,7 +17,7 @@ export default {
   ],
   runs: [
     {
-      shows: "a follower applies an entry that leaves no trace",
+      shows: "a follower applies an entry, but its data does not change",
       spec: "raft-clients.ts",
       parameters: { applies: "for-clients" },
       expect: "violated:ApplyEffect",
@@ -22,7 +25,7 @@ export default {
       seconds: 1,
     },
     {
-      shows: "repaired: it is executed everywhere",
+      shows: "repaired: every server executes each committed command",
       spec: "raft-clients.ts",
       parameters: { applies: "everywhere" },
       expect: "holds",

@@ -4,10 +4,14 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "rr-17",
   system: "RedisRaft",
-  symptom: "Acknowledged writes disappear after servers were removed during a partition",
+  symptom: "Acknowledged writes disappear after servers are removed during a partition",
+  cause:
+    "A leader can remove any number of servers without waiting for a commit, so an isolated leader can shrink its cluster until it alone is a quorum.",
+  repair:
+    "A leader must allow only one uncommitted membership change at a time, and must first commit an entry of its own term.",
   happened:
-    "Only additions counted as changes of the members, so a leader could remove any number of servers at once. A removal counts when it is appended: an isolated leader shrinks its cluster until it is alone, and commits what it likes. The one-line repair was later replaced by a removal in two phases.",
-  inference: "Three servers in place of five.",
+    "The limit of one membership change at a time applied to additions but not to removals, so a leader could remove any number of servers at once. A removal takes effect when it is appended. An isolated leader could therefore shrink its cluster to itself, and then commit any entry. The one-line repair was later replaced by a two-phase removal.",
+  inference: "The model has three servers; the report has five.",
   sources: [
     "https://github.com/RedisLabs/redisraft/issues/17",
     "https://github.com/RedisLabs/raft/pull/25",
@@ -15,7 +19,7 @@ export default {
   ],
   runs: [
     {
-      shows: "two quorums without a server in common",
+      shows: "two quorums have no server in common",
       spec: "raft-members.ts",
       parameters: { pending: "unlimited" },
       properties: ["NoDisjointQuorums"],
@@ -24,7 +28,7 @@ export default {
       seconds: 1,
     },
     {
-      shows: "different entries are applied at an index",
+      shows: "servers apply different entries at the same index",
       spec: "raft-members.ts",
       parameters: { pending: "unlimited" },
       properties: ["StateMachineSafety"],
@@ -33,7 +37,7 @@ export default {
       seconds: 3,
     },
     {
-      shows: "repaired, one change at a time: with three servers it holds",
+      shows: "repaired: one membership change at a time is safe with three servers",
       spec: "raft-members.ts",
       parameters: { pending: "one" },
       expect: "holds",
@@ -41,7 +45,8 @@ export default {
       seconds: 3,
     },
     {
-      shows: "repaired, but with four servers still two quorums (Ongaro's note of 2015)",
+      shows:
+        "not enough: with four servers, one change at a time still allows two disjoint quorums (reported by Ongaro in 2015)",
       spec: "raft-members.ts",
       parameters: { nodes: 4, founders: 4, pending: "one", maxElections: 3, requests: 0 },
       properties: ["NoDisjointQuorums"],
@@ -50,7 +55,8 @@ export default {
       seconds: 4,
     },
     {
-      shows: "repaired, and the leader commits an entry of its own before a change",
+      shows:
+        "repaired: four servers are safe if the leader also commits an entry of its own term before a membership change",
       spec: "raft-members.ts",
       parameters: { nodes: 4, founders: 4, maxElections: 3 },
       expect: "holds",

@@ -4,17 +4,22 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "rr-52",
   system: "RedisRaft",
-  symptom: "Committed writes are lost, or there twice, after crashes",
+  symptom: "After crashes, committed writes are lost or duplicated",
+  cause:
+    "The cause is unconfirmed; the model assumes a known defect: log compaction resets the stored term and vote, so a restarted server can vote twice.",
+  repair: "Log compaction must copy the current term and vote into the new log file.",
   happened:
-    "Compacting the log wrote a new file whose header said term 1 and no vote. After a crash the server could vote again in a term in which it had voted. Two more defects of the same kind were repaired in the same days.",
-  inference: "That this explains issue #52; the commits call it a matter of safety and came two weeks later.",
+    "Log compaction wrote a new file whose header had term 1 and no vote. After a crash, the server could vote a second time in the same term. Two similar defects were repaired within days of this one.",
+  inference:
+    "We infer that this defect explains issue #52. The repairs were committed two weeks after the report, and their commit messages describe a safety problem.",
   sources: [
     "https://github.com/RedisLabs/redisraft/issues/52",
     "https://github.com/RedisLabs/redisraft/commit/46a6ad0",
   ],
   runs: [
     {
-      shows: "two leaders in one term",
+      shows:
+        "a server loses its vote through log compaction and a restart, and two leaders are elected in one term",
       spec: "raft.ts",
       parameters: { bug: "compaction-resets-vote", restart: 1 },
       properties: ["ElectionSafety"],
@@ -23,7 +28,7 @@ export default {
       seconds: 1,
     },
     {
-      shows: "repaired: term and vote are carried over",
+      shows: "repaired: log compaction keeps the term and the vote",
       spec: "raft.ts",
       parameters: { restart: 1 },
       expect: "holds",

@@ -4,14 +4,19 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "sc-10618",
   system: "ScyllaDB",
-  symptom: "No leader is elected after the leader has given up its vote",
+  symptom: "No leader is elected after the leader becomes a non-voter",
+  cause:
+    "In a joint configuration, a candidate that is a voter only in the old configuration does not count its own vote, and no other server can win.",
+  repair:
+    "A candidate that is a voter in the old configuration must count its own vote towards that configuration's quorum.",
   happened:
-    "In a joint configuration a candidate with a vote in the old half alone did not vote for itself, and no other server could win.",
-  inference: "The leader is removed from the new half here; in the report it stays without a vote.",
+    "In a joint configuration, a candidate that was a voter only in the old configuration did not vote for itself. No other server could win the election.",
+  inference:
+    "In the model, the new configuration removes the leader. In the report, it keeps the leader as a non-voter.",
   sources: ["https://github.com/scylladb/scylladb/issues/10618"],
   runs: [
     {
-      shows: "a candidate lacks its own vote",
+      shows: "a candidate does not count its own vote, so no server can win an election",
       spec: "raft/reports/sc-10618.ts",
       parameters: {},
       expect: "violated:Availability",
@@ -19,7 +24,7 @@ export default {
       seconds: 1,
     },
     {
-      shows: "repaired: it votes for itself in the old half",
+      shows: "repaired: the candidate counts its own vote in the old configuration",
       spec: "raft/reports/sc-10618.ts",
       parameters: { changed: false },
       expect: "holds",

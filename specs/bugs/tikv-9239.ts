@@ -5,14 +5,18 @@ export default {
   id: "tikv-9239",
   system: "TiKV",
   symptom: "A follower read returns an old value after a leadership transfer",
+  cause:
+    "A new leader checks its latest commit index before it allows a follower read, but sends the follower its stored commit index, which can be lower.",
+  repair:
+    "The leader must check the same commit index that it sends; the published repair uses the stored index, and the model uses the latest index.",
   happened:
-    "A new leader checked that its latest commit index was of its own term, but answered with the commit index in its storage, which could be lower.",
+    "A new leader checked that the entry at its latest commit index was from its own term. But it answered the follower with its stored commit index, which could be lower.",
   inference:
-    "When the stored index lags: here it does after the commit of a leader's empty entry. An election takes the place of the transfer. The published repair checks the stored index instead.",
+    "The model assumes that the stored index lags only after the leader commits its no-op entry. An election replaces the leadership transfer. The model's repair sends the latest index, while the published repair checks the stored index.",
   sources: ["https://github.com/tikv/tikv/pull/9239"],
   runs: [
     {
-      shows: "a follower gets a read index that lags",
+      shows: "a follower gets an outdated read index, and serves a stale read",
       spec: "raft/reports/tikv-9239.ts",
       parameters: {},
       expect: "violated:NoStaleRead",
@@ -20,7 +24,7 @@ export default {
       seconds: 1,
     },
     {
-      shows: "repaired: the leader answers with the index that it checked",
+      shows: "repaired: the leader sends the commit index that it checked",
       spec: "raft/reports/tikv-9239.ts",
       parameters: { changed: false },
       expect: "holds",

@@ -6,9 +6,13 @@ const spec = "zab.ts";
 export default {
   id: "zab-broadcast",
   system: "Zab",
-  symptom: "A follower that joined late is sent a proposal or a commit that it cannot use",
+  symptom: "A follower that joins late receives a proposal or a commit that it does not expect",
+  cause:
+    "The Zab paper is ambiguous about followers that join late, so a leader may skip a proposal, repeat a proposal, or send the wrong commit.",
+  repair:
+    "The leader must send a late follower every new proposal and the latest commit, and the follower must ignore duplicate proposals.",
   happened:
-    'The paper says that a leader proposes "to the quorum Q". That must be all whom it has sent the initial history, and who answered that may be told what is committed: the latest by then, not what they had acknowledged. ZooKeeper\'s specification of the protocol repaired both in review.',
+    'The paper says that a leader proposes "to the quorum Q". Q must include every follower to which the leader has sent the initial history. When a follower acknowledges that history, the leader must send it the latest committed transaction id, not the id that the follower acknowledged. Both mistakes were repaired during the review of ZooKeeper\'s specification of the protocol.',
   inference: null,
   sources: [
     "https://github.com/apache/zookeeper/tree/master/zookeeper-specifications",
@@ -16,7 +20,8 @@ export default {
   ],
   runs: [
     {
-      shows: "a transaction is not proposed to a follower that has not answered yet",
+      shows:
+        "the leader does not send a proposal to a follower that has not yet acknowledged the initial history",
       spec,
       parameters: { requests: 2, bug: "proposals-to-synced" },
       expect: "violated:NoSurprise",
@@ -24,7 +29,8 @@ export default {
       seconds: 2,
     },
     {
-      shows: "a follower is told to commit what it acknowledged",
+      shows:
+        "the leader tells a late follower to commit up to the transaction that the follower acknowledged, not up to the latest committed one",
       spec,
       parameters: { bug: "commit-as-acknowledged" },
       expect: "violated:NoSurprise",
@@ -32,7 +38,8 @@ export default {
       seconds: 2,
     },
     {
-      shows: "appended and proposed in two steps, a transaction comes twice",
+      shows:
+        "the leader appends and proposes a transaction in separate steps, so a joining follower receives it twice",
       spec,
       parameters: { split: true, bug: "repetition-refused" },
       expect: "violated:NoSurprise",
@@ -40,7 +47,7 @@ export default {
       seconds: 1,
     },
     {
-      shows: "right",
+      shows: "repaired: a late follower receives every new proposal and the latest commit",
       spec,
       parameters: { requests: 2 },
       expect: "holds",

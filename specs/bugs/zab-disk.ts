@@ -7,9 +7,13 @@ const oneRestart = { disconnect: 0, restart: 1 };
 export default {
   id: "zab-disk",
   system: "Zab",
-  symptom: "After a restart a committed transaction is missing, or an epoch has two leaders",
+  symptom: "After a restart, a committed transaction is missing, or an epoch has two leaders",
+  cause:
+    "A follower acknowledges data before writing it, writes the epoch before the history, or loses an epoch or a transaction in a restart.",
+  repair:
+    "A follower must write the history, then write the epoch, and only then acknowledge the new leader; both must survive a restart.",
   happened:
-    "A follower answers its new leader when the history and the epoch are both on disk, the history first. Anything that is answered before it is written, or written and lost, can cost a committed transaction.",
+    "A follower must write the history and then the epoch to disk before it acknowledges its new leader. A committed transaction can be lost if a follower acknowledges data before writing it, or loses data that it has written.",
   inference: null,
   sources: [
     "Junqueira, Reed, Serafini: Zab: high-performance broadcast for primary-backup systems, DSN 2011",
@@ -17,7 +21,7 @@ export default {
   ],
   runs: [
     {
-      shows: "a follower answers before it writes",
+      shows: "a follower acknowledges its new leader before it writes the history and the epoch",
       spec,
       parameters: { ...oneRestart, bug: "answer-before-write" },
       expect: "violated:CommittedOnQuorum",
@@ -25,7 +29,7 @@ export default {
       seconds: 1,
     },
     {
-      shows: "the epoch is written before the history",
+      shows: "a follower writes the epoch before the history",
       spec,
       parameters: { ...oneRestart, bug: "epoch-before-history" },
       expect: "violated:ProcessConsistency",
@@ -33,7 +37,7 @@ export default {
       seconds: 2,
     },
     {
-      shows: "the accepted epoch is lost: two leaders in one epoch",
+      shows: "a server loses its accepted epoch in a restart, and one epoch has two leaders",
       spec,
       parameters: { ...oneRestart, bug: "accepted-epoch-not-persisted" },
       properties: ["LeadershipEver"],
@@ -42,7 +46,7 @@ export default {
       seconds: 1,
     },
     {
-      shows: "the current epoch is lost: a committed transaction goes",
+      shows: "a server loses its current epoch in a restart, and a committed transaction is lost",
       spec,
       parameters: { ...oneRestart, bug: "current-epoch-not-persisted" },
       properties: ["CommittedOnQuorum"],
@@ -51,7 +55,7 @@ export default {
       seconds: 2,
     },
     {
-      shows: "the last transaction is lost",
+      shows: "a server loses its last transaction in a restart",
       spec,
       parameters: { ...oneRestart, bug: "last-transaction-not-persisted" },
       properties: ["CommittedOnQuorum"],
@@ -60,7 +64,8 @@ export default {
       seconds: 1,
     },
     {
-      shows: "right: the history first, then the epoch, then the answer",
+      shows:
+        "repaired: a follower writes the history, then writes the epoch, and then acknowledges the leader",
       spec,
       parameters: { ...oneRestart, write: "history-first" },
       expect: "holds",

@@ -7,18 +7,22 @@ const unnoticed = { lazy: true, election: "free" };
 export default {
   id: "zab-equal-epoch",
   system: "Zab",
-  symptom: "An epoch has two leaders, who commit different transactions under one number",
+  symptom: "One epoch has two leaders, and they commit different transactions with the same id",
+  cause:
+    "In ZooKeeper's TLA+ spec, a follower can promise the same epoch twice, so two leaders can count its promise if a disconnect is noticed late.",
+  repair:
+    "A follower must promise each epoch only once (as in the Zab paper), or the leader must not count a repeated promise (as in ZooKeeper's code).",
   happened:
-    "In ZooKeeper's specification of the protocol a follower promises an epoch again if it has promised it before. There both ends of a connection learn at once that it is lost, and then nothing goes wrong. Where each learns it for itself, a leader that waits for promises may count one that was given to another leader of the same epoch.",
+    "In ZooKeeper's specification of the protocol, a follower can promise an epoch that it has already promised. This is safe in that specification, because both ends of a connection notice a disconnect at the same moment. If each end notices it separately, a leader can count the promise of a follower that has already promised the same epoch to another leader.",
   inference:
-    "ZooKeeper itself is not affected: it lets such a follower join, and does not count it. The paper promises later epochs alone.",
+    "ZooKeeper itself is not affected: it lets such a follower join, but does not count its promise. In the paper, a follower promises only strictly later epochs.",
   sources: [
     "https://github.com/apache/zookeeper/blob/master/zookeeper-specifications/protocol-spec/Zab.tla",
     "Junqueira, Reed, Serafini: Zab: high-performance broadcast for primary-backup systems, DSN 2011",
   ],
   runs: [
     {
-      shows: "two leaders in one epoch",
+      shows: "a leader counts a repeated promise, and one epoch has two leaders",
       spec,
       parameters: { ...unnoticed, disconnect: 2, equalEpoch: "counted" },
       expect: "violated:Leadership",
@@ -26,7 +30,7 @@ export default {
       seconds: 2,
     },
     {
-      shows: "two different transactions are committed at one position",
+      shows: "two different transactions are committed at the same position",
       spec,
       parameters: {
         ...unnoticed,
@@ -41,7 +45,7 @@ export default {
       seconds: 50,
     },
     {
-      shows: "as the paper has it, where followers are refused",
+      shows: "repaired: a follower promises only strictly later epochs, as in the Zab paper",
       spec,
       parameters: { ...unnoticed, disconnect: 2, equalEpoch: "strict" },
       expect: "holds",
@@ -49,7 +53,7 @@ export default {
       seconds: 4,
     },
     {
-      shows: "as ZooKeeper has it, where they are not counted",
+      shows: "repaired: the leader does not count a repeated promise, as in ZooKeeper's code",
       spec,
       parameters: { ...unnoticed, disconnect: 2 },
       expect: "holds",

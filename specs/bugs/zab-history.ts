@@ -6,16 +6,20 @@ const spec = "zab.ts";
 export default {
   id: "zab-history",
   system: "Zab",
-  symptom: "A new leader lacks a committed transaction, or brings back one that must not return",
+  symptom: "A new leader lacks a committed transaction, or restores a transaction that must stay discarded",
+  cause:
+    "A new leader chooses its initial history by a wrong rule: its own history, the longest history, the epoch alone, or the last transaction alone.",
+  repair:
+    "A new leader must choose the history with the latest epoch, and break ties by the latest transaction.",
   happened:
-    "A new leader takes the history of the server that came to the latest epoch, and among those the one with the latest transaction. Each half of the rule alone is wrong, and so are the leader's own history and the longest one. Without the epoch an old transaction is committed that the leader of a later epoch never had.",
+    "A new leader takes the history of the server with the latest epoch. If several servers have that epoch, it takes the history with the latest transaction. Using only one half of this rule is wrong. It is also wrong to take the leader's own history or the longest history. If the leader ignores the epoch, it can commit an old transaction that the leader of a later epoch never had.",
   inference: null,
   sources: [
     "Junqueira, Reed, Serafini: Zab: high-performance broadcast for primary-backup systems, DSN 2011",
   ],
   runs: [
     {
-      shows: "the leader keeps its own history",
+      shows: "a new leader keeps its own history, and lacks a committed transaction",
       spec,
       parameters: { requests: 1, bug: "own-history" },
       expect: "violated:LeaderCompleteness",
@@ -23,7 +27,7 @@ export default {
       seconds: 1,
     },
     {
-      shows: "the latest epoch alone decides",
+      shows: "a new leader compares histories only by epoch, and lacks a committed transaction",
       spec,
       parameters: { requests: 1, disconnect: 2, bug: "history-by-epoch-alone" },
       expect: "violated:LeaderCompleteness",
@@ -31,7 +35,8 @@ export default {
       seconds: 3,
     },
     {
-      shows: "the latest transaction alone decides",
+      shows:
+        "a new leader compares histories only by their last transaction, and restores a discarded transaction",
       spec,
       parameters: { requests: 2, disconnect: 2, bug: "history-by-zxid-alone" },
       expect: "violated:PrimaryIntegrity",
@@ -39,7 +44,7 @@ export default {
       seconds: 7,
     },
     {
-      shows: "the longest history is taken: a committed transaction is lost",
+      shows: "a new leader takes the longest history, and lacks a committed transaction",
       spec,
       parameters: { requests: 2, disconnect: 2, bug: "longest-history" },
       properties: ["LeaderCompleteness"],
@@ -48,7 +53,7 @@ export default {
       seconds: 9,
     },
     {
-      shows: "right: the latest epoch, then the latest transaction",
+      shows: "repaired: a new leader compares histories by epoch first, and then by their last transaction",
       spec,
       parameters: { requests: 2, disconnect: 2 },
       expect: "holds",

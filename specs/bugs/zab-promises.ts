@@ -6,16 +6,20 @@ const spec = "zab.ts";
 export default {
   id: "zab-promises",
   system: "Zab",
-  symptom: "An epoch has two leaders, or a transaction is committed that too few servers have",
+  symptom: "An epoch has two leaders, or a committed transaction is stored on too few servers",
+  cause:
+    "A leader reuses an epoch, a follower does not record its promise, or a leader commits a transaction without a quorum.",
+  repair:
+    "A new epoch must be later than every epoch that a quorum has promised, followers must record their promises, and a commit requires a quorum.",
   happened:
-    "A new epoch is later than all that a quorum has promised, a follower keeps its promise, and a quorum has what is committed. Without any of the three, two leaders can meet in one epoch, or a committed transaction can be lost.",
+    "Zab depends on three rules. A new epoch is later than every epoch that a quorum has promised. A follower keeps its promise. A transaction is committed only when a quorum has it. If any one rule is dropped, an epoch can have two leaders, or a committed transaction can be lost.",
   inference: null,
   sources: [
     "Junqueira, Reed, Serafini: Zab: high-performance broadcast for primary-backup systems, DSN 2011",
   ],
   runs: [
     {
-      shows: "the new epoch is the latest that was promised, not a later one",
+      shows: "a leader reuses the latest promised epoch instead of choosing a later one",
       spec,
       parameters: { bug: "epoch-not-later" },
       expect: "violated:LeadershipEver",
@@ -23,7 +27,7 @@ export default {
       seconds: 1,
     },
     {
-      shows: "a follower does not note its promise",
+      shows: "a follower does not record its promise, and one epoch has two leaders",
       spec,
       parameters: { bug: "promise-not-kept" },
       expect: "violated:LeadershipEver",
@@ -31,7 +35,7 @@ export default {
       seconds: 1,
     },
     {
-      shows: "one acknowledgement commits, among five servers",
+      shows: "a leader of five servers commits a transaction after only one acknowledgement",
       spec,
       parameters: { nodes: 5, disconnect: 0, restart: 1, bug: "commit-without-quorum" },
       expect: "violated:CommittedOnQuorum",
@@ -39,7 +43,8 @@ export default {
       seconds: 10,
     },
     {
-      shows: "right",
+      shows:
+        "repaired: leaders choose a later epoch, followers record their promises, and a commit requires a quorum",
       spec,
       parameters: {},
       expect: "holds",

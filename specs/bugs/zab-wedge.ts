@@ -8,15 +8,19 @@ const properties = ["LeaderStays", "AllTakePart", "AllDelivered"];
 export default {
   id: "zab-wedge",
   system: "Zab",
-  symptom: "Requests are accepted and never answered, although all servers are connected",
+  symptom: "Requests are accepted but never answered, although all servers are connected",
+  cause:
+    "In ZooKeeper's TLA+ spec, a transaction commits only when its own ACK arrives, but a follower that gets it while joining sends no such ACK.",
+  repair:
+    "After every acknowledgement, the leader must commit all transactions that a quorum has; ZooKeeper's code does not have this bug.",
   happened:
-    "In ZooKeeper's specification of the protocol a transaction is committed by an acknowledgement of it alone. If one follower leaves before it acknowledges, and another learns the transaction with the initial history, a quorum has it and no acknowledgement is left to come. All later transactions wait behind it. Its safety properties hold, and it is checked without looking for deadlocks. Nor can a server there stop leading without a quorum, so that each may end up leading alone.",
+    "In ZooKeeper's specification of the protocol, a leader commits a transaction only when it receives an acknowledgement of that transaction. Suppose that one follower leaves before it acknowledges, and another follower receives the transaction with the initial history. A quorum then has the transaction, but no acknowledgement will arrive, so all later transactions are blocked. The specification's safety properties still hold, and it is checked with deadlock detection off. Also, a leader without a quorum cannot step down in that specification, so every server can end up as a leader without followers.",
   inference:
-    "ZooKeeper itself is not affected: it proposes again to a new follower what is not committed, and a leader without a quorum gives up.",
+    "ZooKeeper itself is not affected: its leader sends uncommitted proposals again to a new follower, and steps down when it has no quorum.",
   sources: ["https://github.com/apache/zookeeper/blob/master/zookeeper-specifications/protocol-spec/Zab.tla"],
   runs: [
     {
-      shows: "a transaction that a quorum has is stuck",
+      shows: "a quorum has a transaction, but the leader cannot commit it",
       spec,
       parameters: { bug: "commit-by-one-acknowledgement" },
       expect: "violated:NothingStuck",
@@ -24,7 +28,7 @@ export default {
       seconds: 1,
     },
     {
-      shows: "it is never delivered, although nothing goes wrong any more",
+      shows: "the blocked transaction is never delivered, even after all faults have stopped",
       spec,
       parameters: { ...calm, bug: "commit-by-one-acknowledgement" },
       properties,
@@ -33,7 +37,7 @@ export default {
       seconds: 4,
     },
     {
-      shows: "every server leads alone",
+      shows: "if leaders cannot step down, every server ends up as a leader without followers",
       spec,
       parameters: { giveUp: false },
       expect: "deadlock",
@@ -41,7 +45,7 @@ export default {
       seconds: 1,
     },
     {
-      shows: "repaired: every acknowledgement commits what it can",
+      shows: "repaired: after every acknowledgement, the leader commits all transactions that a quorum has",
       spec,
       parameters: {},
       expect: "holds",
@@ -49,7 +53,7 @@ export default {
       seconds: 1,
     },
     {
-      shows: "repaired: in the end all is delivered",
+      shows: "repaired: every transaction is eventually delivered",
       spec,
       parameters: calm,
       properties,

@@ -5,10 +5,14 @@ export default {
   id: "zk-1419",
   system: "ZooKeeper",
   symptom: "Leader election never ends",
+  cause:
+    "If two votes have the same last transaction, the higher server id wins regardless of the epochs, so three votes can beat each other in a cycle.",
+  repair:
+    "The server id must break a tie only between votes with the same epoch and the same last transaction.",
   happened:
-    "Of two votes with the same last transaction the one for the greater server id was better, whatever their epochs. So three votes could each be better than the next, and went round.",
+    "If two votes had the same last transaction, the vote for the higher server id won, regardless of their epochs. So three votes could beat each other in a cycle, and the servers kept changing their votes.",
   inference:
-    "That three servers come to look from different epochs takes a crash and most of the 41 steps in the published model; here they may come from any.",
+    "In this model, each server can start the election in any epoch. The published model needs a crash and most of its 41 steps to bring three servers into different epochs.",
   sources: [
     "https://issues.apache.org/jira/browse/ZOOKEEPER-1419",
     "Tang et al.: SandTable: scalable distributed system model checking with specification-level state exploration, EuroSys 2024",
@@ -16,19 +20,17 @@ export default {
   elsewhere: { steps: 41, seconds: 240 },
   runs: [
     {
-      shows: "a server comes back to a vote that it gave up",
+      shows: "a server returns to a vote that it had already replaced with a better vote",
       spec: "zookeeper-election.ts",
       parameters: { epochs: 2, comparesEpochs: false },
-
       expect: "violated:NoWayBack",
       steps: 5,
       seconds: 1,
     },
     {
-      shows: "repaired: the id decides within an epoch",
+      shows: "repaired: the server id breaks ties only between votes of the same epoch",
       spec: "zookeeper-election.ts",
       parameters: { epochs: 2, zxids: 2 },
-
       expect: "holds",
       steps: null,
       seconds: 4,

@@ -8,18 +8,21 @@ const properties = ["LeaderStays", "AllTakePart", "AllDelivered"];
 export default {
   id: "zk-2162",
   system: "ZooKeeper",
-  symptom: "A server joins the leader and leaves it at once, for ever",
+  symptom: "A server repeatedly joins the leader and immediately leaves again",
+  cause:
+    "The server has promised a later epoch than the leader's, so it rejects the leader, but each new election finds the same leader.",
+  repair: "The Zab paper has no repair; in the model, a leader steps down when it learns of a later epoch.",
   happened:
-    "A server refuses a leader whose epoch is earlier than one that it has promised, and looks for a leader again. It finds the same one. In the report the leader had lost its data, and with it the epoch.",
+    "A server rejects a leader whose epoch is earlier than an epoch that the server has promised. The server then searches for a leader again, and finds the same one. In the report, the leader had lost its data, including its epoch.",
   inference:
-    "That this needs no loss of data: a server may lead twice and lose its followers each time before they hear of the epoch. The repair is that of etcd #5468; the protocol as published has none.",
+    "The model shows the bug without any data loss: a server can become leader twice, and lose its followers each time before they learn its epoch. The repair is taken from etcd pull request #5468; the published protocol has no repair.",
   sources: [
     "https://issues.apache.org/jira/browse/ZOOKEEPER-2162",
     "Junqueira, Reed, Serafini: Zab: high-performance broadcast for primary-backup systems, DSN 2011",
   ],
   runs: [
     {
-      shows: "two servers broadcast, and the third never takes part",
+      shows: "two servers work normally, but the third server can never join them",
       spec,
       parameters,
       properties,
@@ -28,7 +31,7 @@ export default {
       seconds: 3,
     },
     {
-      shows: "repaired: a leader that hears of a later epoch gives up",
+      shows: "repaired: a leader steps down when it learns of a later epoch",
       spec,
       parameters: { ...parameters, yields: true },
       properties,

@@ -6,18 +6,21 @@ const spec = "zookeeper-disk-error.ts";
 export default {
   id: "zk-2247",
   system: "ZooKeeper",
-  symptom: "Clients hang after a disk error of the leader, and no other server takes over",
+  symptom: "Clients hang after the leader has a disk error, and no other server takes over",
+  cause:
+    "A disk error stops the leader's log thread, but the leader keeps pinging its followers, so they never start an election.",
+  repair: "The leader must step down when its log thread fails.",
   happened:
-    "The thread that writes the leader's log ends at a disk error, and the server stops. The leader goes on to ping its followers, who are content.",
+    "A disk error ends the thread that writes the leader's log, and the server stops handling requests. The leader continues to ping its followers, so they do not start an election.",
   inference:
-    "That a server whose disk is broken for good may be elected again and again, with the repair, too. Requests are served then only if others are elected now and then.",
+    "The model shows a remaining problem: even with the repair, a server with a permanently failed disk can be elected repeatedly. Requests are then served only if other servers are sometimes elected.",
   sources: [
     "https://issues.apache.org/jira/browse/ZOOKEEPER-2247",
     "https://github.com/apache/zookeeper/pull/65",
   ],
   runs: [
     {
-      shows: "the leader pings its followers, and serves nobody",
+      shows: "the leader keeps pinging its followers, but serves no requests",
       spec,
       parameters: { watches: false, pings: true },
       expect: "violated:RequestsServed",
@@ -25,7 +28,8 @@ export default {
       seconds: 1,
     },
     {
-      shows: "the leader stays, and nothing more happens",
+      shows:
+        "the same bug in a model without pings: the failed leader never steps down, and the system deadlocks",
       spec,
       parameters: { watches: false },
       expect: "deadlock",
@@ -33,7 +37,8 @@ export default {
       seconds: 1,
     },
     {
-      shows: "with the repair, and a disk that is broken for good: the same server leads again and again",
+      shows:
+        "not enough: the leader steps down, but its disk has failed permanently and it is elected again every time",
       spec,
       parameters: { permanent: true },
       expect: "violated:RequestsServed",
@@ -41,7 +46,8 @@ export default {
       seconds: 1,
     },
     {
-      shows: "the same, where others lead now and then",
+      shows:
+        "repaired: even with a permanently failed disk, requests are served if other servers are sometimes elected",
       spec,
       parameters: { permanent: true, turns: true },
       expect: "holds",
@@ -49,7 +55,7 @@ export default {
       seconds: 1,
     },
     {
-      shows: "repaired: the leader gives up",
+      shows: "repaired: the leader steps down after a disk error",
       spec,
       parameters: { pings: true },
       expect: "holds",

@@ -4,9 +4,13 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "zk-2845",
   system: "ZooKeeper",
-  symptom: "A server has data that no other has, after a leader change without a restart",
+  symptom: "After a leader change without a restart, one server has data that no other server has",
+  cause:
+    "In an election, a server reports the last transaction that it has applied, so the new leader does not remove the later transactions in its log.",
+  repair:
+    "In an election, a server must report the last transaction in its log, not the last one that it has applied in memory.",
   happened:
-    "A server that lost its leader went into the election with what it had in memory, and that was what had been committed. Its log had more. The next leader sent what came after that, and the follower had both.",
+    "A server that lost its leader entered the election with its in-memory state, which had only the committed transactions. Its log had more transactions. The next leader sent everything after the last committed transaction, so the follower had both the leader's transactions and its own extra ones.",
   inference: null,
   sources: [
     "https://issues.apache.org/jira/browse/ZOOKEEPER-2845",
@@ -24,10 +28,9 @@ export default {
       seconds: 1,
     },
     {
-      shows: "repaired",
+      shows: "repaired: in an election, a server reports the last transaction in its log",
       spec: "zookeeper.ts",
       parameters: { restart: 0 },
-
       expect: "holds",
       steps: null,
       seconds: 2,

@@ -4,11 +4,15 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "zk-3023",
   system: "ZooKeeper",
-  symptom: "A client of a server that has just joined reads old data",
+  symptom: "A client reads old data from a server that has just joined",
+  cause:
+    "A follower starts to serve clients while a separate thread is still applying the transactions from its new leader.",
+  repair:
+    "A follower must apply the committed transactions from its new leader before it acknowledges NEWLEADER.",
   happened:
-    "What a follower was sent by its new leader is applied by a thread of its own. It takes requests before that is done.",
+    "A follower applies the transactions from its new leader in a separate thread. It accepts client requests before that thread has finished.",
   inference:
-    "Published is a test that now and then failed, as the follower's last transaction was not the leader's; here the follower is held against the initial history of its epoch.",
+    "The report describes a test that sometimes failed because the follower's last transaction differed from the leader's. The model instead checks that the follower has applied the initial history of its epoch.",
   sources: [
     "https://issues.apache.org/jira/browse/ZOOKEEPER-3023",
     "https://github.com/apache/zookeeper/pull/1848",
@@ -17,7 +21,7 @@ export default {
   elsewhere: { steps: 13, seconds: 11 },
   runs: [
     {
-      shows: "a follower takes requests before it has applied what was committed",
+      shows: "a follower serves clients before it has applied the committed transactions",
       spec: "zookeeper.ts",
       parameters: { restart: 0, version: "logged-by-thread" },
       properties: ["ServesInitialHistory"],
@@ -26,10 +30,9 @@ export default {
       seconds: 1,
     },
     {
-      shows: "repaired",
+      shows: "repaired: a follower applies the committed transactions before it acknowledges NEWLEADER",
       spec: "zookeeper.ts",
       parameters: { restart: 0 },
-
       expect: "holds",
       steps: null,
       seconds: 2,

@@ -4,9 +4,12 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "zk-3104",
   system: "ZooKeeper",
-  symptom: "A transaction is missing on a server that was sent a snapshot, after its restart",
+  symptom: "A server that received a snapshot lacks a transaction after it restarts",
+  cause:
+    "The leader queues NEWLEADER before it creates the snapshot, so the snapshot is marked as containing transactions that it lacks.",
+  repair: "A snapshot must be marked as containing only the transactions that it really contains.",
   happened:
-    "A leader told a follower to write the snapshot that it sends before it had begun to make it. What was committed meanwhile came later, and the snapshot was marked as having it. After a restart the follower passed over it.",
+    "A leader queued NEWLEADER, which tells the follower to write the snapshot, before it had started to create that snapshot. Transactions that were committed in between reached the follower later, but the snapshot was marked as containing them. After a restart, the follower skipped these transactions.",
   inference: null,
   sources: [
     "https://issues.apache.org/jira/browse/ZOOKEEPER-3104",
@@ -22,7 +25,7 @@ export default {
       seconds: 12,
     },
     {
-      shows: "repaired",
+      shows: "repaired: a snapshot is marked only with the transactions that it contains",
       spec: "zookeeper.ts",
       parameters: { snapshots: true, requests: 2 },
       expect: "holds",

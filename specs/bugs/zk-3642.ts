@@ -4,14 +4,18 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "zk-3642",
   system: "ZooKeeper",
-  symptom: "A server loses old data after its restart, and keeps the new",
+  symptom: "After a restart, a server has lost older data but still has newer data",
+  cause:
+    "A follower loses its leader before it writes a received snapshot to disk, and the next leader sends only the transactions after that snapshot.",
+  repair:
+    "In the model, a follower that loses its leader discards an unwritten snapshot, and reports only the transactions on its disk.",
   happened:
-    "The leader was lost after a follower had got its snapshot, and before the follower wrote it. The next leader sent only what came after that. The snapshot was never written.",
+    "A follower received a snapshot, but lost its leader before it wrote the snapshot to disk. The next leader sent only the transactions after the snapshot. So the snapshot was never written.",
   inference: null,
   sources: ["https://issues.apache.org/jira/browse/ZOOKEEPER-3642"],
   runs: [
     {
-      shows: "a follower has the second transaction, and not the first",
+      shows: "a follower has the second transaction, but not the first",
       spec: "zookeeper.ts",
       parameters: { snapshots: true, requests: 2, version: "snapshot-in-memory" },
       expect: "violated:HistoryConsistency",
@@ -19,7 +23,7 @@ export default {
       seconds: 22,
     },
     {
-      shows: "repaired",
+      shows: "repaired: a follower that loses its leader discards an unwritten snapshot",
       spec: "zookeeper.ts",
       parameters: { snapshots: true, requests: 2 },
       expect: "holds",

@@ -5,8 +5,12 @@ export default {
   id: "zk-3911",
   system: "ZooKeeper",
   symptom: "A committed transaction is lost when servers crash right after a leader change",
+  cause:
+    "A follower acknowledges NEWLEADER while the new leader's transactions are only in its memory, so a crash loses them.",
+  repair:
+    "A follower must write the committed transactions from its new leader to disk before it acknowledges NEWLEADER.",
   happened:
-    "A follower answered its new leader before it had written what it was sent; that was written when the leader had a quorum. Who crashed in between had answered for a transaction that it did not have.",
+    "A follower acknowledged NEWLEADER before it had written the new leader's transactions to disk. It wrote them only after the leader had a quorum. A follower that crashed in between lost a transaction that it had acknowledged.",
   inference: null,
   sources: [
     "https://issues.apache.org/jira/browse/ZOOKEEPER-3911",
@@ -25,10 +29,10 @@ export default {
       seconds: 2,
     },
     {
-      shows: "repaired",
+      shows:
+        "repaired: a follower writes the committed transactions to disk before it acknowledges NEWLEADER",
       spec: "zookeeper.ts",
       parameters: {},
-
       expect: "holds",
       steps: null,
       seconds: 7,

@@ -4,30 +4,31 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "zk-4203",
   system: "ZooKeeper",
-  symptom: "A server cannot join, whatever it tries, while the others work",
+  symptom: "One server can never join the leader, although the other servers work normally",
+  cause:
+    "The leader's thread that accepts followers fails and sets the state to ERROR, but the main thread then overwrites that state with RUNNING.",
+  repair:
+    "The main thread must not set the state to RUNNING after an error; the pull request for this repair was not merged.",
   happened:
-    "The thread that accepts followers ended, and noted the error in the state of the server. The main thread, which had just got its quorum, set the state to running.",
+    "The leader's thread that accepts followers failed, and set the server's state to ERROR. The main thread, which had just reached a quorum, then overwrote the state with RUNNING.",
   inference: null,
   sources: [
     "https://issues.apache.org/jira/browse/ZOOKEEPER-4203",
     "https://github.com/apache/zookeeper/pull/1596",
   ],
-
   runs: [
     {
-      shows: "the leader runs, and accepts nobody",
+      shows: "the leader is in the state RUNNING, but cannot accept followers",
       spec: "zookeeper-startup.ts",
       parameters: { start: "always" },
-
       expect: "violated:ErrorSeen",
       steps: 3,
       seconds: 1,
     },
     {
-      shows: "repaired: who has failed does not start",
+      shows: "repaired: the leader does not overwrite the state ERROR with RUNNING",
       spec: "zookeeper-startup.ts",
       parameters: {},
-
       expect: "holds",
       steps: null,
       seconds: 1,

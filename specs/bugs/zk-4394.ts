@@ -4,9 +4,13 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "zk-4394",
   system: "ZooKeeper",
-  symptom: "A server that joins exits with a NullPointerException",
+  symptom: "A joining server exits with a NullPointerException",
+  cause:
+    "A joining follower hands its pending proposals to the log thread too early, so it cannot find the proposal when a COMMIT arrives.",
+  repair:
+    "A joining follower must keep each uncommitted proposal until it receives the matching COMMIT or UPTODATE.",
   happened:
-    "A follower hands the proposals of its new leader to the thread that writes them. If one of them is committed before the follower is told that it is up to date, it looks for the proposal, and finds none.",
+    "A follower hands the proposals from its new leader to the log thread. If a COMMIT for one of them arrives before UPTODATE, the follower searches for the proposal and does not find it.",
   inference: null,
   sources: [
     "https://issues.apache.org/jira/browse/ZOOKEEPER-4394",
@@ -16,7 +20,7 @@ export default {
   elsewhere: { steps: 20, seconds: 9 },
   runs: [
     {
-      shows: "a commit comes for which the follower has no proposal left",
+      shows: "a follower receives a COMMIT, but no longer has the matching proposal",
       spec: "zookeeper.ts",
       parameters: { restart: 0, version: "logged-by-thread" },
       properties: ["ExpectedCommits"],
@@ -25,10 +29,9 @@ export default {
       seconds: 1,
     },
     {
-      shows: "repaired",
+      shows: "repaired: a joining follower keeps its uncommitted proposals",
       spec: "zookeeper.ts",
       parameters: { restart: 0 },
-
       expect: "holds",
       steps: null,
       seconds: 2,

@@ -4,9 +4,12 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "zk-4643",
   system: "ZooKeeper",
-  symptom: "Committed transactions are cut off after a follower crashed while it joined",
+  symptom: "Committed transactions are truncated after a follower crashes while it is joining a leader",
+  cause:
+    "A follower writes the new epoch before the leader's history, so after a crash it can win an election with an incomplete history.",
+  repair: "A follower must write the new leader's history to disk before it writes the new epoch.",
   happened:
-    "A follower wrote the new epoch first, and what it lacked of the history then. After a crash in between it came back with the later epoch and the shorter history, won the election, and the others cut off what it did not have.",
+    "A follower wrote the new epoch first, and the missing part of the history second. After a crash between the two writes, it restarted with the later epoch and the shorter history. It won the election, and the other servers truncated the transactions that it lacked.",
   inference: null,
   sources: [
     "https://issues.apache.org/jira/browse/ZOOKEEPER-4643",
@@ -16,7 +19,7 @@ export default {
   elsewhere: { steps: 21, seconds: 17 },
   runs: [
     {
-      shows: "who has the epoch and not the history leads",
+      shows: "a server with the new epoch but an incomplete history becomes leader",
       spec: "zookeeper.ts",
       parameters: { version: "pr-1848" },
       properties: ["LeaderCompleteness"],
@@ -25,10 +28,9 @@ export default {
       seconds: 2,
     },
     {
-      shows: "repaired",
+      shows: "repaired: a follower writes the history before the epoch",
       spec: "zookeeper.ts",
       parameters: {},
-
       expect: "holds",
       steps: null,
       seconds: 7,

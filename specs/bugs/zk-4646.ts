@@ -5,8 +5,12 @@ export default {
   id: "zk-4646",
   system: "ZooKeeper",
   symptom: "Committed transactions are lost when servers crash right after a leader change",
+  cause:
+    "A follower acknowledges NEWLEADER before its log thread has written the new leader's transactions, so a crash loses them.",
+  repair:
+    "A follower must finish writing the committed transactions to disk before it acknowledges NEWLEADER.",
   happened:
-    "After the repair of ZOOKEEPER-3911 a follower handed what it was sent to the thread that writes the log, and answered. Nobody waited for the thread.",
+    "After the repair of ZOOKEEPER-3911, a follower handed the new leader's transactions to its log thread, and acknowledged NEWLEADER. It did not wait until the thread had written them.",
   inference: null,
   sources: [
     "https://issues.apache.org/jira/browse/ZOOKEEPER-4646",
@@ -16,7 +20,8 @@ export default {
   elsewhere: { steps: 21, seconds: 109 },
   runs: [
     {
-      shows: "a follower answers, and crashes before its log thread has written",
+      shows:
+        "a follower acknowledges NEWLEADER, and crashes before its log thread has written the transactions",
       spec: "zookeeper.ts",
       parameters: { version: "pr-1930" },
       properties: ["LeaderCompleteness"],
@@ -25,10 +30,10 @@ export default {
       seconds: 2,
     },
     {
-      shows: "repaired",
+      shows:
+        "repaired: a follower writes the committed transactions to disk before it acknowledges NEWLEADER",
       spec: "zookeeper.ts",
       parameters: {},
-
       expect: "holds",
       steps: null,
       seconds: 7,

@@ -4,9 +4,12 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "zk-4685",
   system: "ZooKeeper",
-  symptom: "A new leader gives up again and again while its followers join",
+  symptom: "A new leader repeatedly steps down while its followers are joining",
+  cause:
+    "A follower's log thread acknowledges a transaction before the follower acknowledges NEWLEADER, and the leader treats this as an error.",
+  repair: "A follower must acknowledge NEWLEADER before it acknowledges any transaction.",
   happened:
-    "The thread that writes the log acknowledges a transaction before the follower has answered NEWLEADER. The leader waits for that answer, takes any other for an error, and gives up.",
+    "A follower's log thread acknowledges a transaction before the follower has acknowledged NEWLEADER. The leader expects the acknowledgement of NEWLEADER first, treats any other acknowledgement as an error, and steps down.",
   inference: null,
   sources: [
     "https://issues.apache.org/jira/browse/ZOOKEEPER-4685",
@@ -16,7 +19,7 @@ export default {
   elsewhere: { steps: 12, seconds: 10 },
   runs: [
     {
-      shows: "a transaction is acknowledged before NEWLEADER",
+      shows: "a follower acknowledges a transaction before it acknowledges NEWLEADER",
       spec: "zookeeper.ts",
       parameters: { restart: 0, version: "logged-by-thread" },
       properties: ["ExpectedAcks"],
@@ -25,10 +28,9 @@ export default {
       seconds: 1,
     },
     {
-      shows: "repaired",
+      shows: "repaired: a follower acknowledges NEWLEADER before any transaction",
       spec: "zookeeper.ts",
       parameters: { restart: 0 },
-
       expect: "holds",
       steps: null,
       seconds: 2,

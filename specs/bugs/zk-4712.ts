@@ -5,8 +5,11 @@ export default {
   id: "zk-4712",
   system: "ZooKeeper",
   symptom: "Servers have different data after a leader change without a restart",
+  cause:
+    "A server reports its last transaction in an election while its log thread is still writing, so its log gets transactions unknown to the new leader.",
+  repair: "A server must let its log thread write all queued transactions before it enters an election.",
   happened:
-    "A follower that loses its leader looks for another while its log thread still has work. What that writes comes after the server has said what its last transaction is.",
+    "A follower that loses its leader enters an election while its log thread still has queued transactions. The thread writes them after the server has reported its last transaction.",
   inference: null,
   sources: [
     "https://issues.apache.org/jira/browse/ZOOKEEPER-4712",
@@ -15,7 +18,7 @@ export default {
   elsewhere: { steps: 13, seconds: 11 },
   runs: [
     {
-      shows: "a follower has a transaction that its leader does not know of",
+      shows: "a follower has a transaction that its leader does not have",
       spec: "zookeeper.ts",
       parameters: { restart: 0, version: "queue-survives" },
       properties: ["HistoryConsistency"],
@@ -24,10 +27,9 @@ export default {
       seconds: 1,
     },
     {
-      shows: "repaired",
+      shows: "repaired: a server writes all queued transactions before it enters an election",
       spec: "zookeeper.ts",
       parameters: { restart: 0 },
-
       expect: "holds",
       steps: null,
       seconds: 2,

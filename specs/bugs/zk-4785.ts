@@ -4,18 +4,21 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "zk-4785",
   system: "ZooKeeper",
-  symptom: "A transaction is lost while a follower is brought up to date",
+  symptom: "A transaction is lost while a follower is catching up with a new leader",
+  cause:
+    "A follower writes the new epoch and the leader's history in separate threads, so a crash can leave the epoch on disk without the history.",
+  repair:
+    "A follower must write the new leader's history to disk before it writes the epoch and acknowledges NEWLEADER.",
   happened:
-    "The order of what a follower does with a new leader was left to its threads: the epoch was on disk, and what the epoch began with was not. The merged repair writes first.",
+    "When a follower joined a new leader, the order of its writes depended on thread timing. The new epoch could be on disk while the initial history of that epoch was not. The merged repair writes the history first.",
   inference: null,
   sources: [
     "https://issues.apache.org/jira/browse/ZOOKEEPER-4785",
     "https://github.com/apache/zookeeper/pull/2111",
   ],
-
   runs: [
     {
-      shows: "a transaction is lost",
+      shows: "a follower crashes before it has written the history, and a committed transaction is lost",
       spec: "zookeeper.ts",
       parameters: { version: "logged-by-thread" },
       properties: ["LeaderCompleteness"],
@@ -24,10 +27,10 @@ export default {
       seconds: 2,
     },
     {
-      shows: "repaired",
+      shows:
+        "repaired: a follower writes the history first, then writes the epoch, and then acknowledges NEWLEADER",
       spec: "zookeeper.ts",
       parameters: {},
-
       expect: "holds",
       steps: null,
       seconds: 7,

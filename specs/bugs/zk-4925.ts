@@ -4,18 +4,20 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "zk-4925",
   system: "ZooKeeper",
-  symptom: "Transactions are missing on several servers after a rolling failure of leaders",
+  symptom: "Transactions are missing on several servers after several leaders fail in turn",
+  cause:
+    "A follower that catches up leaves transactions out of its in-memory log, and later, as leader, sends that incomplete log to other servers.",
+  repair: "A follower must add every transaction that it applies while catching up to its in-memory log.",
   happened:
-    "In 3.9.3 what a follower applied while it was brought up to date was missing in the log that it keeps in memory. When it led, others were sent the transactions before and after the hole.",
+    "In ZooKeeper 3.9.3, the transactions that a follower applied while it was catching up were missing from its in-memory log. When that server became leader, it sent its followers only the transactions before and after the gap.",
   inference: null,
   sources: [
     "https://issues.apache.org/jira/browse/ZOOKEEPER-4925",
     "https://github.com/apache/zookeeper/pull/2266",
   ],
-
   runs: [
     {
-      shows: "the hole reaches the next leader",
+      shows: "a gap in one server's in-memory log spreads, and the next leader lacks a committed transaction",
       spec: "zookeeper.ts",
       parameters: { requests: 2, disconnect: 3, restart: 0, version: "hole-in-memory" },
       properties: ["LeaderCompleteness"],
@@ -24,10 +26,9 @@ export default {
       seconds: 15,
     },
     {
-      shows: "repaired",
+      shows: "repaired: a follower adds every applied transaction to its in-memory log",
       spec: "zookeeper.ts",
       parameters: { restart: 0 },
-
       expect: "holds",
       steps: null,
       seconds: 2,

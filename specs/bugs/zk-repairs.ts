@@ -4,10 +4,14 @@ import type { PublishedBug } from "dscheck";
 export default {
   id: "zk-repairs",
   system: "ZooKeeper",
-  symptom: "A repair passes its review and all tests, and the next release loses data",
+  symptom: "A repair passes code review and all tests, but the next release loses data",
+  cause:
+    "Four pull requests changed how a follower handles NEWLEADER, but each of them still omitted a step or ran the steps in the wrong order.",
+  repair:
+    "A follower must write and apply the committed transactions, then write the epoch, and only then acknowledge NEWLEADER (pull request #2152).",
   happened:
-    "Between 2022 and 2024 four pull requests repaired what a follower does with a new leader. Each repaired what it was for, and a model checker found in each that something else was left.",
-  inference: "What #1930 changed is taken from what the checker is reported to have found in it.",
+    "Between 2022 and 2024, four pull requests changed how a follower joins a new leader. Each one repaired the bug that it targeted, but a model checker found a remaining bug in each.",
+  inference: "The change in pull request #1930 is inferred from the violation that was published for it.",
   sources: [
     "https://github.com/apache/zookeeper/pull/1848",
     "https://github.com/apache/zookeeper/pull/1930",
@@ -16,10 +20,9 @@ export default {
     "https://github.com/apache/zookeeper/pull/2152",
     "Ouyang, Huang, Huang, Ma: Multi-grained specifications for distributed system model checking and verification, EuroSys 2025",
   ],
-
   runs: [
     {
-      shows: "pull request #1848: the epoch is still written before the history",
+      shows: "pull request #1848: a follower still writes the epoch before the history",
       spec: "zookeeper.ts",
       parameters: { version: "pr-1848" },
       properties: ["LeaderCompleteness"],
@@ -28,7 +31,8 @@ export default {
       seconds: 2,
     },
     {
-      shows: "pull request #1930: a transaction is still acknowledged too early",
+      shows:
+        "pull request #1930: a follower still acknowledges a transaction before it acknowledges NEWLEADER",
       spec: "zookeeper.ts",
       parameters: { version: "pr-1930" },
       properties: ["ExpectedAcks"],
@@ -37,7 +41,8 @@ export default {
       seconds: 2,
     },
     {
-      shows: "pull request #1993: the follower still takes requests too early",
+      shows:
+        "pull request #1993: a follower still serves clients before it has applied the committed transactions",
       spec: "zookeeper.ts",
       parameters: { version: "pr-1993" },
       properties: ["ServesInitialHistory"],
@@ -46,7 +51,8 @@ export default {
       seconds: 2,
     },
     {
-      shows: "pull request #2111: the same",
+      shows:
+        "pull request #2111: a follower still serves clients before it has applied the committed transactions",
       spec: "zookeeper.ts",
       parameters: { version: "pr-2111" },
       properties: ["ServesInitialHistory"],
@@ -56,10 +62,9 @@ export default {
     },
     {
       shows:
-        "pull request #2152: what is committed is written and applied, then the epoch is written, then comes the answer",
+        "repaired: with pull request #2152, a follower writes and applies the committed transactions, then writes the epoch, and then acknowledges NEWLEADER",
       spec: "zookeeper.ts",
       parameters: { requests: 2 },
-
       expect: "holds",
       steps: null,
       seconds: 11,

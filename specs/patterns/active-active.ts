@@ -15,9 +15,9 @@
  * Source: DeCandia et al., Dynamo: Amazon's highly available key-value store, SOSP 2007, section 4.4.
  *
  * To read this file: dscheck tries all actions in every order. An action returns the next state, or nothing if it
- * cannot happen in the state `s`. `s.spend(budget)` limits how often it happens.
+ * is disabled in the state `s`. `s.spend(budget)` limits how often an action can happen.
  * `m.receive` is an action that takes one message out of the network.
- * Run it with: npx dscheck FILE. --set changes a parameter; --faults does the same for a number of faults.
+ * Run it with: npx dscheck FILE. --set changes a parameter; --faults changes how many faults may happen.
  */
 import { choice, defineSpec, faultBudget, flag, integer, type ModelValue, type StateView } from "dscheck";
 import { Map, Record, Set } from "immutable";
@@ -48,10 +48,10 @@ export default defineSpec({
   parameters: {
     merge: choice(["last-write-wins", "version-vectors", "crdt"], {
       default: "last-write-wins",
-      meaning: "what a site does with a version from the other",
+      meaning: "how a site merges a version from the other site",
     }),
-    writes: integer({ default: 3, min: 2, max: 9, meaning: "items that are added" }),
-    lag: flag({ default: false, meaning: "replication may be slower than writes without a partition" }),
+    writes: integer({ default: 3, min: 2, max: 9, meaning: "number of items that are added to the cart" }),
+    lag: flag({ default: false, meaning: "replication may lag behind writes even without a partition" }),
     partition: faultBudget({ default: 1, meaning: "partitions between the sites" }),
   },
   model(m, p) {

@@ -11,8 +11,8 @@
  * Left out: several workers, batches, and failures of the bank. A checkpoint is written whole or not at all.
  *
  * To read this file: dscheck tries all actions in every order. An action returns the next state, or nothing if it
- * cannot happen in the state `s`.
- * Run it with: npx dscheck FILE. --set changes a parameter; --faults does the same for a number of faults.
+ * is disabled in the state `s`.
+ * Run it with: npx dscheck FILE. --set changes a parameter; --faults changes how many faults may happen.
  */
 import { choice, defineSpec, faultBudget, flag, integer } from "dscheck";
 import { List, Record } from "immutable";
@@ -22,10 +22,13 @@ const Task = Record({ invoice: null as number | null, isPaid: false, isSaved: fa
 
 export default defineSpec({
   name: "checkpoint",
-  summary: "checkpointing: an effect that is done twice after a restart, and idempotence",
+  summary: "checkpointing: a restart repeats a payment unless the payment is idempotent",
   parameters: {
-    idempotent: flag({ default: false, meaning: "the bank ignores an invoice that it has paid" }),
-    first: choice(["payment", "checkpoint"], { default: "payment", meaning: "which step comes first" }),
+    idempotent: flag({ default: false, meaning: "the bank ignores an invoice that it has already paid" }),
+    first: choice(["payment", "checkpoint"], {
+      default: "payment",
+      meaning: "which step the worker does first",
+    }),
     invoices: integer({ default: 3, min: 1, max: 20, meaning: "invoices, numbered from 1" }),
     restart: faultBudget({ default: 2, meaning: "restarts of the worker" }),
   },
@@ -83,7 +86,7 @@ export default defineSpec({
         const done = s.get(checkpoint, w);
         return done === 0 || s.get(payments).includes(done) || s.get(task, w).invoice === done;
       },
-      { meaning: "the invoice that the checkpoint names is paid, or the worker still has it in hand" },
+      { meaning: "the invoice in the checkpoint is paid, or the worker is still processing it" },
     );
     // This must be true in some state.
     m.reachable("AllPaid", (s) => s.get(payments).toSet().size === p.invoices);

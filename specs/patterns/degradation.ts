@@ -11,8 +11,8 @@
  * Left out: load, caches, and recovery. There is one request. A call to a service that is down fails at once.
  *
  * To read this file: dscheck tries all actions in every order. An action returns the next state, or nothing if it
- * cannot happen in the state `s`. `s.spend(budget)` limits how often it happens.
- * Run it with: npx dscheck FILE. --set changes a parameter; --faults does the same for a number of faults.
+ * is disabled in the state `s`. `s.spend(budget)` limits how often an action can happen.
+ * Run it with: npx dscheck FILE. --set changes a parameter; --faults changes how many faults may happen.
  */
 import { choice, defineSpec, faultBudget } from "dscheck";
 import { Record, Set } from "immutable";
@@ -44,11 +44,11 @@ const Request = Record(
 
 export default defineSpec({
   name: "degradation",
-  summary: "graceful degradation: what still works while a service is down",
+  summary: "graceful degradation: which requests still succeed while a service is down",
   parameters: {
     ignoreErrors: choice(["never", "of-optional-services", "of-all-services"], {
       default: "never",
-      meaning: "when a request goes on after a call has failed",
+      meaning: "which failed service calls a request ignores",
     }),
     outage: faultBudget({ default: 2, meaning: "services that go down" }),
   },

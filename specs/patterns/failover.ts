@@ -12,9 +12,9 @@
  * Left out: heartbeats, and failures of the store. Both servers reach the store, also during a partition.
  *
  * To read this file: dscheck tries all actions in every order. An action returns the next state, or nothing if it
- * cannot happen in the state `s`. `s.spend(budget)` limits how often it happens.
+ * is disabled in the state `s`. `s.spend(budget)` limits how often an action can happen.
  * `m.receive` is an action that takes one message out of the network.
- * Run it with: npx dscheck FILE. --set changes a parameter; --faults does the same for a number of faults.
+ * Run it with: npx dscheck FILE. --set changes a parameter; --faults changes how many faults may happen.
  */
 import { choice, defineSpec, faultBudget, integer, type ModelValue, type StateView } from "dscheck";
 import { List, Record } from "immutable";
@@ -26,14 +26,14 @@ const Memory = Record({ isPrimary: false, epoch: 0, count: 0 }, "Memory");
 
 export default defineSpec({
   name: "failover",
-  summary: "active-passive failover: split brain, and fencing",
+  summary: "active-passive failover: a partition causes split brain, and fencing prevents lost writes",
   parameters: {
     fencing: choice(["none", "at-first-write", "at-takeover"], {
       default: "none",
-      meaning: "when the store begins to refuse the old primary",
+      meaning: "when the store starts to refuse writes from the old primary",
     }),
     orders: integer({ default: 3, min: 1, meaning: "orders that customers place" }),
-    takeovers: integer({ default: 2, min: 1, meaning: "how often a standby takes over" }),
+    takeovers: integer({ default: 2, min: 1, meaning: "how many times a standby may take over" }),
     partition: faultBudget({ default: 1, meaning: "partitions between the servers" }),
     crash: faultBudget({ default: 1, meaning: "servers that crash" }),
   },

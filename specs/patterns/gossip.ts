@@ -6,7 +6,7 @@
  * Broken by: gossip itself, with no fault. A replica cannot tell an item that it deleted from one that it missed.
  * Shortest trace: Delete, Gossip, Merge.
  * Repair: --set tombstones=until-no-copy-is-left. A deletion leaves a marker, a tombstone, which spreads like data and
- *   wins against the item. It is purged when the item is at no replica and in no message.
+ *   wins against the item. It is purged when no replica and no message contains the item.
  * A wrong repair: --set tombstones=for-a-grace-period. A replica that is cut off for longer brings the item back.
  * Also wrong: --set tombstones=until-all-have-deleted. A message from before the deletion brings the item back.
  *
@@ -15,9 +15,9 @@
  * Source: Demers et al., Epidemic algorithms for replicated database maintenance, PODC 1987, section 2.
  *
  * To read this file: dscheck tries all actions in every order. An action returns the next state, or nothing if it
- * cannot happen in the state `s`. `s.spend(budget)` limits how often it happens.
+ * is disabled in the state `s`. `s.spend(budget)` limits how often an action can happen.
  * `m.receive` is an action that takes one message out of the network.
- * Run it with: npx dscheck FILE. --set changes a parameter; --faults does the same for a number of faults.
+ * Run it with: npx dscheck FILE. --set changes a parameter; --faults changes how many faults may happen.
  */
 import { choice, defineSpec, faultBudget, integer, type ModelValue, type StateView } from "dscheck";
 
@@ -27,14 +27,14 @@ type Have = { type: "Have"; from: Replica; to: Replica; entry: Entry };
 
 export default defineSpec({
   name: "gossip",
-  summary: "recovery by gossip: a deleted item that comes back, and tombstones",
+  summary: "recovery by gossip: a deleted item comes back unless replicas keep tombstones",
   source: "Demers et al.: Epidemic algorithms for replicated database maintenance, PODC 1987",
   parameters: {
     tombstones: choice(["none", "for-a-grace-period", "until-all-have-deleted", "until-no-copy-is-left"], {
       default: "none",
-      meaning: "how long a replica remembers a deletion",
+      meaning: "how long a replica keeps the tombstone of a deleted item",
     }),
-    nodes: integer({ default: 3, min: 2, max: 4, meaning: "replicas" }),
+    nodes: integer({ default: 3, min: 2, max: 4, meaning: "number of replicas" }),
     partition: faultBudget({ default: 1, meaning: "partitions, of any length" }),
   },
   model(m, p) {

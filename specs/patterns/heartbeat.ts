@@ -1,20 +1,20 @@
 /**
  * Failure detection by heartbeats. A scheduler gives a job to a worker, which sends a heartbeat in every tick of time.
- * After too long a silence the scheduler declares the worker dead, and gives the job out again.
+ * If the heartbeats stop for too long, the scheduler declares the worker dead and reassigns the job.
  *
  * Relied on: CommittedOnce. The result of the job takes effect at most once.
  * Broken by: a worker that pauses. The scheduler cannot tell a slow worker from a dead one.
  * Shortest trace: Assign, Pause, Tick, Tick, DeclareDead, Resume, Assign, Commit, Commit.
  * Repair: --set checkOwner=true. A result is committed only if its worker still owns the job, in one atomic step. The
  *   work may still be done twice, so it must have no other effect than that result.
- * A wrong repair: --set timeout=4, or any other. A pause can be longer.
+ * A wrong repair: --set timeout=4, or any other timeout. A pause can always be longer.
  *
  * Left out: messages (heartbeats and commits arrive at once), and failures of the scheduler. Its clock is exact, and no
  * worker reads a clock, so the fault clockJump has no effect here.
  *
  * To read this file: dscheck tries all actions in every order. An action returns the next state, or nothing if it
- * cannot happen in the state `s`.
- * Run it with: npx dscheck FILE. --set changes a parameter; --faults does the same for a number of faults.
+ * is disabled in the state `s`.
+ * Run it with: npx dscheck FILE. --set changes a parameter; --faults changes how many faults may happen.
  */
 import { defineSpec, faultBudget, flag, integer, type ModelValue, type StateView } from "dscheck";
 
@@ -24,11 +24,16 @@ export default defineSpec({
   name: "heartbeat",
   summary: "failure detection by heartbeats: a slow worker is declared dead, and its job runs twice",
   parameters: {
-    checkOwner: flag({ default: false, meaning: "only the present owner of the job can commit" }),
-    timeout: integer({ default: 2, min: 2, max: 20, meaning: "ticks of silence that count as death" }),
-    nodes: integer({ default: 2, min: 2, max: 5, meaning: "workers" }),
+    checkOwner: flag({ default: false, meaning: "only the current owner of the job can commit its result" }),
+    timeout: integer({
+      default: 2,
+      min: 2,
+      max: 20,
+      meaning: "ticks without a heartbeat before a worker is declared dead",
+    }),
+    nodes: integer({ default: 2, min: 2, max: 5, meaning: "number of workers" }),
     pause: faultBudget({ default: 1, meaning: "pauses of a worker, of any length" }),
-    crash: faultBudget({ default: 1, meaning: "workers that really die" }),
+    crash: faultBudget({ default: 1, meaning: "workers that crash permanently" }),
   },
   model(m, p) {
     const workers = m.scalarset("worker", p.nodes); // interchangeable ids: w1, w2, ...
@@ -44,7 +49,7 @@ export default defineSpec({
       s.get(isWorking, w) && s.get(owner) === w && s.get(heardAt) < clock.time(s);
 
     // This adds the action Tick, which advances time, with enough ticks for two timeouts. `busy` keeps workers on time:
-    // Tick cannot happen while a heartbeat is due, unless the worker is paused or dead.
+    // Tick is disabled while a heartbeat is due, unless the worker is paused or dead.
     const clock = m.clock(workers, { ticks: 2 * p.timeout, busy: owesHeartbeat });
     // This adds the actions Pause, Resume and Crash. A worker that is paused or dead takes no step.
     m.faults(workers, { pause: p.pause, crash: p.crash });

@@ -8,20 +8,21 @@ const patterns: readonly Pattern[] = [
     spec: "patterns/failover.ts",
     symptom: "There are two primaries after a network glitch, and confirmed writes are lost.",
     cause:
-      "The standby cannot tell a partition from a crash, and takes over while the old primary still writes.",
-    remedy: "The new primary makes the store refuse older epochs before it reads anything (fencing).",
+      "The standby mistakes a partition for a crash, and takes over while the old primary is still writing.",
+    remedy:
+      "Before the new primary reads any data, it makes the store refuse writes from older primaries (fencing by epoch).",
     words:
       "split brain, splitbrain, dual masters, both leaders, both nodes or servers active, database switchover, hot spare, network blip or outage, data overwritten or missing",
     runs: [
       { shows: "split brain: both servers write", parameters: {}, expect: "violated:NoLostOrder", steps: 4 },
       {
-        shows: "not enough: the store learns the new epoch from the first write",
+        shows: "not enough: the store refuses the old primary only after the new primary's first write",
         parameters: { fencing: "at-first-write" },
         expect: "violated:NoLostOrder",
         steps: 4,
       },
       {
-        shows: "repaired: the new primary fences before it reads",
+        shows: "repaired: the new primary fences off the old primary before it reads",
         parameters: { fencing: "at-takeover" },
         expect: "holds",
         steps: null,
@@ -34,32 +35,32 @@ const patterns: readonly Pattern[] = [
     name: "leases and clocks",
     spec: "patterns/lease.ts",
     symptom: "Two clients hold the same lock, and the earlier holder overwrites newer data.",
-    cause: "The holder paused after it checked its lease, or its clock jumped back.",
-    remedy: "Each lease has a growing token, and the store refuses writes with an older one.",
+    cause: "The lock holder paused after it checked its lease, or its clock jumped back.",
+    remedy: "Each new lease has a higher token number, and the store refuses writes with an older token.",
     words:
       "distributed lock or mutex expired, TTL, GC, garbage collection, frozen process, VM, NTP, time went backwards, clock skew or drift, out of sync, stale write, fencing, both owners at once",
     runs: [
       {
-        shows: "a holder pauses between check and write",
+        shows: "a lock holder checks its lease, pauses, and writes after the lease has expired",
         parameters: {},
         expect: "violated:NoStaleWrite",
         steps: 9,
       },
       {
-        shows: "a holder's clock jumps back",
+        shows: "a lock holder's clock jumps back, so it writes after its lease has expired",
         parameters: { pause: 0, clockJump: 1 },
         expect: "violated:NoStaleWrite",
         steps: 8,
       },
       {
-        shows: "without faults the lease alone is safe",
+        shows: "without pauses or clock jumps, a lease is safe even without fencing tokens",
         parameters: { pause: 0 },
         expect: "holds",
         steps: null,
         counts: { distinct: 185 },
       },
       {
-        shows: "repaired: tokens, with both faults",
+        shows: "repaired: fencing tokens prevent stale writes, even with a pause and a clock jump",
         parameters: { fencing: true, clockJump: 1 },
         expect: "holds",
         steps: null,
@@ -74,24 +75,25 @@ const patterns: readonly Pattern[] = [
     symptom: "A customer is charged twice for one request.",
     cause: "The answer was lost, and the server executed the retry as a new request.",
     remedy:
-      "The server stores a key of each request in one transaction with its effect, and skips known keys.",
+      "The server stores each request's key and its effect in one transaction, and skips requests with a known key.",
     words:
       "double payment or order, duplicate message delivered, API call timed out, timeout, response, reply, acknowledgement, idempotency key, deduplication, exactly once, at least once",
     runs: [
       {
-        shows: "the answer is lost, and the retry is charged",
+        shows: "the answer is lost, the client retries, and the server charges the card again",
         parameters: {},
         expect: "violated:ChargedOnce",
         steps: 5,
       },
       {
-        shows: "not enough: a restart forgets keys in memory",
+        shows: "not enough: the server keeps the request keys in memory, and loses them in a restart",
         parameters: { deduplication: "in-memory" },
         expect: "violated:ChargedOnce",
         steps: 6,
       },
       {
-        shows: "repaired: keys on disk, also with a timeout that comes early",
+        shows:
+          "repaired: the server stores the request keys on disk, which is safe even if a client retries too early",
         parameters: { deduplication: "on-disk", earlyTimeout: 1 },
         // The server has no volatile state here, and a restart that changes nothing does not count as a step.
         allow: { neverEnabled: ["Restart"] },
@@ -105,20 +107,22 @@ const patterns: readonly Pattern[] = [
     id: "checkpoint",
     name: "checkpointing",
     spec: "patterns/checkpoint.ts",
-    symptom: "After a restart a job does part of its work twice, or skips a part.",
-    cause: "The effect and the checkpoint are two steps, and the worker crashed between them.",
-    remedy: "The effect comes first and is idempotent, so that repeating it does no harm.",
+    symptom: "After a restart, a job does part of its work twice, or skips a part.",
+    cause:
+      "Doing the work and saving the checkpoint are two separate steps, and the worker crashed between them.",
+    remedy:
+      "The worker saves the checkpoint after the work, and the work is idempotent, so repeating it has no further effect.",
     words:
       "batch ran again, duplicate payment or email sent, queue consumer offset, messages or events processed, reprocessed, replayed, lost or missing, reboot, idempotence, exactly once",
     runs: [
       {
-        shows: "a restart between payment and checkpoint",
+        shows: "the worker restarts between the payment and the checkpoint, and pays the invoice twice",
         parameters: {},
         expect: "violated:NonePaidTwice",
         steps: 5,
       },
       {
-        shows: "not enough: the checkpoint first",
+        shows: "not enough: if the worker saves the checkpoint before it pays, a restart skips the invoice",
         parameters: { first: "checkpoint" },
         expect: "violated:NoneSkipped",
         steps: 3,
@@ -137,31 +141,33 @@ const patterns: readonly Pattern[] = [
     name: "recovery by gossip",
     spec: "patterns/gossip.ts",
     symptom: "A deleted item came back.",
-    cause: "A replica took the item from another that had missed the deletion.",
-    remedy: "A deletion leaves a tombstone, which is kept until no replica and no message has the item.",
+    cause: "A replica copied the item back from another replica that had missed the deletion.",
+    remedy:
+      "A deletion leaves a marker (a tombstone), which is kept until no replica and no message contains the item.",
     words:
       "zombie or ghost data, removed rows, users, keys, files or records reappear, resurrected from the dead, anti-entropy, repair, sync, grace period, eventual consistency",
     runs: [
       {
-        shows: "without tombstones gossip undoes the deletion",
+        shows: "without tombstones, gossip restores the deleted item",
         parameters: {},
         expect: "violated:StaysDeleted",
         steps: 3,
       },
       {
-        shows: "not enough: a partition outlasts the grace period",
+        shows: "not enough: tombstones expire after a grace period, but a partition lasts longer",
         parameters: { tombstones: "for-a-grace-period" },
         expect: "violated:StaysDeleted",
         steps: 6,
       },
       {
-        shows: "not enough: all have deleted, but an old message is under way",
+        shows:
+          "not enough: tombstones are kept until all replicas have deleted the item, but an old message is still in flight",
         parameters: { tombstones: "until-all-have-deleted" },
         expect: "violated:StaysDeleted",
         steps: 8,
       },
       {
-        shows: "repaired: the tombstone outlives every copy",
+        shows: "repaired: tombstones are kept until no copy of the item is left",
         parameters: { tombstones: "until-no-copy-is-left" },
         expect: "holds",
         steps: null,
@@ -174,25 +180,25 @@ const patterns: readonly Pattern[] = [
     name: "failure detection by heartbeats",
     spec: "patterns/heartbeat.ts",
     symptom: "A job ran twice, on two workers.",
-    cause: "A slow worker missed its heartbeats and was declared dead, and then it went on.",
-    remedy: "Only the present owner of the job can commit its result.",
+    cause: "A slow worker missed its heartbeats and was declared dead, but then it continued the job.",
+    remedy: "Only the current owner of the job can commit its result.",
     words:
       "duplicate task, cron fired, same work done or executed again, healthy node marked down but alive, zombie, false positive, health check, timeout, GC pause, scheduler",
     runs: [
       {
-        shows: "a paused worker is declared dead",
+        shows: "a paused worker is declared dead, and two workers commit the same job",
         parameters: {},
         expect: "violated:CommittedOnce",
         steps: 9,
       },
       {
-        shows: "not enough: a longer timeout",
+        shows: "not enough: the timeout is longer, but a pause can still exceed it",
         parameters: { timeout: 4 },
         expect: "violated:CommittedOnce",
         steps: 11,
       },
       {
-        shows: "repaired: only the owner commits",
+        shows: "repaired: only the job's current owner can commit the result",
         parameters: { checkOwner: true },
         expect: "holds",
         steps: null,
@@ -205,26 +211,26 @@ const patterns: readonly Pattern[] = [
     name: "active-active replication",
     spec: "patterns/active-active.ts",
     symptom: "An update is lost after two sites accepted writes at the same time.",
-    cause: "The last write wins, although it has not seen the other one.",
+    cause: "The last write wins, and overwrites a concurrent update from the other site.",
     remedy: "Version vectors keep both concurrent versions, or a CRDT merges them.",
     words:
       "multi-master, multi-leader, regions, data centers, replicas conflict, edit or change overwritten, item missing or disappeared from the cart, vector clocks, LWW, partition, lag",
     runs: [
       {
-        shows: "the last write wins after a partition",
+        shows: "both sites write during a partition, and the last write overwrites the other write",
         parameters: {},
         expect: "violated:NoLostUpdate",
         steps: 6,
       },
       {
-        shows: "repaired: version vectors, also with slow replication",
+        shows: "repaired: version vectors keep both updates, even with slow replication",
         parameters: { merge: "version-vectors", lag: true },
         expect: "holds",
         steps: null,
         counts: { distinct: 195 },
       },
       {
-        shows: "repaired: a CRDT, also with slow replication",
+        shows: "repaired: a CRDT merges both updates, even with slow replication",
         parameters: { merge: "crdt", lag: true },
         expect: "holds",
         steps: null,
@@ -237,27 +243,27 @@ const patterns: readonly Pattern[] = [
     name: "snapshots of a running system",
     spec: "patterns/snapshot.ts",
     symptom: "A backup shows a state that never existed: something is counted twice, or is missing.",
-    cause: "The nodes recorded at different moments, while messages were under way.",
+    cause: "The nodes recorded their states at different moments, while messages were in flight.",
     remedy:
-      "Markers on ordered links tell each node when to record, and which messages belong to the snapshot.",
+      "Marker messages on ordered links tell each node when to record its state, and which messages belong to the snapshot.",
     words:
       "inconsistent cut, not consistent, restore, totals or balances wrong, do not add up, money, in flight, shards, Chandy Lamport",
     runs: [
       {
-        shows: "a cut that is not consistent",
+        shows: "two nodes record their states at different times, and the snapshot has the same coin twice",
         parameters: {},
         properties: ["NoCoinTwice"],
         expect: "violated:NoCoinTwice",
         steps: 4,
       },
       {
-        shows: "not enough: markers on links that reorder",
+        shows: "not enough: the nodes send markers, but the links reorder messages",
         parameters: { markers: true, ordered: false },
         expect: "violated:NoCoinTwice",
         steps: 4,
       },
       {
-        shows: "repaired: markers on ordered links",
+        shows: "repaired: the nodes send markers on links that keep messages in order",
         parameters: { markers: true },
         expect: "holds",
         steps: null,
@@ -269,20 +275,21 @@ const patterns: readonly Pattern[] = [
     id: "degradation",
     name: "graceful degradation",
     spec: "patterns/degradation.ts",
-    symptom: "The whole site is down because one minor service is.",
-    cause: "A request treats the error of every service that it calls as fatal.",
-    remedy: "Requests go on without optional services, and fail only for essential ones.",
+    symptom: "The whole site is down because one minor service is down.",
+    cause: "A request treats an error from any service that it calls as fatal.",
+    remedy: "Requests continue without optional services, and fail only if an essential service is down.",
     words:
       "cascading failure, outage, dependency or component unavailable took everything down, fallback, fail open, what still works",
     runs: [
       {
-        shows: "a request fails for an optional service",
+        shows: "a request fails because an optional service is down",
         parameters: {},
         expect: "violated:FailsOnlyIfItMust",
         steps: 3,
       },
       {
-        shows: "the same as reachability: no purchase is possible",
+        shows:
+          "the same bug as an unreached goal: no purchase succeeds while the recommendations service is down",
         parameters: {},
         properties: ["BuyWithoutRecommendations"],
         expect: "unreached:BuyWithoutRecommendations",
@@ -290,7 +297,7 @@ const patterns: readonly Pattern[] = [
         counts: { distinct: 271 },
       },
       {
-        shows: "too much: every error is ignored",
+        shows: "a wrong repair: the shop ignores every error, so it also skips essential services",
         parameters: { ignoreErrors: "of-all-services" },
         expect: "violated:NothingEssentialSkipped",
         steps: 5,
@@ -309,28 +316,30 @@ const patterns: readonly Pattern[] = [
     name: "recovery by consensus",
     spec: "raft.ts",
     symptom: "A cluster elects two leaders in one term after a server restarted.",
-    cause: "The server had not stored its vote, and voted again.",
+    cause: "The server had not stored its vote on disk, so it voted again after the restart.",
     remedy:
-      "A server stores its vote before it answers; Raft has no remedy for a disk that loses it unnoticed.",
+      "A server stores its vote on disk before it answers; Raft has no remedy if the disk silently loses the vote.",
     words:
       "Raft, quorum, election, split brain, voted twice, crash, reboot, fsync, corrupt disk, corruption, restored from a backup",
     runs: [
       {
-        shows: "a vote that is not stored",
+        shows: "a server does not store its vote, restarts, and votes again in the same term",
         parameters: { requests: 0, bug: "vote-not-persisted", restart: 1 },
         properties: ["ElectionSafety"],
         expect: "violated:ElectionSafety",
         steps: 7,
       },
       {
-        shows: "Raft has no repair for this: the vote is stored, and the disk goes back unnoticed",
+        shows:
+          "the server stores its vote, but the disk silently reverts to older data; Raft has no repair for this fault",
         parameters: { requests: 0, corruption: 1 },
         properties: ["ElectionSafety"],
         expect: "violated:ElectionSafety",
         steps: 8,
       },
       {
-        shows: "repaired: a stored vote survives the restart; damage that is detected does no harm",
+        shows:
+          "repaired: a stored vote survives a restart, and disk corruption is harmless if the server detects it",
         parameters: { requests: 0, restart: 1, detectedCorruption: 1 },
         properties: ["ElectionSafety"],
         allow: {

@@ -2,22 +2,22 @@
  * Leases and clocks. A lock service grants a lock for a limited time, a lease. The holder checks on its own clock that
  * the lease is still valid, and then writes to a store. Without faults this is safe.
  *
- * Relied on: NoStaleWrite. An earlier holder never overwrites what a later holder wrote.
+ * Relied on: NoStaleWrite. An earlier holder never overwrites a later holder's write.
  * Broken by: a process that pauses between check and write, as for garbage collection. A clock that jumps back
  *   breaks it, too: --faults pause=0,clockJump=1
  * Shortest trace: Acquire, CheckLease, Pause, Tick, Resume, Acquire, CheckLease, Write, Write. The lease ends during
  *   the pause. The client resumes, and does not check again. The other client gets a lease and writes, and then the
- *   first writes over that.
+ *   first client overwrites that write.
  * Repair: --set fencing=true. Leases are numbered in order, and each write carries that number as its token. The store
  *   refuses a token that is older than the last one it accepted. Two clients may still believe that they hold the lock:
  *   tokens only order their writes. If a holder reads before it writes, this is not enough: see the pattern failover.
  *
- * Left out: messages (calls take no time), renewals, and the data itself. The clock of the lock service is right.
+ * Left out: messages (calls take no time), renewals, and the data itself. The clock of the lock service is exact.
  * Source: Burrows, The Chubby lock service for loosely-coupled distributed systems, OSDI 2006, section 2.4.
  *
  * To read this file: dscheck tries all actions in every order. An action returns the next state, or nothing if it
- * cannot happen in the state `s`.
- * Run it with: npx dscheck FILE. --set changes a parameter; --faults does the same for a number of faults.
+ * is disabled in the state `s`.
+ * Run it with: npx dscheck FILE. --set changes a parameter; --faults changes how many faults may happen.
  */
 import { defineSpec, faultBudget, flag, integer } from "dscheck";
 import { Record } from "immutable";
@@ -29,13 +29,16 @@ const Lease = Record({ phase: "idle" as Phase, token: 0, endsAt: 0 }, "Lease");
 
 export default defineSpec({
   name: "lease",
-  summary: "leases and clocks: a process that pauses, a clock that jumps, and fencing tokens",
+  summary: "leases and clocks: a pause or a clock jump causes a stale write, and fencing tokens prevent it",
   source: "Burrows: The Chubby lock service for loosely-coupled distributed systems, OSDI 2006",
   parameters: {
-    fencing: flag({ default: false, meaning: "the store refuses a token older than the last one" }),
+    fencing: flag({
+      default: false,
+      meaning: "the store refuses a write whose token is older than the last accepted token",
+    }),
     clients: integer({ default: 2, min: 2, max: 5, meaning: "clients that want the lock" }),
     duration: integer({ default: 1, min: 1, meaning: "ticks that a lease lasts" }),
-    leases: integer({ default: 3, min: 2, meaning: "the search covers the time of so many leases" }),
+    leases: integer({ default: 3, min: 2, meaning: "length of the modelled time, in lease durations" }),
     pause: faultBudget({ default: 1, meaning: "pauses of a client, of any length" }),
     clockJump: faultBudget({ default: 0, meaning: "jumps of a client's clock, forward or back" }),
   },
@@ -86,7 +89,7 @@ export default defineSpec({
 
     // This must be true of every step.
     m.stepProperty("NoStaleWrite", (before, after) => before.get(storedToken) <= after.get(storedToken), {
-      meaning: "an earlier holder never overwrites what a later holder wrote",
+      meaning: "an earlier lock holder never overwrites a later holder's write",
     });
     // This must be true in some state. It rules out a repair that is safe only because it refuses every write.
     m.reachable("SecondHolderWrites", (s) => s.get(storedToken) === 2);

@@ -6,16 +6,16 @@
  * Shortest trace: Request, Charge, Lose, Retry, Charge.
  * Repair: --set deduplication=on-disk. A request has a key that stays the same in retries (an idempotency key). The
  *   server stores the key in one transaction with the charge, and answers a known key without charging. A restart
- *   then changes nothing, so the report warns that Restart never happens.
+ *   then changes nothing, so the report warns that Restart is never enabled.
  * A wrong repair: --set deduplication=in-memory. A restart of the server forgets the keys.
  *
  * Left out: keys that expire, and requests that are handled at the same time. Each client has one request, so its id
  * serves as the key.
  *
  * To read this file: dscheck tries all actions in every order. An action returns the next state, or nothing if it
- * cannot happen in the state `s`. `s.spend(budget)` limits how often it happens.
+ * is disabled in the state `s`. `s.spend(budget)` limits how often an action can happen.
  * `m.receive` is an action that takes one message out of the network.
- * Run it with: npx dscheck FILE. --set changes a parameter; --faults does the same for a number of faults.
+ * Run it with: npx dscheck FILE. --set changes a parameter; --faults changes how many faults may happen.
  */
 import { choice, defineSpec, faultBudget, integer, type ModelValue } from "dscheck";
 import { Set } from "immutable";
@@ -27,16 +27,19 @@ type Paid = { type: "Paid"; from: Server; to: Client };
 
 export default defineSpec({
   name: "retry",
-  summary: "a request whose answer was lost: retries without and with deduplication",
+  summary: "a request whose answer was lost: retries with and without deduplication",
   parameters: {
     deduplication: choice(["none", "in-memory", "on-disk"], {
       default: "none",
-      meaning: "where the server keeps the keys of requests that it has executed",
+      meaning: "where the server stores the keys of the requests that it has executed",
     }),
     clients: integer({ default: 2, min: 1, max: 5, meaning: "clients, each with one request" }),
     loss: faultBudget({ default: 1, meaning: "requests or answers that are lost" }),
     restart: faultBudget({ default: 1, meaning: "restarts of the server" }),
-    earlyTimeout: faultBudget({ default: 0, meaning: "retries although a message is only slow" }),
+    earlyTimeout: faultBudget({
+      default: 0,
+      meaning: "retries that a client sends although no message was lost",
+    }),
   },
   model(m, p) {
     const clients = m.scalarset("client", p.clients); // interchangeable ids: c1, c2, ...
@@ -84,12 +87,12 @@ export default defineSpec({
       "ChargedOnce",
       { c: clients },
       (s, { c }) => (s.get(status, c) === "answered" ? s.get(charges, c) === 1 : s.get(charges, c) <= 1),
-      { meaning: "a card is charged at most once, and exactly once if its client has the answer" },
+      { meaning: "a card is charged at most once, and exactly once if its client has received the answer" },
     );
     // This must eventually become true, provided that the actions named here are not postponed forever.
     m.fair("weak", ["Request", "Retry", "Charge", "GetAnswer"]);
     m.eventually("Answered", { c: clients }, (s, { c }) => s.get(status, c) === "answered", {
-      meaning: "every client gets its answer",
+      meaning: "every client eventually gets its answer",
     });
     // The system may stop in such a state. Stopping in any other state is reported as a deadlock.
     m.final("AllAnswered", (s) => clients.every((c) => s.get(status, c) === "answered"));

@@ -14,7 +14,7 @@
  * Source: Chandy, Lamport, Distributed snapshots: determining global states of distributed systems, TOCS 3(1), 1985.
  *
  * To read this file: dscheck tries all actions in every order. An action returns the next state, or nothing if it
- * cannot happen in the state `s`. `s.spend(budget)` limits how often it happens.
+ * is disabled in the state `s`. `s.spend(budget)` limits how often an action can happen.
  * `m.receive` is an action that takes one message out of the network.
  * Run it with: npx dscheck FILE. --set changes a parameter.
  */
@@ -38,14 +38,14 @@ const Part = Record(
 
 export default defineSpec({
   name: "snapshot",
-  summary: "a snapshot of a running system: a cut that is not consistent, and markers",
+  summary: "a snapshot of a running system: the snapshot can be inconsistent unless the nodes send markers",
   source: "Chandy, Lamport: Distributed snapshots, ACM TOCS 3(1), 1985",
   parameters: {
-    markers: flag({ default: false, meaning: "markers tell the nodes when to record" }),
-    ordered: flag({ default: true, meaning: "each link delivers in the order of sending, as TCP does" }),
-    nodes: integer({ default: 3, min: 2, max: 4, meaning: "nodes" }),
-    coins: integer({ default: 2, min: 1, max: 4, meaning: "coins" }),
-    transfers: integer({ default: 3, min: 1, meaning: "how often a coin is sent" }),
+    markers: flag({ default: false, meaning: "marker messages tell the nodes when to record their state" }),
+    ordered: flag({ default: true, meaning: "each link delivers messages in order, as TCP does" }),
+    nodes: integer({ default: 3, min: 2, max: 4, meaning: "number of nodes" }),
+    coins: integer({ default: 2, min: 1, max: 4, meaning: "number of coins" }),
+    transfers: integer({ default: 3, min: 1, meaning: "total number of times that coins may be sent" }),
   },
   model(m, p) {
     const nodes = m.scalarset("node", p.nodes); // interchangeable ids: n1, n2, ...
