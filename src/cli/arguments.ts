@@ -14,7 +14,11 @@ export const OPTIONS: Readonly<Record<string, Flag>> = {
     of: ["check"],
     help: "for each property, find the smallest combinations of faults that violate it, up to the budgets in --faults",
   },
-  all: { of: ["suite"], help: "also check the large models" },
+  all: {
+    of: ["suite", "reproduce"],
+    help: "also check the large models",
+    helpOf: { reproduce: "run every recorded check of the bug, not only one counterexample and its repair" },
+  },
   base: {
     of: ["diff", "ci"],
     value: "REVISION",
@@ -78,6 +82,10 @@ export const OPTIONS: Readonly<Record<string, Flag>> = {
     of: ["check"],
     value: "FILE",
     help: "also write the state graph for Graphviz (at most 2,000 states; symmetry is not used)",
+  },
+  verbose: {
+    of: ["check", "resume", "spark", "reproduce"],
+    help: "print the full report: all parameters, properties and statistics, and every change in a trace",
   },
   coverage: {
     of: ["check", "resume", "spark"],

@@ -177,5 +177,5 @@ export function ownerText(owner: Itf): string {
   return owners === null ? format(owner) : owners.map(format).join("->");
 }
 
-/** The fields of a TraceStep that list messages, in printing order. The field names are also the printed labels. */
+/** The fields of a TraceStep that list messages, in printing order. */
 export const MESSAGE_WORDS = ["received", "lost", "discarded", "sent", "doubled"] as const;

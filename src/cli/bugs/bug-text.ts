@@ -25,7 +25,11 @@ export function bugTable(rows: readonly BugRow[], paint: Paint, width: number): 
     return [
       `${paint.strong(id.padEnd(idWidth))}  ${system.padEnd(systemWidth)}  ${first}`,
       ...more.map((line) => indent + line),
-      ...hang(indent, `${shown}; ${seconds} s${secondsOfAll > seconds ? `, or ${secondsOfAll} s with --all` : ""}`, width).map(paint.faint),
+      ...hang(
+        indent,
+        `${shown}; ${seconds} s${secondsOfAll > seconds ? `, or ${secondsOfAll} s with --all` : ""}`,
+        width,
+      ).map(paint.faint),
     ];
   });
   return `${lines.join("\n")}\n`;
@@ -38,7 +42,7 @@ export function bugStory(bug: PublishedBug, paint: Paint, width: number, verbose
     ["Cause", bug.cause],
     ["Repair", bug.repair],
     ["Published", verbose ? bug.happened : null],
-    ["Inferred", bug.inference],
+    ["Model", bug.inference],
     ...bug.sources.map((source, at) => [at === 0 ? "Sources" : "", source]),
   ].filter((row): row is string[] => typeof row[1] === "string");
   return [paint.strong(`${bug.id}  ${bug.system}`), "", ...columns(rows, "", width), ""].join("\n");

@@ -71,7 +71,9 @@ export function mainRuns<T extends Pick<BugRun, "shows" | "steps">>(runs: readon
   const holding = runs.filter(({ steps }) => steps === null);
   const repair = holding.find(({ shows }) => shows.startsWith("repaired")) ?? holding[0];
   const failing = runs.find(({ steps }) => steps !== null);
-  return repair === undefined ? runs : runs.filter((run, at) => at === 0 || run === failing || run === repair);
+  return repair === undefined
+    ? runs
+    : runs.filter((run, at) => at === 0 || run === failing || run === repair);
 }
 
 /** `dscheck suite` without --all includes the runs that take at most this long. */

@@ -54,7 +54,8 @@ export async function reproduceCommand(given: Arguments, json: boolean): Promise
     if (at === 0) await print(await writeReports(targets, { ...checked, verbose }));
   }
   const skipped = subject.runs.length - runs.length;
-  if (skipped > 0) await printOn(`npx dscheck reproduce ${given.spec} --all adds ${plural(skipped, "more run")}.\n`);
+  if (skipped > 0)
+    await printOn(`npx dscheck reproduce ${given.spec} --all adds ${plural(skipped, "more run")}.\n`);
   const exitCode = isAsRecorded ? EXIT.ok : EXIT.different;
   if (json)
     await print(
@@ -68,7 +69,11 @@ interface Subject {
   /** `{ bug }` or `{ pattern }`, to be merged into the JSON document. */
   readonly json: object;
   readonly story: (paint: Paint, width: number, verbose: boolean) => string;
-  readonly runs: readonly { readonly shows: string; readonly steps: number | null; readonly recorded: RecordedCheck }[];
+  readonly runs: readonly {
+    readonly shows: string;
+    readonly steps: number | null;
+    readonly recorded: RecordedCheck;
+  }[];
 }
 
 async function subjectOf(id: string): Promise<Subject> {

@@ -53,7 +53,7 @@ export async function checkAndReport(
   await stopHandlingInterrupts();
   const { report, internalError } = checked;
   if (internalError !== null) writeInternalError(internalError);
-  const input = { ...checked, coverage: given.flags.has("coverage") };
+  const input = { ...checked, coverage: given.flags.has("coverage"), verbose: given.flags.has("verbose") };
   const printed = await writeReports(targets, input);
   await print((json ? jsonText(report) : await terminalText(input, quiet)) + printed);
   const [directory] = given.values.get("checkpoint") ?? given.values.get("disk") ?? [];
@@ -68,6 +68,8 @@ export function expectEffect({ flags }: Arguments, json: boolean, targets: reado
   const quiet = flags.has("quiet");
   if (quiet && flags.has("full-states") && !json && !targets.some(({ kind }) => kind === "json"))
     throw new UserError(EXIT.option, "--full-states has no effect with --quiet; remove one");
+  if (flags.has("verbose") && json && !targets.some(({ kind }) => kind === "text"))
+    throw new UserError(EXIT.option, "--verbose has no effect with --format json; remove one");
   if (flags.has("coverage") && (quiet || json) && !targets.some(({ kind }) => kind === "text"))
     throw new UserError(
       EXIT.option,

@@ -45,6 +45,8 @@ export async function minimalFaultsCommand(given: Arguments, json: boolean): Pro
     throw wrongOption(
       "--expect applies to a single search, so it cannot be combined with --minimal-faults, which runs many; remove one",
     );
+  if (given.flags.has("verbose"))
+    throw wrongOption("--verbose has no effect with --minimal-faults; remove one");
   interruptible();
   const showProgress = (text: string): void => {
     if (!json && process.stderr.isTTY) process.stderr.write(`\r\x1b[K${text}`);

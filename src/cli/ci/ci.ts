@@ -13,7 +13,7 @@ import { packageVersion } from "../../check/version.ts";
 import { failedInput } from "../../report/formats/failed-run.ts";
 import type { ReportInput } from "../../report/formats/kinds.ts";
 import { plural } from "../../report/layout.ts";
-import { verdictInWords } from "../../report/text/text.ts";
+import { verdictInWords } from "../../report/text/verdict-text.ts";
 import { warningText } from "../../report/warnings.ts";
 import type { Progress } from "../../search/result.ts";
 import type { Resources } from "../raw-options.ts";

@@ -77,7 +77,7 @@ function otherFindings({ findings }: ReplayReport, ending: Violation, last: numb
         ? "a deadlock occurs"
         : kind === "invariant" || kind === "step"
           ? `${property}${instance} is violated`
-          : `${property}${instance} throws ${JSON.stringify(message)}`;
+          : `${property}${instance} ${kind === "assertion" ? "fails the assertion" : "throws"} ${JSON.stringify(message)}`;
     stepsOf.set(what, [...(stepsOf.get(what) ?? []), step]);
   }
   return [...stepsOf].map(([what, steps]) =>

@@ -55,7 +55,7 @@ export async function sparkCommand(given: Arguments, json: boolean): Promise<num
   }
   progress.clear();
   if (run.internalError !== null) writeInternalError(run.internalError);
-  const input = { ...run, coverage: given.flags.has("coverage") };
+  const input = { ...run, coverage: given.flags.has("coverage"), verbose: given.flags.has("verbose") };
   await stopHandlingInterrupts();
   const printed = await writeReports(targets, input);
   await print((json ? jsonText(run.report) : await terminalText(input, quiet)) + printed);

@@ -33,7 +33,7 @@ const GOES_WITH_WATCH: ReadonlySet<string> = new Set([
   ...OPTION_ROWS.filter(([, row]) => row.isOfOneSearch !== true).flatMap(([, { on, off }]) =>
     [on, off].flatMap((flag) => (flag === undefined ? [] : [flag.name])),
   ),
-  ...["watch", "quiet", "format"],
+  ...["watch", "quiet", "verbose", "format"],
 ]);
 
 export async function watchCommand(given: Arguments, json: boolean): Promise<number> {
@@ -58,7 +58,7 @@ class Watch {
   readonly #path: string;
   readonly #options: CheckedOptions;
   readonly #quiet: boolean;
-  readonly #fullStates: boolean;
+  readonly #form: { readonly fullStates: boolean; readonly compact: boolean };
   readonly #estimate: boolean;
   readonly #files: FileWatcher;
   #run: CheckProcess | null = null;
@@ -77,7 +77,7 @@ class Watch {
     this.#path = path;
     this.#options = options;
     this.#quiet = given.flags.has("quiet");
-    this.#fullStates = given.flags.has("full-states");
+    this.#form = { fullStates: given.flags.has("full-states"), compact: !given.flags.has("verbose") };
     this.#estimate = !given.values.has("max-depth");
     this.#files = new FileWatcher((files) => this.#onSave(files));
     this.#files.watch([path]);
@@ -148,7 +148,7 @@ class Watch {
     const before = this.#last;
     this.#last = checked;
     if (checked.internalError !== null) writeInternalError(checked.internalError);
-    const options = { paint: paint(), width: width(), fullStates: this.#fullStates, quiet: this.#quiet };
+    const options = { paint: paint(), width: width(), ...this.#form, quiet: this.#quiet };
     await stopHandlingInterrupts();
     const text =
       before === null

@@ -6,8 +6,8 @@
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import type { CheckReport, ReportedViolation } from "../../report/formats/json.ts";
 import { columns, grouped, hang, plural } from "../../report/layout.ts";
-import { verdictInWords } from "../../report/text/text.ts";
 import { type TextOptions, violationLines } from "../../report/text/trace-text.ts";
+import { verdictInWords } from "../../report/text/verdict-text.ts";
 
 export function differenceText(before: CheckReport, after: FinishedRun, options: TextOptions): string {
   const { run, result, report } = after;

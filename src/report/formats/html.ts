@@ -10,8 +10,8 @@ import type { ShownTrace, Snapshot } from "../../viewer/source.ts";
 import { duration, grouped, plural } from "../layout.ts";
 import { inNotation } from "../notation.ts";
 import { storyOf } from "../story.ts";
-import { verdictInWords } from "../text/text.ts";
 import { headline } from "../text/trace-text.ts";
+import { verdictInWords } from "../text/verdict-text.ts";
 import type { ReportInput } from "./kinds.ts";
 
 /** Returns a page with all counterexamples of a run, or with the verdict if there are none. */

@@ -13,8 +13,9 @@ import { printable } from "../printable.ts";
 import { isComplete, type RunInfo, sawAll, unsoundReduction } from "../run-info.ts";
 import { repositoryPath } from "../source-root.ts";
 import { paintFor } from "../text/style.ts";
-import { textReport, verdictInWords } from "../text/text.ts";
+import { textReport } from "../text/text.ts";
 import { violationLines } from "../text/trace-text.ts";
+import { verdictInWords } from "../text/verdict-text.ts";
 import { levelOf, type Warning, warningsOf } from "../warnings.ts";
 import type { ReportInput } from "./kinds.ts";
 import { lastPlace, shortTitle } from "./remarks.ts";
@@ -249,7 +250,7 @@ function violationCase(name: string, violation: Violation, { run, expected }: Re
         ? shortTitle(violation, run)
         : `${shortTitle(violation, run)}: ${violation.message}`,
     type: violation.kind,
-    text: [...violationLines(violation, run, PLAIN), "", "To print this again:", run.command].join("\n"),
+    text: [...violationLines(violation, run, PLAIN), "", "To run this again:", run.command].join("\n"),
   };
 }
 

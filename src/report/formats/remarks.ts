@@ -9,8 +9,8 @@ import { inNotation } from "../notation.ts";
 import { isComplete, type RunInfo } from "../run-info.ts";
 import { storyOf } from "../story.ts";
 import { readSummaries } from "../text/step-summary.ts";
-import { verdictInWords } from "../text/text.ts";
 import { headline } from "../text/trace-text.ts";
+import { verdictInWords } from "../text/verdict-text.ts";
 import { levelOf, type WarningKind, warningsOf } from "../warnings.ts";
 import type { ReportInput } from "./kinds.ts";
 

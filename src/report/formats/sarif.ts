@@ -12,7 +12,7 @@ import { truncated } from "../layout.ts";
 import type { RunInfo } from "../run-info.ts";
 import { isAbsolute, repositoryPath, uriOf } from "../source-root.ts";
 import { actionSummary, changeSummaries, messageSummary } from "../text/step-summary.ts";
-import { verdictInWords } from "../text/text.ts";
+import { verdictInWords } from "../text/verdict-text.ts";
 import type { ReportInput } from "./kinds.ts";
 import { type Remark, type RemarkKind, remarksOf } from "./remarks.ts";
 

@@ -15,7 +15,9 @@ export function checkedInWords(run: RunInfo, result: SearchResult): string[] {
   const goals = reached.length === 1 ? `${reached[0]} is` : `${grouped(reached.length)} goals are`;
   const parts = [
     ...(holding.length > 0 ? [hold + soFar] : []),
-    ...(reached.length > 0 && (holding.length > 0 || sawAll(result)) ? [`${goals} reached`] : []),
+    ...(reached.length > 0 && (holding.length > 0 || result.violations.length === 0)
+      ? [`${goals} reached`]
+      : []),
     ...(run.deadlockChecked && isComplete(result) ? ["no deadlock"] : []),
   ];
   return [...(parts.length === 0 ? [] : [parts.join("; ")]), ...undecidedInWords(run, result)];
@@ -74,7 +76,8 @@ export function coverageInWords(run: RunInfo, result: SearchResult, compact: boo
   };
   if (run.startAfter !== undefined)
     list(`the search started after ${plural(run.startAfter.length, "given step")}`, run.startAfter);
-  if (!compact && never.length === 0 && actions.length > 0) texts.push("every action was enabled in some state");
+  if (!compact && never.length === 0 && actions.length > 0)
+    texts.push("every action was enabled in some state");
   if (!sawAll(result)) {
     list("never enabled so far", never);
     list("premise never true so far", named(result, "vacuous"));
@@ -118,7 +121,9 @@ function auditInWords(run: RunInfo, result: SearchResult, compact: boolean): str
   else if (!compact && states.generated > 0 && crossCheck != null && crossCheck.states > 0) {
     const all = states.distinct === 1 ? "the only state" : `all ${plural(states.distinct, "state")}`;
     const sample = `a sample of ${plural(crossCheck.states, "state")}${states.queued === 0 ? " from all depths" : ""}`;
-    texts.push(`cross-checked ${crossCheck.states === states.distinct ? all : sample} (safety only); no difference`);
+    texts.push(
+      `cross-checked ${crossCheck.states === states.distinct ? all : sample} (safety only); no difference`,
+    );
   }
   return texts;
 }

@@ -19,15 +19,24 @@ function effectsOf(fault: FaultScope): string[] {
   const parts: string[] = [];
   if (jump !== undefined) parts.push(`the clock of a ${nodes} jumps forward or back by up to ${jump}`);
   if (forgets !== undefined) {
-    const lost = forgets.length === 0 ? "nothing else" : `${keeps.length === 0 ? "" : "the rest of "}${forgets.join(", ")}`;
+    const lost =
+      forgets.length === 0
+        ? "nothing else"
+        : `${keeps.length === 0 ? "" : "the rest of "}${forgets.join(", ")}`;
     parts.push(`a ${nodes} keeps ${keeps.map(keptInWords).join(", ") || "nothing"}, and loses ${lost}`);
   }
   if (corrupts !== undefined)
-    parts.push(`${corrupts.length > 1 ? "one or all of " : ""}${corrupts.join(", ")} can revert to an older value`);
+    parts.push(
+      `${corrupts.length > 1 ? "one or all of " : ""}${corrupts.join(", ")} can revert to an older value`,
+    );
   if (stops !== undefined)
-    parts.push(`while a ${nodes} is ${status}, ${stops.length === 0 ? "none of its actions is disabled" : `these actions are disabled: ${stops.join(", ")}`}`);
+    parts.push(
+      `while a ${nodes} is ${status}, ${stops.length === 0 ? "none of its actions is disabled" : `these actions are disabled: ${stops.join(", ")}`}`,
+    );
   if (networks.length > 0)
-    parts.push(forgets === undefined ? `on ${networks.join(", ")}` : `connections of ${networks.join(", ")} break`);
+    parts.push(
+      forgets === undefined ? `on ${networks.join(", ")}` : `connections of ${networks.join(", ")} break`,
+    );
   return parts;
 }
 

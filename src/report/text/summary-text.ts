@@ -31,7 +31,8 @@ export function summaryLines(
     ...row("Verdict", [verdictInWords(run, result)]).map(colour),
   ];
   // A counterexample is valid whatever the bounds are. They matter only if some property is said to hold.
-  const hasScope = !compact || violations.length === 0 || result.properties.some((p) => p.verdict === "holds");
+  const hasScope =
+    !compact || violations.length === 0 || result.properties.some((p) => p.verdict === "holds");
   // A failed or interrupted search may not know its bounds, so omit the line rather than print "none".
   const hasBounds = result.bounds.some(({ hit }) => hit || !compact) || (!compact && isComplete(result));
   const details = [
@@ -44,10 +45,13 @@ export function summaryLines(
     ...row("Faster", speedAdvice(result, options.recipes)),
   ];
   const needsCommand = !isGood || expected?.met === false;
-  if (!compact) return [...conclusion, ...details, ...(needsCommand ? ["", "To run this again:", run.command] : [])];
+  if (!compact)
+    return [...conclusion, ...details, ...(needsCommand ? ["", "To run this again:", run.command] : [])];
   const command = needsCommand ? [`Command   ${run.command}`] : [];
   // After a trace, the reader looks at the last lines first.
-  return violations.length > 0 ? [...details, ...command, ...conclusion] : [...conclusion, ...details, ...command];
+  return violations.length > 0
+    ? [...details, ...command, ...conclusion]
+    : [...conclusion, ...details, ...command];
 }
 
 function countRows(result: SearchResult, compact: boolean): [label: string, text: string][] {
@@ -61,14 +65,22 @@ function countRows(result: SearchResult, compact: boolean): [label: string, text
   const order: [string, string][] =
     inOrder === undefined || sampled?.walks !== undefined
       ? []
-      : [["Order", `one worker, no cache and no audit, because ${inOrder} depends on the order of the search`]];
+      : [
+          [
+            "Order",
+            `one worker, no cache and no audit, because ${inOrder} depends on the order of the search`,
+          ],
+        ];
   if (compact && result.violations.length > 0) return [["States", `${counts}; ${duration(result.seconds)}`]];
   if (compact) return [["States", `${counts}; depth ${grouped(states.depth)}`], ["Time", time], ...order];
   // In a small model the tables are mostly empty, so bytes per state would mislead.
   const hasSize = states.distinct >= 10_000 && memory.bytesPerState > 0;
   const levels = states.generated === 0 ? 0 : states.depth + 1;
   const rows: [string, string][] = [
-    ["States", `${counts}; ${sampled?.walks === undefined ? "stored exactly, not as hashes" : "none stored"}`],
+    [
+      "States",
+      `${counts}; ${sampled?.walks === undefined ? "stored exactly, not as hashes" : "none stored"}`,
+    ],
     ["Depth", `${plural(states.depth, "step")} (TLC counts states: ${grouped(levels)})`],
     ["Time", hasSize ? `${time}, ${Math.round(memory.bytesPerState)} bytes per state` : time],
     ...order,

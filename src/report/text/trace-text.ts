@@ -24,8 +24,8 @@ import { inNotation, notation } from "../notation.ts";
 import { logLine } from "../printable.ts";
 import type { RunInfo } from "../run-info.ts";
 import { storyOf } from "../story.ts";
-import type { Paint } from "./style.ts";
 import { broadcasts, foldedChanges, namesText, stepSummary } from "./compact-step.ts";
+import type { Paint } from "./style.ts";
 import { conjunctRows, narrowRow } from "./tla-rows.ts";
 
 export interface TextOptions {
@@ -62,7 +62,9 @@ function valueRows(rows: readonly (readonly string[])[], indent: string, width: 
     width,
   );
   const more = rows.length - ROWS_MAX;
-  return more <= 0 ? lines : [...lines, `${indent}(${plural(more, "more row")}; --report json=FILE has them all)`];
+  return more <= 0
+    ? lines
+    : [...lines, `${indent}(${plural(more, "more row")}; --report json=FILE has them all)`];
 }
 
 function cutShort(text: string): string {
@@ -123,7 +125,7 @@ function linesOf(violation: Violation, run: TracedModel, options: TextOptions, o
 }
 
 /** The compact form abbreviates a trace that would otherwise have more lines than this. */
-const TRACE_LINES_MAX = 32;
+const TRACE_LINES_MAX = 40;
 
 /** Returns the lines labelled "Cause"; none if the cause is unknown. */
 export function causeLines(violation: Violation, run: TracedModel, { width }: TextOptions): string[] {
@@ -187,17 +189,26 @@ const ORIGIN_IN_WORDS: Readonly<Record<Origin, string>> = {
   replay: "The trace",
 };
 
-function legend({ trace, property, causes, ending }: Violation, origin: Origin, isAbbreviated: boolean): string {
+function legend(
+  { trace, property, causes, ending }: Violation,
+  origin: Origin,
+  isAbbreviated: boolean,
+): string {
   if (trace.length === 1) return "The trace has only this state.";
   // Say "shortest" only after a full search. A simulation's path is shortest only among the sampled states.
   const end = ending !== undefined && repeats(ending, trace.length - 1) ? "a fair loop" : "its last state";
-  const what = ending === undefined ? ORIGIN_IN_WORDS[origin] : `A ${origin === "search" ? "shortest " : ""}path to ${end}`;
+  const what =
+    ending === undefined
+      ? ORIGIN_IN_WORDS[origin]
+      : `A ${origin === "search" ? "shortest " : ""}path to ${end}`;
   const faults = trace.filter((step) => step.fault).length;
   const withFaults = faults === 0 ? ", without faults" : `, with ${plural(faults, "fault")} (!)`;
   const marks = causes === undefined ? `last wrote the values that ${property} read` : "caused the failure";
   return [
     `${what}${notation() === undefined ? withFaults : ""}.`,
-    ...(isAbbreviated ? [] : [trace[0].alias === undefined ? "Steps show only changes." : "States show the ALIAS."]),
+    ...(isAbbreviated
+      ? []
+      : [trace[0].alias === undefined ? "Steps show only changes." : "States show the ALIAS."]),
     ...(trace.some((step) => step.relevant && step.step > 0) ? [`* marks the steps that ${marks}.`] : []),
     ...(isAbbreviated ? ["The other steps are abbreviated; --verbose prints them in full."] : []),
   ].join(" ");
@@ -208,14 +219,23 @@ function headLines(step: TraceStep, isFirst: boolean, width: number): string[] {
   const mark = `${step.relevant && !isFirst ? "*" : " "}${step.fault ? "!" : " "}`;
   const at = notation() === undefined ? null : step.location;
   const place = at === null ? "" : `  (${at.file}:${at.line}:${at.column})`;
-  return hang(`${mark} ${String(step.step).padStart(4)}  `, cutShort(step.action ?? "initial state") + place, width);
+  return hang(
+    `${mark} ${String(step.step).padStart(4)}  `,
+    cutShort(step.action ?? "initial state") + place,
+    width,
+  );
 }
 
 /** A summary with less room than this next to the action gets a line of its own. */
 const SUMMARY_ROOM_MIN = 28;
 
 /** Formats a step as its action and a summary of its effects, usually on one line. */
-function abbreviated(step: TraceStep, before: TraceStep | null, run: TracedModel, options: TextOptions): string[] {
+function abbreviated(
+  step: TraceStep,
+  before: TraceStep | null,
+  run: TracedModel,
+  options: TextOptions,
+): string[] {
   const { paint, width } = options;
   const lines = headLines(step, before === null, width);
   if (before === null) return lines;
@@ -223,9 +243,10 @@ function abbreviated(step: TraceStep, before: TraceStep | null, run: TracedModel
     ({ path }) => !run.budgets.includes(path),
   );
   const start = lines.at(-1)!.length + 2 + SUMMARY_ROOM_MIN <= width ? `${lines.pop()}  ` : INDENT;
-  return [...lines, (start + paint.faint(logLine(stepSummary(step, changes, width - start.length)))).trimEnd()].filter(
-    (line) => line !== "",
-  );
+  return [
+    ...lines,
+    (start + paint.faint(logLine(stepSummary(step, changes, width - start.length)))).trimEnd(),
+  ].filter((line) => line !== "");
 }
 
 /** Formats a step and its changes. For an initial state, prints all variables. */
@@ -262,7 +283,10 @@ export function effectRows(
   const messages = MESSAGE_WORDS.filter((word) => word !== "discarded" || !hidesDiscarded).flatMap((word) =>
     (compact ? broadcasts(step[word]) : step[word].map((one) => [one])).map((all) => {
       const stays = word === "received" && staysInNetwork(all[0], before.state, step);
-      return [word, `${messageText(all, networks)}${stays ? "  (stays in the network)" : ""}`];
+      return [
+        word === "doubled" ? "duplicated" : word,
+        `${messageText(all, networks)}${stays ? "  (stays in the network)" : ""}`,
+      ];
     }),
   );
   const shown = compact ? foldedChanges(changes) : changes;
@@ -339,7 +363,8 @@ export function whyLines(violation: Violation, run: TracedModel, options: TextOp
   if (ending !== undefined) return whyFairLines(ending, trace, options);
   const isAction = kind === "assertion" || kind === "action-error";
   if (kind === "deadlock" || (isAction && (!options.compact || reads.length === 0))) {
-    const why = kind === "deadlock" ? "No action is enabled in this state:" : "The action failed in this state:";
+    const why =
+      kind === "deadlock" ? "No action is enabled in this state:" : "The action failed in this state:";
     const last = trace[trace.length - 1];
     return [paint.strong(why), ...stateLines(last.state, run, width, "  ")];
   }
@@ -356,7 +381,10 @@ function whyFairLines(ending: Ending, trace: readonly TraceStep[], { paint, widt
   const rows = fairRows(ending).map(({ who, why }) => [who, why]);
   if (rows.length > 0) return [paint.strong("Why this behaviour is fair:"), ...columns(rows, "  ", width)];
   const { enabled } = trace.at(-1)!;
-  const could = enabled.length === 0 ? "" : ` ${shortList(enabled)} ${enabled.length === 1 ? "is" : "are"} enabled, but not declared fair.`;
+  const could =
+    enabled.length === 0
+      ? ""
+      : ` ${shortList(enabled)} ${enabled.length === 1 ? "is" : "are"} enabled, but not declared fair.`;
   return hang("", `Why this behaviour is fair: ${NOTHING_MUST_HAPPEN}.${could}`, width);
 }
 
@@ -368,7 +396,12 @@ function shortList(texts: readonly string[]): string {
 }
 
 /** Returns a row for each value read. For a step property, the values before and after the step share a row. */
-function readRows(reads: readonly ReadValue[], trace: readonly TraceStep[], isStep: boolean, compact = false): string[][] {
+function readRows(
+  reads: readonly ReadValue[],
+  trace: readonly TraceStep[],
+  isStep: boolean,
+  compact = false,
+): string[][] {
   const rows: string[][] = [];
   for (const what of new Set(reads.map((read) => read.what))) {
     const [before, after] = ["before", "after"].map((side) =>

@@ -31,12 +31,13 @@ function outcomeInWords(run: RunInfo, result: SearchResult): string {
     return "COUNTED the states only: no property was checked, and the deadlock check was off.";
   if (result.verdict === "holds-within" && result.states.queued > 0)
     return `HOLDS WITHIN BOUNDS: ${whatHolds(run, result)} in the states that were explored; TLCSet("exit") ended the search with ${plural(result.states.queued, "state")} still queued.`;
+  const fair = inFairBehaviours(result);
   const initial = result.properties.filter(({ isInitial }) => isInitial).map(({ name }) => name);
   if (initial.length > 0 && (result.verdict === "holds" || result.verdict === "holds-within")) {
     const others =
       initial.length === result.properties.length
         ? ""
-        : `. The other properties hold in every reachable state${inFairBehaviours(result)}`;
+        : `. The other properties hold in every reachable state${fair}`;
     const said = `${listed(initial)} ${initial.length === 1 ? "holds" : "hold"} in the initial states (later states are not checked)${others}`;
     return result.verdict === "holds"
       ? `HOLDS: ${said}.`
@@ -44,9 +45,9 @@ function outcomeInWords(run: RunInfo, result: SearchResult): string {
   }
   switch (result.verdict) {
     case "holds":
-      return `HOLDS: ${whatHolds(run, result)} in every reachable state${inFairBehaviours(result)}.`;
+      return `HOLDS: ${whatHolds(run, result)} in every reachable state${fair}.`;
     case "holds-within":
-      return `HOLDS WITHIN BOUNDS: ${whatHolds(run, result)} in every state${inFairBehaviours(result)} within the bounds below.`;
+      return `HOLDS WITHIN BOUNDS: ${whatHolds(run, result)}${fair && ` in every state${fair}`} within the bounds below.`;
     case "unreached": {
       const names = result.properties.filter((p) => p.verdict === "unreached").map((p) => p.name);
       const within = result.bounds.some((bound) => bound.hit) ? " within the bounds below" : "";
@@ -111,7 +112,9 @@ const KIND_IN_WORDS: Readonly<Record<Violation["kind"], (violation: Violation) =
 };
 
 function unshownInWords({ unshown }: NonNullable<SearchResult["stopped"]>): string[] {
-  return (unshown ?? []).map((network) => `m.ignore(${network}) was not yet verified for the dropped messages.`);
+  return (unshown ?? []).map(
+    (network) => `m.ignore(${network}) was not yet verified for the dropped messages.`,
+  );
 }
 
 function stoppedInWords(
