@@ -71,7 +71,6 @@ function countRows(result: SearchResult, compact: boolean): [label: string, text
             `one worker, no cache and no audit, because ${inOrder} depends on the order of the search`,
           ],
         ];
-  if (compact && result.violations.length > 0) return [["States", `${counts}; ${duration(result.seconds)}`]];
   if (compact) return [["States", `${counts}; depth ${grouped(states.depth)}`], ["Time", time], ...order];
   // In a small model the tables are mostly empty, so bytes per state would mislead.
   const hasSize = states.distinct >= 10_000 && memory.bytesPerState > 0;
