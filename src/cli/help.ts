@@ -19,7 +19,7 @@ const USAGES: Readonly<Record<Command, readonly [usage: string, summary: string]
   reproduce: ["reproduce <bug>", "print the shortest trace of a known bug or pattern, and any known fix"],
   mutate: ["mutate <spec>", "make small changes to a spec, and list the changes that no property notices"],
   explore: ["explore <spec>", "step through a spec interactively in the browser"],
-  spark: ["spark <spec>", "check a spec on an Apache Spark cluster (see SPARK.md)"],
+  spark: ["spark <spec>", "check a spec on an Apache Spark cluster (see LARGE-MODELS.md)"],
   repl: ["repl <spec>", "step through a spec, or continue a trace, interactively in the terminal"],
   tlc: ["tlc <spec>", "check a TLA+ spec with TLC's options and exit codes"],
 };
