@@ -13,7 +13,7 @@ import { checkReport } from "../src/report/formats/json.ts";
 import { ROOT } from "./cli/binary.ts";
 import { DocumentProject } from "./document-project.ts";
 import { result, run } from "./report/results.ts";
-import { bugTable, bugTimeTable, patternTable, publishedTable, specTable } from "./spec-tables.ts";
+import { bugTimeTable, patternTable, publishedTable, specTable } from "./spec-tables.ts";
 
 const pages = ["README.md", ...readdirSync(join(ROOT, "docs")).map((name) => `docs/${name}`)].map((name) => {
   const file = join(ROOT, name);
@@ -116,7 +116,6 @@ function headingsOf(file: string): string[] {
 const TABLES = {
   patterns: patternTable,
   specs: specTable,
-  bugs: bugTable,
   published: publishedTable,
   "bug-times": bugTimeTable,
 };

@@ -93,8 +93,8 @@ export default defineSpec({
 });
 `;
 
-test("the session that docs/EXPLORE.md shows is what happens", async () => {
-  const file = join(ROOT, "docs/EXPLORE.md");
+test("the session that docs/VIEWER.md shows is what happens", async () => {
+  const file = join(ROOT, "docs/VIEWER.md");
   const text = readFileSync(file, "utf8");
   const session = /^```console\n\$ npx dscheck repl (.+)\n([\s\S]*?)^```$/m;
   const [, words = "", printed = ""] = session.exec(text) ?? [];
