@@ -107,7 +107,6 @@ export const NIGHTLY_FILES: readonly string[] = [
   "test/cli/patterns.test.ts",
   "test/cli/replay-differences.test.ts",
   "test/cli/replay-round-trip.test.ts",
-  "test/cli/short-output.test.ts",
   "test/cli/slow-variable.test.ts",
   "test/cli/split.test.ts",
   "test/cli/tlc.test.ts",
