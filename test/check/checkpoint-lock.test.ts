@@ -35,7 +35,7 @@ test("one at a time, which is named; then the directory is free, and removed if 
   const release = lockCheckpoint(kept);
   expect(() => lockCheckpoint(kept)).toThrow(
     // Only Linux says when a process was started. Elsewhere another process may have got the number.
-    `${kept} is in use by process ${process.pid}${process.platform === "linux" ? ", which searches" : ` on ${hostname()}`}; wait until it ends`,
+    `${kept} is in use by process ${process.pid}${process.platform === "linux" ? ", which is running a search" : ` on ${hostname()}`}; wait until that process ends`,
   );
   release();
   expect(existsSync(kept)).toBe(false);
@@ -56,7 +56,7 @@ test("of another machine or container it cannot be known: the file to remove is 
   const elsewhere = { pid: ENDED, host: "builder-7", place: "builder-7" };
   leaveLock(elsewhere, 20);
   expect(() => lockCheckpoint(kept)).toThrow(
-    `${kept} is in use by process ${ENDED} on builder-7; wait until it ends, or if it has ended, remove ${lock}`,
+    `${kept} is in use by process ${ENDED} on builder-7; wait until that process ends. If it has already ended, remove ${lock}`,
   );
   rmSync(lock);
   leaveLock(elsewhere, 90);
@@ -65,5 +65,7 @@ test("of another machine or container it cannot be known: the file to remove is 
 
 test("a lock that was cut off as it was written belongs to somebody", () => {
   writeFileSync(lock, "");
-  expect(() => lockCheckpoint(kept)).toThrow(`${kept} is in use by another process; wait until it ends, or`);
+  expect(() => lockCheckpoint(kept)).toThrow(
+    `${kept} is in use by another process; wait until that process ends. If`,
+  );
 });

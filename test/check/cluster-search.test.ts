@@ -24,7 +24,7 @@ function lasting(explored: Explored): unknown {
   }));
   // That the actions which a property is about never change anything is seen where they run.
   const properties = rest.properties.map((property) =>
-    property.why?.endsWith("ever changes anything") === true
+    property.why?.endsWith("never change the state") === true
       ? { name: property.name, kind: property.kind, verdict: "holds" }
       : property,
   );

@@ -34,13 +34,13 @@ describe("the corrections of engine 6", () => {
     },
   });
   const symmetric = { sets: [["node", 3, true]] };
-  const IDENTITY = "comparisons by identity and clocks";
+  const IDENTITY = "comparisons by object identity and reads of the clock";
   const INSTANCES = "ENABLED, fairness and \\cdot in instances";
 
   test.each<[string, Evidence, string[]]>([
     ["TypeScript", evidence(null), [IDENTITY, "the audit"]],
     ["TypeScript with a full audit", evidence(null, ["--audit", "full"]), [IDENTITY]],
-    ["split variables", evidence(null, ["--no-audit"], { plans: {} }), [IDENTITY, "ranges with filter"]],
+    ["split variables", evidence(null, ["--no-audit"], { plans: {} }), [IDENTITY, "ranges that use filter"]],
     [
       "m.ignore",
       evidence(null, ["--no-audit"], {}, { "ignoring reads fields": [0] }),
@@ -65,7 +65,7 @@ describe("the corrections of engine 6", () => {
   });
 
   test("do not decide for an earlier engine, or without evidence", () => {
-    expect(correctionsSince(3, evidence(""))).toEqual(["the choice of representatives"]);
+    expect(correctionsSince(3, evidence(""))).toEqual(["the choice of representative states under symmetry"]);
     expect(correctionsSince(5, null)).toHaveLength(CORRECTIONS[6]!.length);
     expect(correctionsSince(ENGINE, null)).toEqual([]);
   });

@@ -131,7 +131,7 @@ test.each<[string, (me: Server) => unknown]>([
     false,
   );
   expect(() => use(source.read(0) as Server)).toThrow(
-    'sets the field log of a Viewed to undefined; did a function forget return? remove("log") gives it its default value',
+    'sets the field log of the record Viewed to undefined; did you forget return in a function? To reset the field to its default, use remove("log")',
   );
   takeSpecError();
 });

@@ -14,7 +14,7 @@ function network(size: number): Model {
 test("a network of 180 nodes is not, one of 200 is", () => {
   expect(() => refuseTooLarge(network(180))).not.toThrow();
   expect(() => refuseTooLarge(network(200))).toThrow(
-    "it has 40,000 instances of actions and 40,000 parts of a state (a network has one for each link)",
+    "it has 40,000 action instances and 40,000 values per state (a network has one value per link)",
   );
 });
 
@@ -22,7 +22,9 @@ test("an action or a property may not have too many instances", () => {
   const actions = new Model();
   const nodes = actions.orderedIds("node", 110);
   actions.action("Go", { i: nodes, j: nodes, k: nodes }, (s) => s);
-  expect(() => refuseTooLarge(actions)).toThrow("its actions have 1,331,000 instances, Go alone 1,331,000");
+  expect(() => refuseTooLarge(actions)).toThrow(
+    /its actions have 1,331,000 instances .* Go alone has 1,331,000/,
+  );
   const properties = new Model();
   const all = properties.orderedIds("node", 110);
   properties.invariant("Same", { i: all, j: all, k: all }, () => true);

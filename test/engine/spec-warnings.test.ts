@@ -18,16 +18,16 @@ function slipsAmong(...values: readonly unknown[]): string[] {
 
 describe("fields of value objects at one place", () => {
   test("that differ by a letter, or by the order of letters", () => {
-    const message = "cell: some have a field term, others trem";
+    const message = "cell: possible typo: some values have the field term, others trem";
     expect(slipsAmong(value({ term: 1, vote: 1 }), value({ trem: 1, vote: 1 }))).toEqual([message]);
     expect(slipsAmong(value({ index: 1 }), value({ indx: 1 }))).toEqual([
-      "cell: some have a field index, others indx",
+      "cell: possible typo: some values have the field index, others indx",
     ]);
   });
 
   test("that some lack", () => {
     expect(slipsAmong(List([value({ term: 1, vote: 1 }), value({ term: 2 })]))).toEqual([
-      "cell[]: some have no field vote, which others have; give them null if that is meant",
+      "cell[]: some values have the field vote and others do not; if this is intended, set the missing field to null",
     ]);
   });
 
@@ -65,7 +65,7 @@ describe("messages", () => {
     expect(specWarnings((_, send) => send("A", { type: "Aks" }))).toEqual([
       "unsent: Action HandleAsk is never enabled: no message of type Ask is ever sent on net",
       "unsent: Action HandleStop is never enabled: no message of type Stop is ever sent on net",
-      "unreceived: Nobody receives messages of type Aks, which are sent on net; did you mean Ask?",
+      "unreceived: Messages of type Aks are sent on net, but no action receives them; did you mean Ask?",
     ]);
   });
 
@@ -77,7 +77,7 @@ describe("messages", () => {
         send("C", {});
       }),
     ).toEqual([
-      "unreceived: A message without a type is sent on net, where every m.receive() names one: nobody receives it",
+      "unreceived: A message without a type is sent on net, but no action receives it: every m.receive() on net requires a type",
     ]);
   });
 
@@ -97,7 +97,7 @@ describe("messages", () => {
           m.final("End", () => true);
         }),
       ).specWarnings.map(({ message }) => message);
-    expect(slipsWhen(false)).toEqual(["Nobody receives messages on net, though some are sent"]);
+    expect(slipsWhen(false)).toEqual(["Messages are sent on net, but no action receives them"]);
     expect(slipsWhen(true)).toEqual([]);
   });
 });
@@ -119,7 +119,7 @@ describe("a receiver that looks into its own mailbox", () => {
       }),
     ).specWarnings.map(({ message }) => message);
   const warning =
-    "Action Take looks into the mailbox from which it takes its message, and depends on that one not being there: a message that is handled has left net";
+    "Action Take reads the mailbox of its own message, and would behave differently if that message were still there: m.receive() removes the message from net before the action runs";
 
   test("for the type that it handles is warned of", () => {
     expect(slipsOf("bag", (s, net, to) => s.mailbox(net, to).isEmpty())).toEqual([warning]);

@@ -2,8 +2,8 @@
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { type BundledSpec, bundledText } from "../support/engine.ts";
 
-const STATE = "makes a state and throws it away";
-const COLLECTION = "changes a collection or record and throws the result away";
+const STATE = "creates a new state and discards it";
+const COLLECTION = "updates a collection or record and discards the result";
 
 /** Each statement is part of an action that counts `n` up to 100. The second column is a part of the refusal, or null. */
 const FORMS: readonly (readonly [statement: string, refusal: string | null])[] = [

@@ -3,9 +3,9 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { type BundledSpec, bundledText } from "../support/engine.ts";
 import { IS_FULL } from "../support/full.ts";
 
-const NATIVE = "gives equals() or is() an array";
+const NATIVE = "calls equals() or is() with an array";
 const LITERAL = "with an object or array literal of the same content";
-const AMBIGUOUS = "compares two equal values by identity";
+const AMBIGUOUS = "compares two equal values by object identity";
 
 /**
  * Each expression is evaluated once by an action and once by an invariant, in a state where both nodes are alike. The second
@@ -64,7 +64,7 @@ const FORMS: readonly (readonly [expression: string, answer: boolean | string])[
   ["new Set([{ ballot: 0 }]).has(me.accepted)", LITERAL],
   ["IMap([[NONE, 1]]).get({ ballot: 0 }, 0) === 0", LITERAL],
   ["me.seen.delete({ ballot: 0 }).size === 1", LITERAL],
-  ["me.accepted.equals({ ballot: 0 })", "gives equals() an object literal"],
+  ["me.accepted.equals({ ballot: 0 })", "calls equals() with an object literal"],
   ["Yes().equals({ term: 0 })", NATIVE],
   ["me.log.clear().equals([])", NATIVE],
   ["is(me.log.clear(), [])", NATIVE],
@@ -81,7 +81,7 @@ const FORMS: readonly (readonly [expression: string, answer: boolean | string])[
   ["Server({ ...me, term: 1 }).term === 1", "spreads a record"],
   ["(({ term, ...rest }) => Server(rest))(me).term === 0", "spreads a record"],
   ["({ ...IMap({ a: 1 }) }).a === 1", "spreads a record or collection"],
-  ["value(me).term === 0", "gives value() a record"],
+  ["value(me).term === 0", "calls value() on a record"],
   ["(({ a, ...rest }) => new rest.Box())({ a: 1, Box: class {} }) !== null", true],
   ["Object.getPrototypeOf(me.log) === Object.getPrototypeOf(List()) && me.log !== List.prototype", true],
   [
@@ -93,7 +93,7 @@ const FORMS: readonly (readonly [expression: string, answer: boolean | string])[
   ["Object.assign({}, me).term === 0", "spreads a record"],
   ["(({ term, ...rest }) => ({ rest }))({ ...me.toObject() }).rest.log.size === 2", true],
   ["(() => { for (const _ in me.log) return true; })()", "uses for...in on a collection"],
-  ["changed(me, { term: 1 }).term === 1", "gives changed() a record"],
+  ["changed(me, { term: 1 }).term === 1", "calls changed() with a record"],
   ["Object.values(me.log).length === 2", "calls Object.values() on a collection"],
   ["Object.keys(me.toObject()).length === 4", true],
   ["isDeepStrictEqual(me.log, List([NONE]).push(NONE)) && !isDeepStrictEqual(me, you.set('term', 1))", true],
@@ -102,7 +102,7 @@ const FORMS: readonly (readonly [expression: string, answer: boolean | string])[
   // same()
   ["same(me.accepted, NONE) && same(me, you) && same(me.seen, ISet([NONE]))", true],
   ["same(Yes(), No()) || same(List([1]), Stack([1])) || same(IMap([[1, Yes()]]), IMap([[1, No()]]))", false],
-  ["same(me.accepted, { ballot: 0 })", "gives same() an array, a plain object"],
+  ["same(me.accepted, { ballot: 0 })", "calls same() with an array, a plain object"],
   ["same(IMap([[1, List([1])]]), List([1]).groupBy((n) => n))", "an ordered and an unordered collection"],
   ["same(ISet([1, 2]), ISet([2, 1]).sort())", "an ordered and an unordered collection"],
   ["same(ISet([1, 2]), ISet([3, 1]).sort())", false],
@@ -112,10 +112,10 @@ const FORMS: readonly (readonly [expression: string, answer: boolean | string])[
   ],
   // Records that Immutable.js takes for equal.
   ["is(Yes(), No())", true],
-  ["ISet([Yes()]).add(No()).size === 2", "(No and Yes)"],
-  ["IMap([[value({ of: Yes() }), 1]]).has(value({ of: No() }))", "(No and Yes)"],
-  ["ISet([List([1])]).has(Stack([1]))", "(List and Stack)"],
-  ["List([Yes()]).indexOf(No()) === 0", "(No and Yes)"],
+  ["ISet([Yes()]).add(No()).size === 2", "mixes the types No and Yes"],
+  ["IMap([[value({ of: Yes() }), 1]]).has(value({ of: No() }))", "mixes the types No and Yes"],
+  ["ISet([List([1])]).has(Stack([1]))", "mixes the types List and Stack"],
+  ["List([Yes()]).indexOf(No()) === 0", "mixes the types No and Yes"],
   ["same(ISet([Yes()]), ISet([No()]))", false],
   // Clocks.
   ["Math.random() < 2", "calls Math.random()"],

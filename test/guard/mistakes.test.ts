@@ -13,28 +13,31 @@ function printed(source: string): string {
 }
 
 const FORGOTTEN = "returns nothing; did you forget return?";
-const SAME = "by identity, which is never the same; use same(a, b)";
+const SAME = "by identity, which never matches; use same(a, b)";
 
 test.each([
-  ["log.every((entry) => { entry.term > 1; });", `gives every() a function that ${FORGOTTEN}`],
-  ["const some = [1].some(function (n) { n > 1; });", `gives some() a function that ${FORGOTTEN}`],
-  ["log.filter(({ term }) => { const old = term < 2; });", `gives filter() a function that ${FORGOTTEN}`],
-  ["log.some((e) => { e / 2 > 1; });", `gives some() a function that ${FORGOTTEN}`],
-  ['log.some((e) => { e.kind === "return"; });', `gives some() a function that ${FORGOTTEN}`],
+  ["log.every((entry) => { entry.term > 1; });", `calls every() with a function that ${FORGOTTEN}`],
+  ["const some = [1].some(function (n) { n > 1; });", `calls some() with a function that ${FORGOTTEN}`],
+  [
+    "log.filter(({ term }) => { const old = term < 2; });",
+    `calls filter() with a function that ${FORGOTTEN}`,
+  ],
+  ["log.some((e) => { e / 2 > 1; });", `calls some() with a function that ${FORGOTTEN}`],
+  ['log.some((e) => { e.kind === "return"; });', `calls some() with a function that ${FORGOTTEN}`],
   [
     "log.some((e) => { e.all.some((n) => { return n > 1; }); });",
-    `gives some() a function that ${FORGOTTEN}`,
+    `calls some() with a function that ${FORGOTTEN}`,
   ],
-  ["log.some((e, n = f()) => { e > n; });", `gives some() a function that ${FORGOTTEN}`],
-  ["log.count(async (entry) => entry.term > 1);", "gives count() a function that returns a promise"],
+  ["log.some((e, n = f()) => { e > n; });", `calls some() with a function that ${FORGOTTEN}`],
+  ["log.count(async (entry) => entry.term > 1);", "calls count() with a function that returns a promise"],
   ["f(log !== List([1, 2]));", `compares with a new List ${SAME}`],
   ["const a = x && IMap([[1, 2]]) === seen;", `compares with a new IMap ${SAME}`],
   ["const f = (s) => s.get(last) === value({ term: 1 });", `compares with a new value ${SAME}`],
   ["if (me === Server({ term: 1 })) f();", `compares with a new Server ${SAME}`],
-  ["f(log.toArray().includes(value({ term: 1 })));", "looks for a new value in an array"],
-  ["f([...log].indexOf(value({ term: 1 })) === -1);", "looks for a new value in an array"],
-  ["s.mailbox(net, i).some((message) => message.type === 1);", "takes the count for the message"],
-  ["s.mailbox(net, i).every(({ type }) => type === 1);", "takes the count for the message"],
+  ["f(log.toArray().includes(value({ term: 1 })));", "searches an array for a new value"],
+  ["f([...log].indexOf(value({ term: 1 })) === -1);", "searches an array for a new value"],
+  ["s.mailbox(net, i).some((message) => message.type === 1);", "treats its first argument as the message"],
+  ["s.mailbox(net, i).every(({ type }) => type === 1);", "treats its first argument as the message"],
 ])("is a mistake: %s", (source, message) => {
   expect(lintText(printed(source)).mistake).toContain(message);
 });

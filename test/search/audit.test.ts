@@ -124,7 +124,7 @@ const ASYMMETRIC: Record<string, { name: string; declare: (isWrong: boolean) => 
       }),
   },
   "what is ignored": {
-    name: "ignore(net)",
+    name: "m.ignore(net)",
     declare: (isWrong) => (m) => {
       const nodes = m.scalarset("node", 3);
       const first = picked(nodes);
@@ -160,7 +160,7 @@ describe("a function that treats one of several interchangeable ids differently,
     test(`${what} is named, and which ids; one that does not is fine`, () => {
       const options = { deadlock: true, keepGoing: true };
       expect(told(declare(true), options)).toContain(
-        `RuleError: ${name} is not symmetric: it treats n1 and n2 differently, though members of node are`,
+        `RuleError: ${name} is not symmetric: it treats n1 and n2 differently, although the members of node are`,
       );
       expect(told(declare(false), options)).toBe("fine");
     });
@@ -326,21 +326,21 @@ const IMPURE: Record<string, { name: string; declare: (read: typeof FIRST) => (m
       }),
   },
   "an invariant": {
-    name: "Same gave different answers",
+    name: "Same gave different results",
     declare: (read) =>
       filling((m, names) => {
         m.invariant("Same", (s) => read(s.get(names)) !== "b");
       }),
   },
   "a constraint": {
-    name: "same gave different answers",
+    name: "same gave different results",
     declare: (read) =>
       filling((m, names) => {
         m.constraint("same", (s) => read(s.get(names)) !== "b");
       }),
   },
   "a final test": {
-    name: "final end gave different answers",
+    name: "final end gave different results",
     declare: (read) =>
       filling((m, names) => {
         m.final("end", (s) => read(s.get(names)) !== "b");
@@ -371,7 +371,9 @@ describe("a function that depends on the order in which a set was filled, late",
       const cell = m.cell("cell", 0);
       m.initial((s) => s.set(cell, ++calls));
     };
-    expect(told(declare)).toMatch(/RuleError: initial state: there were others when they were made again/);
+    expect(told(declare)).toMatch(
+      /RuleError: initial state: a second evaluation gave different initial states/,
+    );
   });
 
   test("a module variable that changes on the way is found at the end", () => {
@@ -384,7 +386,7 @@ describe("a function that depends on the order in which a set was filled, late",
       });
       m.invariant("Early", (s) => s.get(work) > 0 || !isLate);
     };
-    expect(told(declare)).toContain("RuleError: Early gave different answers for the same state");
+    expect(told(declare)).toContain("RuleError: Early gave different results for the same state");
   });
 });
 

@@ -120,6 +120,6 @@ test("a change that treats one node differently is found where the action reads 
         s.get(leader) === i && s.get(n) <= 3 ? s.apply(add, i) : undefined,
       );
     };
-  expect(found(count(true))).toMatch(/change of n is not symmetric/);
+  expect(found(count(true))).toMatch(/m\.change\(n\) is not symmetric/);
   expect(found(count(false))).toBe(6);
 });

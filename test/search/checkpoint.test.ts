@@ -132,7 +132,7 @@ describe("ignored messages", () => {
 
   test("what happened before it is judged after it, by messages that there were not yet", () => {
     const model = offers(true);
-    const said = "now and for ever, but not any more after";
+    const said = /forever, but the test is true when .*, and false after /;
     expect(() => explore(model, { deadlock: false })).toThrow(said);
     for (const depth of [1, 2]) {
       expect(() => explore(model, { deadlock: false, depthMax: depth })).not.toThrow();
@@ -201,7 +201,7 @@ describe("a build that stores more than the one before", () => {
       };
     };
     expect(() => resumed(model, { deadlock: false }, { depthMax: 3 }, mixed)).toThrow(
-      "does not fit this version of dscheck",
+      "is incompatible with this version of dscheck",
     );
   });
 });

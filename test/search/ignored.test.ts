@@ -106,7 +106,7 @@ test("no state holds a message that its receiver ignores", () => {
 describe("a claim that is not true fails the run", () => {
   test("when something makes the receiver answer again", () => {
     expect(() => explore(offers({ forgets: true }))).toThrow(
-      /^m\.ignore\(net\) says that the owner of acceptor\[n\d\] ignores \{.*\}, now and for ever, but not any more after Forget;/,
+      /^m\.ignore\(net\) declares that the owner of acceptor\[n\d\] ignores the message \{.*\} forever, but the test is true when .*, and false after Forget changes that value/,
     );
   });
 
@@ -133,14 +133,16 @@ describe("a claim that is not true fails the run", () => {
       });
       expect([later, refusalOf(model)]).toEqual([
         later,
-        expect.stringMatching(/^Serve does something with it; it does where term\[n\d\] is \d+/),
+        expect.stringMatching(
+          /^Serve changes the state when it receives the message\. This happens when term\[n\d\] is \d+/,
+        ),
       ]);
     }
   });
 
   test("when a delivery does something", () => {
     expect(() => explore(offers({ countsOld: true }), { properties: [] })).toThrow(
-      /now and for ever, but Take does something with it;/,
+      /forever, but Take changes the state when it receives the message\./,
     );
   });
 });
@@ -150,7 +152,7 @@ function refusalOf(model: Model): string {
   try {
     explore(model, { deadlock: false });
   } catch (error) {
-    return /, now and for ever, but (.*)\. Leave such messages out of it$/.exec(
+    return / forever, but (.*)\. dscheck tries .* change the test to return false for this pair/.exec(
       (error as Error).message,
     )![1]!;
   }
@@ -249,7 +251,7 @@ describe("a delivery that is not decided by the receiver's variable", () => {
       );
     });
     expect(refusalOf(serving)).toMatch(
-      /^Serve does something with it; it does where term\[n1\] is 1 and strict is false/,
+      /^Serve changes the state when it receives the message\. This happens when term\[n1\] is 1 and strict is false/,
     );
   });
 
@@ -258,7 +260,7 @@ describe("a delivery that is not decided by the receiver's variable", () => {
       m.receive("Serve", net, "Ask", (s) => s.set(strict, true)),
     );
     expect(refusalOf(setting)).toMatch(
-      /^Serve does something with it; it does where term\[n1\] is 1 and strict is false$/,
+      /^Serve changes the state when it receives the message\. This happens when term\[n1\] is 1 and strict is false$/,
     );
   });
 
@@ -269,7 +271,7 @@ describe("a delivery that is not decided by the receiver's variable", () => {
       ),
     );
     expect(refusalOf(answering)).toMatch(
-      /^Serve does something with it in net; it does where term\[n1\] is 1$/,
+      /^Serve changes net when it receives the message\. This happens when term\[n1\] is 1$/,
     );
   });
 
@@ -314,7 +316,7 @@ describe("a delivery that is not decided by the receiver's variable", () => {
     expect(refusalOf(pinging(true, 0))).toBe("");
     expect(refusalOf(pinging(false, 1))).toBe("");
     expect(refusalOf(pinging(true, 1))).toMatch(
-      /^no action takes it while a fault keeps it from its receiver, and sendOnce waits until it is gone;/,
+      /^no action consumes the message while its receiver is down or cut off, so it blocks sendOnce\(\) of the same message\./,
     );
   });
 });
@@ -327,7 +329,7 @@ describe("a message that no action takes", () => {
 
   test("cannot be ignored on a FIFO network, where it holds up the rest", () => {
     expect(refusalOf(asks(refusing, { kind: "fifo" }))).toMatch(
-      /^no action takes it, and what comes after it waits;/,
+      /^no action consumes the message, so it blocks the later messages on its FIFO link\./,
     );
   });
 
@@ -342,7 +344,9 @@ describe("a message that no action takes", () => {
           : undefined,
       );
     });
-    expect(refusalOf(repeating)).toMatch(/^no action takes it, and sendOnce waits until it is gone;/);
+    expect(refusalOf(repeating)).toMatch(
+      /^no action consumes the message, so it blocks sendOnce\(\) of the same message\./,
+    );
   });
 
   test("cannot be ignored where an action waits until the network is empty", () => {
@@ -354,7 +358,9 @@ describe("a message that no action takes", () => {
         !s.get(rests) && nodes.every((i) => s.mailbox(net, i).isEmpty()) ? s.set(rests, true) : undefined,
       );
     });
-    expect(refusalOf(waiting)).toMatch(/^no action takes it, and an action looks into the network,/);
+    expect(refusalOf(waiting)).toMatch(
+      /^no action consumes the message, and an action that reads the network may be waiting/,
+    );
   });
 
   test("can be ignored on other networks", () => {
@@ -383,13 +389,15 @@ describe("an action that looks into the network", () => {
   test("is refused if it does something with an ignored message", () => {
     expect(violationOf(alarmed(isOld, { ignore: false }))).toEqual(["NoAlarm", 3]);
     expect(refusalOf(alarmed(isOld))).toMatch(
-      /^Look does something when it finds it in the network; so it is where term\[n\d\] is 1$/,
+      /^Look behaves differently when the message is in the network\. This happens when term\[n\d\] is 1$/,
     );
   });
 
   test("is refused if it asks what cannot be answered without the ignored messages", () => {
     const two = alarmed((s, i, { net }) => s.mailbox(net, i).size === 2);
-    expect(refusalOf(two)).toMatch(/^Look looks into the network for more than whether there are messages/);
+    expect(refusalOf(two)).toMatch(
+      /^Look may depend on the message, because it reads more of the network than isEmpty\(\)/,
+    );
   });
 
   test("is refused on a FIFO network, too", () => {
@@ -398,8 +406,12 @@ describe("an action that looks into the network", () => {
         nodes.some((j) => (s.channel(net, j, i).first()?.term ?? 9) < s.get(term, i)),
       { kind: "fifo" },
     );
-    expect(refusalOf(heads)).toMatch(/^Look looks into the network for more than whether there are messages/);
-    expect(refusalOf(alarmed(isOld, { kind: "fifo" }))).toMatch(/^Look does something when it finds it/);
+    expect(refusalOf(heads)).toMatch(
+      /^Look may depend on the message, because it reads more of the network than isEmpty\(\)/,
+    );
+    expect(refusalOf(alarmed(isOld, { kind: "fifo" }))).toMatch(
+      /^Look behaves differently when the message is in the network/,
+    );
   });
 
   test("is refused if it takes an ignored message out and does something", () => {
@@ -411,7 +423,9 @@ describe("an action that looks into the network", () => {
         s.discard(net, { type: "Ask", from, to, term: 0 }).set(taken, true),
       );
     });
-    expect(refusalOf(taking)).toMatch(/^Take takes it out of the network and does something; so it is where/);
+    expect(refusalOf(taking)).toMatch(
+      /^Take discards the message in a step that has other effects too\. This happens when/,
+    );
   });
 
   test("is accepted if it waits until no message is under way", () => {
@@ -505,10 +519,10 @@ test("a limit ends the trial of what is ignored, too, and then there is no verdi
 test("what cannot be ignored is refused when it is declared", () => {
   const declare = (kind: NetworkKind) => () => offers({ kind });
   expect(declare("sent-bag")).toThrow(
-    "net: a sent-bag remembers what was sent; nothing on it can be ignored",
+    "m.ignore(net) is not supported on a sent-bag network, which retains every message that was sent",
   );
   expect(declare("sent-set")).toThrow(
-    "net: a sent-set remembers what was sent; nothing on it can be ignored",
+    "m.ignore(net) is not supported on a sent-set network, which retains every message that was sent",
   );
 });
 

@@ -36,8 +36,12 @@ describe("initial states", () => {
     const model = new Model();
     const budget = model.budget("budget", 1);
     model.initial((state) => state.spend(budget, 2));
-    expect(() => explore(model.seal())).toThrow(/^initial state: budget refuses spend$/);
-    expect(() => new Stepper(model).initialStates()).toThrow(/^initial state: budget refuses spend$/);
+    expect(() => explore(model.seal())).toThrow(
+      /^initial state: spend\(\) is disabled for the current value of budget; change or remove the call in m\.initial\(\)$/,
+    );
+    expect(() => new Stepper(model).initialStates()).toThrow(
+      /^initial state: spend\(\) is disabled for the current value of budget; change or remove the call in m\.initial\(\)$/,
+    );
   });
 
   test("a model that has none is refused, not found to hold", () => {

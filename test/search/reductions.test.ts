@@ -73,7 +73,7 @@ test.each<[string, (m: Model) => void, string]>([
   [
     "a goal",
     (m) => m.restsOn("writers", ["Led"]),
-    'm.restsOn("writers") names Led, which is neither an invariant nor a step property; name one that is',
+    'm.restsOn("writers") accepts only invariants and step properties, and Led is neither',
   ],
   [
     "nothing",

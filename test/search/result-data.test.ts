@@ -18,7 +18,7 @@ function toldOf(declare: (m: Model, nodes: ReturnType<Model["scalarset"]>) => vo
 }
 
 describe("a property that is asked of nothing is vacuous, and why is told", () => {
-  const NO_STEP = "no action whose steps it is about ever happens";
+  const NO_STEP = "the actions that it applies to are never taken";
 
   test.each<[string, string, Parameters<typeof toldOf>[0]]>([
     [
@@ -54,7 +54,7 @@ describe("a property that is asked of nothing is vacuous, and why is told", () =
     ],
     [
       "a step property of an action that changes nothing",
-      "no action whose steps it is about ever changes anything",
+      "the actions that it applies to never change the state",
       (m) => {
         m.action("Look", (s) => s);
         m.stepProperty("P", () => false, { only: ["Look"] });
@@ -91,8 +91,8 @@ describe("steps that the search begins after", () => {
       );
 
   test("are refused if a property fails on them", () => {
-    expect(begunAfter(["Up", "Up"])).toThrow(/^m\.startAfter\(\): NotOne fails after step 1, and /);
-    expect(begunAfter(["Up", "Up", "Up"], ["NotToThree"])).toThrow(/NotToThree fails in step 3, Up, and /);
+    expect(begunAfter(["Up", "Up"])).toThrow(/^m\.startAfter\(\): NotOne fails after step 1, but /);
+    expect(begunAfter(["Up", "Up", "Up"], ["NotToThree"])).toThrow(/NotToThree fails in step 3, Up, but /);
   });
 
   test("are not if it is seen to fail after them, or not asked for", () => {

@@ -124,7 +124,7 @@ describe("without the audit, it finds", () => {
         m.action("Ask", { to: nodes }, (s, { to }) => s.send(net, { type: "Ask", to }));
         m.receive("Hear", net, "Ask", (s, { to }) => s.set(asked, to, s.get(term, to) > 0));
       }),
-    ).toThrow(/disagree: Hear\(.*\) leads to a state that the search does not know/);
+    ).toThrow(/disagrees with the search: Hear\(.*\) leads to a state that the search did not find/);
   });
 });
 
@@ -164,7 +164,7 @@ describe("without the audit, it finds that m.ignore takes away a message which m
       );
       m.invariant("NothingOldIsServed", { i: nodes }, (s, { i }) => s.get(served, i) === 0);
     });
-    expect(() => explore(model, { audit: false })).toThrow(/disagree: Serve\(/);
+    expect(() => explore(model, { audit: false })).toThrow(/disagrees with the search: Serve\(/);
   });
 
   test("as an action looks for it in the mailbox", () => {
@@ -178,7 +178,7 @@ describe("without the audit, it finds that m.ignore takes away a message which m
       );
       m.invariant("NoAlarm", { i: nodes }, (s, { i }) => !s.get(alarmed, i));
     });
-    expect(() => explore(model, { audit: false })).toThrow(/disagree: LookForOld\(/);
+    expect(() => explore(model, { audit: false })).toThrow(/disagrees with the search: LookForOld\(/);
   });
 });
 
@@ -187,7 +187,7 @@ test("it finds a violation that a search with a fault in its memory has passed o
   vi.spyOn(KeySet.prototype, "has").mockReturnValue(true);
   expect(explore(counting(), { secondOpinion: false }).violations).toEqual([]);
   expect(() => explore(counting())).toThrow(
-    /disagree: Small\(.*\) fails in a state, and the search did not report it/,
+    /disagrees with the search: a state violates Small\(.*\), but the search did not report it/,
   );
 });
 
@@ -206,5 +206,5 @@ test("it finds messages that a search with a fault in its memory has taken for i
   // What is left of a link is remembered under a number that stands for an empty one as well.
   vi.spyOn(IgnoredMessages.prototype, "without").mockReturnValue(0);
   expect(explore(model, { secondOpinion: false }).violations).toEqual([]);
-  expect(() => explore(model)).toThrow(/disagree: /);
+  expect(() => explore(model)).toThrow(/disagrees with the search: /);
 });

@@ -140,7 +140,8 @@ describe("one outcome", () => {
   });
 
   test("that makes more is refused", () => {
-    const refusal = "action Send makes 32768 changes in one step, more than 32767; make it several steps";
+    const refusal =
+      "action Send makes 32768 changes in one step, and the limit is 32767; split it into several steps";
     expect(() => explore(sending(32_767), { audit: false })).toThrow(refusal);
   });
 
@@ -185,7 +186,7 @@ describe("the successors of one state", () => {
   });
 
   test("are refused when they are more than there is room for", () => {
-    expect(() => search(6000)).toThrow(/^one state has 600[01] successors .* raise --max-memory, or make/);
+    expect(() => search(6000)).toThrow(/^one state has 600[01] successors .* raise --max-memory, or split/);
   });
 });
 
@@ -212,7 +213,9 @@ describe("budgets and bounds", () => {
   });
 
   test("are refused when they are 32", () => {
-    expect(() => limited(3, 29)).toThrow("more than 31 bounds and budgets; bound28 is one too many");
+    expect(() => limited(3, 29)).toThrow(
+      "cannot declare bound28: a spec can have at most 31 bounds and budgets",
+    );
   });
 
   test.each([63, 64, 2 ** 31 - 1, 2 ** 31, Number.MAX_SAFE_INTEGER])("a budget may be %d", (limit) => {
@@ -248,7 +251,7 @@ describe("actions", () => {
   });
 
   test("are refused when they are more", () => {
-    expect(() => withActions(65_537)).toThrow("65537 actions are more than 65536");
+    expect(() => withActions(65_537)).toThrow("the spec has 65537 actions, and the limit is 65536");
   });
 });
 
@@ -263,7 +266,7 @@ describe("symmetry", () => {
   test("may be of 12 nodes, and is refused for 13", () => {
     expect(explore(crowning(12))).toMatchObject({ distinct: 2, generated: 1 + 12 + 11 });
     expect(() => explore(crowning(13))).toThrow(
-      "the symmetry sets node (13) have more than 2^31 permutations; use --no-symmetry",
+      "the symmetry sets node (13 members) have more than 2^31 permutations; use --no-symmetry",
     );
     expect(explore(crowning(13), { symmetry: false })).toMatchObject({ distinct: 14 });
   });
@@ -366,7 +369,7 @@ describe("a value", () => {
   test("that is nested deeper is refused", () => {
     for (const levels of [1001, 100_000])
       expect(() => explore(nested(levels))).toThrow(
-        "action Fill: box is nested more than 1000 levels deep; use a List for what is a list",
+        "action Fill: box is nested more than 1000 levels deep; use a List instead of a chain of nested values",
       );
   });
 });

@@ -223,7 +223,7 @@ describe("invariants", () => {
       m.action("Stay", {}, (s) => s);
     });
     expect(() => explore(model)).toThrow(
-      "the record Named has a field set, by which Immutable.js has something else",
+      "the record Named has a field named set, but Immutable.js already uses that name",
     );
   });
 
@@ -235,7 +235,7 @@ describe("invariants", () => {
       m.cell("log", log());
       m.action("Stay", {}, (s) => s);
     });
-    expect(() => explore(model)).toThrow("the record Log has a field length; Immutable.js takes");
+    expect(() => explore(model)).toThrow("the record Log has a field named length, but Immutable.js treats");
   });
 
   test.each<[string, (it: Value<{ a: number; b: number }>) => boolean]>([

@@ -44,7 +44,7 @@ describe("a search with split variables", () => {
       ["a goal", (m, isTaken) => m.reachable("P", isTaken)],
     ])("leaves it to whole values if these steps decide %s", (_, declare) => {
       expect(explore(throwing(declare)).properties).toMatchObject([{ name: "P", verdict: "undecided" }]);
-      expect(() => exploreSplit(throwing(declare))).toThrow("may have decided P");
+      expect(() => exploreSplit(throwing(declare))).toThrow("may have changed the result of P");
     });
 
     test("reports the error itself if they decide nothing", () => {
@@ -100,7 +100,9 @@ describe("a search with split variables", () => {
     });
     const { splitVariables, specWarnings } = exploreSplit(model);
     expect(splitVariables).toEqual(["sent"]);
-    expect(specWarnings).toMatchObject([{ message: "sent[]: some have a field term, others trem" }]);
+    expect(specWarnings).toMatchObject([
+      { message: "sent[]: possible typo: some values have the field term, others trem" },
+    ]);
     expect(specWarnings).toEqual(explore(model).specWarnings);
   });
 
@@ -193,10 +195,10 @@ describe("a search with split variables", () => {
     const declaring = (declare: (m: Model, cell: never) => void) => () =>
       modelOf((m) => declare(m, m.cell("all", Set()) as never));
     expect(declaring((m, i) => m.action("A", { i, j: [1] }, (s) => s))).toThrow(
-      /i ranges over a cell and stands before j/,
+      /i ranges over a cell, so it must come after j/,
     );
     expect(declaring((m, i) => m.action("A", {}, { i }, (s) => s))).toThrow(/first object/);
-    expect(declaring((m, i) => m.invariant("I", { i }, () => true))).toThrow(/only an action can/);
+    expect(declaring((m, i) => m.invariant("I", { i }, () => true))).toThrow(/supported only for actions/);
   });
 
   const withSet = (next: (set: Set<unknown>) => unknown): Model =>
@@ -207,11 +209,11 @@ describe("a search with split variables", () => {
     });
 
   test.each<[string, (set: Set<unknown>) => unknown, RegExp]>([
-    ["another kind of value", (set) => set.toOrderedSet(), /begin anew/],
+    ["another kind of value", (set) => set.toOrderedSet(), /must restart/],
     [
       "a member that equals one of another type",
       (set) => set.add(Stack([1])),
-      /calls equal|different successors/,
+      /treats as equal|different successors/,
     ],
     ["a question about what no state can hold", (set) => (set.has({}) ? Set() : set), /plain object/],
   ])("gives up at %s", (_, next, why) => {
@@ -223,7 +225,7 @@ describe("a search with split variables", () => {
       withSet((set) => (set.has(Stack([1])) ? Set() : set)),
       BY_MEMBER,
     );
-    expect(() => explore(model, { audit: false, secondOpinion: false })).toThrow(/calls equal/);
+    expect(() => explore(model, { audit: false, secondOpinion: false })).toThrow(/treats as equal/);
   });
 });
 
@@ -278,7 +280,7 @@ describe("specs made to deceive it", () => {
           s.get(servers).get(nodes[0]!)!.term === 0,
       );
     });
-    expect(() => explore(splitModel(model, BY_ID), alone)).toThrow(/First gave different answers/);
+    expect(() => explore(splitModel(model, BY_ID), alone)).toThrow(/First gave different results/);
   });
 
   test("a record of the Map as an argument is in the trace", () => {

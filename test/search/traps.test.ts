@@ -197,7 +197,8 @@ describe("effects", () => {
           );
           m.receive("Take", net, (s) => s);
         });
-      const refused = /net has two messages that Immutable.js calls equal/;
+      const refused =
+        /net has two messages that differ only in the type .* Immutable.js treats them as equal/;
       const both = sending((s, net, tell) => s.send(net, tell));
       if (kind === "fifo") expectAgreement(both);
       else {
@@ -285,7 +286,7 @@ describe("effects", () => {
     expect(explore(asking("sent-bag")).reached).toEqual([{ property: "Taken", steps: 2 }]);
     expect(explore(asking("sent-set")).reached).toEqual([{ property: "Taken", steps: null }]);
     for (const kind of ["bag", "fifo"] as const)
-      expect(() => explore(asking(kind))).toThrow(`a ${kind} forgets what it has delivered`);
+      expect(() => explore(asking(kind))).toThrow(`a ${kind} network does not retain delivered messages`);
   });
 
   test("a disabled operation removes its outcome and no other", () => {
@@ -470,7 +471,7 @@ describe("ranges", () => {
         [...all].every((i) => s.get(on, i) < 2),
       );
     });
-    expect(() => explore(model)).toThrow(/^Off: its range all has a member that is a Set object/);
+    expect(() => explore(model)).toThrow(/^Off: a value in the range of its parameter all is a Set object/);
   });
 });
 
@@ -613,7 +614,7 @@ describe("values that cannot be part of a state are named with the action and th
     ["a lazy sequence", () => Seq([1]), /^action Fill: box is a lazy sequence/],
     ["a promise", () => Promise.resolve(1), /^action Fill: box is a promise/],
     ["a plain object", () => ({ a: 1 }), /^action Fill: box is a plain object; wrap it as value/],
-    ["an array", () => [1], /^action Fill: box is an array; use a List/],
+    ["an array", () => [1], /^action Fill: box is an array; use an Immutable\.js List/],
     ["a native Map", () => new Map(), /^action Fill: box is a Map object/],
     [
       "a native Set in a field",
@@ -660,7 +661,7 @@ describe("values that cannot be part of a state are named with the action and th
         m.action("Tell", {}, (s) => (s.get(c) < 2 ? s.set(c, s.get(c) + 1).record(h, event) : undefined));
       });
     expect(() => explore(history((n) => n, [1]))).toThrow(/^action Tell: h is an array/);
-    expect(() => explore(history(() => Number.NaN, 1))).toThrow(/history h: what append returns is NaN/);
+    expect(() => explore(history(() => Number.NaN, 1))).toThrow(/history h: the result of append is NaN/);
     const failing = history(() => {
       throw new Error("append fails");
     }, 1);
@@ -670,7 +671,7 @@ describe("values that cannot be part of a state are named with the action and th
   test("a class that extends Record is refused", () => {
     class Point extends Record({ x: 0 }, "Point") {}
     expect(() => explore(setting(() => new Point()))).toThrow(
-      /^action Fill: box is a class that extends Record \(Point\)/,
+      /^action Fill: box is an instance of a class that extends Record \(Point\)/,
     );
   });
 
@@ -693,7 +694,7 @@ describe("rules", () => {
         return s.set(cell, kept.get(cell) === 0 ? 1 : 2);
       });
     });
-    expect(() => explore(model)).toThrow(/^action Keep: uses a state after its run has ended/);
+    expect(() => explore(model)).toThrow(/^action Keep: uses a state saved by an earlier evaluation/);
   });
 
   test("a state of another run cannot be returned", () => {
@@ -707,7 +708,7 @@ describe("rules", () => {
         return s.get(cell) < 2 ? given : undefined;
       });
     });
-    expect(() => explore(model)).toThrow(/^action Keep: returned a state of another run/);
+    expect(() => explore(model)).toThrow(/^action Keep: returned a state saved by an earlier evaluation/);
   });
 
   test.each<[string, (s: State) => unknown, RegExp]>([
@@ -728,8 +729,8 @@ describe("rules", () => {
       m.cell("cell", 0);
       m.final("Done", () => answer as boolean);
     });
-    expect(() => explore(model)).toThrow(`final Done: gave ${text}, not true or false`);
-    expect(() => new Reference(model).run()).toThrow("not true or false");
+    expect(() => explore(model)).toThrow(`final Done: must return true or false, but returned ${text}`);
+    expect(() => new Reference(model).run()).toThrow("must return true or false");
   });
 
   test("an action needs no ranges", () => {
@@ -747,12 +748,18 @@ describe("rules", () => {
       const cell = m.cell("cell", 0);
       m.action("Pick", {}, { n: (s) => s.get(cell) as never }, (s, { n }) => s.set(cell, n as number));
     });
-    expect(() => explore(model)).toThrow("action Pick: its range n gave a number, not a set or list");
+    expect(() => explore(model)).toThrow(
+      "action Pick: the range of its parameter n must be a set or list, got 0",
+    );
   });
 
   test.each<[string, (m: Model) => void, string]>([
-    ["no name", (m) => m.final(((): boolean => true) as never, undefined as never), "m.final() needs a name"],
-    ["no function", (m) => m.invariant("P", undefined as never), "P: m.invariant() needs a function"],
+    [
+      "no name",
+      (m) => m.final(((): boolean => true) as never, undefined as never),
+      "the first argument of m.final() must be a name",
+    ],
+    ["no function", (m) => m.invariant("P", undefined as never), "P: m.invariant() requires a function"],
     [
       "a misspelt option of an action",
       (m) => m.action("A", {}, () => undefined, { fualt: true } as never),
@@ -774,12 +781,12 @@ describe("rules", () => {
     [
       "a range that is none",
       (m) => m.action("A", { n: 3 } as never, () => undefined),
-      "A: n ranges over 3; give a set of ids, an array or a collection",
+      "A: the range of the parameter n must be an id set, an array or a collection, got 3",
     ],
     [
       "the ids where the name should be",
       (m) => m.perNode(m.scalarset("node", 2) as never, "votes" as never, 0),
-      "what is declared needs a name first",
+      "the first argument of a declaration must be a name",
     ],
   ])("a declaration with %s is refused", (_, declare, message) => {
     expect(() => modelOf(declare)).toThrow(message);
@@ -888,7 +895,9 @@ describe("rules", () => {
         const budget = m.budget("budget", 3);
         m.action("Spend", {}, (s) => s.spend(budget, amount));
       });
-      expect(() => explore(model)).toThrow(/^action Spend: spends .* of budget; spend a whole number/);
+      expect(() => explore(model)).toThrow(
+        /^action Spend: spends .* of the budget budget; the amount must be an integer/,
+      );
     },
   );
 
@@ -897,7 +906,7 @@ describe("rules", () => {
       m.cell("cell", 0);
       m.invariant("I", (() => undefined) as unknown as () => boolean);
     });
-    expect(() => explore(model)).toThrow(/gave nothing, not true or false$/);
+    expect(() => explore(model)).toThrow(/must return true or false, but returned nothing$/);
   });
 
   test("an argument that is no member of the variable's id set is an error", () => {
@@ -907,7 +916,9 @@ describe("rules", () => {
       const per = m.perNode("per", nodes, 0);
       m.action("Wrong", {}, (s) => s.set(per, membersOf(values)[0] as unknown as Node, 1));
     });
-    expect(() => explore(model)).toThrow(/^action Wrong: per is indexed by node, not by a member of value/);
+    expect(() => explore(model)).toThrow(
+      /^action Wrong: per must be indexed by a member of node, got a member of value/,
+    );
   });
 });
 
@@ -955,7 +966,7 @@ describe("a property that is not a function of the state is named", () => {
       declare(m, (s) => s.get(pair));
     });
     expect(() => explore(model, { deadlock: false })).toThrow(
-      /^P gave different answers for the same state; a property must not read time/,
+      /^P gave different results for the same state; a property must not read time/,
     );
   });
 });
@@ -984,23 +995,23 @@ describe("variables used for what they are not", () => {
     });
 
   test.each<[string, Parameters<typeof wrong>[0], string]>([
-    ["no owner", (s, { per }) => s.get(per!), "per has a value for each member of node; say which one"],
+    ["no owner", (s, { per }) => s.get(per!), "per has one value per node; pass the node too"],
     [
       "a budget set",
       (s, { budget }) => s.set(budget!, 9 as never),
-      "set() is not for budget, which is a budget",
+      "cannot use set() on budget: it is a budget",
     ],
-    ["a history set", (s, { history }) => s.set(history!, 9 as never), "set() is not for history"],
+    ["a history set", (s, { history }) => s.set(history!, 9 as never), "cannot use set() on history"],
     [
       "a network set",
       (s, { net, i }) => s.set(net!, i!, 3 as never),
-      "set() is not for net, which is a network",
+      "cannot use set() on net: it is a network",
     ],
-    ["a cell recorded to", (s, { cell }) => s.record(cell!, 1 as never), "record() is not for cell"],
-    ["a cell sent to", (s, { cell, i }) => s.send(cell!, { to: i! }), "send() is not for cell"],
-    ["a cell spent", (s, { cell }) => s.spend(cell!), "spend() is not for cell, which is a cell"],
+    ["a cell recorded to", (s, { cell }) => s.record(cell!, 1 as never), "cannot use record() on cell"],
+    ["a cell sent to", (s, { cell, i }) => s.send(cell!, { to: i! }), "cannot use send() on cell"],
+    ["a cell spent", (s, { cell }) => s.spend(cell!), "cannot use spend() on cell: it is a cell"],
     ["a budget as a bound", (s, { budget }) => s.within(budget!, 1) && s, "within() takes a bound"],
-    ["a message to nobody", (s, { net }) => s.send(net!, {} as never), 'a message on net has no "to"'],
+    ["a message to nobody", (s, { net }) => s.send(net!, {} as never), 'a message on net has no field "to"'],
   ])("%s", (_, use, message) => {
     expect(() => explore(wrong(use))).toThrow(`action Wrong: ${message}`);
   });
@@ -1029,7 +1040,7 @@ describe("restarted", () => {
 
   test("of which node must be said", () => {
     expect(() => explore(restarting(false))).toThrow(
-      "server starts differently at each member of server; say of which one: restarted(server, record, node)",
+      "the initial value of server depends on the member of server; pass the node as the third argument: restarted(server, record, node)",
     );
   });
 });

@@ -11,7 +11,7 @@ function growing(declare: (m: Model) => void, depthMax = 16): string {
   return explore(modelOf(declare), { depthMax }).growing;
 }
 
-const advice = "; if nothing bounds that, the search never ends: use a budget, bound or constraint";
+const advice = ". If this growth is unbounded, the search never ends; add a budget, bound or constraint";
 
 describe("a variable that grows with the depth is named, with its last values", () => {
   test("a number, also one that falls", () => {

@@ -159,8 +159,8 @@ describe("what breaks a rule", () => {
 describe("a thread that ends by itself", () => {
   test.each([
     // process.exit() itself is refused; what a native module may do is not.
-    ["an exit with 0", "process.reallyExit(0)", "a worker thread ended with code 0"],
-    ["an exit with 3", "process.reallyExit(3)", "a worker thread ended with code 3"],
+    ["an exit with 0", "process.reallyExit(0)", "a worker thread exited unexpectedly with code 0"],
+    ["an exit with 3", "process.reallyExit(3)", "a worker thread exited unexpectedly with code 3"],
   ])("by %s fails the search", async (_, act, message) => {
     const ends = await bundledText(`
       import { defineSpec } from "dscheck";
