@@ -35,7 +35,7 @@ test("properties and faults are known before they are declared", () => {
 
 test("an answer that contradicts itself is refused", () => {
   expect(() => modelOf((m) => !m.hasProperty("Odd") && m.invariant("Odd", () => true))).toThrow(
-    'm.hasProperty("Odd") has no answer',
+    'm.hasProperty("Odd") is circular',
   );
 });
 

@@ -16,7 +16,7 @@ test("are accepted at the value that is true of the spec now, as data and as tex
 
 test("are refused at any other value, with what to do", () => {
   expect(() => spec.resolve({ sending: "later" })).toThrow(
-    "retries has no parameter sending any more, and does what sending=at-once did, not sending=later; remove it",
+    "retries no longer has the parameter sending, and always behaves as with sending=at-once; remove sending=later",
   );
 });
 
@@ -28,5 +28,5 @@ test("are no parameters of the spec", () => {
       removed: { nodes: 3 },
       model: () => {},
     }),
-  ).toThrow("both has the parameter nodes, and names it among the removed ones");
+  ).toThrow('both lists nodes in both "parameters" and "removed"');
 });

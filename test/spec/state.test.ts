@@ -64,7 +64,7 @@ describe("a declared change", () => {
       });
       m.action("Work", {}, (s) => s.apply(fail, 1));
     });
-    expect(() => explore(model)).toThrow("change of total threw: too much");
+    expect(() => explore(model)).toThrow("m.change(total) threw: too much");
   });
 });
 
@@ -249,9 +249,11 @@ test("a step property of one action alone", () => {
   expect(failed({})).toEqual({ Grows: 2 });
   expect(failed({ only: ["Up"] })).toEqual({});
   expect(failed({ only: ["Reset"] })).toEqual({ Grows: 2 });
-  expect(() => failed({ only: ["Set"] })).toThrow("Grows: only names the action Set, which does not exist");
+  expect(() => failed({ only: ["Set"] })).toThrow(
+    'Grows: the option "only" names the action Set, which does not exist',
+  );
   expect(() => failed({ only: ["Up"], except: ["Reset"] })).toThrow(
-    "Grows: except and only say the same thing",
+    'Grows: the option "except" cannot be combined with "only"',
   );
 });
 
@@ -281,7 +283,7 @@ describe("a search that begins after given steps", () => {
   test("says which step is not possible", () => {
     const begin = (steps: readonly string[]) => () => explore(modelOf(declare(steps)));
     expect(begin(["Work(n1)", "Wrok(n1)"])).toThrow(
-      "m.startAfter(): step 2, Wrok(n1), is not possible; did you mean Work(n1)?",
+      "m.startAfter(): step 2, Wrok(n1), is not enabled; did you mean Work(n1)?",
     );
   });
 });

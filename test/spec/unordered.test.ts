@@ -140,8 +140,8 @@ describe("a variable that may start as any of several values", () => {
         s.update(log, i, (it) => restarted(log as never, it as never) as never),
       );
     });
-    expect(() => explore(model)).toThrow("action Restart: log starts as any of 2 values");
-    expect(() => anyOf([])).toThrow("anyOf() is given no value");
+    expect(() => explore(model)).toThrow("action Restart: log has 2 initial values");
+    expect(() => anyOf([])).toThrow("anyOf() requires at least one initial value");
   });
 });
 

@@ -10,8 +10,8 @@ import { explore } from "../support/engine.ts";
 
 const RELEASED = new URL("../compat/r2/specs/dqlite.ts", import.meta.url);
 
-const NO_SEGMENT = "a segment that contains the truncation index exists";
-const NOT_WRITTEN = "the truncation index is below the index of the next write";
+const NO_SEGMENT = "a closed segment must contain the entry to truncate";
+const NOT_WRITTEN = "the entry to truncate must already be written to disk";
 
 type Steps = readonly (string | ScenarioStep)[];
 

@@ -251,15 +251,18 @@ test("properties judge by the quorums of a variant's own module", () => {
 });
 
 test.each<readonly [object, RegExp]>([
-  [{ settle: () => null }, /mine has the part settle, which is unknown/],
-  [{ rules: () => undefined }, /rules of a feature returns undefined/],
-  [{ rules: () => ({ syncsEntries: () => false }) }, /give it a boolean/],
-  [{ persistent: ["x"] }, /makes persistent the field x/],
+  [{ settle: () => null }, /mine has the key settle, which is unknown/],
+  [{ rules: () => undefined }, /feature's rules function must return an object, got undefined/],
+  [{ rules: () => ({ syncsEntries: () => false }) }, /expected boolean, got function/],
+  [{ persistent: ["x"] }, /has the persistent field x/],
   [{ keeps: { heartbeat: [] } }, /keeps the reduction heartbeat,/],
-  [{ keeps: { steps: ["mayVote"] } }, /on the rule mayVote,/],
+  [{ keeps: { steps: ["mayVote"] } }, /under keeps, the rule mayVote,/],
   [{ waives: ["ElectionSafety"] }, /waives the lemma ElectionSafety/],
-  [{ fields: { log: 0 } }, /adds the field log, which exists already/],
-  [{ rules: () => ({ mayRead: () => true }) }, /rule mayRead, which does not exist; switch its module on/],
+  [{ fields: { log: 0 } }, /adds the field log, which already exists/],
+  [
+    { rules: () => ({ mayRead: () => true }) },
+    /rule mayRead, which does not exist; check the name, or enable the module/,
+  ],
 ])("a change with a wrong name or type is refused: %j", (change, message) => {
   expect(() => failureOf(change)).toThrow(message);
 });

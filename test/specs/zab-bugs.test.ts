@@ -58,25 +58,25 @@ test.each<[string, typeof zab | typeof zookeeper, Parameters, string]>([
     "a leader's own history, where it was elected for that",
     zab,
     { bug: "own-history", election: "fast" },
-    "zab: a leader that is elected for its history has all that is committed",
+    "zab: this bug has no effect with election=coarse or election=fast",
   ],
   [
     "repetitions, where there are none",
     zab,
     { bug: "repetition-refused" },
-    "zab: no proposal is repeated unless it is a step of its own",
+    "zab: bug=repetition-refused requires split=true",
   ],
   [
     "proposals that are not written, where a snapshot has all of them",
     zookeeper,
     { version: "unlogged-until-uptodate", snapshots: true },
-    "zookeeper: with snapshots nothing committed comes as a proposal",
+    "zookeeper: this version's bug does not occur with snapshots",
   ],
   [
     "snapshots, where there are none",
     zookeeper,
     { version: "newleader-too-early" },
-    "zookeeper: this version makes its mistake with snapshots alone",
+    "zookeeper: the bug of this version occurs only with snapshots",
   ],
 ])("a mistake that changes nothing is refused: %s", (_, spec, parameters, message) => {
   expect(() => spec.resolve(parameters)).toThrow(message);

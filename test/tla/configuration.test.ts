@@ -37,7 +37,7 @@ test.each([
   ["CONSTRAINT x < 3", "1:14 expected a name or a keyword, found <", "CONSTRAINT Name"],
 ])("an expression is refused with a remedy: %s", (text, error, remedy) => {
   expect(errorOf(() => parseConfig({ file: "M.cfg", text }))).toBe(
-    `${error}; a configuration takes no expressions: define one in the module, and write ${remedy}`,
+    `${error}; a configuration cannot contain expressions, so define Name == ... in the module and write ${remedy}`,
   );
 });
 

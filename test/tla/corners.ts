@@ -24,7 +24,7 @@ export const CORNERS: Readonly<Record<string, Corner>> = {
   "a replacement that a built-in operator uses": {
     ...RANGE,
     text: "Inverse(<<5, 6>>, 1..2, {6})[6]",
-    refused: ["Inverse with a replacement for Range", "2"],
+    refused: ["replacing Range inside the built-in operator Inverse", "2"],
   },
   "a large bag is filtered by a fold": {
     text: "FoldBag(LAMBDA acc, m : IF m % 2 = 0 THEN BagAdd(acc, m) ELSE acc, EmptyBag, SetToBag(1..14))",
@@ -37,19 +37,19 @@ export const CORNERS: Readonly<Record<string, Corner>> = {
   },
   "a large fold that subtracts the result so far": {
     text: raw`FoldBag(LAMBDA acc, m : m - acc, 0, BagAdd(SetToBag(2..14), 1) (+) SetToBag({0}))`,
-    refused: ["a FoldBag over more than 12", "FoldSet(LAMBDA m, acc : m - acc, 0, 0..14)"],
+    refused: ["a FoldBag that has more than 12", "FoldSet(LAMBDA m, acc : m - acc, 0, 0..14)"],
   },
   "a replacement that it uses through another": {
     above: "Same(s) == s",
     config: "CONSTANT Reverse <- Same",
     text: "IsStrictSuffix(<<2>>, <<1, 2>>)",
-    refused: ["IsStrictSuffix with a replacement for Reverse", "TRUE"],
+    refused: ["replacing Reverse inside the built-in operator IsStrictSuffix", "TRUE"],
   },
   "a replacement of a standard operator, in an instance": {
     above: "I == INSTANCE SequencesExt First(s) == 1",
     config: "CONSTANT Len <- First",
     text: "I!Last(<<1, 2>>)",
-    refused: ["Last with a replacement for Len", "2"],
+    refused: ["replacing Len inside the built-in operator Last", "2"],
   },
   "a replacement that Java does not use": {
     ...RANGE,
@@ -59,7 +59,7 @@ export const CORNERS: Readonly<Record<string, Corner>> = {
     above: "C == INSTANCE Combinatorics Few == 0..3",
     config: "CONSTANT Nat <- Few",
     text: raw`5 \in DOMAIN C!factorial`,
-    refused: ["factorial with a replacement for Nat", "TRUE"],
+    refused: ["replacing Nat inside the built-in operator factorial", "TRUE"],
   },
   "a replacement of both operators": {
     ...RANGE,
@@ -103,7 +103,7 @@ export const CORNERS: Readonly<Record<string, Corner>> = {
   },
   "a string that SANY makes": {
     text: raw`CHOOSE w \in {"own", "N_Case"} : TRUE`,
-    refused: ['texts like "N_Case"', '"own"'],
+    refused: ['strings like "N_Case"', '"own"'],
   },
   "FoldBag on a literal": {
     text: "FoldBag(Append, <<>>, 6 :> 1 @@ 5 :> 2)",

@@ -35,7 +35,10 @@ test.each([
   ],
   [raw`Next == Up /\ y' = y /\ \E T \in {Nat} : x \in T`, "member of a set"],
   [raw`Next == Up /\ y' \in SUBSET (1..30)`, "a set of 1073741824 members"],
-  [raw`INSTANCE TLCExt Next == Up /\ y' = TLCCache(TLCGet(1), {})`, "TLCCache of an expression with effects"],
+  [
+    raw`INSTANCE TLCExt Next == Up /\ y' = TLCCache(TLCGet(1), {})`,
+    "TLCCache of an expression with side effects",
+  ],
   [raw`Next == Up /\ y' = TLCGet("action")`, "TLCGet"],
   [raw`Next == Up /\ TLCSet("pause", TRUE) /\ y' = y`, "TLCSet"],
   [raw`INSTANCE IOUtils Next == Up /\ y' \in DOMAIN IOEnv`, "IOEnv"],
@@ -89,7 +92,7 @@ test("a sum that is too long for the stack is refused with its place, and holds 
   const model = (sum: string) =>
     modelOf(counters(`Next == Up /\\ y' = y\nInv == ${sum} >= 0`, "INVARIANT Inv"));
   expect(errorOf(() => model(sumOf("x", 5000)))).toBe(
-    "7:8 a chain of so many operators is not supported; group its operands with parentheses, a hundred at a time",
+    "7:8 such a long chain of operators is not supported; use parentheses to split it into groups of about 100 operands",
   );
   expect(resultOf(model(sumOf(`(${sumOf("x", 100)})`, 50)))).toBe("4 generated, 3 distinct");
 });

@@ -38,11 +38,11 @@ describe("an error names the innermost expression", () => {
     ["1 + [a |-> 1].b", '1:5 "b" is not in the domain of [a |-> 1]'],
     ['~(1 = "a")', '1:3 cannot compare 1 with "a"'],
     ["IF 1 THEN 2 ELSE 3", "1:4 expected TRUE or FALSE, found 1"],
-    [raw`\E n \in Nat : n = 1`, "1:10 going through Nat is not supported; use a finite set here"],
+    [raw`\E n \in Nat : n = 1`, "1:10 enumerating Nat is not supported; use a finite set here"],
     [raw`{CHOOSE n \in 1..2 : n > 2}`, "1:2 CHOOSE finds no member of {1, 2} that satisfies its condition"],
-    ["2 ^ 31", "1:1 2147483648 does not fit an integer of 32 bits"],
-    ["CASE FALSE -> 1", "1:1 no condition of the CASE is true"],
-    ["On(1)", "1:1 the recursion is too deep, or has no end"],
+    ["2 ^ 31", "1:1 overflow: 2147483648 does not fit in a 32-bit integer"],
+    ["CASE FALSE -> 1", "1:1 no condition of the CASE is true; add the missing case or OTHER"],
+    ["On(1)", "1:1 the recursion is too deep or does not terminate"],
     ...[
       ["9007199254740993", "9007199254740993"],
       [raw`\hFFFFFFFF`, raw`\hFFFFFFFF`],
@@ -51,10 +51,10 @@ describe("an error names the innermost expression", () => {
       text!,
       `1:1 the number ${shown} is not supported; as in TLC, integers have 32 bits: the largest is 2147483647`,
     ]),
-    ["1 + 0.5", "1:5 the real number 0.5 is not supported"],
+    ["1 + 0.5", "1:5 the real number 0.5 is not supported; use integers"],
     [
       'IF TRUE THEN 1 ELSE TLCSet("pause", TRUE)',
-      '1:21 TLCSet is not supported; its first argument must be a register or "exit"',
+      '1:21 this use of TLCSet is not supported; the first argument must be a register (a number or "s:name") or "exit"',
     ],
   ])("%s", (text, error) => expect(errorOf(() => valueIn(program, text))).toBe(error));
 });

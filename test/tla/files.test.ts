@@ -59,7 +59,7 @@ describe("reading JSON", () => {
 
   test("numbers are cut to 32 bits, and a warning names the first", () => {
     expect(evaluated("JsonDeserialize(F)", "[2.0,\n-2.9, 2147483648, 18446744073709551621, 1e400]")).toBe(
-      "<<2, -2, -2147483648, 5, 0>> | F:2: -2.9 is read as -2; as in TLC, all numbers are cut to integers of 32 bits",
+      "<<2, -2, -2147483648, 5, 0>> | F:2: -2.9 is read as -2; as in TLC, all numbers are truncated to 32-bit integers",
     );
   });
 
@@ -72,9 +72,13 @@ describe("reading JSON", () => {
     [
       "JsonDeserialize(F)",
       "1\n2",
-      "F: unexpected 2 at line 2, column 1: 2; correct the JSON, or use ndJsonDeserialize for one value a line",
+      "F: unexpected 2 at line 2, column 1: 2; correct the JSON, or use ndJsonDeserialize if the file has one value per line",
     ],
-    ["JsonDeserialize(F)", "[1,\nnull]", "F:2: TLA+ has no value for null; leave it out, or write a string"],
+    [
+      "JsonDeserialize(F)",
+      "[1,\nnull]",
+      "F:2: TLA+ has no value for null; remove the null, or replace it with a string",
+    ],
     [
       'JsonDeserialize("absent")',
       "",
@@ -98,11 +102,11 @@ describe("reading CSV and text", () => {
     [READ, "1;x\n2;y;z\n", '<<[a |-> "x", b |-> "1"], [a |-> "y", b |-> "2"]>>'],
     [READ, "\ufeff1;x\r\n2;", '<<[a |-> "x", b |-> "1"], [a |-> "", b |-> "2"]>>'],
     [READ, "1;x\n\n", "F:2: the line is empty; remove it"],
-    [READ, "1,x\n", 'F:1: "1,x" has 1 of 2 fields; check the line and the delimiter'],
+    [READ, "1,x\n", 'F:1: "1,x" has 1 of the 2 expected fields; check the line and the delimiter'],
     [
       'CSVRead(<<"a">>, ";", "absent")',
       "",
-      "<<>> | absent is not in the working directory, so CSVRead gives <<>>",
+      "<<>> | absent is not in the working directory, so CSVRead returns <<>>",
     ],
     ['<<CSVRecords(F), CSVRecords("absent")>>', "a\r\nb", "<<2, 0>>"],
     ["CSVRecords(F)", "a\n\n", "2 | F:2: CSVRecords counts this empty line, as in TLC"],
@@ -142,9 +146,9 @@ describe("writing", () => {
       `<<ToJson(${VALUE}), ToJsonArray({1}), ToJsonObject(<<5>>)>>`,
       raw`<<${JSON.stringify(JSON_TEXT)}, "[1]", "{\"0\":5}">>`,
     ],
-    ["ToJson([b |-> 1, a |-> 2])", /^ToJson of .* is not supported; in TLC its text depends/],
+    ["ToJson([b |-> 1, a |-> 2])", /^ToJson of .* is not supported; TLC's output depends/],
     ['CSVWrite("%d", <<1>>, F)', /^%d in a template is not supported/],
-    ['CSVWrite("%2$s", <<1>>, F)', "the template has %2$s, and no value for it"],
+    ['CSVWrite("%2$s", <<1>>, F)', "no value is given for %2$s in the template"],
     [
       'CSVWrite("", <<>>, "absent/a")',
       "absent/a cannot be written (ENOENT); check its directory and permissions",

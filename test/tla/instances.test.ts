@@ -103,14 +103,16 @@ test.each([
   "~I!Called",
   "~Shifted!Own",
 ])("%s is refused, because it depends on two next values of one variable", (formula) => {
-  expect(answerTo(formula)).toMatch(/both prime [xh], which TLA\+ treats as two variables/);
+  expect(answerTo(formula)).toMatch(
+    /: [xh] is primed both in .*, and TLA\+ treats these as two different variables/,
+  );
 });
 
 test.each([
-  ["ENABLED D!Twice", /between the steps, b of the instance/],
-  ["ENABLED D!RepeatApart", /between the steps, b of the instance/],
-  ["ENABLED D!ThenFlip(Next)", /between the steps, x of the instance/],
-  ["~D!Deep(x' = 1, 1)", /an action as the argument of a RECURSIVE operator/],
+  ["ENABLED D!Twice", /the instance's variable b does not map to a separate variable/],
+  ["ENABLED D!RepeatApart", /the instance's variable b does not map to a separate variable/],
+  ["ENABLED D!ThenFlip(Next)", /the instance's variable x does not map to a separate variable/],
+  ["~D!Deep(x' = 1, 1)", /passing an action to a RECURSIVE operator/],
 ])("%s is refused", (formula, message) => {
   expect(answerTo(formula)).toMatch(message);
 });
@@ -119,7 +121,7 @@ test.each([
   ["D!Fair(D!Apart)", /^holds$/],
   ["D!FairInA(Next) => []<>(x = 1)", /^holds$/],
   ["D!FairInA(Next)", /^violated$/],
-  ["D!FairInA(x' = x)", /both prime x/],
+  ["D!FairInA(x' = x)", /: x is primed both in/],
 ])("the fairness %s of an argument gives %s", (formula, answer) => {
   expect(answerTo(formula, "PROPERTY")).toMatch(answer);
 });

@@ -71,9 +71,9 @@ test("a property is checked, and deadlocks if their box is checked", () => {
 });
 
 test.each<[Attributes, string]>([
-  [{ specName: "Other" }, "3:1 this is a model of Other, not of Tickets; check Other.tla"],
-  [{ modelBehaviorSpecType: "3" }, "4:1 expected 0, 1 or 2 as the kind of behaviour, found 3"],
-  [{ modelParameterConstants: ["Top;;;0;0"] }, "7:1 Top has no value; give it one in the Toolbox"],
+  [{ specName: "Other" }, "3:1 this Toolbox model belongs to Other, not to Tickets; use it with Other.tla"],
+  [{ modelBehaviorSpecType: "3" }, "4:1 expected 0, 1 or 2 for modelBehaviorSpecType, found 3"],
+  [{ modelParameterConstants: ["Top;;;0;0"] }, "7:1 Top has no value; set its value in the Toolbox"],
   [{ modelParameterDefinitions: ["Gone;;Gone;1;0"] }, "12:10 Gone is not defined"],
   [{ modelCorrectnessInvariants: ["1InRange", "1TRUE /\\\n  missing"] }, "16:3 missing is not defined"],
 ])("an error has the line of its entry: %j", (changed, error) => {
@@ -88,7 +88,7 @@ test.each([
   ],
   ["launches another program", launchOf({}).replace("modelCheck", "other")],
 ])("a file that %s is refused", (_, text) => {
-  expect(errorOf(() => modelOfText(text))).toContain("expected a model as the TLA+ Toolbox writes it");
+  expect(errorOf(() => modelOfText(text))).toContain("this is not a valid TLA+ Toolbox model file");
 });
 
 test("an invariant whose name is a keyword of a configuration is checked", () => {

@@ -87,7 +87,7 @@ test.each([
   ["x = 1 ~> x = 1", "is a tautology"],
   ["[](x = 1) => <>(x = 1)", "is a tautology"],
   ["<>(x = 1) \\/ ~<>(x = 1)", "is a tautology"],
-  ["WF_x(Next)", "repeats the fairness of the SPECIFICATION"],
+  ["WF_x(Next)", "follows directly from the fairness of the SPECIFICATION"],
   ["x = 0 ~> x = 1", undefined],
   ["<>(x = 1) => [](x = 1)", undefined],
   ["WF_x(x' = 1)", undefined],
@@ -149,7 +149,7 @@ test.each([
   [`${algorithm(2)}\n${translation("")}`, "is out of date: it lacks `2`"],
   [
     `${algorithm(1)}\n${translation('(chksum(pcal) = "1" /\\ chksum(tla) = "1")')}`,
-    "was edited after it was made",
+    "was edited after it was generated",
   ],
   [`${algorithm(1)}\n${translation("")}`, undefined],
 ])("PlusCal: %j %s", (body, problem) => {

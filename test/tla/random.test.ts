@@ -49,11 +49,11 @@ describe("values", () => {
   });
 
   test.each([
-    ["RandomElement({})", "RandomElement is given an empty set"],
+    ["RandomElement({})", "RandomElement cannot be applied to the empty set"],
     ["RandomSubset(1, Nat)", "expected a finite set, found an infinite set"],
-    ["RandomSubset(-1, {1})", "expected a number from 0, found -1"],
-    ["RandomSetOfSubsets(5, 1, 1..2)", "expected a number of subsets up to 2^2, found 5"],
-    ["RandomSetOfSubsets(1, 3, 1..2)", "expected an average size up to 2, found 3"],
+    ["RandomSubset(-1, {1})", "expected a natural number, found -1"],
+    ["RandomSetOfSubsets(5, 1, 1..2)", "expected at most 2^2 as the number of subsets, found 5"],
+    ["RandomSetOfSubsets(1, 3, 1..2)", "expected at most 2 as the average subset size, found 3"],
   ])("%s has no value", (expression, message) => {
     expect(errorOf(() => evaluator()(expression))).toBe(`1:1 ${message}`);
   });
@@ -141,8 +141,8 @@ describe("in a search", () => {
       raw`INSTANCE Apalache Unused == Gen(1) Next == x' = Die(2) /\ y' \in {Guess({1}), Guess({2, 3})}`,
     );
     expect(modelOf(one, 7).frontEnd!.uncovered).toEqual([
-      "RandomElement (M.tla:6) gives only what was drawn with --seed 7",
-      "Guess (M.tla:7, and 1 more) gives only one member, as in TLC",
+      "RandomElement (M.tla:6) returns only the values drawn with --seed 7",
+      "Guess (M.tla:7, and 1 more) returns only one member of its set, as in TLC",
     ]);
   });
 });

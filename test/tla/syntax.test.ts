@@ -112,16 +112,19 @@ describe("a wrong configuration", () => {
     ["", "2:10 the constant N has no value; add CONSTANT N = ... to the configuration"],
     ["CHECK_DEADLOCK TRUE CHECK_DEADLOCK FALSE", "1:21 CHECK_DEADLOCK is given twice; keep one"],
     ["CONSTANT N", "1:11 expected = or <- after N, found the end of the file"],
-    ["CONSTANT N = 4294967296", "1:14 expected at most 2147483647, found 4294967296"],
-    ["CONSTANT N = 1", "1:46 the configuration needs either SPECIFICATION, or both INIT and NEXT"],
+    ["CONSTANT N = 4294967296", "1:14 expected a number <= 2147483647, found 4294967296"],
+    ["CONSTANT N = 1", "1:46 the configuration must have either SPECIFICATION, or both INIT and NEXT"],
     ["CONSTANT N <- Init", "2:10 the constant N is replaced by a definition that depends on a variable"],
     ["CONSTANT N = 0 INIT Init NEXT Next", "2:12 the assumption Some is false"],
     ["CONSTANT N <- F", "1:15 F must have the same parameters as N, which takes 0 arguments"],
-    ["CONSTANT N = 1 INIT Init", "1:21 the configuration needs either SPECIFICATION, or both INIT and NEXT"],
+    [
+      "CONSTANT N = 1 INIT Init",
+      "1:21 the configuration must have either SPECIFICATION, or both INIT and NEXT",
+    ],
     ["CONSTANT N = 1 INIT Init INIT Init", "1:26 INIT is given twice; keep one"],
     [
       "CONSTANT N = 1 INVARIANT Next",
-      "1:26 INVARIANT needs a formula about one state, but Next is an action",
+      "1:26 INVARIANT requires a state-level expression, but Next is an action",
     ],
     [
       "INVARIENT Init",

@@ -124,9 +124,9 @@ test("the report names what each fault was applied to", () => {
   });
   expect(faultsInWords(model.appliedFaults)).toMatchInlineSnapshot(`
     [
-      "corruption=1: a node forgets server, and keeps server.a, server.b, whole, known; but an older value of one or all of server.a, server.b, whole, known comes back; it takes no time, unless a crash comes first",
-      "detectedCorruption=1: a node that is damaged does not take Write; it does not stop Tick (no node takes it)",
-      "pause=1: a node that is paused does not take Write; it does not stop Tick (no node takes it)",
+      "corruption=1: a node keeps server.a, server.b, whole, known, and loses the rest of server; one or all of server.a, server.b, whole, known can revert to an older value; a restart takes no time, unless a crash precedes it",
+      "detectedCorruption=1: while a node is damaged, these actions are disabled: Write; the fault does not affect Tick (no node takes it)",
+      "pause=1: while a node is paused, these actions are disabled: Write; the fault does not affect Tick (no node takes it)",
       "clockJump=1: the clock of a node jumps forward or back by up to 2",
     ]
   `);
@@ -144,11 +144,13 @@ test("a fault that may be meant for another id set is refused, or names what it 
       m.clock(servers, { ticks: 1 });
     },
   });
-  expect(() => spec.instantiate({ corruption: 1 })).toThrow("not to a server, which stores data");
-  expect(() => spec.instantiate({ detectedCorruption: 1 })).toThrow("not to a server, which stores data");
-  expect(() => spec.instantiate({ pause: 1 })).toThrow("not to a server, which has a clock");
+  expect(() => spec.instantiate({ corruption: 1 })).toThrow("not to a server, although a server stores data");
+  expect(() => spec.instantiate({ detectedCorruption: 1 })).toThrow(
+    "not to a server, although a server stores data",
+  );
+  expect(() => spec.instantiate({ pause: 1 })).toThrow("not to a server, although a server has a clock");
   expect(faultsInWords(spec.instantiate({ restart: 1 }).appliedFaults)[0]).toContain(
-    "not on got (a server has it)",
+    "the fault does not affect got (it belongs to a server)",
   );
 });
 
@@ -163,12 +165,12 @@ test("given steps must say from when the older data is", () => {
         (before, now, { i }) => before.get(server, i).a === 0 || now.get(server, i).a > 0,
       );
     });
-  expect(() => after("Write(n1, n1)")).toThrow("put CopyDisk(node) among its steps");
+  expect(() => after("Write(n1, n1)")).toThrow("add CopyDisk(node) to those steps");
   expect(after("CopyDisk(n1)", "Write(n1, n1)")).toBe(false);
 });
 
 test("dqlite refuses corruption, and raft-clients knows that it brings a server back", () => {
-  expect(() => dqlite.resolve({ corruption: 1 })).toThrow("a disk and a restart of its own");
+  expect(() => dqlite.resolve({ corruption: 1 })).toThrow("this spec has its own disk model");
   const names = (faults: Budgets): string[] =>
     raftClients
       .instantiate(raftClients.resolve({ nodes: 2, crash: 1, ...faults }))

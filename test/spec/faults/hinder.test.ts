@@ -117,7 +117,7 @@ describe("an action that no crash stops is one of", () => {
 });
 
 describe("a spec is refused that does not say whose step it is:", () => {
-  const within = "does not say which of them takes the step";
+  const within = "does not declare which of them takes the step";
   test.each<[string, (m: Model, given: Given) => void, string]>([
     [
       "a set of nodes",
@@ -160,19 +160,19 @@ describe("a spec is refused that does not say whose step it is:", () => {
     [
       "a state for each node",
       (m, { nodes, work }) => m.action("Work", (s) => nodes.map((i) => work(s, i))),
-      "changes done as a node which is down, and does not say whether that one takes the step",
+      "changes done of a node that is down and is not a parameter of the action",
     ],
     [
       "a client that changes what a node has",
       (m, { nodes, clients, work }) => m.action("Work", { c: clients, i: nodes }, (s, { i }) => work(s, i)),
-      "changes done as a node which is down, and does not say whether that one takes the step",
+      'changes done of the node in its parameter "i", which is down, but does not declare whether that node takes part in the step',
     ],
   ])("%s", (_, declare, message) => expect(whileDown(declare)).toContain(message));
 
   test("by names a parameter that there is", () => {
     expect(() =>
       modelOf((m) => m.action("Work", { i: m.scalarset("node", 2) }, (s) => s, { by: "j" })),
-    ).toThrow("Work: by names the parameter j, which it does not have");
+    ).toThrow('Work: the option "by" names the unknown parameter j');
   });
 });
 
@@ -208,7 +208,7 @@ describe("a step of two nodes", () => {
   test.each(["crash", "partition"] as const)("and a %s", (fault) => {
     expect(take(fault, { by: ["i", "j"] })).toBe("is not taken");
     expect(take(fault, { by: null })).toBe("is taken");
-    expect(take(fault)).toContain("changes peer as a node which");
+    expect(take(fault)).toContain('changes peer of the node in its parameter "j", which');
   });
 });
 
@@ -247,7 +247,7 @@ describe("a step that reads what another of its nodes has", () => {
   test.each(["crash", "partition"] as const)("and a %s", (fault) => {
     expect(catchUp(fault, { by: ["i", "from"] })).toBe("is not taken");
     expect(catchUp(fault, { by: "i" })).toBe("is taken");
-    expect(catchUp(fault)).toContain("CatchUp: reads knows of its parameter from, a node which");
+    expect(catchUp(fault)).toContain('CatchUp: reads knows of the node in its parameter "from", which');
   });
 });
 
@@ -308,9 +308,7 @@ describe("a partition", () => {
       });
       m.receive("Hear", net, (s) => s);
     });
-    expect(told).toContain(
-      "action Hear: takes a message that does not say from which end of the network it comes",
-    );
+    expect(told).toContain('action Hear: receives a message whose "from" is missing or is not a node');
   });
 
   test("does not let a message through that an action takes by itself", () => {
@@ -327,6 +325,6 @@ describe("a partition", () => {
         (s, { message }) => s.discard(net, message),
       );
     });
-    expect(told).toContain("action Take: takes a message from net that waits behind a partition");
+    expect(told).toContain("action Take: discards a message from net that a partition blocks");
   });
 });

@@ -188,7 +188,7 @@ describe("several networks", () => {
         name: "duplication",
         limit: 1,
         networks: ["requests"],
-        spares: [{ name: "answers", because: "a repeat of a message is the same message" }],
+        spares: [{ name: "answers", because: "this kind of network holds at most one copy of a message" }],
       },
     ]);
   });

@@ -35,7 +35,7 @@ test.each<[AnySpec, Given, Readonly<Record<string, number>>]>([
 
 test("a partition is refused where messages do not say who sends them", () => {
   expect(() => run(partitionWithoutSender, { from: false })).toThrow(
-    "does not say from which end of the network",
+    'receives a message whose "from" is missing or is not a node',
   );
 });
 

@@ -119,7 +119,7 @@ describe("a pause", () => {
         (s, { j }) => !environment.isDown(s, j) && s.set(phase, j, "idle"),
       );
     });
-    expect(() => explore(model)).toThrow("changes phase as a node which is paused");
+    expect(() => explore(model)).toThrow('changes phase of the node in its parameter "j", which is paused');
   });
 
   test("is not added by a parameter of the spec that has its name", () => {
@@ -158,8 +158,8 @@ describe("clocks", () => {
     expect(() => modelOf((m) => void m.faults(m.scalarset("node", 1), { clockJump: 1 }))).toThrow(
       "it has no clocks",
     );
-    expect(() => clocks({ ticks: 0 })).toThrow("ticks is 0; give a whole number from 1");
-    expect(() => clocks({ ticks: 1 }, { pause: 1 })).toThrow("no action is a step of a node");
+    expect(() => clocks({ ticks: 0 })).toThrow("ticks must be an integer of at least 1, got 0");
+    expect(() => clocks({ ticks: 1 }, { pause: 1 })).toThrow("no action is taken by a node");
   });
 
   test("must not wait for messages behind a partition", () => {
@@ -170,7 +170,7 @@ describe("clocks", () => {
       m.action("Send", { from: nodes, to: nodes }, (s, { from, to }) => s.send(net, { from, to }));
       m.faults(nodes, { partition: 1 });
     });
-    expect(() => explore(model)).toThrow("no time would pass during a partition");
+    expect(() => explore(model)).toThrow("time would stop during a partition");
   });
 });
 
@@ -217,9 +217,7 @@ describe("a node that is busy", () => {
   test.each(["pause", "crash", "partition"])(
     "must not stop time by waiting for a peer during a %s",
     (fault) => {
-      expect(() => explore(asking({ [fault]: 1 }, ["waiting"]))).toThrow(
-        `no time would pass during a ${fault}`,
-      );
+      expect(() => explore(asking({ [fault]: 1 }, ["waiting"]))).toThrow(`time would stop during a ${fault}`);
     },
   );
 
@@ -256,7 +254,7 @@ describe("a node that is busy", () => {
 
   test.each(["pause", "crash", "partition"])("is named as an assumption in the report of a %s", (fault) => {
     expect(faultsInWords(asking({ [fault]: 1 }, []).appliedFaults)[0]).toContain(
-      "no time passes in it while a node that runs is busy",
+      "time stands still while a running node is busy, even during this fault",
     );
   });
 

@@ -30,7 +30,7 @@ function compared(texts: readonly Named[]): { conflicts: number; different: stri
     const [ours, theirs] = [ourOutline(text), theirOutline(text)];
     if (ours instanceof TlaError ? theirs === null : JSON.stringify(ours) === JSON.stringify(theirs))
       continue;
-    if (ours instanceof TlaError && ours.message.startsWith("expected parentheses")) found.conflicts++;
+    if (ours instanceof TlaError && ours.message.startsWith("precedence conflict")) found.conflicts++;
     else found.different.push(name);
   }
   return found;

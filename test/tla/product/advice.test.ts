@@ -26,7 +26,7 @@ test.each([
 
 test("a search without end names the variable that grows, and the view that would end it", () => {
   const { growing } = explore(modelOf(viewed("h >= 0 /\\ h' = h + 1")), { depthMax: 40 });
-  expect(growing).toMatch(/^still growing: h; .*CONSTRAINT.*--trust-view$/);
+  expect(growing).toMatch(/^still growing: h\. .*CONSTRAINT.*--trust-view$/);
 });
 
 test.each([

@@ -77,7 +77,7 @@ test("a formula that cannot be decided is refused, and the others can be selecte
   expect(run("specs/MC.tla --library lib")).toMatchObject({
     code: 150,
     stderr: expect.stringMatching(
-      /^dscheck: specs\/MC.tla:3:\d+: -\+-> .* Odd cannot be decided; .* --property\n$/,
+      /^dscheck: specs\/MC.tla:3:\d+: -\+-> .* Odd cannot be checked; .* --property\n$/,
     ),
   });
   expect(run("specs/MC.tla --library lib --property Finishes").code).toBe(0);
@@ -118,12 +118,12 @@ test("init finds the modules that have a configuration", () => {
 });
 
 test.each([
-  ["describe lib/Lock.tla", 150, "there is no Lock.cfg beside it"],
+  ["describe lib/Lock.tla", 150, "there is no Lock.cfg in the same directory"],
   ["describe specs/MC.tla", 150, "specs/MC.tla:2:9: the module Lock is not found"],
-  [`describe ${MODEL} --set Client={a,`, 151, "constant Client: {a, is no value"],
-  [`describe ${MODEL} --faults crash=1`, 151, "has its faults as actions"],
-  ["describe raft --library lib", 151, "is no spec in TLA+"],
-  ["mutate specs/MC.tla", 151, "mutate does not take a spec in TLA+"],
+  [`describe ${MODEL} --set Client={a,`, 151, "constant Client: {a, is not a valid value"],
+  [`describe ${MODEL} --faults crash=1`, 151, "not supported for TLA+ specs; write the fault as an action"],
+  ["describe raft --library lib", 151, "is not a TLA+ spec"],
+  ["mutate specs/MC.tla", 151, "mutate does not support TLA+ specs"],
 ])("%s ends with %i and one line", (words, code, text) => {
   const ran = run(words);
   expect([ran.code, ran.stderr.split("\n")]).toEqual([code, [expect.stringContaining(text), ""]]);

@@ -62,5 +62,5 @@ test("a model of the Toolbox is checked and replayed, and places are those of it
     code: 0,
     stdout: expect.stringContaining("model_invariant_1"),
   });
-  expect(run(launch).stderr).toContain(`write dscheck MODULE.tla --config ${launch}`);
+  expect(run(launch).stderr).toContain(`run dscheck MODULE.tla --config ${launch}`);
 });

@@ -21,14 +21,16 @@ Next == (Right \/ Down) /\ TLCSet(1, TLCGet(1) + 1)`,
   );
   const { code, stdout } = run(counted, "--workers", "2", "--report", "json=trace.json");
   expect(code).toBe(12);
-  expect(stdout).toMatch(/sum += 3\n.*with 1 worker.*\nOrder +one worker, no cache and no audit, as TLCGet/s);
+  expect(stdout).toMatch(
+    /sum += 3\n.*with 1 worker.*\nOrder +one worker, no cache and no audit, because TLCGet/s,
+  );
   expect(dscheck(["replay", "trace.json"], scratch.directory).code).toBe(0);
 });
 
 test("a checkpoint of the ordered search is refused, and ci runs it each time without one", () => {
   expect(run(RUNS["a step that is not possible"]!, "--checkpoint", "kept")).toMatchObject({
     code: 150,
-    stderr: expect.stringMatching(/M.tla:8.*_POSSIBLE depends on the order.*leave out --checkpoint/),
+    stderr: expect.stringMatching(/M.tla:8.*_POSSIBLE depends on the order.*remove --checkpoint/),
   });
   const { stderr } = run(RUNS["a register counts the evaluations of a constraint"]!);
   expect(stderr).toBe('<<"out", 19>>\n');
@@ -41,7 +43,7 @@ test("a checkpoint of the ordered search is refused, and ci runs it each time wi
 });
 
 test("a false postcondition can be expected", () => {
-  expect(run(RUNS["a false postcondition"]!, "--expect", "violated:Whole")).toMatchObject({
+  expect(run(RUNS["a false postcondition"]!, "--expect", "violated:Whole", "--verbose")).toMatchObject({
     code: 0,
     stdout: expect.stringMatching(/Whole +postcondition +VIOLATED.*M.tla:8: POSTCONDITION Whole is false/s),
   });

@@ -42,6 +42,6 @@ test("a checkpoint keeps its seed", () => {
 
 test("a seed for a spec that draws nothing is refused", () => {
   expect(run("plain/M.tla", "--seed", "5").stderr).toBe(
-    "dscheck: --seed has no effect without --simulate: M draws nothing at random\n",
+    "dscheck: --seed has no effect without --simulate: M uses no random values\n",
   );
 });

@@ -73,8 +73,8 @@ describe("liveness", () => {
   test.each([
     ["[]on -+-> []on", "-+->"],
     ["\\EE y : [](y = n)", "\\EE"],
-    ["[](\\A k \\in 0..n : <>(n > k))", "not constant"],
-    ["[](n < 3) /\\ <>Count", "an action in a temporal formula"],
+    ["[](\\A k \\in 0..n : <>(n > k))", "non-constant set"],
+    ["[](n < 3) /\\ <>Count", "a bare action in a temporal formula"],
   ])("%s is refused with its line", (property, construct) => {
     expect(modelOf(lamp(STRONG, property)).properties).toMatchObject([
       { refusal: { message: expect.stringContaining(construct), at: { line: 10 } } },
@@ -99,7 +99,7 @@ describe("a view", () => {
     "LET Small(k) == k < 3 IN Small(h) /\\ h' = h + 1",
     'h\' = IF Assert(h < 9, "large") THEN h + 1 ELSE 0',
   ])("is in doubt where an action has %s", (next) => {
-    expect(modelOf(viewed(next)).frontEnd!.view!.doubt).toBe("Next depends on h, which it leaves out");
+    expect(modelOf(viewed(next)).frontEnd!.view!.doubt).toBe("Next depends on h, which the view omits");
   });
 
   test("is in doubt where an invariant reads what it leaves out", () => {
