@@ -61,7 +61,7 @@ describe("dscheck bugs", () => {
     const { code, stdout } = dscheck(["bugs", "quantum"]);
     expect(code).toBe(1);
     expect(stdout).toBe(
-      "No pattern or published bug has all these words; see dscheck bugs for all of them.\n",
+      "No pattern or published bug matches all these words; dscheck bugs lists them all.\n",
     );
   });
 });
@@ -71,9 +71,9 @@ describe("dscheck reproduce", () => {
     const scratch = new Scratch();
     const page = join(scratch.directory, "bug.html");
     try {
-      const { code, stdout } = dscheck(["reproduce", "rd-13018", "--report", `html=${page}`]);
+      const { code, stdout } = dscheck(["reproduce", "rd-13018", "--all", "--report", `html=${page}`]);
       expect(code).toBe(0);
-      expect(stdout).toContain("1 of 3: circular replication in an observer's view");
+      expect(stdout).toContain("Run 1 of 3: circular replication in an observer's view");
       expect(stdout).toContain("Invariant AcyclicReplication is violated after 3 steps");
       expect(stdout).toContain("Invariant AcyclicReplication is violated after 5 steps");
       expect(stdout.match(/^As recorded: /gm)).toHaveLength(3);
@@ -95,11 +95,11 @@ describe("dscheck reproduce", () => {
   test("an id that is unknown, and none", () => {
     expect(dscheck(["reproduce", "mallory-12"])).toMatchObject({
       code: 151,
-      stderr: "dscheck: there is no bug mallory-12; did you mean mallory-11?\n",
+      stderr: "dscheck: unknown bug mallory-12; did you mean mallory-11?\n",
     });
     expect(dscheck(["reproduce"])).toMatchObject({
       code: 151,
-      stderr: "dscheck: no bug given; write dscheck reproduce ID, or see dscheck bugs\n",
+      stderr: "dscheck: no bug given; run dscheck reproduce ID, or dscheck bugs to list the IDs\n",
     });
   });
 });

@@ -150,14 +150,14 @@ test("a trace of messages: what was sent and received, and the steps that matter
 });
 
 describe("output", () => {
-  test("the text of a counterexample ends with the command that prints it again", () => {
+  test("the text of a counterexample has the command that prints it again", () => {
     const words = [PING, "--nodes", "3", "--faults", "loss=1"];
     const { stdout, stderr } = dscheck(words);
-    const last = stdout.trimEnd().split("\n").at(-1)!;
+    const command = /^Command {3}(.*)$/m.exec(stdout)![1]!;
     expect(stderr).toBe("");
-    expect(last).toBe(`npx dscheck ${words.join(" ")}`);
+    expect(command).toBe(`npx dscheck ${words.join(" ")}`);
     const without = (text: string): string => text.replace(/^Time .*$/m, "");
-    expect(without(dscheck(last.split(" ").slice(2)).stdout)).toBe(without(stdout));
+    expect(without(dscheck(command.split(" ").slice(2)).stdout)).toBe(without(stdout));
   });
 
   test("every option that decides the verdict is in that command, quoted where a shell needs it", () => {
@@ -265,7 +265,7 @@ describe("sizes", () => {
     const { exitCode, error } = json([spec]);
     expect(exitCode).toBe(75);
     expect(error!.message).toBe(
-      "action Spend makes 32768 changes in one step, more than 32767; make it several steps",
+      "action Spend makes 32768 changes in one step, and the limit is 32767; split it into several steps",
     );
   });
 });

@@ -65,7 +65,7 @@ function told(stdout: string, report: string): unknown {
   expect(audit).toMatchObject({ runs: expect.any(Number) });
   const text = stdout
     .replace(/^Time .*$/m, "")
-    .replace(/checked\s+for\s+[\d,]+\s+of\s+[\d,]+\s+/, "checked for ");
+    .replace(/checked\s+for\s+[\d,]+\s+of\s+[\d,]+\s+cached\s+evaluations\s+of\s+actions/, "checked");
   return { document, text };
 }
 
@@ -85,7 +85,7 @@ describe("a search that is killed at any moment", () => {
     async (_, [file, ...options], code) => {
       const words = [join(ROOT_SPECS, file), ...options];
       const started = performance.now();
-      const whole = await killedAfter(300_000, [...words, "--report", `json=${PATHS.whole}`]);
+      const whole = await killedAfter(300_000, [...words, "--verbose", "--report", `json=${PATHS.whole}`]);
       const wholeMs = performance.now() - started;
       expect(whole.code).toBe(code);
       const next = numbers(SEED);
@@ -98,7 +98,13 @@ describe("a search that is killed at any moment", () => {
         // On a busy machine the first kills may all come before the first checkpoint.
         const isEnough = kills >= KILLS / 2 && (isKept || resumed > 0);
         const ms = isEnough ? 600_000 : next() * wholeMs;
-        const ended = await killedAfter(ms, [...begun, ...more, "--report", `json=${PATHS.parts}`]);
+        const ended = await killedAfter(ms, [
+          ...begun,
+          ...more,
+          "--verbose",
+          "--report",
+          `json=${PATHS.parts}`,
+        ]);
         if (isKept) resumed++;
         if (ended.code === null) {
           kills++;
@@ -172,13 +178,13 @@ describe("the command", () => {
     const again = run("counter.ts", "--checkpoint", "kept");
     expect(again.code).toBe(151);
     expect(again.stderr).toMatch(
-      /^dscheck: kept has a checkpoint of npx dscheck counter.ts --set limit=500 with \d+ states; go on with npx dscheck resume kept, or remove it\n$/,
+      /^dscheck: kept already has a checkpoint with \d+ states, written by npx dscheck counter.ts --set limit=500; remove the checkpoint, or resume it with: npx dscheck resume kept\n$/,
     );
     scratch.write("counter.ts", COUNTER.replace("2_000", "3_000"));
     const changed = run("resume", "kept");
     expect(changed.code).toBe(151);
     expect(changed.stderr).toBe(
-      "dscheck: the checkpoint in kept was written before counter.ts was changed; take the change back, or remove it and begin anew\n",
+      "dscheck: the checkpoint in kept was written before counter.ts was changed; undo the change, or remove the checkpoint and start over\n",
     );
     scratch.write("counter.ts", `// A comment decides nothing.\n${COUNTER}`);
     const manifest = join(kept, "checkpoint.json");
@@ -210,7 +216,7 @@ describe("the command", () => {
     expect(run("resume", "kept")).toEqual({
       code: 151,
       stdout: "",
-      stderr: `dscheck: the checkpoint in kept was written before ${file} was changed; take the change back, or remove it and begin anew\n`,
+      stderr: `dscheck: the checkpoint in kept was written before ${file} was changed; undo the change, or remove the checkpoint and start over\n`,
     });
     scratch.write(file, files[file]!);
     expect(run("resume", "kept", "--quiet").code).toBe(0);
@@ -240,7 +246,7 @@ describe("the command", () => {
     const changed = dscheck(["resume", "kept"], scratch.directory, { BUG: "small" });
     expect(changed.code).toBe(151);
     expect(changed.stderr).toBe(
-      "dscheck: the checkpoint in kept was written with another value of the environment variable BUG; set it as it was, or remove it and begin anew\n",
+      "dscheck: the checkpoint in kept was written before the environment variable BUG changed; restore the old value, or remove the checkpoint and start over\n",
     );
     expect(dscheck(["resume", "kept"], scratch.directory, { OTHER: "2" }).code).toBe(0);
   });
@@ -254,7 +260,7 @@ describe("the command", () => {
     expect(dscheck(given, scratch.directory).code).toBe(152);
     const changed = dscheck(["resume", "kept"], scratch.directory, { MY_MOST: "5" });
     expect(changed.code).toBe(151);
-    expect(changed.stderr).toContain("another value of the environment variable MY_MOST");
+    expect(changed.stderr).toContain("before the environment variable MY_MOST changed");
     expect(dscheck(["resume", "kept"], scratch.directory, { OTHER: "2" }).code).toBe(0);
   });
 
@@ -271,14 +277,14 @@ describe("the command", () => {
     const refused = run("spec.ts", "--checkpoint", "kept", ...more);
     expect(refused.code).toBe(151);
     expect(refused.stderr).toBe(
-      'dscheck: --checkpoint cannot keep a search of a spec that may read files, which may change unseen (spec.ts imports a module of Node.js for that, or one by a computed name); import the data instead (import data from "./data.json")\n',
+      'dscheck: --checkpoint is not supported for a spec that may read files (spec.ts imports a Node.js file or network module, or has a computed import). dscheck cannot detect changes to such files; import the data instead (import data from "./data.json")\n',
     );
     expect(existsSync(kept)).toBe(false);
     // A search that only needs the disk may begin, and cannot be gone on with.
     expect(run("spec.ts", "--disk", "kept", ...more).code).toBe(152);
     const resumed = run("resume", "kept");
     expect(resumed.code).toBe(151);
-    expect(resumed.stderr).toContain("the checkpoint in kept is of a spec that may read files");
+    expect(resumed.stderr).toContain("the checkpoint in kept belongs to a spec that may read files");
   });
 
   test("refuses to go on twice at the same time, and goes on when the first was killed", async () => {
@@ -299,7 +305,7 @@ describe("the command", () => {
       expect(run(...words)).toEqual({
         code: 151,
         stdout: "",
-        stderr: `dscheck: kept is in use by process ${first.pid}, which searches; wait until it ends\n`,
+        stderr: `dscheck: kept is in use by process ${first.pid}, which is running a search; wait until that process ends\n`,
       });
     first.kill("SIGKILL");
     await killed;
@@ -314,8 +320,11 @@ describe("the command", () => {
       ["--checkpoint", "kept", "--checkpoint-minutes", "soon"],
       '--checkpoint-minutes: "soon" is not a number of minutes',
     ],
-    [["--checkpoint", "kept", "--faults", "crash=1", "--minimal-faults"], "--checkpoint keeps one search"],
-    [["--checkpoint", "kept", "--watch"], "--checkpoint does not go with --watch"],
+    [
+      ["--checkpoint", "kept", "--faults", "crash=1", "--minimal-faults"],
+      "--checkpoint saves a single search",
+    ],
+    [["--checkpoint", "kept", "--watch"], "--checkpoint cannot be combined with --watch"],
   ])("refuses %j", (words, message) => {
     scratch.write("counter.ts", COUNTER);
     const { code, stderr } = run("counter.ts", ...words);
@@ -334,7 +343,9 @@ describe("the command", () => {
 
   test("says where there is nothing to go on with", () => {
     expect(run("resume", "kept").stderr).toContain("kept: there is no checkpoint");
-    expect(run("resume").stderr).toContain("no directory given; write dscheck resume DIRECTORY");
+    expect(run("resume").stderr).toContain(
+      "no directory given; run dscheck resume with the directory given to --checkpoint",
+    );
   });
 });
 
@@ -354,7 +365,7 @@ console.log(JSON.stringify([first.verdict, other, last.verdict, last.states.dist
   const { stdout } = spawnSync(process.execPath, [program], { cwd: scratch.directory, encoding: "utf8" });
   expect(JSON.parse(stdout)).toEqual([
     "stopped",
-    "the checkpoint in kept is of npx dscheck counter.ts --set limit=900; give the same options, or remove it and begin anew",
+    "the checkpoint in kept was written by npx dscheck counter.ts --set limit=900; use the same options, or remove the checkpoint and start over",
     "holds",
     901,
   ]);
@@ -363,8 +374,10 @@ console.log(JSON.stringify([first.verdict, other, last.verdict, last.states.dist
 
 test("a search with --disk has a second opinion while its states are in memory, and one without says so", () => {
   const words = [join(ROOT_SPECS, "classic/two-phase-commit.ts"), "--no-symmetry", "--nodes"];
-  expect(dscheck([...words, "2", "--disk", kept]).stdout).toContain("second opinion: all 56 states agree");
+  expect(dscheck([...words, "2", "--disk", kept, "--verbose"]).stdout).toContain(
+    "cross-checked all 56 states (safety only); no difference",
+  );
   expect(dscheck([...words, "7", "--simulate", "--max-states", "20000"]).stdout).toContain(
-    "no second opinion",
+    "no cross-check was made",
   );
 });

@@ -258,7 +258,7 @@ describe("with a base", () => {
     const ran = repository.ci(["--base", "main", "--changed-only", "--no-cache"]);
     expect(ran.code).toBe(0);
     expect(ran.stdout).toContain(
-      "not run specs/light.ts\n          --changed-only: unchanged since the base",
+      "not run specs/light.ts\n          --changed-only: unchanged since the base revision",
     );
     expect(ran.stdout).toContain("1 of 2 checks as expected, 1 not run\n");
     expect(repository.read("dscheck-report/junit.xml")).toContain(
@@ -278,7 +278,7 @@ describe("with a base", () => {
     repository.write("dscheck.config.ts", config("").replace("distinct: 2", "distinct: 3"));
     expect(repository.ci(words)).toMatchObject({
       code: 1,
-      stdout: expect.stringContaining("distinct 2, expected 3"),
+      stdout: expect.stringContaining("counts.distinct: expected 3, got 2"),
     });
     repository.write("dscheck.config.ts", config("").replace("} },", "}, maxSeconds: 9 },"));
     expect(repository.checks(words).map(({ changed }) => changed)).toEqual([true, false]);
@@ -290,14 +290,14 @@ describe("with a base", () => {
   test("where git refuses the repository of another user, it is said what to do, and not that the base is missing", () => {
     // Git's own tests make it refuse so.
     const environment = { GIT_TEST_ASSUME_DIFFERENT_OWNER: "1" };
-    const remedy = `git refuses the repository, which belongs to another user; run: git config --global --add safe.directory ${repository.directory}`;
+    const remedy = `git refuses to use the repository because another user owns it; run: git config --global --add safe.directory ${repository.directory}`;
     expect(repository.ci(["--base", "main"], environment)).toMatchObject({
       code: 151,
       stderr: `dscheck: --base main: ${remedy}\n`,
     });
     expect(repository.ci([], { ...environment, GITHUB_BASE_REF: "main" })).toMatchObject({
       code: 0,
-      stderr: `dscheck: the base main cannot be read: ${remedy}; every check counts as changed\n`,
+      stderr: `dscheck: the base revision main cannot be read: ${remedy}; every check counts as changed\n`,
     });
   });
 
@@ -308,9 +308,9 @@ describe("with a base", () => {
     });
     const ran = repository.ci([], { GITHUB_BASE_REF: "nowhere" });
     expect(ran.stderr).toContain(
-      "the base nowhere is not in this clone (on GitHub, check out with fetch-depth: 0)",
+      "the base revision nowhere is not in this clone (on GitHub, check out with fetch-depth: 0)",
     );
-    expect(ran.stdout.match(/ {10}changed since the base\n/g)).toHaveLength(2);
+    expect(ran.stdout.match(/ {10}changed since the base revision\n/g)).toHaveLength(2);
     expect(repository.ci(["--changed-only"])).toMatchObject({ code: 151 });
   });
 });

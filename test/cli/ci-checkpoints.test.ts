@@ -113,7 +113,7 @@ describe("a check that its budget ends", { timeout: 300_000 }, () => {
     expect(runs.length).toBeGreaterThan(1);
     expect(runs[0]!.totals).toMatchObject({ good: 0, failed: 0, unfinished: 1 });
     expect(runs[0]!.check.differences).toEqual([
-      "unfinished: maxSeconds 1.5 is used up; the next run goes on from there",
+      "unfinished: the time limit (maxSeconds 1.5) was reached; the next run resumes the search",
       expect.stringContaining("still growing: count"),
     ]);
     const last = runs.at(-1)!;
@@ -135,7 +135,7 @@ describe("a check that its budget ends", { timeout: 300_000 }, () => {
     write("slow.ts", slow("s.get(count) < 5"));
     const changed = ci();
     expect(changed.stderr).toBe(
-      `dscheck: slow.ts no-audit: begins anew, as its checkpoint with ${states.toLocaleString("en-US")} states was written before slow.ts was changed\n`,
+      `dscheck: slow.ts no-audit: the search starts over, because its checkpoint (${states.toLocaleString("en-US")} states) was written before slow.ts was changed\n`,
     );
     expect(changed.check).toMatchObject({ verdict: "violated", statesBefore: 0, states: { depth: 5 } });
     expect(kept()).toEqual([]);
@@ -146,7 +146,7 @@ describe("a check that its budget ends", { timeout: 300_000 }, () => {
     const [words] = readdirSync(kept()[0]!).filter((name) => name.endsWith(".bin"));
     truncateSync(join(kept()[0]!, words!), 100);
     expect(ci()).toMatchObject({
-      stderr: expect.stringMatching(/^dscheck: slow\.ts no-audit: begins anew, .* is damaged\n$/),
+      stderr: expect.stringMatching(/^dscheck: slow\.ts no-audit: the search starts over, .* is damaged\n$/),
       check: { statesBefore: 0 },
     });
     begin();
@@ -154,7 +154,7 @@ describe("a check that its budget ends", { timeout: 300_000 }, () => {
     writeFileSync(manifest, ofOtherBuild(readFileSync(manifest, "utf8"), { engine: ENGINE - 1 }));
     expect(ci()).toMatchObject({
       stderr: expect.stringMatching(
-        /^dscheck: .*: begins anew, .* is of dscheck .*, and later corrections may affect it: .*; it stays in .*\n$/,
+        /^dscheck: .*: the search starts over, .* was written by dscheck .*, and may be affected by later corrections to .*; the checkpoint stays in .*\n$/,
       ),
       check: { statesBefore: 0 },
     });
@@ -186,7 +186,7 @@ describe("a check that its budget ends", { timeout: 300_000 }, () => {
     write("dscheck.config.ts", config("parameters: { limit: 3 }"));
     const other = ci();
     expect(other.stderr).toMatch(
-      /^dscheck: slow\.ts --no-audit --expect holds is no check of dscheck\.config\.ts any more; its checkpoint with [\d,]+ states is removed\n$/,
+      /^dscheck: dscheck\.config\.ts no longer has the check slow\.ts --no-audit --expect holds; removing its checkpoint \([\d,]+ states\)\n$/,
     );
     expect(other.check).toMatchObject({ verdict: "holds", states: { distinct: 4 } });
     expect(kept()).toEqual([]);
@@ -223,7 +223,7 @@ describe("a check that its budget ends", { timeout: 300_000 }, () => {
     while (!existsSync(lock)) await new Promise((resolve) => setTimeout(resolve, 10));
     write("dscheck.config.ts", config());
     const ran = ci();
-    expect(ran.stderr).toContain(`is in use by process ${other.pid}, which searches`);
+    expect(ran.stderr).toContain(`is in use by process ${other.pid}, which is running a search`);
     expect(ran.check).toMatchObject({ statesBefore: 0, statesKept: 0 });
     other.kill("SIGKILL");
     await ended;
@@ -234,7 +234,7 @@ test("--max-seconds is for all checks together; one that there was no time for i
   write("dscheck.config.ts", config("").replace("],", ", { spec: 'slow.ts', parameters: { limit: 1 } }],"));
   const ran = dscheck(["ci", "--max-seconds", "2", ...CACHE], directory, OUTSIDE);
   expect(ran.code).toBe(1);
-  expect(ran.stdout).toMatch(/unfinished: --max-seconds is used up/);
-  expect(ran.stdout).toMatch(/STOPPED slow\.ts limit=1\n {10}--max-seconds 2 is used up\n/);
+  expect(ran.stdout).toMatch(/unfinished: the time limit \(--max-seconds\) was reached/);
+  expect(ran.stdout).toMatch(/STOPPED slow\.ts limit=1\n {10}--max-seconds 2 was reached\n/);
   expect(ran.stdout).toContain("0 of 2 checks as expected, 2 unfinished\n");
 });

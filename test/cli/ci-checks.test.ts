@@ -16,12 +16,10 @@ describe("a run", () => {
     repository.write("dscheck.config.ts", config("").replace("distinct: 2", "distinct: 3"));
     const all = repository.ci();
     expect(all.code).toBe(1);
-    expect(all.stdout).toContain("distinct 2, expected 3");
+    expect(all.stdout).toContain("counts.distinct: expected 3, got 2");
     expect(all.stdout).toContain("1 of 2 checks as expected, 1 failed");
     const fast = repository.ci(["--fail-fast", "--no-cache"]);
-    expect(fast.stdout).toContain(
-      "not run specs/counter.ts\n          --fail-fast: a check before it failed",
-    );
+    expect(fast.stdout).toContain("not run specs/counter.ts\n          --fail-fast: an earlier check failed");
     expect(fast.code).toBe(1);
   });
 
@@ -68,7 +66,7 @@ describe("a run", () => {
       expect(stdout).toMatch(/1 of 4 checks as expected, .*3 failed\n/);
       const annotations = stdout.split("\n").filter((line) => line.startsWith("::"));
       expect(annotations).toEqual([
-        expect.stringMatching(/%0AThe same in 2 other checks\.%0ATo run this again: /),
+        expect.stringMatching(/%0AAlso reported by 2 other checks\.%0ATo run this again: /),
       ]);
       const { runs } = JSON.parse(repository.read("dscheck-report/results.sarif")) as SarifText;
       expect(runs[0].results).toHaveLength(1);
@@ -78,7 +76,7 @@ describe("a run", () => {
 
   test("it begins with how much it will check", () => {
     repository.write("dscheck.config.ts", config(""));
-    expect(repository.ci().stdout).toMatch(/^2 checks of dscheck\.config\.ts\nok {6}specs\/light\.ts\n/);
+    expect(repository.ci().stdout).toMatch(/^2 checks in dscheck\.config\.ts\nok {6}specs\/light\.ts\n/);
   });
 
   test("an interrupt ends it with 130, and what did not run is said", async () => {
@@ -128,10 +126,10 @@ describe("a check that holds must have covered its spec", () => {
     expect(ran.stdout).toContain("1 of 2 checks as expected, 1 failed\n");
     const text = ran.stdout.replaceAll(/\s+/g, " ");
     expect(text).toContain(
-      `Action Jump is never enabled: its guard is false in every reachable state (specs/light.ts:${jump}); if that is meant, add it to allow.neverEnabled`,
+      `Action Jump is never enabled: its guard is false in every reachable state (specs/light.ts:${jump}); if this is intended, add it to allow.neverEnabled`,
     );
     expect(text).toContain(
-      `its premise is never true (specs/light.ts:${lost}); if that is meant, add it to allow.vacuous`,
+      `its premise is never true (specs/light.ts:${lost}); if this is intended, add it to allow.vacuous`,
     );
     expect(ran.stdout.match(/^::error file=specs\/light.ts,line=\d+/gm)).toEqual([
       `::error file=specs/light.ts,line=${jump}`,
@@ -161,9 +159,13 @@ describe("a check that holds must have covered its spec", () => {
   test("an allowance that is not needed any more is told, and fails nothing", () => {
     const ran = ci(`properties: ["On"], allow: { neverEnabled: ["Jump", "Switch"] }`);
     expect(ran.code).toBe(0);
-    expect(ran.stdout).toContain("allow.neverEnabled: Switch is not needed any more; remove it");
-    expect(ran.stdout).toMatch(/^::warning file=dscheck\.config\.ts,line=5,[^\n]+Switch is not needed/m);
-    expect(repository.read("dscheck-report/summary.md")).toContain("Switch is not needed any more");
+    expect(ran.stdout).toContain(
+      "allow.neverEnabled: Switch no longer needs this exception; remove it from the list",
+    );
+    expect(ran.stdout).toMatch(
+      /^::warning file=dscheck\.config\.ts,line=5,[^\n]+Switch no longer needs this exception/m,
+    );
+    expect(repository.read("dscheck-report/summary.md")).toContain("Switch no longer needs this exception");
   });
 
   test("where a violation is expected, coverage is not judged, and nothing can be allowed", () => {
@@ -178,13 +180,11 @@ describe("a check that holds must have covered its spec", () => {
     const refused = (allow: string): string =>
       ci(`${properties}, allow: { ${allow} }`, ["--no-cache"]).stderr;
     expect(refused('neverEnabled: ["Jum"]')).toContain(
-      "allow.neverEnabled: light has no action Jum with these parameters; did you mean Jump?",
+      "allow.neverEnabled: light has no action named Jum with these parameters; did you mean Jump?",
     );
-    expect(refused('vacuous: ["Off"]')).toContain(
-      "light has no property that may be vacuous and is named Off",
-    );
-    expect(refused('vacuous: "Off"')).toContain('allow: vacuous is "Off", not a list of names');
-    expect(refused('never: ["Jump"]')).toContain("allow: there is no field never");
+    expect(refused('vacuous: ["Off"]')).toContain("light has no possibly vacuous property named Off");
+    expect(refused('vacuous: "Off"')).toContain('allow.vacuous must be a list of names, got "Off"');
+    expect(refused('never: ["Jump"]')).toContain("allow: unknown field never");
   });
 });
 
@@ -204,13 +204,13 @@ describe("a configuration that is wrong is said in one line with its place", () 
     ],
     [
       config(", expect: 'hold'"),
-      '151 dscheck: dscheck.config.ts:6: checks[1]: expect: there is no outcome "hold"',
+      '151 dscheck: dscheck.config.ts:6: checks[1]: expect: unknown outcome "hold"',
     ],
-    [config(", colour: 1"), "151 dscheck: dscheck.config.ts:6: checks[1]: there is no field colour"],
+    [config(", colour: 1"), "151 dscheck: dscheck.config.ts:6: checks[1]: unknown field colour"],
     [config(", parameters: { least: 1 }"), "151 dscheck: dscheck.config.ts:6: specs/counter.ts least=1"],
     [config(", parameters: { most: 10 }"), "151 dscheck: dscheck.config.ts:6: specs/counter.ts most=10"],
-    ["export default 1;\n", "150 dscheck: dscheck.config.ts:1: has no configuration"],
-    ["throw new Error('no');\n", "150 dscheck: dscheck.config.ts:1: threw while it was loaded: Error: no"],
+    ["export default 1;\n", "150 dscheck: dscheck.config.ts:1: the default export must be a configuration"],
+    ["throw new Error('no');\n", "150 dscheck: dscheck.config.ts:1: threw while loading: Error: no"],
   ])("%#", (text, expected) => {
     expect(said(text)).toContain(expected);
   });
@@ -225,12 +225,12 @@ describe("a configuration that is wrong is said in one line with its place", () 
       "dscheck: dscheck.config.ts:6: specs/counter.ts mast=1: counter has no parameter mast; did you mean most?",
       expect.stringContaining("specs/light.ts Of: properties: light has no property Of; did you mean On?"),
       expect.stringContaining(
-        "specs/light.ts (violated:Onn): expect violated:Onn: light has nothing named Onn",
+        "specs/light.ts (violated:Onn): expect violated:Onn: light has no invariant, step property, temporal property or action named Onn",
       ),
     ]);
     // No row of the report, and an annotation of the last.
     expect(ran.stdout).toMatch(
-      /^4 checks of dscheck\.config\.ts\n::error file=dscheck\.config\.ts,line=\d+,col=1,title=dscheck ci cannot run::[^\n]+\n$/,
+      /^4 checks in dscheck\.config\.ts\n::error file=dscheck\.config\.ts,line=\d+,col=1,title=dscheck ci cannot run::[^\n]+\n$/,
     );
   });
 

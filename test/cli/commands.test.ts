@@ -17,22 +17,22 @@ test("init writes a project into a new directory, and says what comes next", () 
   const { code, stdout, stderr } = run("init", "new project");
   expect([code, stderr]).toEqual([0, ""]);
   expect(stdout).toBe(`Wrote
-  package.json                   dscheck 0.3.0 and the script "check"
-  vendor/dscheck-0.3.0.tgz       dscheck itself, to be installed from here
-  specs/lock-service.ts          a first spec: a lock that expires
-  dscheck.config.ts              what dscheck ci checks
-  .github/workflows/dscheck.yml  dscheck ci for every change, on GitHub
-  tsconfig.json                  for the editor and the compiler
-  .gitignore                     what is installed, and reports
+  package.json                   adds dscheck 0.3.0 and a "check" script
+  vendor/dscheck-0.3.0.tgz       a copy of dscheck, which the project installs
+  specs/lock-service.ts          an example spec: a lock that expires
+  dscheck.config.ts              the checks that dscheck ci runs
+  .github/workflows/dscheck.yml  runs dscheck ci in GitHub Actions
+  tsconfig.json                  TypeScript settings for your editor
+  .gitignore                     keeps installed packages and reports out of git
 
 Next
   cd ${shellWord("new project")}
   npm install
-  npx dscheck specs/lock-service.ts  a counterexample
-  npx dscheck ci                     all checks of dscheck.config.ts
+  npx dscheck specs/lock-service.ts  find a counterexample
+  npx dscheck ci                     run all checks in dscheck.config.ts
 
-Commit package-lock.json with the rest: CI installs what it names.
-For specs in TLA+ see node_modules/dscheck/docs/TLA.md.
+Commit package-lock.json together with the other files: CI installs the versions that it lists.
+For TLA+ specs, see node_modules/dscheck/docs/TLA.md.
 `);
   expect(WRITTEN.filter((path) => !existsSync(at("new project", path)))).toEqual([]);
   expect(JSON.parse(readFileSync(at("new project", "package.json"), "utf8"))).toMatchObject({
@@ -56,7 +56,7 @@ test("--checkpoint keeps a search that stops at a limit, resume goes on with it 
     "violated:Small",
   );
   expect(first.code).toBe(152);
-  expect(first.stderr).toMatch(/^dscheck: 5\d\d states are kept; go on with: npx dscheck resume kept\n$/);
+  expect(first.stderr).toMatch(/^dscheck: 5\d\d states are saved; resume with: npx dscheck resume kept\n$/);
   expect(states()).toBeGreaterThanOrEqual(500);
   const second = run("resume", "kept", "--max-states", "900", "--workers", "3");
   expect(second.code).toBe(152);

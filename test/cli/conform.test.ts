@@ -116,12 +116,16 @@ describe("many logs in one command", () => {
     ["budgets and bounds are lifted for 10,000 lines", ROUND.repeat(2500), conforms(10_000)],
     ["an arranged start stands for all", logText("pass n2"), conforms(1)],
     ["gzip and CRLF", gzipSync(ROUND.replaceAll("\n", "\r\n")), conforms(4)],
-    ["a cut last line", ROUND.slice(0, -4), { ...conforms(3), notes: [expect.stringContaining("cut off")] }],
+    [
+      "a cut last line",
+      ROUND.slice(0, -4),
+      { ...conforms(3), notes: [expect.stringContaining("is incomplete and was skipped")] },
+    ],
     ["times out of order", logText("pass n1 {} 9; take n2 {} 1"), conforms(2)],
     [
       "lines out of order",
       logText("take n2 {} 9; pass n1 {} 1"),
-      { ...mismatch({ line: 1 }), notes: [expect.stringContaining("time goes back at line 2")] },
+      { ...mismatch({ line: 1 }), notes: [expect.stringContaining("timestamp goes backwards at line 2")] },
     ],
     [
       "another message",
@@ -168,7 +172,7 @@ describe("many logs in one command", () => {
     [
       "a violation stands before damage",
       `${logText("set -1")}panic\n`,
-      { exitCode: 13, lines: 1, error: null, notes: [expect.stringContaining("not JSON")] },
+      { exitCode: 13, lines: 1, error: null, notes: [expect.stringContaining("invalid JSON")] },
     ],
     ["a violation stands before an error of the spec", logText("set -1; throw"), { verdict: "violated" }],
     [
@@ -185,7 +189,7 @@ describe("many logs in one command", () => {
     ["a step property", logText("set -1"), { exitCode: 13, violation: { property: "Forward" } }],
     ["a mismatch comes before later damage", `${logText("off")}?\n`, mismatch({ line: 1 })],
     ["an unknown event", logText("pass n1; tkae n2"), failed(151, 2, "did you mean take?")],
-    ["an unknown node", logText("pass n3"), failed(151, 1, '"n3" is none of n1, n2')],
+    ["an unknown node", logText("pass n3"), failed(151, 1, 'unknown id "n3"; use one of n1, n2')],
     ["a missing field", logText("pass"), failed(151, 1, "arguments.i is undefined")],
     ["a map that throws", "null\n", failed(151, 1, "(map.ts:1)")],
     ["an action that throws", logText("throw"), failed(75, 1, `(spec.ts:${placeOf('"Throw"').line})`)],
@@ -213,7 +217,9 @@ describe("many logs in one command", () => {
   });
 
   test("annotation, SARIF and the viewer are about the line of the log", () => {
-    expect(ran.stdout).toContain("\n::error file=0.log,line=4,col=1,title=the spec does not explain pass::");
+    expect(ran.stdout).toContain(
+      "\n::error file=0.log,line=4,col=1,title=the spec does not explain the event pass::",
+    );
     expect(sarifErrors(read("r.sarif"))).toEqual([]);
     expect(JSON.parse(read("r.sarif")).runs[0].results[0].locations).toEqual([
       { physicalLocation: { artifactLocation: { uri: "0.log" }, region: { startLine: 4 } } },
@@ -221,7 +227,7 @@ describe("many logs in one command", () => {
     const data = inflateRawSync(
       Buffer.from(/id="data">"(.*?)"/.exec(read("r.html"))![1]!, "base64url"),
     ).toString();
-    expect(data).toContain("0.log:4: the spec does not explain pass");
+    expect(data).toContain("0.log:4: the spec does not explain the event pass");
     expect(data).toContain("Pass(n1), line 2");
   });
 });
@@ -333,7 +339,7 @@ test("--merge trusts no clock, unless --skew says how far", () => {
     { ...conforms(4), notes: ["c.log has no line to check"] },
   ]);
   expect(reportOf("a.log b.log --map map.ts --merge --skew 98").logs).toMatchObject([
-    { ...mismatch({ file: "a.log", line: 1 }), notes: ["--skew 98 keeps b.log:1 from coming first"] },
+    { ...mismatch({ file: "a.log", line: 1 }), notes: ["b.log:1 cannot be ordered earlier with --skew 98"] },
   ]);
 });
 
@@ -404,8 +410,8 @@ scratch.write("field.ts", mapText("", 'x: { action: "Pass", afer: () => ({}) },'
 
 test.each(
   sampleOf(3, [
-    ["good.log", 151, "no map given"],
-    ["good.log --map unseen.ts --merge", 151, "has no function machine"],
+    ["good.log", 151, "the option --map is required"],
+    ["good.log --map unseen.ts --merge", 151, "has no machine() function"],
     ["good.log --map map.ts --faults duplication=1", 151, "no rule for Duplicate"],
     ["none.log --map map.ts", 151, "no such log"],
     ["good.log --map map.ts --unseen 2", 151, "--unseen has no effect"],

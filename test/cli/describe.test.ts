@@ -22,18 +22,19 @@ test("two-phase commit as text", () => {
   specs/classic/two-phase-commit.ts:N
 
 Parameters (--set NAME=VALUE)
-  nodes=3  resource managers (1 to 12)
+  nodes=3  number of resource managers (1 to 12)
 
 Faults (--faults NAME=N)
-  crash=0  nodes that crash, and take no step unless they restart (of any spec)
-  pause=0  nodes that stand still for a while, and go on with all that they knew
-           (of any spec)
+  crash=0  crashes after which a node takes no step unless it restarts (standard
+           fault)
+  pause=0  pauses in which a node takes no step, and then resumes with its
+           memory intact (standard fault)
 
 Ids
   rm  r1, r2, r3 (interchangeable)
 
 State
-  phase[rm]     one value for each
+  phase[rm]     one value per id
   coordinator   one value
   prepared      one value
   preparedSent  one value
@@ -118,7 +119,7 @@ test("faults, networks and budgets", () => {
     receives: { network: "net", type: null },
   });
   expect(dscheck(["describe", PING]).stdout).toContain(
-    "Faults (--faults NAME=N)\n  loss=0             lost messages (0 to 2)\n  crash=0            nodes that crash",
+    "Faults (--faults NAME=N)\n  loss=0             lost messages (0 to 2)\n  crash=0            crashes after which",
   );
 });
 

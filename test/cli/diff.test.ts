@@ -52,8 +52,8 @@ describe("the same", () => {
   test("a spec has the behaviours of itself, also with symmetric ids", () => {
     const { code, stdout } = diff([COUNTERS, COUNTERS]);
     expect(code).toBe(0);
-    expect(stdout).toContain(
-      "SAME: the same verdicts, and the same behaviours within these bounds (20 pairs",
+    expect(stdout.replaceAll("\n", " ")).toContain(
+      "SAME: the same verdicts, and the same behaviours within these bounds (20 state pairs",
     );
   });
 
@@ -157,10 +157,10 @@ export default defineSpec({
     const { code, stdout } = diff(["texts/old/spec.ts", "texts/new/spec.ts"], scratch.directory);
     expect(code).toBe(0);
     expect(stdout).toMatch(/^SAME: the same verdicts, and the same behaviours within these bounds/m);
-    expect(stdout).toMatch(/^Parameters {2}most {2}default 2 -> 3; both compared with 3$/m);
+    expect(stdout).toMatch(/^Parameters {2}most {2}default 2 -> 3; both versions were checked with 3$/m);
     expect(stdout).toMatch(/^Code {8}differs in helper few$/m);
-    expect(stdout).toMatch(/^The same {4}verdicts of 3 properties, counts of 2 actions, /m);
-    expect(stdout).not.toContain("Unchanged");
+    expect(stdout).toMatch(/^Unchanged {3}verdicts of 3 properties, counts of 2 actions, /m);
+    expect(stdout).not.toMatch(/(?<!(?:verdicts|counts) of )\b\d+ (?:properties|actions)/);
   });
 
   test("comments and layout are no difference", () => {
@@ -255,7 +255,7 @@ describe("different", () => {
     const { stderr, code } = diff([ping, ping, "--observe", "messages:Nonsense"]);
     expect([code, stderr]).toEqual([
       151,
-      "dscheck: --observe messages:Nonsense: in neither version is a message of this type sent or received\n",
+      "dscheck: --observe messages:Nonsense: neither version sends or receives a message of this type\n",
     ]);
   });
 
@@ -352,8 +352,9 @@ describe("limits are no answers", () => {
     const { code, stdout } = diff([COUNTERS, COUNTERS, "--max-pairs", "5"]);
     expect(code).toBe(152);
     expect(stdout.replaceAll("\n", " ")).toContain(
-      "UNDECIDED: no difference was found before a limit was reached. Undecided: whether new has behaviours that " +
-        "old has not (--max-pairs 5); whether old has behaviours that new has not (--max-pairs 5).",
+      "UNDECIDED: no difference was found before a limit was reached. Undecided: " +
+        "whether the new version has behaviours that the old version lacks (stopped at --max-pairs 5); " +
+        "whether the old version has behaviours that the new version lacks (stopped at --max-pairs 5).",
     );
   });
 });
@@ -395,7 +396,7 @@ describe("parameters", () => {
     const { code, stderr } = diff([ONE, MORE, "--set", "loud=1"]);
     expect(code).toBe(151);
     expect(stable(stderr)).toBe(
-      "dscheck: --set loud=1: the old version (parameter-1.ts) has no parameter loud; write --set new:loud=1\n",
+      "dscheck: --set loud=1: the old version (parameter-1.ts) has no parameter loud; to set it for the new version only, write --set new:loud=1\n",
     );
     expect(json([ONE, MORE, "--set", "new:loud=1"]).changes.parameters).toEqual([
       { name: "loud", old: null, new: { default: 0, value: 1 } },
@@ -455,7 +456,7 @@ describe("against a git revision", () => {
     [
       "a file that was not there",
       ["--base", "HEAD", "specs/late.ts"],
-      "--base HEAD: there is no specs/late.ts in that revision",
+      "--base HEAD: specs/late.ts does not exist in that revision",
       repository,
     ],
     [
@@ -467,7 +468,7 @@ describe("against a git revision", () => {
     [
       "two files",
       ["--base", "HEAD", "specs/door.ts", "specs/door.ts"],
-      "only one file can be named",
+      "diff accepts only one spec file",
       repository,
     ],
     [
@@ -501,14 +502,17 @@ describe("against a git revision", () => {
 describe("wrong observations", () => {
   test.each<[string[], string]>(
     sampleOf(3, [
-      [["actoins"], '--observe: there is nothing named "actoins"; choose actions, action:, variable:'],
-      [["action"], "--observe action: write action:NAME, or several with commas"],
+      [["actoins"], '--observe: unknown value "actoins"; expected one of actions, action:, variable:'],
+      [["action"], "--observe action: expected action:NAME[,NAME...]"],
       [["actions:Open"], "--observe actions:Open: actions takes no names"],
-      [["actions", "action:Open"], "--observe action:Open has no effect beside actions; remove one"],
+      [
+        ["actions", "action:Open"],
+        "--observe action:Open overlaps with --observe actions; remove one of them",
+      ],
       [["action:Opne"], "--observe action:Opne: neither version has this action; did you mean Open?"],
       [["variable:stat"], "has no such variable; did you mean state?"],
-      [["variable:state.depth"], "this field is in no reachable state"],
-      [["messages", "sent"], "--observe sent has no effect beside another --observe of the same messages"],
+      [["variable:state.depth"], "--observe variable:state.depth: no reachable state of"],
+      [["messages", "sent"], "--observe sent overlaps with another --observe of the same messages"],
       [["ends", "ends"], "--observe ends is given twice"],
     ]),
   )("%s", (items, message) => {
@@ -521,6 +525,6 @@ describe("wrong observations", () => {
     const endless = scratch.write("endless.ts", `await new Promise(() => {});\n${door()}`);
     const { code, stderr } = diff([DOOR, endless]);
     expect(code).toBe(150);
-    expect(stderr).toContain("awaits something that does not happen");
+    expect(stderr).toContain("a top-level await waits for a promise that never settles");
   });
 });

@@ -64,7 +64,7 @@ describe("refused, in one line, with nothing written", () => {
     expect(ran).toEqual({
       code: 151,
       stdout: "",
-      stderr: `dscheck: --dump-graph ${target}: raft has more than 2,000 states without symmetry with these parameters; lower them, or give --max-depth\n`,
+      stderr: `dscheck: --dump-graph ${target}: raft has more than 2,000 states (counted without symmetry); use smaller parameter values, or add --max-depth\n`,
     });
     expect(existsSync(target)).toBe(false);
   });
@@ -77,7 +77,7 @@ describe("refused, in one line, with nothing written", () => {
     });
     expect(dscheck(["test/fixtures/ten.ts", "--dump-graph", scratch.directory])).toMatchObject({
       code: 151,
-      stderr: `dscheck: --dump-graph ${scratch.directory}: it is a directory\n`,
+      stderr: `dscheck: --dump-graph ${scratch.directory}: expected a file, got a directory\n`,
     });
   });
 
@@ -97,7 +97,9 @@ export default defineSpec({
 `,
     );
     const ran = dscheck([spec, "--quiet", "--dump-graph", target]);
-    expect(ran.stderr).toBe(`dscheck: the spec breaks a rule, so ${target} (--dump-graph) is not written\n`);
+    expect(ran.stderr).toBe(
+      `dscheck: the spec breaks a rule such as purity, so ${target} (--dump-graph) was not written\n`,
+    );
     expect([ran.code, existsSync(target)]).toEqual([78, false]);
   });
 
@@ -129,7 +131,7 @@ export default defineSpec({
     const ran = dscheck([spec, "--quiet", "--dump-graph", target]);
     expect(ran).toMatchObject({
       code,
-      stderr: `dscheck: the spec cannot be evaluated, so ${target} (--dump-graph) is not written\n`,
+      stderr: `dscheck: the spec cannot be evaluated, so ${target} (--dump-graph) was not written\n`,
     });
     expect(existsSync(target)).toBe(false);
   });

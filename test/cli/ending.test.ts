@@ -74,7 +74,7 @@ test.each([
   expect(dscheck([path])).toEqual({
     code: 150,
     stdout: "",
-    stderr: `dscheck: ${path}:2: threw outside the functions that dscheck calls: ${message}\n`,
+    stderr: `dscheck: ${path}:2: the spec threw an error outside the functions that dscheck calls, for example in a timer or a promise: ${message}\n`,
   });
 });
 
@@ -92,7 +92,7 @@ test("what a spec prints goes to standard error, so that standard output is the 
 test("a temporary directory that cannot be written to", () => {
   const { code, stderr } = dscheck([DIE_HARD], ROOT, { TMPDIR: join(scratch.directory, "none") });
   expect(stderr).toMatch(
-    /^dscheck: cannot make a directory in [^\n]+; set TMPDIR to one that can be written to\n$/,
+    /^dscheck: cannot create a temporary directory in [^\n]+; set TMPDIR to a writable directory\n$/,
   );
   expect(code).toBe(153);
 });
@@ -115,5 +115,5 @@ test("the command that shows a run again takes a file that begins with a dash fo
   scratch.write("-x.ts", specText({ model: 'm.invariant("Off", (s) => !s.get(on));' }));
   const { code, stdout } = dscheck(["--", "-x.ts"], scratch.directory);
   expect(code).toBe(12);
-  expect(stdout).toMatch(/\nnpx dscheck \.\/-x\.ts\n$/);
+  expect(stdout).toMatch(/\nCommand {3}npx dscheck \.\/-x\.ts\n/);
 });

@@ -8,9 +8,9 @@ const words = (text: string): string => text.replaceAll(/\s+/g, " ");
 
 test("the report names what each fault was applied to, and what it leaves alone", () => {
   const faults = ["--faults", "loss=1,crash=1"];
-  const { stdout } = dscheck([fixture("loss-of-requests"), ...faults]);
+  const { stdout } = dscheck([fixture("loss-of-requests"), ...faults, "--verbose"]);
   expect(words(stdout)).toContain(
-    "Faults loss=1: on net, requests crash=1: a server that is down does not take Ping, Pong, Serve; it does not stop Ask (its first argument is no server)",
+    "Faults loss=1: on net, requests crash=1: while a server is down, these actions are disabled: Ping, Pong, Serve; the fault does not affect Ask (its first argument is not a server)",
   );
   const json = dscheck([fixture("loss-of-requests"), ...faults, "--format", "json"]);
   expect((JSON.parse(json.stdout) as CheckReport).faults).toEqual([
@@ -20,7 +20,7 @@ test("the report names what each fault was applied to, and what it leaves alone"
       limit: 1,
       nodes: "server",
       stops: ["Ping", "Pong", "Serve"],
-      spares: [{ name: "Ask", because: "its first argument is no server" }],
+      spares: [{ name: "Ask", because: "its first argument is not a server" }],
     },
   ]);
 });
@@ -50,6 +50,7 @@ test.each(["raft-members", "raft-pre-vote", "dqlite"])("%s can have losses and d
     "loss=1,duplication=1",
     "--max-depth",
     "2",
+    "--verbose",
   ]);
   expect(code).toBe(152);
   expect(words(stdout)).toMatch(/Faults loss=1: on network\b.* duplication=1: on network\b/);

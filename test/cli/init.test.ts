@@ -113,10 +113,10 @@ test(
 
     const { code, stdout } = ran(project, "npx", "--no-install", "dscheck", "init");
     expect(code).toBe(0);
-    expect(stdout).toContain(`Already there, and not changed
-  package.json  has dscheck from ../dscheck-0.3.0.tgz, outside of the project,
-                where no other machine finds it; the npm command below mends
-                that
+    expect(stdout).toContain(`Already present (not changed)
+  package.json  installs dscheck from ../dscheck-0.3.0.tgz, which is outside the
+                project, so other machines cannot install it; the npm command
+                below fixes this
 `);
     expect(readFileSync(join(project, PACKED))).toEqual(readFileSync(at("dscheck-0.3.0.tgz")));
     const command = `npm install --save-dev dscheck@file:${PACKED}`;
@@ -126,7 +126,7 @@ test(
     expect(ran(project, "npm", ...command.split(" ").slice(1), ...QUIET).code).toBe(0);
     expect(ran(project, "npm", "ci", ...QUIET).code).toBe(0);
     const again = ran(project, "npx", "--no-install", "dscheck", "init").stdout;
-    expect(again).toContain("package.json                   needs nothing");
+    expect(again).toContain("package.json                   no change needed");
     expect(again).not.toContain("npm install");
   },
   INSTALL_MS,
@@ -143,19 +143,21 @@ test("what is there already is left as it is, and told what it lacks", () => {
   expect(ran(scratch.directory, "git", "init", "-q").code).toBe(0);
   const { code, stdout } = init();
   expect(code).toBe(0);
-  expect(stdout).toContain(`Already there, and not changed
-  package.json       lacks dscheck among its dependencies; the npm command below
-                     mends that
+  expect(stdout).toContain(`Already present (not changed)
+  package.json       does not list dscheck as a dependency; the npm command
+                     below fixes this
   dscheck.config.ts  does not list specs/lock-service.ts, so dscheck ci does not
-                     check that
-  tsconfig.json      lacks "allowImportingTsExtensions": true, without which the
-                     editor marks imports such as "./raft.ts" as wrong
-  .gitignore         lacks dscheck-report/, so git offers that for a commit
+                     check that spec
+  tsconfig.json      lacks "allowImportingTsExtensions": true; add it, or your
+                     editor will report imports such as "./raft.ts" as errors
+  .gitignore         does not list dscheck-report/; add it, so that generated
+                     files are not committed
 
 Next
   npm install --save-dev dscheck@file:vendor/dscheck-0.3.0.tgz
-  git add --force vendor/dscheck-0.3.0.tgz  git ignores it, and CI needs it
-  npx dscheck specs/lock-service.ts         a counterexample
+  git add --force vendor/dscheck-0.3.0.tgz  git ignores this file, but CI needs
+                                            it
+  npx dscheck specs/lock-service.ts         find a counterexample
 `);
   for (const [name, text] of Object.entries(present)) expect(read(name)).toBe(text);
   expect(read("specs/lock-service.ts")).toContain("defineSpec");
@@ -164,7 +166,7 @@ Next
 test("a project that has dscheck from a registry gets no copy", () => {
   scratch.write("package.json", '{ "devDependencies": { "dscheck": "0.3.0" } }');
   scratch.write("package-lock.json", '{ "packages": { "node_modules/dscheck": { "version": "0.3.0" } } }');
-  expect(init().stdout).toContain("package.json  needs nothing");
+  expect(init().stdout).toContain("package.json  no change needed");
   expect(existsSync(at(PACKED))).toBe(false);
 });
 
@@ -172,7 +174,7 @@ test("a project that asks a registry for what none ever gave it is told the comm
   scratch.write("package.json", '{ "devDependencies": { "dscheck": "0.1.0" } }');
   const { stdout } = init();
   expect(stdout.replaceAll(/\s+/g, " ")).toContain(
-    "asks a registry for dscheck 0.1.0, which was never installed from one; the npm command below mends that",
+    "requires dscheck 0.1.0 from a registry, but dscheck was never installed from a registry; the npm command below fixes this",
   );
   expect(stdout).toContain(`\n  npm install --save-dev dscheck@file:${PACKED}\n`);
   expect(existsSync(at(PACKED))).toBe(true);
@@ -182,12 +184,14 @@ test("a copy of another dscheck is told, and a lost one is written again", () =>
   init();
   scratch.write(PACKED, "another");
   expect(init().stdout.replaceAll(/\s+/g, " ")).toContain(
-    `${PACKED} is not the dscheck that you run now; to have that, remove this file and run init again`,
+    `${PACKED} differs from the dscheck that you are running; to update it, delete this file and run dscheck init again`,
   );
   expect(read(PACKED)).toBe("another");
   rmSync(at(PACKED));
   const { stdout } = init();
-  expect(stdout.replaceAll(/\s+/g, " ")).toContain(`names ${PACKED} for dscheck, which was missing`);
+  expect(stdout.replaceAll(/\s+/g, " ")).toContain(
+    `installs dscheck from ${PACKED}, but that path was not found`,
+  );
   expect(stdout).toContain(`\n  npm install --save-dev dscheck@file:${PACKED}\n`);
   expect(existsSync(at(PACKED))).toBe(true);
 });
@@ -196,7 +200,7 @@ test("without npm, which packs, nothing is written", () => {
   expect(dscheck(["init", "project"], scratch.directory, { PATH: scratch.directory })).toEqual({
     code: 153,
     stdout: "",
-    stderr: "dscheck: cannot pack dscheck for the project: there is no npm in PATH\n",
+    stderr: "dscheck: cannot pack dscheck for the project: npm was not found in PATH\n",
   });
   expect(readdirSync(at("project"))).toEqual([]);
 });
@@ -300,7 +304,7 @@ test("a file is no directory, and two directories are one too many", () => {
   expect(init("file.txt")).toEqual({
     code: 151,
     stdout: "",
-    stderr: "dscheck: file.txt: is a file; name the directory of the project\n",
+    stderr: "dscheck: file.txt is a file; give the directory of the project\n",
   });
   expect(init("a", "b").stderr).toBe("dscheck: unexpected argument b; init takes one directory\n");
 });
