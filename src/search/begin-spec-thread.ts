@@ -49,7 +49,7 @@ function inWords(kind: FunctionKind, name: string): string {
     case "history":
       return `the append to ${name}`;
     case "change":
-      return `a change of ${name}`;
+      return `m.change(${name})`;
     case "ignore":
       return `m.ignore(${name})`;
     default:

@@ -135,7 +135,7 @@ function checkFrontEnd(spec: Spec, model: Model, { search, caller, expect, seed 
   for (const { name, refusal } of model.checkedProperties(search.properties))
     if (refusal !== undefined)
       throw new UnsupportedError(
-        `${refusal.message}, so ${name} cannot be checked; select the other properties with ${label("properties")}`,
+        `${refusal.message}. To skip ${name}, select the other properties with ${label("properties")}`,
         refusal.at,
       );
 }

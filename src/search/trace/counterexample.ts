@@ -107,7 +107,7 @@ function lost({ parts }: TraceContext, what: string): Error {
   const names = sets.map((set) => set.name).join(", ");
   return new AsymmetryError(
     `the spec is not symmetric in ${names}: ${what} when the ids are permuted`,
-    ". Do not select ids by order or position. If the spec must do so, use --no-symmetry or declare the ids with orderedIds()",
+    ". Do not select ids by order or position. If the spec must do so, use --no-symmetry or declare the ids with m.orderedIds()",
   );
 }
 
