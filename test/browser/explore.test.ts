@@ -100,7 +100,7 @@ describe("picking steps", () => {
     await pick(page, 1, "FillBig");
     await pick(page, 2, "BigToSmall");
     await page.locator(".row").nth(1).click();
-    await page.getByRole("button", { name: "Go on from step 1" }).click();
+    await page.getByRole("button", { name: "Continue from step 1" }).click();
     await atStep(page, 1);
   });
 
@@ -194,7 +194,7 @@ describe("a path to give away", () => {
     await atStep(page, 1);
     await page.getByText("there is no choice 77 after step 1").waitFor();
     const other = await open(`${dieHard.url}#0.1-00000000`);
-    await other.getByText("This link was made with another version of the spec").waitFor();
+    await other.getByText("This link was created with a different version of the spec").waitFor();
   });
 
   test("a downloaded scenario is replayed to the same end", async () => {
@@ -231,11 +231,11 @@ describe("what happens meanwhile", () => {
     const page = await open(running.url);
     for (let step = 1; step <= 3; step++) await pick(page, step, "Add");
     scratch.write("counter.ts", counter(2));
-    await page.getByRole("button", { name: "Load it again" }).click();
-    await page.getByText("Add is no longer possible after step 2").waitFor();
+    await page.getByRole("button", { name: "Reload the spec" }).click();
+    await page.getByText("Add is no longer enabled after step 2").waitFor();
     await atStep(page, 2);
-    await page.getByText("This is a deadlock.").waitFor();
-    expect(await page.getByRole("button", { name: "Load it again" }).count()).toBe(0);
+    await page.getByText("This is a deadlock.", { exact: true }).waitFor();
+    expect(await page.getByRole("button", { name: "Reload the spec" }).count()).toBe(0);
     await closePages();
     await running.end();
   });
@@ -244,7 +244,7 @@ describe("what happens meanwhile", () => {
     const running = await explore([DIE_HARD]);
     const page = await open(running.url);
     await running.end();
-    await page.getByText("dscheck explore no longer answers").waitFor();
+    await page.getByText("dscheck explore is not responding").waitFor();
     await closePages();
     // The browser itself says which requests failed.
     said = said.filter((text) => !text.includes("ERR_CONNECTION_REFUSED"));

@@ -104,7 +104,7 @@ describe("going through the steps", () => {
     expect(await stepOf(page)).toBe(4);
     await page.getByRole("slider").fill("20");
     expect(await stepOf(page)).toBe(20);
-    await page.getByRole("button", { name: "Step before" }).click();
+    await page.getByRole("button", { name: "Previous step" }).click();
     expect(await stepOf(page)).toBe(19);
   });
 
@@ -224,7 +224,9 @@ describe("what a step shows", () => {
     const labels = (await page.locator(".lanes .text").allTextContents()).join();
     expect(labels).toContain("lost");
     expect(labels).toContain("copy");
-    expect(await page.getByRole("list", { name: "Legend" }).innerText()).toContain("on its way at the end");
+    expect(await page.getByRole("list", { name: "Legend" }).innerText()).toContain(
+      "still in flight at the end",
+    );
   });
 });
 
@@ -232,7 +234,9 @@ describe("what went wrong", () => {
   test("is told first, and each step that it names can be clicked", async () => {
     const page = await open("raft.html");
     const story = page.getByRole("region", { name: "What happened" });
-    expect(await story.innerText()).toContain("a leader counts replicas for entries of its own term alone");
+    expect(await story.innerText()).toContain(
+      "a leader advances commitIndex only to an entry of its own term",
+    );
     const link = story.getByRole("link").first();
     const [, step] = /step (\d+)/i.exec(await link.innerText())!;
     await link.click();
@@ -250,7 +254,7 @@ describe("what went wrong", () => {
     await page.getByText(`${61 - shown} of 60 steps are hidden.`).waitFor();
     expect(await page.locator(".row.fault").count()).toBeGreaterThan(0);
     await page.getByRole("button", { name: "Show all steps" }).click();
-    expect(await page.getByRole("checkbox", { name: "only the cause" }).isChecked()).toBe(false);
+    expect(await page.getByRole("checkbox", { name: "causes only" }).isChecked()).toBe(false);
     expect(await count()).toBe(61);
   });
 });
@@ -259,11 +263,11 @@ describe("another run in the same page", () => {
   test("from a file that is chosen or dropped, and back", async () => {
     const page = await open("small.html");
     await page.setInputFiles("input[type=file]", join(directory, "raft.json"));
-    await page.getByText("This is the run of raft.json.").waitFor();
+    await page.getByText("Showing the report from raft.json.").waitFor();
     expect(await page.getByRole("heading", { level: 1 }).innerText()).toContain("raft");
     expect(await announced(page)).toContain("Step 10 of 10");
     expect(await page.title()).toBe("raft: violated");
-    await page.getByRole("button", { name: "Back to the run of this page" }).click();
+    await page.getByRole("button", { name: "Back to the original report" }).click();
     expect(await page.title()).not.toContain("raft");
     expect(await announced(page)).toContain("Step 40 of 40");
     await page.evaluate(`(() => {
@@ -271,7 +275,7 @@ describe("another run in the same page", () => {
       dataTransfer.items.add(new File(["no report"], "notes.txt"));
       document.body.dispatchEvent(new DragEvent("drop", { bubbles: true, cancelable: true, dataTransfer }));
     })()`);
-    await page.getByText("notes.txt is not shown: it is no JSON").waitFor();
+    await page.getByText("Cannot open notes.txt: the file is not valid JSON").waitFor();
     expect(await announced(page)).toContain("Step 40 of 40");
   });
 
@@ -338,7 +342,7 @@ describe("the page", () => {
     expect(await ground()).toBe("rgb(20, 23, 28)");
     await page.keyboard.press("t");
     expect(await ground()).toBe("rgb(255, 255, 255)");
-    await page.getByLabel("Colours").selectOption("dark");
+    await page.getByLabel("Colour theme").selectOption("dark");
     expect(await ground()).toBe("rgb(20, 23, 28)");
   });
 
@@ -417,7 +421,7 @@ describe("a run that goes on for ever", () => {
   test("goes on at the beginning of its loop, to which a line leads back", async () => {
     const page = await open("loop.html");
     expect(await announced(page)).toContain("Then back to the state after step 30.");
-    expect(await page.getByText("again and again").isVisible()).toBe(true);
+    expect(await page.getByText("repeats forever").isVisible()).toBe(true);
     const [line, target] = [page.locator(".ending-back .line-path"), page.locator("#step-31")];
     const [from, to] = [(await line.boundingBox())!, (await target.boundingBox())!];
     // The box has half of the line's width around it, too.
@@ -431,7 +435,7 @@ describe("a run that goes on for ever", () => {
 
   test("or stays as it is, and then the last step is the last", async () => {
     const page = await open("stop.html");
-    expect(await page.getByText("stays so for ever").isVisible()).toBe(true);
+    expect(await page.getByText("stutters forever").isVisible()).toBe(true);
     expect(await page.locator(".ending-back").count()).toBe(0);
     await page.keyboard.press("ArrowDown");
     expect(await stepOf(page)).toBe(40);
@@ -439,7 +443,7 @@ describe("a run that goes on for ever", () => {
 
   test("says why it is fair, with links to the steps", async () => {
     const page = await open("loop.html");
-    const why = page.getByRole("region", { name: "Why this run is fair" });
+    const why = page.getByRole("region", { name: "Why this behaviour is fair" });
     await why.getByRole("link", { name: "step 30" }).click();
     expect(await stepOf(page)).toBe(30);
   });

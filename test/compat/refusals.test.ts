@@ -3,24 +3,24 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { readFileSync } from "node:fs";
 import { type BundledSpec, bundledText } from "../support/engine.ts";
 
-const AMBIGUOUS = "compares two equal values by identity";
+const AMBIGUOUS = "compares two equal values by object identity";
 
 /** The form in fixtures/refused.ts, the last release in which it holds, and a part of the refusal. */
 const REFUSED = [
-  ["update-default", "1ed564e", "use set(key, change(get(key, otherwise)))"],
+  ["update-default", "1ed564e", "use set(key, change(get(key, defaultValue)))"],
   ["identity", "dd74878", AMBIGUOUS],
   ["empty-list", "dd74878", AMBIGUOUS],
-  ["many-comparisons", "dd74878", "compares too many equal values by identity"],
+  ["many-comparisons", "dd74878", "compares equal values by object identity (such as ===) too often"],
   ["was-altered", "dd74878", "use same(before, after)"],
-  ["record-types", "dd74878", "give them a field that tells them apart"],
+  ["record-types", "dd74878", "add a field that distinguishes them"],
   ["clock", "dd74878", "calls Date.now()"],
   ["literal", "dd74878", "write the literal as value({ ... })"],
   ["spread", "dd74878", "write me.merge({ ... })"],
   ["keys", "dd74878", "call toObject() or toArray() first"],
   ["for-in", "dd74878", "uses for...in on a collection"],
-  ["value-of-record", "dd74878", "leave value() out"],
-  ["changed-record", "dd74878", "write old.merge({ ... })"],
-  ["discarded", "dd74878", "throws the result away"],
+  ["value-of-record", "dd74878", "remove value()"],
+  ["changed-record", "dd74878", "use its merge({ ... }) method instead"],
+  ["discarded", "dd74878", "discards the result"],
 ] as const;
 
 let spec: BundledSpec;

@@ -147,7 +147,7 @@ describe("long traces", () => {
     expect(Buffer.byteLength(text)).toBeLessThan(1024 * 1024);
     expect(Buffer.byteLength(text)).toBeGreaterThan(SUMMARY_BYTES_MAX / 2);
     expect(text).toMatch(
-      /\d+,\d+ steps \(\d+ to \d+\) are left out here, because GitHub shows no summary of more/,
+      /\d+,\d+ steps \(\d+ to \d+\) are left out here, because GitHub limits a summary to 1 MiB/,
     );
     expect(text).toContain("| 1 | <code>Step(n1)</code>");
     expect(text).toContain("| 20000 | <code>Step(n1)</code>");
@@ -225,7 +225,7 @@ test("an expectation that was not met is a failure of its own", async () => {
     "@name": "expected violated",
     failure: { "@type": "expected" },
   });
-  expect(githubReport(given)).toMatch(/^::error .*Expected violated, but: HOLDS/);
+  expect(githubReport(given)).toMatch(/^::error .*Expected violated, but got: HOLDS/);
 });
 
 test("what holds but says nothing is skipped in JUnit, and told elsewhere", async () => {
@@ -239,7 +239,7 @@ test("what holds but says nothing is skipped in JUnit, and told elsewhere", asyn
   const suite = junitSuite(await junitReport(given));
   expect(suite.testcase.map(({ skipped }) => skipped?.["@message"])).toEqual([
     "vacuous: its premise was never true",
-    "not checked: the parameters are too small for it",
+    "not checked: the model's parameters are too small for this property",
     undefined,
   ]);
   const told = githubReport(given);

@@ -101,8 +101,8 @@ describe("a state graph", () => {
       "2 violates Agreement(n1), violates Other",
       "3 deadlock",
       "4 final",
-      "5 ended by a bound",
-      "6 outside",
+      "5 bound reached",
+      "6 outside a constraint",
       "7 not explored",
     ]);
     const [initial, violated, , final, , outside] = objects;

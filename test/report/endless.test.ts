@@ -49,21 +49,24 @@ test("what only bounds keep from being broken is told with them, in three lines"
 
 /** Where each kind says that the run goes back, or stops; the others hold data, which is tested below. */
 const SAYS: Readonly<Record<string, readonly [loop: string, stop: string]>> = {
-  text: ["back to the state after step 1", "here the run may stay for ever"],
+  text: ["back to the state after step 1", "the system may stay in this state forever"],
   json: ['"loopTo": 1', '"loopTo": 1'],
   itf: ['"loop": 2', '"loop": 1'],
   tlc: ['"name":"Exit"', '"name":"Want"'],
-  shiviz: ["; back to the state after step 1", "; here the run may stay for ever"],
-  junit: ["back to the state after step 1", "here the run may stay for ever"],
-  sarif: ["4: Exit(p2); back to the state after step 1", "1: Want(p1); here the run may stay for ever"],
-  github: ["Step 4, Exit(p2), leads back to the state after step 1.", "Nothing that must happen can happen"],
+  shiviz: ["; back to the state after step 1", "; the system may stay in this state forever"],
+  junit: ["back to the state after step 1", "the system may stay in this state forever"],
+  sarif: [
+    "4: Exit(p2); back to the state after step 1",
+    "1: Want(p1); the system may stay in this state forever",
+  ],
+  github: ["Step 4, Exit(p2), leads back to the state after step 1.", "No fair action is enabled"],
   markdown: [
     "After step 4: back to the state after step 1.",
-    "After step 1: here the run may stay for ever.",
+    "After step 1: the system may stay in this state forever.",
   ],
-  mermaid: ["  loop again and again\n", "the run may stop after step 1"],
-  scenario: ["steps 2 to 4 can repeat for ever", "the run may stop after step 1"],
-  vitest: ["steps 2 to 4 can repeat for ever", "the run may stop after step 1"],
+  mermaid: ["  loop forever\n", "the system may stop after step 1"],
+  scenario: ["steps 2 to 4 can repeat forever", "the system may stop after step 1"],
+  vitest: ["steps 2 to 4 can repeat forever", "the system may stop after step 1"],
   script: ['"loopTo":1', '"loopTo":1'],
 };
 
@@ -118,33 +121,33 @@ test("many that are fair share a row for each action, those first that never get
     fair(`Give(n${n})`, n < 4 ? { takenAt: 2 } : { impossibleAt: n }),
   ]).flat();
   expect(fairRows({ loopTo: 1, fair: many })).toEqual([
-    { who: "Give(n4) and 1 other", why: "not possible after steps 4 and 5" },
+    { who: "Give(n4) and 1 other", why: "disabled after steps 4 and 5" },
     { who: "Take(n0) and 5 others", why: "taken at steps between 3 and 8" },
     { who: "Give(n0) and 3 others", why: "taken at step 2" },
   ]);
 });
 
 test.each([
-  [1, "steps 2 to 4 can repeat for ever"],
-  [2, "steps 3 and 4 can repeat for ever"],
-  [3, "step 4 can repeat for ever"],
-  [4, "the run may stop after step 4"],
+  [1, "steps 2 to 4 can repeat forever"],
+  [2, "steps 3 and 4 can repeat forever"],
+  [3, "step 4 can repeat forever"],
+  [4, "the system may stop after step 4"],
 ])("which steps repeat, after step %i", (loopTo, text) => {
   expect(loopText({ loopTo, fair: [] }, 4)).toBe(text);
 });
 
 test("a run that was found at random has perhaps not the shortest way", () => {
   const found = { ...lassoResult(LOOP), sampled: { width: 10, seed: 1 } };
-  expect(textReport(LASSO_RUN, found, null, PLAIN)).toContain("A way to where it stays broken, then a loop");
+  expect(textReport(LASSO_RUN, found, null, PLAIN)).toContain("A path to a fair loop");
 });
 
 test.each([
-  ["eventually", 1, "Up(n1) never comes true."],
-  ["leadsTo", 1, "Up(n1) is due and stays undone for ever."],
+  ["eventually", 1, "Up(n1) never becomes true."],
+  ["leadsTo", 1, "The premise of Up(n1) is true, but its goal never becomes true."],
   ["infinitelyOften", 1, "Up(n1) is never true after step 1."],
   ["infinitelyOften", 0, "Up(n1) is never true."],
-  ["eventuallyAlways", 1, "Up(n1) is false again and again."],
-  ["eventuallyAlways", 4, "Up(n1) is false and stays so."],
+  ["eventuallyAlways", 1, "Up(n1) is false infinitely often."],
+  ["eventuallyAlways", 4, "Up(n1) stays false forever."],
 ] as const)("what stays undone: %s, back to %i", (kind, loopTo, text) => {
   const ending: Ending = { loopTo, fair: [] };
   expect(lassoSentences("Up(n1)", kind, ending, 4)).toEqual([text]);
@@ -163,12 +166,12 @@ test("what is never possible in the loop is told, last, and is not laid to weak 
     ],
   };
   expect(fairRows(ending)).toEqual([
-    { who: "Enter(p1)", why: "not possible after step 3" },
+    { who: "Enter(p1)", why: "disabled after step 3" },
     { who: "Enter(p2)", why: "taken at step 2" },
-    { who: "Take", why: "not possible anywhere in the loop" },
-    { who: "Enter(p3) and 1 other", why: "not possible anywhere in the loop" },
+    { who: "Take", why: "disabled throughout the loop" },
+    { who: "Enter(p3) and 1 other", why: "disabled throughout the loop" },
   ]);
   expect(lassoSentences("Served", "eventually", ending, 4)[1]).toMatch(
-    /^Enter\(p1\) is never taken, and its weak/,
+    /^Enter\(p1\) is never taken\. Weak fairness allows that/,
   );
 });

@@ -36,7 +36,7 @@ describe("the summary of a run", () => {
     expect(bytes(text)).toBeLessThan(GITHUB_BYTES_MAX);
     expect(bytes(text)).toBeGreaterThan(GITHUB_BYTES_MAX / 2);
     expect(text.split("### Invariant P")).toHaveLength(61);
-    expect(text).toContain("\n30 more counterexamples are left out here, because GitHub shows no summary");
+    expect(text).toContain("\n30 more counterexamples are left out here, because GitHub limits a summary");
   });
 
   test("leaves out diagrams first, then initial states, then steps", () => {

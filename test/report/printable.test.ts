@@ -65,21 +65,18 @@ describe("a report for people", () => {
     });
     const text = textReport(run(), result({ verdict: "violated", violations: [found] }), null, PLAIN);
     expect(text.length).toBeLessThan(100_000);
-    expect(text).toContain("(199,501 more rows; --report json=FILE has all)");
-    expect(text).toMatch(/more characters; --report json=FILE\s+has all\)/);
+    expect(text).toContain("(199,501 more rows; --report json=FILE has them all)");
+    expect(text).toMatch(/more\s+characters;\s+--report json=FILE\s+has\s+the\s+whole\s+value\)/);
     expect(text).toContain("VIOLATED: invariant ElectionSafety after 1 step.");
   });
 
-  test.each([
-    [8, false],
-    [9, true],
-  ])("after %i steps, the reason stands beside the verdict: %s", (steps, isAgain) => {
+  test.each([1, 9])("after %i steps, the cause is printed once, above the verdict", (steps) => {
     const trace = list(steps + 1).map((at) => step(at, at === 0 ? null : "Go", { x: at }));
     const causes = [{ step: steps, what: "x", before: steps - 1, after: steps, by: null, missing: null }];
     const found = violation({ trace, causes });
     const text = textReport(run(), result({ verdict: "violated", violations: [found] }), null, PLAIN);
     const reason = `It failed because x became ${steps} in step ${steps}.`;
-    expect(text.split(reason)).toHaveLength(isAgain ? 3 : 2);
-    expect(text.includes(`\nWhy       ${reason}\n`)).toBe(isAgain);
+    expect(text.split(reason)).toHaveLength(2);
+    expect(text).toContain(`\nCause     ${reason}\nVerdict   `);
   });
 });

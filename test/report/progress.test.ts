@@ -55,7 +55,7 @@ test("the line tells all in the words of the report", () => {
 
 test("it says so when all states are known, and how runs end is being decided", () => {
   expect(progressText(progress({ isDeciding: true }), 0)).toBe(
-    "depth 12  346k distinct  deciding what happens in the end  1.40 GiB  1:05",
+    "depth 12  346k distinct  checking liveness  1.40 GiB  1:05",
   );
 });
 
@@ -80,7 +80,7 @@ test("what keeps growing is told where no end is in sight, once each time", asyn
 
 test("what is left is told as time and states with a range, less what is done of the level", () => {
   expect(leftText(shrinking(), 1000)).toBe(
-    "about 0:57 left (0:32 to 1:23), 57.3k states, if levels go on shrinking",
+    "about 0:57 left (0:32 to 1:23), 57.3k states, if levels keep shrinking",
   );
 });
 
@@ -117,7 +117,7 @@ test("the second line on a terminal is what is left", async () => {
   on.line.show(shrinking({ seconds: 100 }));
   expect(plain(on.written)[0]!.trimEnd().split("\n")).toEqual([
     expect.stringMatching(/^depth 6 /),
-    expect.stringMatching(/^about .* left \(.* to .*\), 57\.3k states, if levels go on shrinking$/),
+    expect.stringMatching(/^about .* left \(.* to .*\), 57\.3k states, if levels keep shrinking$/),
   ]);
 });
 
@@ -163,7 +163,7 @@ test("where there is no terminal, a plain line every 30 seconds, none in the fir
 test("a plain line ends with what is left", () => {
   const { written, line } = stream(false);
   line.show(shrinking({ seconds: 300 }));
-  expect(written.join("")).toMatch(/ 5:00 {2}about .* left \(.*\), .* states, if levels go on shrinking\n$/);
+  expect(written.join("")).toMatch(/ 5:00 {2}about .* left \(.*\), .* states, if levels keep shrinking\n$/);
 });
 
 test("without a stream nothing happens", () => {

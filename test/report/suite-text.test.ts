@@ -34,7 +34,7 @@ test("the table", () => {
       deadlock: false,
       properties: [],
       expect: "violated:ElectionSafety",
-      differences: ["verdict holds, recorded violated:ElectionSafety", "distinct 8, recorded 9"],
+      differences: ["verdict: recorded violated:ElectionSafety, got holds", "distinct: recorded 9, got 8"],
     }),
   ];
   const lines = [
@@ -47,9 +47,9 @@ test("the table", () => {
     "ok   two-phase-commit nodes=3               8,891,248  31,003,790    48   37.1 s",
     "DIFF raft nodes=3 bug=quorum-off-by-one no-symmetry no-properties no-deadlock (violated:ElectionSafety)",
     "                                            8,891,248  31,003,790    48   37.1 s",
-    "       verdict holds, recorded violated:ElectionSafety",
-    "       distinct 8, recorded 9",
+    "       verdict: recorded violated:ElectionSafety, got holds",
+    "       distinct: recorded 9, got 8",
     "       npx dscheck specs/classic/two-phase-commit.ts --set nodes=3",
-    "1 of 3 models as recorded, 1 different, 1 not run",
+    "1 of 3 models match their recorded results, 1 different, 1 not run",
   ]);
 });

@@ -399,5 +399,5 @@ test("with every state explored, what the violation did not stop is decided", ()
   );
   expect(text).toMatch(/Safe +invariant +holds\n/);
   expect(text).not.toContain("so far");
-  expect(text).not.toContain("not decided");
+  expect(text).not.toContain("undecided");
 });

@@ -66,14 +66,17 @@ describe("what is no report is refused in one line", () => {
   };
 
   test.each([
-    ["<html>", "it is no JSON"],
-    ["[]", "it is no report of a check"],
-    ["null", "it is no report of a check"],
+    ["<html>", "the file is not valid JSON"],
+    ["[]", "the file is not a check report"],
+    ["null", "the file is not a check report"],
     [
       '{"dscheck": "1", "violations": [], "schemaVersion": 2}',
-      "its schemaVersion is 2, and this page reads 1",
+      "schemaVersion 2 is not supported; expected 1",
     ],
-    ['{"dscheck": "1", "violations": [], "schemaVersion": 1, "error": null}', "it lacks `model`"],
+    [
+      '{"dscheck": "1", "violations": [], "schemaVersion": 1, "error": null}',
+      "an older dscheck and lacks `model`",
+    ],
   ])("%s", (text, said) => {
     expect(message(text)).toContain(said);
   });

@@ -20,7 +20,7 @@ const RELEASES = ["8f02618", "990d50c", "1ed564e", "dd74878"];
 /** Made between two releases, by the first build that had the format. */
 const PRESENT = "engine-4";
 const VERSIONS = [...RELEASES, "format-2", PRESENT];
-const KEPT = /^dscheck: [\d,]+ states? (is|are) kept; go on with: npx dscheck resume [\w-]+\n$/;
+const KEPT = /^dscheck: [\d,]+ states? (is|are) saved; resume with: npx dscheck resume [\w-]+\n$/;
 const OURS = { engine: ENGINE, about: { version: packageVersion() } };
 /** The subdirectory of this version. */
 const BESIDE = `dscheck-${packageVersion()}-engine-${ENGINE}`;
@@ -106,8 +106,8 @@ describe.each(VERSIONS)("%s", (version) => {
       else expect(distinct).toBeGreaterThan(1000);
       if (version === PRESENT) expect(lines).toEqual([]);
       else {
-        expect(lines.join("")).toContain(`the search ${isAnew ? "begins anew" : "continues"} in ${join(stored, BESIDE)}`);
-        expect(lines.at(-1)).toMatch(/the build of dscheck 0\.[12]\.0 that wrote them can finish its search with: npx dscheck resume/);
+        expect(lines.join("")).toContain(`the search ${isAnew ? "restarts" : "continues"} in ${join(stored, BESIDE)}`);
+        expect(lines.at(-1)).toMatch(/to finish that search, run this with the build of dscheck 0\.[12]\.0 that wrote it: npx dscheck resume/);
         expect(filesIn(stored)).toMatchObject(before);
       }
       const { code, stdout, stderr } = run("resume", stored, "--format", "json", "--workers", "1");
@@ -115,7 +115,7 @@ describe.each(VERSIONS)("%s", (version) => {
       const { verdict, states, levels, coverage, properties } = recorded(version, stored.startsWith("tla") ? "tla-holds" : "holds");
       expect(JSON.parse(stdout)).toMatchObject({ verdict, states, levels, coverage, properties });
       if (version === PRESENT) return expect([stderr, existsSync(join(directory, stored))]).toEqual(["", false]);
-      expect(stderr).toMatch(/^dscheck: [\w-]+ still has the search of dscheck 0\.[12]\.0; remove the directory if you do not need that\n$/);
+      expect(stderr).toMatch(/^dscheck: [\w-]+ still has a checkpoint from dscheck 0\.[12]\.0; remove the directory if you no longer need that checkpoint\n$/);
       expect(filesIn(stored)).toEqual(before);
     },
   );
@@ -125,9 +125,9 @@ describe("beside the search of a release", () => {
   test("a search that begins anew names the corrections, and is found after the release has finished its own", () => {
     open("dd74878", "kept");
     expect(run("resume", "kept", "--max-states", "1").stderr.split("\n").slice(0, 3)).toEqual([
-      "dscheck: the checkpoint in kept is of dscheck 0.2.0, and later corrections may affect it: comparisons by identity and clocks; the audit",
-      `dscheck: the search begins anew in ${join("kept", BESIDE)}, with the same options`,
-      "dscheck: the old files stay; the build of dscheck 0.2.0 that wrote them can finish its search with: npx dscheck resume kept",
+      "dscheck: the checkpoint in kept was written by dscheck 0.2.0, and may be affected by later corrections to comparisons by object identity and reads of the clock; the audit",
+      `dscheck: the search restarts in ${join("kept", BESIDE)}, with the same options`,
+      "dscheck: the old checkpoint is not removed; to finish that search, run this with the build of dscheck 0.2.0 that wrote it: npx dscheck resume kept",
     ]);
     for (const name of readdirSync(join(HERE, "dd74878/kept"))) rmSync(join(directory, "kept", name));
     expect(run("votes.ts", "--checkpoint", "kept").code).toBe(151);
@@ -139,8 +139,8 @@ describe("beside the search of a release", () => {
     open("dd74878", "tla-kept");
     writeFileSync(join(directory, "Tokens.tla"), "\n", { flag: "a" });
     const { stdout, stderr } = run("resume", "tla-kept", "--max-states", "1", "--format", "json");
-    expect(stderr).toContain("is of dscheck 0.2.0, and Tokens.tla was changed since\n");
-    expect(stderr).toContain("can, with the spec as it was, finish its search");
+    expect(stderr).toContain("was written by dscheck 0.2.0, and Tokens.tla has since changed\n");
+    expect(stderr).toContain("to finish that search, restore the old spec and run this");
     expect(JSON.parse(stdout).states.distinct).toBe(1);
   });
 
@@ -150,7 +150,7 @@ describe("beside the search of a release", () => {
     expect(run("resume", "tla-disk")).toEqual({
       code: 153,
       stdout: "",
-      stderr: "dscheck: the checkpoint in tla-disk is damaged: sorted-24-0.bin; remove the directory and begin anew\n",
+      stderr: "dscheck: the checkpoint in tla-disk is damaged (file sorted-24-0.bin); remove the directory and start over\n",
     });
   });
 
@@ -160,7 +160,7 @@ describe("beside the search of a release", () => {
     writeFileSync(manifest, ofOtherBuild(readFileSync(manifest, "utf8"), { about: { version: "9.9.9" } }));
     const before = filesIn("disk");
     const { stdout, stderr } = run("resume", "disk", "--format", "json");
-    expect(stderr).toContain("is of dscheck 9.9.9, and no later correction affects it; the search continues");
+    expect(stderr).toContain("was written by dscheck 9.9.9, and no later correction affects it; the search continues");
     expect(JSON.parse(stdout).states).toEqual(recorded(PRESENT, "holds").states);
     expect(filesIn("disk")).toEqual(before);
   });
@@ -223,7 +223,7 @@ test.each(["1ed564e", "dd74878"])("an unfinished check of dscheck ci begins anew
   // A fast machine comes to the end within the two seconds of this check.
   expect([0, 1]).toContain(code);
   expect(stderr).toMatch(
-    /^dscheck: votes\.ts elections=3 restarts=2: begins anew, as its checkpoint with [\d,]+ states? is of dscheck 0\.[12]\.0, and later corrections may affect it: .*; it stays in cache.* for dscheck 0\.[12]\.0\n$/,
+    /^dscheck: votes\.ts elections=3 restarts=2: the search starts over, because its checkpoint \([\d,]+ states?\) was written by dscheck 0\.[12]\.0, and may be affected by later corrections to .*; the checkpoint stays in cache.* for dscheck 0\.[12]\.0\n$/,
   );
   expect(filesIn("cache/checkpoints")).toMatchObject(before);
 });
@@ -253,7 +253,7 @@ describe("a search does not go on", () => {
     expect(run("resume", "kept")).toEqual({
       code: 151,
       stdout: "",
-      stderr: `dscheck: the checkpoint in kept was written before ${file} was changed; take the change back, or remove it and begin anew\n`,
+      stderr: `dscheck: the checkpoint in kept was written before ${file} was changed; undo the change, or remove the checkpoint and start over\n`,
     });
     expect(existsSync(join(directory, "kept/checkpoint.json"))).toBe(true);
   });
@@ -265,13 +265,13 @@ describe("a search does not go on", () => {
       code: 151,
       stdout: "",
       stderr:
-        "dscheck: the checkpoint in kept is damaged: checkpoint.json; remove the directory and begin anew\n",
+        "dscheck: the checkpoint in kept is damaged (file checkpoint.json); remove the directory and start over\n",
     });
   });
 
   test.each([
-    ["a later format", { format: 99 }, "has format 99, this version of dscheck reads up to"],
-    ["a later engine", { engine: 99 }, "is of dscheck 9.9.9, which has corrections that this one lacks"],
+    ["a later format", { format: 99 }, "has format 99, but this version of dscheck reads formats up to"],
+    ["a later engine", { engine: 99 }, "was written by dscheck 9.9.9, which has corrections that this version lacks"],
   ])("from %s", (_, fields, said) => {
     open(PRESENT, "kept");
     const manifest = join(directory, "kept/checkpoint.json");
@@ -280,7 +280,7 @@ describe("a search does not go on", () => {
     const { code, stdout, stderr } = run("resume", "kept");
     expect([code, stdout]).toEqual([151, ""]);
     expect(stderr).toContain(`the checkpoint in kept ${said}`);
-    expect(stderr).toMatch(/^dscheck: .*; go on with (that version|the version that wrote it)\n$/);
+    expect(stderr).toMatch(/^dscheck: .*; resume with (dscheck 9\.9\.9|the version that wrote the checkpoint)\n$/);
   });
 
   test.each([
@@ -293,14 +293,14 @@ describe("a search does not go on", () => {
     const file = join(directory, "disk", name);
     writeFileSync(file, damage(readFileSync(file)));
     expect(run("votes.ts", "--disk", "disk").stderr).toBe(
-      `dscheck: the checkpoint in disk is damaged: ${name}; remove the directory and begin anew\n`,
+      `dscheck: the checkpoint in disk is damaged (file ${name}); remove the directory and start over\n`,
     );
     const { code, stdout, stderr } = run("resume", "disk", "--format", "json");
     expect([code, stderr]).toEqual([153, ""]);
     expect(JSON.parse(stdout)).toMatchObject({
       verdict: "failed",
       error: {
-        message: `the checkpoint in disk is damaged: ${name}; remove the directory and begin anew`,
+        message: `the checkpoint in disk is damaged (file ${name}); remove the directory and start over`,
       },
     });
     expect(existsSync(file)).toBe(true);
