@@ -1,74 +1,72 @@
 name: dscheck
-description: Checks the consensus specs of dscheck.config.ts, with annotations, a summary and traces of what fails
+description: Checks the consensus specs of dscheck.config.ts, and reports failures with annotations, a summary and traces
 branding:
   icon: check-circle
   color: blue
 
 inputs:
   config:
-    description: The configuration, relative to working-directory. Empty for dscheck.config.ts.
+    description: The configuration file, relative to working-directory. The default is dscheck.config.ts.
     default: ""
   base:
-    description: The git revision to compare with. Empty for the target branch of a pull request.
+    description: The git revision to compare with. The default is the target branch of a pull request.
     default: ""
   arguments:
     description: >-
-      More options of "dscheck ci", separated by blanks, such as --fail-fast, or --max-seconds with less than the job's
-      timeout-minutes, so that a check that takes longer is kept for the next run.
+      More options for "dscheck ci", separated by spaces, such as --fail-fast. Set --max-seconds below the job's
+      timeout-minutes, so that an unfinished check is saved for the next run.
     default: ""
   version:
-    description: The version of dscheck to run. Empty for the one that the project has installed.
+    description: The version of dscheck to run. The default is the version that the project has installed.
     default: ""
   command:
     # Without "--" npx takes the next word for the value of "--no".
-    description: How to run dscheck, separated by blanks; for a build of its own. Has no effect with version.
+    description: The command that runs your own build of dscheck, with its words separated by spaces. Ignored if version is set.
     default: npx --no -- dscheck
   working-directory:
-    description: Where to run, relative to the workspace.
+    description: The directory to run in, relative to the workspace.
     default: .
   node-version:
-    description: The version of Node to set up. Empty to use the one that is there.
+    description: The version of Node to set up. By default, the installed version is used.
     default: ""
   cache:
     description: >-
-      Whether results are kept from run to run, so that what has not changed is not checked again, and checks that a
-      budget ended, so that the next run goes on with them. With "false", "--cache DIRECTORY" among the arguments keeps them on
-      a disk of your own.
+      Whether to cache results and checkpoints between runs. Unchanged checks are then skipped, and unfinished checks resume.
+      To use your own disk instead, set this to "false" and add "--cache DIRECTORY" to the arguments.
     default: "true"
   artifact:
     description: >-
-      The name under which the reports are uploaded. Empty to upload none. To the default name later jobs of a matrix add
-      their number, and later uses in a job theirs. Other jobs of a workflow that use this action need names of their own.
+      The name of the uploaded reports. Leave it empty to upload nothing. Later jobs of a matrix, and later uses within a job,
+      append their number to the default name. Other jobs that use this action need different names.
     default: dscheck-report
   upload-sarif:
     description: >-
-      Whether findings go to code scanning, if every check has come to its end. Needs the permission "security-events write".
+      Whether to upload findings to code scanning, if every check has finished. Requires the permission "security-events write".
     default: "false"
   category:
     description: >-
-      What code scanning knows the findings by: an upload replaces the last one of its category. Empty for one of the
-      configuration's path, and of the number of a matrix job.
+      The category for code scanning. An upload replaces the previous upload of its category. The default is derived from
+      the configuration's path and the number of the matrix job.
     default: ""
 
 outputs:
   verdict:
     description: >-
-      "as-expected", or the verdict of the first check that failed ("holds" if it failed by its counts or by what it did
-      not cover), or "not-run".
+      "as-expected", "not-run", or the verdict of the first check that failed. That verdict is "holds" if the check failed
+      because of its counts or its coverage.
     value: ${{ steps.check.outputs.verdict }}
   states:
-    description: Distinct states of all checks together.
+    description: The total number of distinct states of all checks.
     value: ${{ steps.check.outputs.states }}
   trace:
-    description: The trace to look at first, relative to working-directory. Empty without a counterexample.
+    description: The first counterexample, relative to working-directory. Empty if there is none.
     value: ${{ steps.check.outputs.trace }}
   reports:
     description: The directory of the reports, relative to working-directory.
     value: ${{ steps.check.outputs.reports }}
   complete:
     description: >-
-      "true" if every check has come to its end; else findings of code scanning that are not among the reports may still
-      be there.
+      "true" if every check has finished. Otherwise the reports may lack findings that still apply.
     value: ${{ steps.check.outputs.complete }}
 
 runs:
@@ -153,7 +151,7 @@ runs:
     # Code scanning closes alerts that are not in the next upload, so one that lacks checks would close real ones.
     - if: ${{ !cancelled() && inputs.upload-sarif == 'true' && steps.check.outputs.complete == 'false' }}
       shell: bash
-      run: echo "::notice title=dscheck::Not all checks have come to their end, so code scanning keeps the findings of the last run."
+      run: echo "::notice title=dscheck::Some checks did not finish, so code scanning keeps the findings of the last run."
 
     - if: ${{ !cancelled() && inputs.upload-sarif == 'true' && steps.check.outputs.verdict != '' && steps.check.outputs.verdict != 'not-run' && steps.check.outputs.complete != 'false' }}
       uses: github/codeql-action/upload-sarif@5d4e8d1aca955e8d8589aabd499c5cae939e33c7 # v4.31.9

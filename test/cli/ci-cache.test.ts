@@ -83,7 +83,7 @@ describe("the action, more than once in a workflow", () => {
     const uploads = (words: string): boolean => {
       const inputs = { arguments: words, cache: "false", "upload-sarif": "true" };
       const { used, printed, outputs } = runAction(inputs, { directory });
-      const isSaid = printed.includes("::notice title=dscheck::Not all checks have come to their end");
+      const isSaid = printed.includes("::notice title=dscheck::Some checks did not finish");
       expect(isSaid).toBe(outputs.complete === "false");
       return used.some(({ action }) => action.endsWith("upload-sarif"));
     };

@@ -212,7 +212,7 @@ function caseByVerdict({ name, kind, verdict, why }: PropertyResult, input: Repo
     }
     case "unreached":
       return isComplete(input.result)
-        ? of("failure", `${name} is true in no reachable state`)
+        ? of("failure", `${name} is not true in any reachable state`)
         : of("skipped", `not reached so far: ${undecided(input)}`);
     case "vacuous": {
       const refused = refusedWarnings(input).find((one) => one.kind === "vacuous" && one.name === name);

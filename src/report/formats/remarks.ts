@@ -96,7 +96,7 @@ export function remarksOf({ run, result, expected, allowed = {} }: ReportInput):
         level: met ? "notice" : "error",
         name,
         title: `${name} is never reached`,
-        message: lines(`${name} is true in no reachable state.`, meaning),
+        message: lines(`${name} is not true in any reachable state.`, meaning),
         place,
         expected: met,
       });

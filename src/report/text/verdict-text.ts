@@ -113,7 +113,7 @@ const KIND_IN_WORDS: Readonly<Record<Violation["kind"], (violation: Violation) =
 
 function unshownInWords({ unshown }: NonNullable<SearchResult["stopped"]>): string[] {
   return (unshown ?? []).map(
-    (network) => `m.ignore(${network}) was not yet verified for the dropped messages.`,
+    (network) => `The audit of m.ignore(${network}) did not finish.`,
   );
 }
 
