@@ -73,7 +73,7 @@ test("a deadlock is told where no property is declared", () => {
   expect(stdout).toContain(`\nnpx dscheck ${spec} --faults loss=1`);
   const other = dscheck([spec, "--faults", "duplication=1", "--minimal-faults"]);
   expect(other).toMatchObject({ code: 0 });
-  expect(other.stdout).toContain("No deadlock with any of these.");
+  expect(other.stdout).toContain("No deadlock with any combination.");
 });
 
 test("a combination without a verdict ends it with the code of the error", () => {
@@ -88,7 +88,7 @@ test("a property that is declared with a fault only is checked with that fault",
   const { code, stdout } = dscheck([spec, "--faults", "restart=1", "--minimal-faults"]);
   expect(code).toBe(1);
   expect(stdout).toContain("  KeepsCount  restart=1, after 2 steps\n");
-  expect(stdout).toContain("Not broken by any of these: NeverRestarted.");
+  expect(stdout).toContain("Not violated by any combination: NeverRestarted.");
 });
 
 test("needs faults", () => {
@@ -114,6 +114,6 @@ test("a fault that the spec has by default, and that is not varied, is named", (
     "--property",
     "NonePaidTwice",
   ]);
-  expect(stdout).toContain("All of them also have restart=2");
+  expect(stdout).toContain("Every combination also has restart=2");
   expect(stdout).toContain("NonePaidTwice  restart=2, after 5 steps");
 });

@@ -34,7 +34,7 @@ function check(model: string) {
 }
 
 const THROWN_AWAY =
-  "makes a state and throws it away; states do not change, so return the new one or continue with it";
+  "creates a new state and discards it; states are immutable, so return the result of s.set(), s.send() and similar calls, or chain the next call to it";
 
 describe("a state that is thrown away is an error", () => {
   test.each<[string, string]>(
@@ -125,19 +125,19 @@ describe("what cannot be part of a state is told with the line that put it there
     [
       "an array in a cell",
       `m.cell("c", []); // wrong`,
-      "initial state: c is an array; use a List of Immutable.js",
+      "initial state: c is an array; use an Immutable.js List",
     ],
     [
       "a native Set",
       `m.perNode("c", nodes, new globalThis.Set()); // wrong`,
-      "initial state: c[n1] is a Set object, which cannot be part of a state; use the Set of Immutable.js",
+      "initial state: c[n1] is a Set object, which cannot be part of a state; use an Immutable.js Set",
     ],
     [
       "an array in a record",
       `const logged = (s, i) =>
          s.update(server, i, (it) => it.set("log", [1])); // wrong
        m.action("A", { i: nodes }, (s, { i }) => logged(s.set(x, 1), i));`,
-      "action A: server[n1] at log: is an array; use a List of Immutable.js",
+      "action A: server[n1] at log: is an array; use an Immutable.js List",
     ],
     [
       "a native Map, in m.initial",
@@ -145,7 +145,7 @@ describe("what cannot be part of a state is told with the line that put it there
         const next = s.set(x, 1);
         return next.set(x, new globalThis.Map()); // wrong
       });`,
-      "initial state: x is a Map object, which cannot be part of a state; use the Map of Immutable.js",
+      "initial state: x is a Map object, which cannot be part of a state; use an Immutable.js Map",
     ],
   ])("%s", (_, model, message) => {
     const { error, line } = check(model);
@@ -169,13 +169,13 @@ describe("a broken rule is told with the line that broke it", () => {
         `m.invariant("I", (s) =>
         s.set(x, 1).get(x) === 1, // wrong
       );`,
-        "I: changes x; a property looks at a state and cannot change it",
+        "I: changes x, but a property may only read the state",
       ],
       [
         "a field that a record does not have",
         `m.action("A", { i: nodes }, (s, { i }) =>
         s.update(server, i, (it) => it.set("trem", 1))); // wrong`,
-        "action A: sets the field trem, which a Server does not have; did you mean term?",
+        "action A: sets the unknown field trem of the record Server; did you mean term?",
       ],
       [
         "the first of interchangeable ids",
@@ -187,38 +187,38 @@ describe("a broken rule is told with the line that broke it", () => {
         "a field that is merged, and that a record does not have",
         `m.action("A", { i: nodes }, (s, { i }) =>
         s.update(server, i, (it) => it.merge({ trem: 1 }))); // wrong`,
-        "action A: sets the field trem, which a Server does not have; did you mean term?",
+        "action A: sets the unknown field trem of the record Server; did you mean term?",
       ],
       [
         "a field that is read, and nearly one that a record has",
         `m.invariant("I", (s) => nodes.every((i) =>
         s.get(server, i).trem !== 1)); // wrong`,
-        "I: reads trem, which a Server does not have; did you mean term?",
+        "I: reads the unknown field trem of the record Server; did you mean term?",
       ],
       [
         "an update without return",
         `m.action("A", { i: nodes }, (s, { i }) =>
         s.update(server, i, (it) => { it.term + 1; })); // wrong`,
-        "action A: updates server by a function that returns nothing; did you forget return?",
+        "action A: the update function for server returns nothing; did you forget return?",
       ],
       [
         "the text of an interchangeable id",
         `m.action("A", { i: nodes }, (s, { i }) =>
         s.set(x, \`\${i}\`)); // wrong`,
-        "action A: uses a model value of node as a string; members of a scalarset are interchangeable. Keep the id itself",
+        "action A: uses a model value of node as a string; members of a scalarset are interchangeable. Use the id itself",
       ],
       [
         "an arrangement of ids that have an order",
         `const ranks = m.orderedIds("rank", 3);
       m.initial((s, arrange) =>
         s.set(x, arrange(ranks)[0])); // wrong`,
-        "initial state: arranges rank, whose members have an order; return a state for each of rank.permutations()",
+        "initial state: calls arrange() on rank, but arrange() requires a scalarset, not ordered ids; return one state for each of rank.permutations()",
       ],
       [
         "a variable that is declared in an action",
         `m.action("A", {}, (s) =>
         s.set(m.cell("late", 0), 1)); // wrong`,
-        "action A: declares the variable late while it runs; declare everything in model(m, p), outside",
+        "action A: declares the variable late inside an action or property; declare it in model(m, p)",
       ],
       [
         "an action that is declared in a property",
@@ -226,7 +226,7 @@ describe("a broken rule is told with the line that broke it", () => {
         m.action("Late", {}, () => undefined); // wrong
         return true;
       });`,
-        "I: declares the action Late while it runs",
+        "I: declares the action Late inside an action or property",
       ],
     ]),
   )("%s", (_, model, message) => {
@@ -300,34 +300,34 @@ describe("what throws is told with the line that threw", () => {
         `const grow = m.change(x, (n, more) => { n + more; }); // wrong
       m.action("A", {}, (s) => s.apply(grow, 1));
       m.invariant("I", (s) => !(s.get(x) > 1));`,
-        "change of x: its function returns nothing; did you forget return?",
+        "m.change(x): the function returns nothing; did you forget return?",
       ],
       [
         "a declared change whose result the action reads",
         `const grow = m.change(x, (n, more) => { n + more; });
       m.action("A", {}, (s) => (
         s.apply(grow, 1).get(x) > 1 ? s : undefined)); // wrong`,
-        "action A: reads x after a change of it whose function returns nothing; did you forget return?",
+        "action A: reads x after applying an m.change() function that returns nothing; did you forget return?",
       ],
       [
         "a variable that is set to what a function without return gives",
         `const next = (n) => { n + 1; };
       m.action("A", {}, (s) =>
         s.set(x, next(s.get(x)))); // wrong`,
-        "action A: sets x to undefined, which it never starts as; did a function forget return? For no value use null",
+        'action A: sets x to undefined, which is not one of its initial values; did you forget return in a function? To store "no value", use null',
       ],
       [
         "a field that is updated by a function without return",
         `m.action("A", { i: nodes }, (s, { i }) =>
         s.update(server, i, (me) => me.update("log", (log) => { log.size + 1; }))); // wrong`,
-        "action A: sets the field log of a Server to undefined; did a function forget return?",
+        "action A: sets the field log of the record Server to undefined; did you forget return in a function?",
       ],
       [
         "a declared change",
         `const grow = m.change(x, (n) =>
         null.term); // wrong
       m.action("A", {}, (s) => s.apply(grow, 1));`,
-        "change of x threw",
+        "m.change(x) threw",
       ],
     ]),
   )("%s", (_, model, message) => {
@@ -371,7 +371,7 @@ test("states that another fault alone leads out of are told, as they may be dead
   const text = readFileSync(path, "utf8").replace('m.final("End", () => true);', "");
   const { code, stdout } = dscheck([scratch.write("stuck.ts", text)]);
   expect(stdout.replaceAll(/\s+/g, " ")).toContain(
-    "Warning 3 states can be left by another fault alone: deadlocks, unless",
+    "Warning In 3 states, only faults are enabled. These may be deadlocks; if",
   );
   expect(code).toBe(0);
 });
@@ -385,7 +385,7 @@ test("several messages may be given as an array, a List or a Set; a mailbox is t
     m.invariant("Asked", (s) => s.get(x) === 0 || nodes.every((i) => s.mailbox(fifo, i).size === 1));`);
   expect(report).toMatchObject({ verdict: "holds", states: { distinct: 2 } });
   expect(report.warnings.map(({ message }: { message: string }) => message)).toEqual([
-    "Nobody receives messages on fifo, though some are sent",
+    "Messages are sent on fifo, but no action receives them",
   ]);
 });
 
@@ -399,7 +399,7 @@ test("console.log shows ids by their names, and what is in collections and recor
   const { code, stderr, stdout } = dscheck([scratch.write("prints.ts", text), "--workers", "1"]);
   expect(stderr.split("\n")[0]).toBe(
     "n1 { i: n1 } immutable Map(1) { n1 => 1 } immutable Set(1) { n1 } Server { term: 0, log: List [] } " +
-      "Set(2) { n1, n2 } (a state: print what you want to see of it, such as s.get(variable))",
+      "Set(2) { n1, n2 } (a state cannot be printed; print its variables instead, such as s.get(variable))",
   );
   expect({ code, stdout }).toMatchObject({ code: 0, stdout: expect.stringContaining("2 distinct") });
 });
@@ -447,7 +447,7 @@ test("replay refuses a field that a record does not have, as a check does", () =
   const scenario = scratch.write("slip.yaml", `spec: ${path}\nsteps:\n  - A(n1)\n`);
   const { code, stderr } = dscheck(["replay", scenario]);
   expect(stderr).toBe(
-    `dscheck: ${path}:${line}: action A: sets the field trem, which a Server does not have; did you mean term?\n`,
+    `dscheck: ${path}:${line}: action A: sets the unknown field trem of the record Server; did you mean term?\n`,
   );
   expect(code).toBe(78);
 });
@@ -468,13 +468,13 @@ test("what may be misspelt or forgotten is a warning, with its line, in every re
   m.receive("HandleAsk", net, "Aks", (s) => s.set(x, 1)); // wrong`);
   const { code, stdout } = dscheck([path, "--report", "markdown=-", "--quiet"]);
   expect(code).toBe(0);
-  expect(stdout).toContain("Nobody receives messages of type Ask");
+  expect(stdout).toContain("Messages of type Ask are sent on net, but no action receives them");
   const { report, line } = check(`m.action("Ask", { i: nodes }, (s, { i }) =>
     s.spend(sends).send(net, { type: "Ask", to: i })); // wrong
   m.receive("HandleAsk", net, "Aks", (s) => s.set(x, 1));`);
   const place = ({ file, line }: { file: string; line: number }): string => `${file}:${line}`;
   expect(report.warnings.map((one: { message: string }) => one.message)).toEqual([
-    "Nobody receives messages of type Ask, which are sent on net; did you mean Aks?",
+    "Messages of type Ask are sent on net, but no action receives them; did you mean Aks?",
     "Action HandleAsk is never enabled: no message of type Aks is ever sent on net",
   ]);
   expect(place(report.warnings[0].location)).toBe(line);
@@ -499,7 +499,7 @@ describe("what types allow, or what nobody checked, and what makes a property ho
       `${ZXID}
       m.invariant("I", { i: nodes }, (s, { i }) =>
         \`\${s.get(zxid, i)}\` !== "1"); // wrong`,
-      "I: uses a value object as a text; use one of its fields",
+      "I: uses a value object as a string; use one of its fields",
     ],
     [
       "the greatest of value objects",
@@ -513,14 +513,14 @@ describe("what types allow, or what nobody checked, and what makes a property ho
       `${LEAD}
       m.stepProperty("I", { i: nodes }, (before, after, { i }) =>
         !(after.get(server, i) < before.get(server, i))); // wrong`,
-      "I: compares collections or records with <, which compares their texts; compare a field",
+      "I: compares collections or records with <, which compares them as strings; compare a field",
     ],
     [
       "a literal that is looked for in a List",
       `const log = m.perNode<ModelValue, List<any>>("log", nodes, List([value({ term: 1 })]));
       m.invariant("I", { i: nodes }, (s, { i }) =>
         !s.get(log, i).includes({ term: 1 })); // wrong`,
-      "I: gives includes() an object or array that was written there",
+      "I: calls includes() with an object or array literal",
     ],
     [
       "a literal that is looked for in a Set",
@@ -535,7 +535,7 @@ describe("what types allow, or what nobody checked, and what makes a property ho
         me.set("term", 1); // wrong
         return me;
       }));`,
-      "action A: changes a collection or record and throws the result away",
+      "action A: updates a collection or record and discards the result",
     ],
     [
       "a change of a List that is thrown away, under a condition",
@@ -544,7 +544,7 @@ describe("what types allow, or what nobody checked, and what makes a property ho
         if (log.size < 3) log.push(1); // wrong
         return s.update(server, i, (me) => me.set("log", log));
       });`,
-      "action A: changes a collection or record and throws the result away",
+      "action A: updates a collection or record and discards the result",
     ],
     [
       "a parameter that is not declared",
@@ -558,7 +558,7 @@ describe("what types allow, or what nobody checked, and what makes a property ho
       `${LEAD}
       m.invariant("I", { i: nodes }, (s, { i }) =>
         !s.get(server, i).isLeader); // wrong`,
-      "I: reads isLeader, which a Server does not have; there are term, log",
+      "I: reads the unknown field isLeader of the record Server; available: term, log",
     ],
     [
       "an argument that is not there",
@@ -566,39 +566,39 @@ describe("what types allow, or what nobody checked, and what makes a property ho
       m.invariant("I", { i: nodes }, (s,
         { j }) => // wrong
           j !== 1);`,
-      "I: reads the argument j, which it is not given; there is i",
+      "I: reads j, which is not one of its parameters; available: i",
     ],
     [
       "a quorum that is no whole number",
       `m.invariant("I", () =>
         nodes.subsets(nodes.size / 2 + 0.5).every(() => false)); // wrong`,
-      "I: asks for subsets with 1.5 members; give a whole number",
+      "I: calls subsets() with the size 1.5; the size must be an integer",
     ],
     [
       "quorums that there are none of",
       `m.invariant("I", () =>
         nodes.subsets(3).every(() => false)); // wrong`,
-      "I: calls every() of the subsets of node with 3 members, which has 2: there are none",
+      "I: calls every() on node.subsets(3), which is empty: node.size is 2",
     ],
     [
       "a named test that forgets return",
       `const leads = () => { nodes.size; };
       m.invariant("I", () =>
         nodes.count(leads) < 2); // wrong`,
-      "I: gives count() a function that returns nothing; did you forget return?",
+      "I: calls count() with a function that returns nothing; did you forget return?",
     ],
     [
       "a sum that forgets return",
       `m.invariant("I", () =>
         !(nodes.reduce((sum) => { sum + 1; }, 0) > 1)); // wrong`,
-      "I: gives reduce() a function that returns nothing; did you forget return?",
+      "I: calls reduce() with a function that returns nothing; did you forget return?",
     ],
     [
       "a look-up without a field that is undefined",
       `m.action("A", { to: nodes }, (s, { to }) => s.spend(sends).send(net, { type: "A", to, term: undefined }));
       m.invariant("I", { i: nodes }, (s, { i }) =>
         !s.mailbox(net, i).has({ type: "A", to: i })); // wrong`,
-      "I: looks for a message that differs from one that is there in the field term alone",
+      "I: searches for a message, and misses it only because the field term is undefined in one message",
     ],
   ])("%s is refused", (_, model, message) => {
     const { error, line } = check(model);
@@ -625,14 +625,14 @@ describe("what types allow, or what nobody checked, and what makes a property ho
       });`);
     expect(report.warnings).toMatchObject([
       {
-        message: "I reads the field leads of zxid, which none of its values ever has",
+        message: "I reads the field leads of zxid, but no value of zxid has that field",
         location: { line: Number(line.split(":").at(-1)) },
       },
     ]);
     const { path } = specWith('m.action("Count", (s) => (s.get(x) < 2 ? s.set(x, s.get(x) + 1) : s));');
     const text = readFileSync(path, "utf8").replace('m.final("End", () => true);', "");
     expect(dscheck([scratch.write("idle.ts", text)]).stdout.replaceAll(/\s+/g, " ")).toContain(
-      "Warning In 1 state all that can happen changes nothing: deadlocks, if an action returns s",
+      "Warning In 1 state, no enabled action changes anything. These may be deadlocks: a disabled action must return nothing, not s",
     );
   });
 
@@ -698,13 +698,13 @@ describe("a clock or a random number while a spec is loaded", () => {
     ]),
   )("is refused with its line: %s", (asked, before) => {
     const { code, stderr } = loading(before, 'm.cell("drawn", String(x));');
-    expect(stderr).toContain(`chance.ts:2: asks ${asked} while the spec is loaded`);
+    expect(stderr).toContain(`chance.ts:2: calls ${asked} while the spec is loading`);
     expect(code).toBe(150);
   });
 
   test("is refused in model(), too", () => {
     expect(loading("", 'm.cell("first", [1, 2][Math.floor(Math.random() * 2)]);').stderr).toContain(
-      "asks Math.random() while the spec is loaded",
+      "calls Math.random() while the spec is loading",
     );
   });
 

@@ -53,21 +53,21 @@ test("the changes that no property notices come first, with their lines; then th
     "lock.ts
         10 - m.action("Ask", {}, (s) => s.set(waiting, true));
            + m.action("Ask", {}, (s) => s);
-             2 states instead of 4; 1 more change like it
+             2 states instead of 4; 1 more change like this one
 
         13 - return s.set(held, more(s.get(held))).set(waiting, false);
            + return s.set(held, more(s.get(held)));
-             as many states and steps, but others; 1 more change like it
+             the counts are unchanged, but some states or steps differ from the original; 1 more change like this one
 
         16 - if (s.get(held) < 1 && s.get(held) !== 7) return;
              11 steps instead of 9
 
         17 - return s.set(held, 0);
            + return s;
-             as many states and steps, but others; 1 more change like it
+             the counts are unchanged, but some states or steps differ from the original; 1 more change like this one
 
-    14 changes tried: 6 noticed, 7 not noticed, 1 without a difference. 1 more in
-    code that did not run.
+    14 changes tried: 6 noticed, 7 not noticed, 1 with no effect. Skipped 1 change
+    in code that is never executed with these parameters.
     "
   `);
   expect(code).toBe(0);
@@ -153,11 +153,11 @@ export default defineSpec({
 
         11 - return s.set(done, true).update(money, from, (has) => has - 1).update(money, to, (has) => has + 1);
            + return s.set(done, true).update(money, from, (has) => has - 1);
-             as many states and steps, but others; 1 more change like it
+             the counts are unchanged, but some states or steps differ from the original; 1 more change like this one
 
         11 - return s.set(done, true).update(money, from, (has) => has - 1).update(money, to, (has) => has + 1);
            + return s.set(done, true).update(money, to, (has) => has + 1);
-             as many states and steps, but others; 1 more change like it
+             the counts are unchanged, but some states or steps differ from the original; 1 more change like this one
 
     9 changes tried: 4 noticed, 5 not noticed.
     "
@@ -186,7 +186,7 @@ export default defineSpec({
   expect(stdout).toMatchInlineSnapshot(`
     "counter.ts
          8 - if (s.get(count) > 3) return;
-             given up after 10,000 states instead of 5, of which none is wrong
+             undecided: no violation in the first 10,000 states (the original spec has 5)
 
          8 - if (s.get(count) > 3) return;
            + if (s.get(count) >= 3) return;
@@ -194,11 +194,11 @@ export default defineSpec({
 
          9 - return s.set(count, s.get(count) + 1);
            + return s;
-             1 state instead of 5; 1 more change like it
+             1 state instead of 5; 1 more change like this one
 
         11 - m.action("Reset", {}, (s) => s.set(count, 0));
            + m.action("Reset", {}, (s) => s);
-             as many states and steps, but others; 1 more change like it
+             the counts are unchanged, but some states or steps differ from the original; 1 more change like this one
 
     6 changes tried: 5 not noticed, 1 undecided.
     "
@@ -259,12 +259,12 @@ describe("wrong inputs", () => {
     fails(
       ["fails.ts"],
       1,
-      "fails.ts must hold before its rules are changed, and it is violated; see npx dscheck fails.ts",
+      "mutate requires a spec that holds, but the verdict for fails.ts is violated; for details, run npx dscheck fails.ts",
     );
   });
 
   test("no spec, one that is not there, and an option that would have no effect", () => {
-    fails([], 151, "no spec file given; write dscheck mutate FILE, or see dscheck --help");
+    fails([], 151, "no spec file given; run dscheck mutate FILE, or see dscheck --help");
     fails(["none.ts"], 150, "none.ts: there is no such file");
     fails(["lock.ts", "--simulate"], 151, "--simulate has no effect on mutate; it is an option of check");
   });

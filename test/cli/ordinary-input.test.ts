@@ -39,7 +39,7 @@ test("options with blanks, and numbers with an exponent or groups", () => {
   expect(faults.stderr).toBe("");
   expect(faults.stdout).toContain("limit=10  crash=1  reset=2");
   expect(run("spec.ts", "--faults", "crash=1,", "reset=2").stderr).toBe(
-    'dscheck: unexpected argument reset=2; a value with blanks needs quotes, as in --faults "crash=1, loss=1"\n',
+    'dscheck: unexpected argument reset=2; a value with spaces needs quotes, as in --faults "crash=1, loss=1"\n',
   );
 });
 
@@ -63,7 +63,7 @@ export default defineConfig({ checks: [{ spec: "spec.ts", faults: { crash: 1 } }
 test("a configuration that is no ES module", () => {
   scratch.write("old/dscheck.config.cjs", "module.exports = {};\n");
   expect(dscheck(["ci"], join(scratch.directory, "old")).stderr).toBe(
-    'dscheck: dscheck.config.cjs: a configuration is an ES module; name it dscheck.config.js, and write "export default defineConfig({ ... })" in it\n',
+    'dscheck: dscheck.config.cjs: the configuration must be an ES module; rename the file to dscheck.config.js, and write "export default defineConfig({ ... })" in it\n',
   );
 });
 
@@ -71,7 +71,7 @@ test("sources that are not UTF-8", () => {
   scratch.write("utf16.ts", Buffer.from(`\ufeff${SPEC}`, "utf16le"));
   expect(run("utf16.ts").stderr).toBe("dscheck: utf16.ts: is saved as UTF-16; save it as UTF-8\n");
   scratch.write("latin1.ts", Buffer.from(SPEC, "latin1"));
-  expect(run("latin1.ts").stderr).toBe("dscheck: latin1.ts: is not saved as UTF-8; save it so\n");
+  expect(run("latin1.ts").stderr).toBe("dscheck: latin1.ts: is not valid UTF-8; save it as UTF-8\n");
   scratch.write("comment.ts", Buffer.from(`// é\n${SPEC.replace("é", "e")}`, "latin1"));
   expect(run("comment.ts").code).toBe(0);
 });
@@ -92,7 +92,7 @@ test.each<[string, BufferEncoding, string]>([
 test("a trace that is no JSON any more", () => {
   scratch.write("t.json", '{ "violations": [], }');
   expect(run("replay", "t.json").stderr).toBe(
-    'dscheck: t.json: this is not JSON: unexpected } at column 21: { "violations": [], }\n',
+    'dscheck: t.json: invalid JSON: unexpected } at column 21: { "violations": [], }\n',
   );
 });
 
@@ -101,7 +101,9 @@ test("a spec of the package by its name, where there is no such file", () => {
   expect(named.stderr).toBe("");
   expect(named.stdout).toMatch(/^die-hard: /);
   const path = run("describe", "specs/raft.ts");
-  expect(path.stderr).toMatch(/^dscheck: there is no specs\/raft\.ts here; this is \S+specs\/raft\.ts\n$/);
+  expect(path.stderr).toMatch(
+    /^dscheck: specs\/raft\.ts does not exist; using the packaged spec \S+specs\/raft\.ts\n$/,
+  );
   expect(path.stdout).toMatch(/^raft: /);
   scratch.write("specs/raft.ts", SPEC);
   expect(run("describe", "specs/raft.ts").stdout).toMatch(/^é/);

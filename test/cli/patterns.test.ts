@@ -50,14 +50,14 @@ test("order, case and quoting of the words do not count", () => {
 test("bugs prints the headline; what only comes near is no success", () => {
   const { code, stdout } = dscheck(["bugs", "two primaries"]);
   expect(code).toBe(0);
-  expect(stdout).toMatch(/^failover +There are two primaries.*Cause +The standby.*Remedy +The new/ms);
+  expect(stdout).toMatch(/^failover +There are two primaries.*Cause +The standby.*Repair +Before the new/ms);
   const near = dscheck(["bugs", "two primaries in Postgres", "--format", "json"]);
   expect(near.code).toBe(1);
   expect(JSON.parse(near.stdout)).toMatchObject({ bugs: [], patterns: [], nearest: [{ id: "failover" }] });
 });
 
 test("reproduce shows the traces of a pattern, and that its repair holds", () => {
-  const { code, stdout } = dscheck(["reproduce", "checkpoint", "--workers", "1"]);
+  const { code, stdout } = dscheck(["reproduce", "checkpoint", "--all", "--workers", "1"]);
   expect(code).toBe(0);
   expect(stdout).toContain("Invariant NonePaidTwice is violated after 5 steps");
   expect(stdout.match(/^As recorded: /gm)).toHaveLength(3);
@@ -69,13 +69,11 @@ test("init writes a pattern with its checks, and nothing for an unknown pattern"
   onTestFinished(() => scratch.remove());
   expect(dscheck(["init", "new", "--pattern", "retyr"], scratch.directory)).toMatchObject({
     code: 151,
-    stderr: expect.stringContaining(
-      "--pattern retyr: there is no such pattern; choose one of failover, lease",
-    ),
+    stderr: expect.stringContaining("--pattern retyr: unknown pattern; choose one of failover, lease"),
   });
   expect(readdirSync(scratch.directory)).toEqual([]);
   expect(dscheck(["init", "--pattern", "retry"], scratch.directory).stdout).toMatch(
-    /npx dscheck specs\/retry\.ts +a counterexample/,
+    /npx dscheck specs\/retry\.ts +find a counterexample/,
   );
   const read = (file: string): string => readFileSync(join(scratch.directory, file), "utf8");
   expect(read("specs/retry.ts")).toContain('name: "retry"');

@@ -11,9 +11,12 @@ test("a selected property is not said to hold where the reduction hides its viol
   const { code, stdout } = dscheck([...BROKEN, "--property", "Agreement"]);
   expect(code).toBe(12);
   expect(stdout).toContain("Invariant OneLeader is violated after 2 steps");
-  expect(stdout).toContain("  no two servers lead; the reduction writers rests on it\n");
-  expect(stdout).toContain("OneLeader among them, which was not selected: the reduction");
-  expect(stdout).toContain("1 not decided: the reduction writers rests on OneLeader, which is violated");
+  expect(stdout).toContain('  no two servers lead; the reduction "writers" depends on it\n');
+  const unwrapped = stdout.replaceAll(/\s+/g, " ");
+  expect(unwrapped).toContain('OneLeader is checked too, because the reduction "writers" depends on it');
+  expect(unwrapped).toContain(
+    '1 property is undecided: the reduction "writers" depends on OneLeader, which is violated',
+  );
 });
 
 test("so it is in a simulation, and where no property is selected", () => {

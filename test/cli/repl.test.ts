@@ -127,7 +127,9 @@ describe("steps", () => {
       string,
       string,
     ];
-    expect(one).toContain("Invariant NotOne is violated after 1 step (small.ts:17)\n  one is wrong\nWhy: ");
+    expect(one).toContain(
+      "Invariant NotOne is violated after 1 step (small.ts:17)\n  one is wrong\nNotOne read these values:\n",
+    );
     expect(two).toContain("Action Throw threw after 2 steps (small.ts:15)\n  two\n");
     expect(two).not.toContain("NotOne is violated");
     expect(ten).toContain("\nReached: Ten\n");
@@ -135,11 +137,13 @@ describe("steps", () => {
 
   test("that are not possible, or several, are one line", () => {
     expect(failure(["small.ts"], ["Draw"])).toMatch(
-      /^Draw can be 2 \(Draw outcome 1\) or 3 \(Draw outcome 2\); take one by its number$/,
+      /^Draw is ambiguous; type a step number: 2 \(Draw outcome 1\) or 3 \(Draw outcome 2\)$/,
     );
-    expect(failure(["small.ts"], ["Try", "Try"])).toBe("Try is not possible here; steps lists what is");
+    expect(failure(["small.ts"], ["Try", "Try"])).toBe(
+      'Try is not enabled in this state; type "steps" to list the enabled steps',
+    );
     expect(failure([DIE_HARD], ["7"])).toBe("there is no step 7; choose 1 to 6");
-    expect(failure([DIE_HARD], ["back"])).toBe("this is the start");
+    expect(failure([DIE_HARD], ["back"])).toBe("the path has no steps yet; you are already at its start");
     expect(failure([DIE_HARD], ["1", "goto 2"])).toBe("the path has 1 step; there is no step 2");
   });
 
@@ -196,18 +200,21 @@ describe("expressions", () => {
     sampleOf(2, [
       [
         "value = 3",
-        "value is of the spec, and an expression cannot change it; take a step, or use another name",
+        "cannot assign to value, because the spec defines this name; take a step to change the state, or use another name",
       ],
-      ["s.set(value, 3)", "an expression cannot change the state; take a step"],
-      ["vaule", "there is no vaule here; did you mean value?"],
+      ["s.set(value, 3)", "an expression cannot change the state; take a step instead"],
+      ["vaule", "vaule is not defined; did you mean value?"],
       ["1 +", "1 +: Unexpected end of file"],
-      ["if (value) 3", "if (value) 3: is no expression"],
+      ["if (value) 3", "if (value) 3: this is not an expression"],
       [
         "await value",
         "await value: await is only valid in async functions and the top level bodies of modules",
       ],
       ["value.x.y", "TypeError: Cannot read properties of undefined (reading 'y')"],
-      ["NoJump", "NoJump is about steps, not about one state; it is told when a step violates it"],
+      [
+        "NoJump",
+        "NoJump is a step property and cannot be evaluated in a single state; the repl reports any step that violates it",
+      ],
     ]),
   )("%s is one line", (text, line) => {
     expect(failure(["small.ts"], [text])).toBe(line);
@@ -218,17 +225,21 @@ describe("until", () => {
   test("takes a shortest way", () => {
     const [way] = answers([DIE_HARD], ["until big === 4"]);
     expect(way).toMatch(/\n {6}6 {2}BigToSmall\n[\s\S]*\nInvariant BigIsNot4 is violated after 6 steps/);
-    expect(answers([DIE_HARD], ["until big === 0"])).toEqual(["It is so here already."]);
+    expect(answers([DIE_HARD], ["until big === 0"])).toEqual([
+      "The expression is already true in this state.",
+    ]);
   });
 
   test("says when there is no such state, when it gave up, and when the answer is none", () => {
     expect(failure([DIE_HARD], ["until big === 6"])).toBe(
-      "no state that can be reached from here is so; there are 16",
+      "the expression is false in every state that is reachable from here (16 states)",
     );
     expect(failure([DIE_HARD, "--max-states", "5"], ["until big === 4"])).toMatch(
-      /^not found in 5 states, to 2 steps from here; it gave up there; /,
+      /^no matching state was found in 5 states, up to 2 steps from here; the state limit was reached\. /,
     );
-    expect(failure([DIE_HARD], ["until big"])).toBe("until big: gives a number, not true or false");
+    expect(failure([DIE_HARD], ["until big"])).toBe(
+      "until big: the expression must be true or false, but it is of type number",
+    );
   });
 });
 
@@ -238,7 +249,7 @@ describe("paths from elsewhere and for elsewhere", () => {
       [DIE_HARD],
       ["FillBig", "BigToSmall", "save two.yaml", "until big === 4", "save four.yaml"],
     );
-    expect(saved).toBe("two.yaml has 2 steps; npx dscheck replay two.yaml");
+    expect(saved).toBe("Saved 2 steps to two.yaml. To replay: npx dscheck replay two.yaml");
     const { code, stdout } = dscheck(["replay", "four.yaml"], scratch.directory);
     expect(stdout).toContain("violated:BigIsNot4: met");
     expect(code).toBe(0);
@@ -263,9 +274,9 @@ describe("paths from elsewhere and for elsewhere", () => {
       "tries",
     ];
     const [, changed, value, reloaded, tries] = answers(["changing.ts"], script);
-    expect(changed).toContain("The spec has been changed; reload loads it again.");
+    expect(changed).toContain('The spec has changed on disk; type "reload" to load it.');
     expect(value).toBe("0");
-    expect(reloaded).toMatch(/^Loaded again\.\nafter step 1, Try\n/);
+    expect(reloaded).toMatch(/^Reloaded\.\nafter step 1, Try\n/);
     expect(tries).toBe("0");
   });
 });
@@ -273,13 +284,13 @@ describe("paths from elsewhere and for elsewhere", () => {
 test("a script ends at the first command that fails, and may have comments and an end", () => {
   const { code, stdout, stderr } = repl([DIE_HARD], ["// first", "", "big", "nope", "small"]);
   expect(stdout).toMatch(/\n> \/\/ first\n> \n> big\n0\n> nope\n$/);
-  expect(stderr).toBe("dscheck: line 4: there is no nope here; state shows the variables\n");
+  expect(stderr).toBe('dscheck: line 4: nope is not defined; type "state" to list the variables\n');
   expect(code).toBe(1);
   expect(repl([DIE_HARD], ["quit", "nope"]).code).toBe(0);
 });
 
 describe("what never returns", () => {
-  const isEnded = /^interrupted.*; the path is kept, what you named is not$/;
+  const isEnded = /^interrupted.*; the path is kept, but any values that you stored under a name are lost$/;
 
   test.each([
     ["a function of the spec", "hanging.ts", ["Add", "Add"], "Add", isEnded, "value", "2"],
@@ -289,7 +300,7 @@ describe("what never returns", () => {
       RAFT,
       ["Timeout(n1)"],
       "until false",
-      /^not found in .*; you stopped it$/,
+      /^no matching state was found in .*; the search was interrupted$/,
       "elections",
       "1",
     ],
@@ -322,7 +333,7 @@ describe("what never returns", () => {
 test("what a spec does wrong has its own code", () => {
   scratch.write("rule.ts", SMALL.replace("s.spend(tries)", "{ s.set(value, 1); return s.spend(tries); }"));
   const { code, stderr } = repl(["rule.ts"], ["value"]);
-  expect(stderr).toMatch(/^dscheck: rule\.ts:14: action Try: makes a state and throws it away[^\n]*\n$/);
+  expect(stderr).toMatch(/^dscheck: rule\.ts:14: action Try: creates a new state and discards it[^\n]*\n$/);
   expect(code).toBe(78);
 });
 

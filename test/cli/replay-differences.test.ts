@@ -41,12 +41,12 @@ describe.each(["trace.json", "trace.itf.json"])("%s on a changed spec", (file) =
     const { code, stderr } = run("replay", file);
     expect(code).toBe(1);
     expect(stderr).toMatch(
-      /: step 3, Keep.*: seen\.twice: the trace has 4, the spec gives 6; replay with --steps-only to follow the steps although values differ\n$/,
+      /: step 3, Keep.*: seen\.twice: the trace has 4, the spec gives 6; replay with --steps-only to follow the steps and ignore the recorded values\n$/,
     );
     const followed = run("replay", file, "--steps-only");
     expect(followed.code).toBe(0);
     expect(followed.stdout.replaceAll(/\s+/g, " ")).toMatch(
-      /by its steps only: .* Differs step 3, seen\.twice: the trace has 4, the spec gives 6 Claim violated:Small: met/,
+      /with --steps-only: .* Differs step 3, seen\.twice: the trace has 4, the spec gives 6 Claim violated:Small: met/,
     );
   });
 
@@ -79,7 +79,7 @@ test("a report of an earlier release is followed by its steps if the spec import
   scratch.write("spec.ts", `import ${module};\n${readFileSync(join(scratch.directory, "spec.ts"), "utf8")}`);
   expect(run("replay", "old.json")).toMatchObject({
     code: 0,
-    stdout: expect.stringContaining("by its steps only"),
+    stdout: expect.stringContaining("with --steps-only:"),
   });
 });
 
@@ -100,6 +100,6 @@ test("--steps-only is refused for a scenario", () => {
     code: 151,
     stdout: "",
     stderr:
-      "dscheck: --steps-only has no effect on the scenario steps.yaml, which has only steps; remove it\n",
+      "dscheck: --steps-only has no effect on the scenario steps.yaml, which has no recorded values to ignore; remove the option\n",
   });
 });

@@ -40,10 +40,10 @@ describe("dscheck replay", () => {
   test("says which parameters the command line changed, and exits 1 when the claim is not met", async () => {
     const { code, stdout } = run("replay", "scenarios/four.yaml", "--set", "limit=4", "--nodes", "3");
     expect(code).toBe(1);
-    expect(stdout).toContain("nodes=3 as the command line says; the scenario has the default");
-    expect(stdout).toContain("limit=4 as the command line says; the scenario has 3");
-    expect(stdout).toContain(
-      "Claim     violated:AtMostLimit: NOT MET, at the end OneAtATime(n2) is violated",
+    expect(stdout).toContain("nodes=3 is set on the command line; the scenario has the default");
+    expect(stdout).toContain("limit=4 is set on the command line; the scenario has 3");
+    expect(stdout.replaceAll(/\s+/g, " ")).toContain(
+      "Claim violated:AtMostLimit: NOT MET, instead, OneAtATime(n2) is violated at the end",
     );
   });
 
@@ -79,15 +79,15 @@ describe("dscheck replay", () => {
     expect(run("replay", "four.json", "--violation", "1")).toMatchObject({
       code: 151,
       stderr:
-        "dscheck: four.json: --violation has no effect on the document of a replay, which has one trace; remove it\n",
+        "dscheck: four.json: --violation has no effect on the JSON report of a replay, which holds only one trace; remove the option\n",
     });
     expect(run("replay", "scenarios/four.yaml", "--violation", "1")).toMatchObject({
       code: 151,
       stderr:
-        "dscheck: --violation has no effect on the scenario scenarios/four.yaml; it chooses one of a JSON document\n",
+        "dscheck: --violation has no effect on the scenario scenarios/four.yaml; it applies only to the JSON report of a check\n",
     });
     expect(run("replay", "four.json", "--report", "junit=x.xml").stderr).toMatch(
-      /^dscheck: --report junit=x\.xml: junit tells a whole check; of a replay there are html, .*scenario/,
+      /^dscheck: --report junit=x\.xml: replay does not support this format; use one of html, .*scenario/,
     );
     expect(run("replay", "nothing.yaml")).toMatchObject({
       code: 151,
@@ -203,19 +203,19 @@ describe("replay()", () => {
         "a wrong choice",
         '{ initial: 1, steps: [{ action: "A", choice: "x" }] }',
         151,
-        'steps[0].choice: "x" is not a place, from 1',
+        'steps[0].choice: expected a whole number of 1 or more, got "x"',
       ],
       [
         "an unknown parameter",
         "{ set: { x: 1 }, initial: 1, steps: [] }",
         151,
-        "drops has no parameter x; there are nodes, limit, loss, bug",
+        "drops has no parameter x; available: nodes, limit, loss, bug",
       ],
       [
         "a wrong claim",
         '{ steps: [], expect: "wins" }',
         151,
-        'expect: "wins" is no claim; write holds, violated[:NAME], reached:NAME, deadlock or throws[:NAME]',
+        'expect: "wins" is not a valid outcome; use holds, violated[:NAME], reached:NAME, deadlock or throws[:NAME]',
       ],
       [
         "a step that is not enabled",

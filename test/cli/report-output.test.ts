@@ -13,18 +13,18 @@ test("--report github=- prints the annotations after the report, each at the sta
   const { code, stdout } = dscheck([DIE_HARD, "--report", "github=-"]);
   expect(code).toBe(12);
   expect(stdout).toMatch(
-    /\nnpx dscheck specs\/classic\/die-hard\.ts\n::error file=specs\/classic\/die-hard\.ts,line=/,
+    /\nVerdict +VIOLATED: invariant BigIsNot4 after 6 steps\.\n::error file=specs\/classic\/die-hard\.ts,line=/,
   );
   expect(existsSync(join(ROOT, "-"))).toBe(false);
 });
 
 test.each([
-  ["with --format json", ["--report", "github=-", "--format", "json"], "both want standard output"],
+  ["with --format json", ["--report", "github=-", "--format", "json"], "cannot both use standard output"],
   ["twice", ["--report", "github=-", "--report", "markdown=-"], "- is given twice"],
   [
     "for a kind of many files",
     ["--report", "mermaid=-"],
-    "writes a file for each counterexample; name a file",
+    "writes one file for each counterexample, so it cannot use standard output; give a file name",
   ],
 ])("standard output is refused %s", (_, words, says) => {
   const { code, stderr } = dscheck([DIE_HARD, ...words]);

@@ -32,26 +32,26 @@ describe("a scenario is refused with its line", () => {
     [
       "no YAML",
       "steps: [\n",
-      "s.yaml:4: this is not YAML: Flow sequence in block collection must be sufficiently indented and end with a ]",
+      "s.yaml:4: invalid YAML: Flow sequence in block collection must be sufficiently indented and end with a ]",
     ],
-    ["a field twice", "steps: []\nsteps: []", "s.yaml:4: this is not YAML: Map keys must be unique"],
+    ["a field twice", "steps: []\nsteps: []", "s.yaml:4: invalid YAML: Map keys must be unique"],
     ["an unknown field", "step: []", "s.yaml:3: a scenario has no field step; did you mean steps?"],
-    ["no steps", "expect: holds", "s.yaml:1: steps is missing"],
+    ["no steps", "expect: holds", 's.yaml:1: the field "steps" is missing'],
     [
       "steps that are no list",
       "steps: Timeout(n1)",
-      "s.yaml:3: steps is a list of actions, each a line that begins with -",
+      "s.yaml:3: steps must be a list of actions, such as [Timeout(n1)]",
     ],
     [
       "a step that is no action",
       "steps:\n  - 7",
-      "s.yaml:4: a step is an action, such as Timeout(n1), or { action: ..., message: ... }; this is 7",
+      "s.yaml:4: a step must be an action such as Timeout(n1), or a map { action: ..., message: ... }; got 7",
     ],
-    ["a step without action", "steps:\n  - { choice: 1 }", "s.yaml:4: action is missing"],
+    ["a step without action", "steps:\n  - { choice: 1 }", 's.yaml:4: the field "action" is missing'],
     [
       "an unquoted comma",
       "steps:\n  - { action: Put(n1, n2) }",
-      "s.yaml:4: a step has no field n2); quote an action that has a comma",
+      "s.yaml:4: a step has no field n2); put the action in quotes if it contains a comma",
     ],
     [
       "an unknown field of a step",
@@ -61,27 +61,27 @@ describe("a scenario is refused with its line", () => {
     [
       "message and arguments",
       "steps:\n  - action: Take(n1->n2)\n    message: {}\n    arguments: {}",
-      "s.yaml:6: a step has message or arguments, not both; message is short for arguments: { message: ... }",
+      's.yaml:6: a step cannot have both "message" and "arguments"; "message: M" is short for "arguments: { message: M }"',
     ],
     [
       "arguments that are no map",
       "steps:\n  - action: Take(n1->n2)\n    arguments: [1]",
-      "s.yaml:5: arguments: [1] is not a map of values by name",
+      "s.yaml:5: arguments: expected a map from argument names to values, got [1]",
     ],
     [
       "a choice that is no place",
       "steps:\n  - action: Take(n1->n2)\n    choice: 0",
-      "s.yaml:5: choice: 0 is not a place, from 1",
+      "s.yaml:5: choice: expected a whole number >= 1, got 0",
     ],
     [
       "parameters that are no map",
       "steps: []\nparameters: [3]",
-      "s.yaml:4: parameters is a map of values by name, such as { nodes: 3 }",
+      "s.yaml:4: parameters must be a map, such as { nodes: 3 }",
     ],
     [
       "a parameter that is no value",
       "steps: []\nparameters:\n  limit: [3]",
-      "s.yaml:5: parameters: [3] is not a value for limit",
+      "s.yaml:5: limit: expected a number, boolean or string, got [3]",
     ],
     [
       "an unknown parameter",
@@ -96,12 +96,12 @@ describe("a scenario is refused with its line", () => {
     [
       "an unknown claim",
       "steps: []\nexpect: fails",
-      's.yaml:4: expect: "fails" is no claim; write holds, violated[:NAME], reached:NAME, deadlock or throws[:NAME]',
+      's.yaml:4: expect: invalid claim "fails"; write holds, violated[:NAME], reached:NAME, deadlock or throws[:NAME]',
     ],
     [
       "a claim of nothing known",
       "steps: []\nexpect: violated:AtMost",
-      "s.yaml:4: expect violated:AtMost: drops has nothing named AtMost that can be so; there are AtMostLimit, OneAtATime, Put, Take",
+      "s.yaml:4: expect violated:AtMost: drops has no property or action named AtMost that can have this outcome; available: AtMostLimit, OneAtATime, Put, Take",
     ],
     [
       "an unknown action",
@@ -113,18 +113,18 @@ describe("a scenario is refused with its line", () => {
   });
 
   test("no spec, a spec that is no file, an initial state that is none", async () => {
-    expect(await outcome("steps: []")).toEqual([151, "s.yaml:1: spec is missing"]);
+    expect(await outcome("steps: []")).toEqual([151, 's.yaml:1: the field "spec" is missing']);
     expect(await outcome("steps: []\nspec: 7")).toEqual([
       151,
-      "s.yaml:2: spec: 7 is not a file; write it a file, relative to the scenario",
+      "s.yaml:2: spec: expected the path of the spec, relative to the scenario file; got 7",
     ]);
     expect(await outcome("- a list")).toEqual([
       151,
-      "s.yaml:1: a scenario has spec and steps; write spec: FILE, and steps: with a list",
+      "s.yaml:1: a scenario must be a map with the fields spec (a file) and steps (a list)",
     ]);
     expect(await outcome(`${HEAD.replace("initial: 1", "initial: first")}steps: []`)).toEqual([
       151,
-      's.yaml:2: initial: "first" is neither a place, from 1, nor a part of a state, such as { server: { n1: { role: leader } } }',
+      's.yaml:2: initial: expected the number of an initial state (1, 2, ...) or a partial state such as { server: { n1: { role: leader } } }, got "first"',
     ]);
     expect(await outcome("spec: nowhere.ts\nsteps: []")).toEqual([150, "nowhere.ts: there is no such file"]);
   });
@@ -150,25 +150,25 @@ describe("a step that cannot be taken", () => {
       "with such a message is told with the messages there are",
       `${PUTS}  - { action: Take(n1->n2), message: { value: 9 } }`,
       1,
-      "s.yaml:6: step 3, Take(n1->n2), is enabled after step 2, Put(n1, n2), but not with message: {value: 9}; there is message: {from: n1, to: n2, type: Put, value: 1} or message: {from: n1, to: n2, type: Put, value: 2}",
+      "s.yaml:6: step 3, Take(n1->n2), is enabled after step 2, Put(n1, n2), but not with message: {value: 9}; it is enabled with message: {from: n1, to: n2, type: Put, value: 1} or message: {from: n1, to: n2, type: Put, value: 2}",
     ],
     [
       "with such a choice is told with their number",
       'steps:\n  - { action: "Put(n1, n2)", choice: 3 }',
       1,
-      "s.yaml:4: step 1, Put(n1, n2), choice: 3: there are 2 next states in the initial state",
+      "s.yaml:4: step 1, Put(n1, n2): choice 3 is out of range; the step has 2 successors in the initial state",
     ],
     [
       "because it may be several messages",
       `${PUTS}  - Take(n1->n2)`,
       151,
-      "s.yaml:6: step 3, Take(n1->n2), can be 2 different steps after step 2, Put(n1, n2); add one of message: {value: 1} or message: {value: 2}",
+      "s.yaml:6: step 3, Take(n1->n2), is ambiguous: it matches 2 different steps after step 2, Put(n1, n2); to select one, add message: {value: 1} or message: {value: 2}",
     ],
     [
       "because it may be several outcomes",
       "steps:\n  - Put(n1, n2)",
       151,
-      "s.yaml:4: step 1, Put(n1, n2), can be 2 different steps in the initial state; add one of choice: 1 (net[n2][{from: n1, to: n2, type: Put, value: 1}]: (none) -> 1) or choice: 2 (net[n2][{from: n1, to: n2, type: Put, value: 2}]: (none) -> 1)",
+      "s.yaml:4: step 1, Put(n1, n2), is ambiguous: it matches 2 different steps in the initial state; to select one, add choice: 1 (net[n2][{from: n1, to: n2, type: Put, value: 1}]: (none) -> 1) or choice: 2 (net[n2][{from: n1, to: n2, type: Put, value: 2}]: (none) -> 1)",
     ],
   ])("%s", async (_, rest, code, message) => {
     expect(await outcome(HEAD + rest)).toEqual([code, message]);
@@ -190,7 +190,7 @@ steps:
     expect(await outcome(`${before}expect: throws:Take`)).toEqual([0, ""]);
     expect(await outcome(`${before}expect: violated:Take`)).toEqual([
       1,
-      "at the end OneAtATime(n1) is violated",
+      "instead, OneAtATime(n1) is violated at the end",
     ]);
     expect(await outcome(`${before.replace("throws", "assertion")}expect: violated:Take`)).toEqual([0, ""]);
   });
@@ -207,15 +207,15 @@ describe("initial states", () => {
   test("are told where several fit, or none", async () => {
     expect(await outcome(start(""))).toEqual([
       151,
-      "s.yaml:2: 2 initial states are possible; add initial: 1 or 2 (sum[n1]: 0 -> 1), or a part of one",
+      "s.yaml:2: 2 initial states match; to select one, add initial: 1 or 2 (sum[n1]: 0 -> 1). You can also set initial to the values of some variables",
     ]);
     expect(await outcome(start("initial: 3\n"))).toEqual([
       1,
-      "s.yaml:2: initial: 3: the spec has 2 initial states",
+      "s.yaml:2: initial: 3 is out of range; the spec has 2 initial states",
     ]);
     expect(await outcome(start("initial: { sum: { n1: 7 } }\n"))).toEqual([
       1,
-      "s.yaml:2: initial: no initial state has {sum: {n1: 7}}; there are 2",
+      "s.yaml:2: initial: no initial state has {sum: {n1: 7}}; the spec has 2 initial states",
     ]);
   });
 });
@@ -225,7 +225,7 @@ describe("claims", () => {
 
   test.each<[string, string, string]>([
     ["holds", TAKEN, ""],
-    ["reached:Three", TAKEN, "Three is false at the end"],
+    ["reached:Three", TAKEN, "Three is false in the last state"],
     [
       "reached:Three",
       `${TAKEN}  - Take(n1->n2)\nparameters: { limit: 2 }\n`,
@@ -234,11 +234,11 @@ describe("claims", () => {
     ["holds", `${TAKEN}  - Take(n1->n2)\n`, "OneAtATime(n2) is violated after step 4"],
     ["violated:OneAtATime", `${TAKEN}  - Take(n1->n2)\n`, ""],
     ["violated", `${TAKEN}  - Take(n1->n2)\n`, ""],
-    ["violated:AtMostLimit", `${TAKEN}  - Take(n1->n2)\n`, "at the end OneAtATime(n2) is violated"],
+    ["violated:AtMostLimit", `${TAKEN}  - Take(n1->n2)\n`, "instead, OneAtATime(n2) is violated at the end"],
     [
       "violated:AtMostLimit",
       `${TAKEN}  - Take(n1->n2)\nparameters: { limit: 0 }\n`,
-      "AtMostLimit(n2) is violated before the end, after step 3",
+      "AtMostLimit(n2) is violated after step 3, before the scenario ends",
     ],
     ["deadlock", TAKEN, "nothing fails at the end"],
   ])("%s", async (claim, rest, why) => {
@@ -264,28 +264,38 @@ describe("a recorded trace is refused when", () => {
       "another version made it",
       { ...base, schemaVersion: 2 },
       null,
-      "t.json: schemaVersion 2 is not known here; this is 1",
+      "t.json: schemaVersion 2 is not supported; this version of dscheck reads schemaVersion 1",
     ],
     [
       "nothing was violated",
       { ...base, violations: [] },
       null,
-      "t.json: violations is empty: the check found nothing to replay",
+      "t.json: the report has no violation to replay",
     ],
-    ["it has fewer violations", base, "2", "t.json: --violation 2: there is 1"],
-    ["it has no such violation", base, "Q", "t.json: --violation: no violation of Q; there is P"],
+    [
+      "it has fewer violations",
+      base,
+      "2",
+      "t.json: --violation 2 is out of range: the report has 1 violation, numbered from 1",
+    ],
+    ["it has no such violation", base, "Q", "t.json: --violation: no violation of Q; available: P"],
     [
       "a step has no text",
       { ...base, violations: [{ ...violation, trace: [{ state: {} }, { action: 1 }] }] },
       null,
-      "t.json: violations[0].trace[1].action is not text",
+      "t.json: violations[0].trace[1].action must be a string",
     ],
-    ["it names no spec", { ...base, file: null }, null, "t.json: file is missing, the path of the spec"],
+    [
+      "it names no spec",
+      { ...base, file: null },
+      null,
+      't.json: the field "file" (the path of the spec) is missing',
+    ],
     [
       "it is ITF of others",
       { "#meta": {}, states: [] },
       null,
-      "t.json: #meta has no source or no parameters; only ITF traces of dscheck can be replayed",
+      't.json: #meta lacks "source" or "parameters"; only ITF traces from dscheck can be replayed',
     ],
   ])("%s", (_, document, wanted, message) => {
     expect(() => readTrace("t.json", { ...document }, wanted)).toThrow(message);

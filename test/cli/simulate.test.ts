@@ -83,7 +83,7 @@ test.each([
   [["--seed", "1"], "--seed has no effect without --simulate"],
   [
     ["--simulate", "--minimal-faults", "--faults", "loss=1"],
-    "--simulate shows no combination to be harmless",
+    "--simulate cannot be combined with --minimal-faults, which needs complete searches",
   ],
 ])("%j is refused", (words, message) => {
   const { code, stderr } = dscheck(["test/fixtures/ten.ts", ...words]);

@@ -7,14 +7,16 @@ const scratch = new Scratch();
 afterAll(() => scratch.remove());
 
 /** Most specs here have the same 150 × 150 states. */
-function reportOf(model: string, distinct = "22,500"): string {
+function reportOf(model: string, distinct = "22,500", ...words: string[]): string {
   const file = scratch.write(
     "spec.ts",
     `import { defineSpec, value } from "dscheck";
     import { List, Range, Set } from "immutable";
     export default defineSpec({ name: "pair", parameters: {}, model(m) { const next = (n) => (n + 1) % 150; ${model} } });`,
   );
-  const { stdout } = spawnSync(process.execPath, [join(ROOT, "bin/dscheck.js"), file], { encoding: "utf8" });
+  const { stdout } = spawnSync(process.execPath, [join(ROOT, "bin/dscheck.js"), file, ...words], {
+    encoding: "utf8",
+  });
   expect(stdout).toContain(`${distinct} distinct`);
   return stdout;
 }
@@ -48,9 +50,9 @@ test("it names the functions that go through all of a split Set, until they ask 
     m.action("Look", (s) => isSent(s, 0) && s);
     m.invariant("Bounded", (s) => !isSent(s, 13));`;
   expect(reportOf(subsets("s.get(sent).some((one) => one.n === n)"), "8,192")).toMatch(
-    /^Faster +Look and Bounded go through all of sent,.*has\(\)/ms,
+    /^Faster +Look and Bounded iterate over all of sent,.*has\(\)/ms,
   );
-  const repaired = reportOf(subsets("s.get(sent).has(value({ n }))"), "8,192");
+  const repaired = reportOf(subsets("s.get(sent).has(value({ n }))"), "8,192", "--verbose");
   expect(repaired).toMatch(/^Split +sent/m);
   expect(repaired).not.toContain("Faster");
 });
@@ -62,5 +64,5 @@ test("it names a split Set whose members name no nodes", () => {
     m.action("Send", { n: Range(0, 15) }, (s, { n }) => s.update(sent, (all) => all.add(value({ n }))));`,
       "32,768",
     ),
-  ).toMatch(/^Faster +Many members of sent are stored together.*from\s+and\s+to/ms);
+  ).toMatch(/^Faster +Many members of sent are stored as one value.*"from"\s+and\s+"to"/ms);
 });

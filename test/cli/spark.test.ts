@@ -21,9 +21,13 @@ test.skipIf(NO_SPARK).each(
       151,
       "dscheck spark needs --storage, such as --storage hdfs:///dscheck/raft",
     ],
-    [[JUGS, "--master", "yarn", "--storage", "levels"], 151, "--storage levels: write a URL"],
-    [[JUGS, ...CLUSTER, "--partitions", "0"], 151, "--partitions: 0 is no whole number from 1 to 999999"],
-    [[JUGS, ...CLUSTER, "--conf", "spark.cores"], 151, "--conf spark.cores: write NAME=VALUE"],
+    [[JUGS, "--master", "yarn", "--storage", "levels"], 151, "--storage levels: expected a URL"],
+    [
+      [JUGS, ...CLUSTER, "--partitions", "0"],
+      151,
+      "--partitions: expected a whole number from 1 to 999999, got 0",
+    ],
+    [[JUGS, ...CLUSTER, "--conf", "spark.cores"], 151, "--conf spark.cores: expected NAME=VALUE"],
     [[JUGS, ...CLUSTER, "--node", "nowhere"], 151, "--node nowhere: there is no such file"],
     [[JUGS, ...CLUSTER, "--simulate"], 151, "--simulate has no effect on spark; it is an option of check"],
     [
@@ -34,12 +38,12 @@ test.skipIf(NO_SPARK).each(
     [
       ["specs/etcd-pre-vote.ts", ...CLUSTER],
       151,
-      "can be decided only with all states in one memory, not on Spark; choose other properties with --property",
+      "cannot be checked on Spark, because temporal properties require all states in the memory of one machine; select other properties with --property",
     ],
     [
       [JUGS, ...CLUSTER],
       153,
-      "spark-submit is not found; run this where Spark is installed, or set SPARK_HOME",
+      "spark-submit was not found; run this command on a machine where Spark is installed, or set SPARK_HOME",
     ],
   ]),
 )("%j", (words, code, message) => {
@@ -62,7 +66,7 @@ test.skipIf(NO_SPARK)(
     chmodSync(node, 0o755);
     scratch.write("node/bin/libnode.so", "");
     expect(() => expectPortable(node, scratch.directory)).toThrow(
-      `${node} cannot be sent to the cluster: alone it does not start (${loader}). Name the program node of a download`,
+      `${node} cannot be sent to the cluster: this binary does not start outside its installation (${loader}). Download Node.js from nodejs.org`,
     );
     writeFileSync(node, "#!/bin/sh\n");
     expect(() => expectPortable(node, scratch.directory)).not.toThrow();
@@ -71,10 +75,10 @@ test.skipIf(NO_SPARK)(
 );
 
 test.skipIf(NO_SPARK).each([
-  ["JAVA_HOME is not set", "Java is not found: Spark needs it; install Java 17, or set JAVA_HOME"],
-  ["env: python3: not found", "Python 3 is not found: the driver needs it"],
-  ["ModuleNotFoundError: No module named 'pyspark'", "Python does not find pyspark"],
-  ["java.net.ConnectException: refused", "Spark ended with code 1: java.net.ConnectException: refused"],
+  ["JAVA_HOME is not set", "Spark requires Java, which was not found; install Java 17, or set JAVA_HOME"],
+  ["env: python3: not found", "the Spark driver requires Python 3, which was not found"],
+  ["ModuleNotFoundError: No module named 'pyspark'", "Python cannot find the module pyspark"],
+  ["java.net.ConnectException: refused", "Spark exited with code 1: java.net.ConnectException: refused"],
 ])("spark-submit ends with %s", (said, message) => {
   const home = join(scratch.directory, "spark");
   mkdirSync(join(home, "bin"), { recursive: true });

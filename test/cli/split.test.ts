@@ -21,10 +21,15 @@ function specWith(more: string): string {
   );
 }
 
+/** Returns the verbose report, because only that form names the split variables. */
 function run(...words: string[]): string {
-  const { stdout, stderr } = spawnSync(process.execPath, [join(ROOT, "bin/dscheck.js"), ...words], {
-    encoding: "utf8",
-  });
+  const { stdout, stderr } = spawnSync(
+    process.execPath,
+    [join(ROOT, "bin/dscheck.js"), ...words, "--verbose"],
+    {
+      encoding: "utf8",
+    },
+  );
   return (stdout + stderr).replaceAll(/\s+/g, " ");
 }
 
@@ -37,7 +42,7 @@ test("a comparison by identity has the search repeated on whole values, which fi
   );
   expect(report).toMatch(/VIOLATED.*Lacks/);
   expect(report).toMatch(
-    /Faster Sets and Maps were searched as whole values.*spec\.ts:8: Lacks: depends on the identity/,
+    /Faster Sets and Maps were stored as whole values.*spec\.ts:8: Lacks: depends on the identity/,
   );
 });
 
@@ -53,14 +58,16 @@ test("a split search goes on from its checkpoint", () => {
   expect(run(file, ...checkpoint, "--max-states", "1000")).toMatch(/STOPPED.*Split sent:/);
   const report = run("resume", checkpoint[1]!);
   expect(report).toMatch(/22,529 generated, 2,048 distinct.*Split sent:/);
-  expect(report).not.toContain("anew");
+  expect(report).not.toContain("the search restarts");
 });
 
 test("a search that was stopped before its variables were split splits them when it is resumed", () => {
   const file = specWith("");
   const directory = join(dirname(file), "early");
   expect(run(file, "--checkpoint", directory, "--max-states", "10")).not.toContain("Split");
-  expect(run("resume", directory)).toMatch(/22,529 generated, 2,048 distinct.*Split sent:.*begins anew/);
+  expect(run("resume", directory)).toMatch(
+    /22,529 generated, 2,048 distinct.*Split sent:.*the search restarts/,
+  );
 });
 
 test("a resumed search does not split again after that has failed, or with --no-split", () => {
@@ -75,7 +82,7 @@ test("a resumed search does not split again after that has failed, or with --no-
     expect(run(file, "--checkpoint", directory, ...words)).toContain("STOPPED");
     const report = run("resume", directory);
     expect(report).toContain("22,529 generated, 2,048 distinct");
-    expect(report).not.toContain("anew");
+    expect(report).not.toContain("the search restarts");
   }
 });
 

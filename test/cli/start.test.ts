@@ -18,7 +18,7 @@ function versionWith(node: string, pnp?: string): { readonly code: number | null
 }
 
 test.each(["18.20.5", "20.18.3", "21.7.3", "22.11.0"])("Node.js %s is refused", (node) => {
-  const stderr = `dscheck: needs Node.js 20.19, 22.12 or later; this is ${node}\n`;
+  const stderr = `dscheck: requires Node.js 20.19, 22.12 or later; found ${node}\n`;
   expect(versionWith(node)).toEqual({ code: 153, stderr });
 });
 
@@ -28,7 +28,7 @@ test.each(["20.19.0", "22.12.0", "23.0.0", "100.0.0"])("Node.js %s is not", (nod
 
 test("Yarn's Plug'n'Play is refused, with what to do", () => {
   const stderr =
-    "dscheck: does not run with Yarn's Plug'n'Play; yarn config set nodeLinker node-modules, then yarn install\n";
+    "dscheck: Yarn Plug'n'Play is not supported; run yarn config set nodeLinker node-modules, then yarn install\n";
   expect(versionWith("22.12.0", "3")).toEqual({ code: 153, stderr });
 });
 
@@ -38,12 +38,16 @@ test("package.json asks for the same versions", () => {
 });
 
 test.each([
-  { what: "a clone", source: "src", stderr: "dscheck: is not built; run npm ci in its directory\n" },
+  {
+    what: "a clone",
+    source: "src",
+    stderr: "dscheck: the package is not built; run npm ci in the dscheck directory\n",
+  },
   {
     what: "an installed package",
     source: "specs",
     stderr:
-      "dscheck: was installed without being built; uninstall it, and install it with --ignore-scripts=false\n",
+      "dscheck: the package was installed without being built; uninstall it, then install it with --ignore-scripts=false\n",
   },
 ])("$what without dist", ({ source, stderr }) => {
   const scratch = new Scratch();

@@ -44,7 +44,7 @@ test("rows share a run only if they differ in nothing but their records", () => 
 test("rows that share a run are all reported, in their order", () => {
   const { stdout } = dscheck(["suite", "etcd-check-quorum"]);
   expect(stdout.match(/\d+(?= +\d+ +\d+ +[\d.]+ s$)/gm)).toEqual(["4", "17", "4", "17"]);
-  expect(stdout).toMatch(/\n4 of 4 models as recorded\n$/);
+  expect(stdout).toMatch(/\n4 of 4 models match their recorded results\n$/);
 });
 
 describe("a report that differs from its row", () => {
@@ -57,10 +57,10 @@ describe("a report that differs from its row", () => {
     expect(
       differencesOf({ ...ROW, counts: { distinct: 1, generated: 2, depth: 3, traceLength: 4 } }, report),
     ).toEqual([
-      "distinct 89012, recorded 1",
-      "generated 1234567, recorded 2",
-      "depth 14, recorded 3",
-      "trace length none, recorded 4",
+      "distinct: recorded 1, got 89012",
+      "generated: recorded 2, got 1234567",
+      "depth: recorded 3, got 14",
+      "trace length: recorded 4, got none",
     ]));
 
   test("in its verdict and trace", () => {
@@ -75,9 +75,9 @@ describe("a report that differs from its row", () => {
       false,
     );
     const row = { ...ROW, expect: "violated:ElectionSafety", counts: { traceLength: 2 } };
-    expect(differencesOf(row, violated)).toEqual(["trace length 1, recorded 2"]);
+    expect(differencesOf(row, violated)).toEqual(["trace length: recorded 2, got 1"]);
     expect(differencesOf(row, { ...violated, expected: { outcome: "", met: false } })[0]).toBe(
-      "verdict violated, recorded violated:ElectionSafety",
+      "verdict: recorded violated:ElectionSafety, got violated",
     );
   });
 
@@ -96,6 +96,6 @@ test("rows of specs with a word in their name are as recorded, with two workers 
   expect(stderr).toBe("");
   expect(stdout).toMatch(/^ok +two-phase-commit nodes=3 no-symmetry +288 +1,146 +10 /m);
   expect(stdout).not.toMatch(/^DIFF/m);
-  expect(stdout).toMatch(/\n5 of 5 models as recorded\n$/);
+  expect(stdout).toMatch(/\n5 of 5 models match their recorded results\n$/);
   expect(code).toBe(0);
 }, 600_000);

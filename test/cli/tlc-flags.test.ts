@@ -53,25 +53,25 @@ test("every option without an effect is listed", () => {
 });
 
 test.each([
-  ["-dfid 5 Raft", "the option -dfid is not supported; --max-depth N limits the depth of the search"],
+  ["-dfid 5 Raft", "the option -dfid is not supported; use --max-depth N to limit the depth of the search"],
   ["-view Raft", "the option -view is not supported; see dscheck tlc --help"],
   [
     "-Dtlc2.overrides.TLCOverrides=Mine Raft",
     "the option -Dtlc2.overrides.TLCOverrides=Mine is not supported; see dscheck tlc --help",
   ],
   ["Raft -config", "-config needs a value"],
-  ["-coverage Raft.tla Raft", "-coverage Raft.tla: write a whole number, 0 or more"],
-  ["-deadlock", "write dscheck tlc [options] Spec, with one spec; this names none"],
+  ["-coverage Raft.tla Raft", "-coverage Raft.tla: expected a whole number, 0 or more"],
+  ["-deadlock", "expected one spec, got none; usage: dscheck tlc [options] Spec"],
 ])("%s is refused", (line, message) => {
   expect(() => read(line)).toThrow(expect.objectContaining({ code: 1, message }));
 });
 
 test.each([
-  ["-deadlock", "write --no-deadlock, or "],
-  ["-config", "write --config, or "],
+  ["-deadlock", "use --no-deadlock, or "],
+  ["-config", "use --config, or "],
   ["-gzip", ""],
 ])("a check that is given %s names the right spelling", (flag, own) => {
   expect(() => parseArguments(["Raft.tla", flag])).toThrow(
-    `there is no option ${flag}; ${own}use dscheck tlc [options] Spec, which takes TLC's options`,
+    `unknown option ${flag}; ${own}run dscheck tlc [options] Spec, which accepts TLC's options`,
   );
 });

@@ -46,7 +46,7 @@ test("a search ends with TLC's lines, and options of the JVM get one line", () =
 The depth of the complete state graph search is 4.
 `);
   expect(ran.stderr).toBe(
-    "dscheck: no effect of -Xmx1g, -fp 2: that only tunes the JVM or TLC's storage of fingerprints and states\n",
+    "dscheck: ignoring -Xmx1g, -fp 2: such options only tune the JVM, or how TLC stores fingerprints and states\n",
   );
   expect(ran.code).toBe(0);
 });
@@ -124,7 +124,7 @@ test("-recover continues from a checkpoint in -metadir", () => {
 
 test("-seed decides what a spec draws, and a line says if it draws nothing", () => {
   expect(tlc("-seed 7 -deadlock Dial", "INIT Init NEXT Draw").stdout).toContain("random-seed=7");
-  expect(tlc("-seed -7 Dial").stderr).toBe("dscheck: no effect of -seed: the spec draws nothing at random\n");
+  expect(tlc("-seed -7 Dial").stderr).toBe("dscheck: ignoring -seed: the spec makes no random choices\n");
 });
 
 describe("-simulate", () => {
@@ -168,7 +168,7 @@ describe("-simulate", () => {
   test("prints a command that repeats the walk", () => {
     const withoutTime = ({ stdout }: Ran): string => stdout.replace(/^Time .*/m, "");
     const first = tlc("-simulate Dial");
-    const again = tlc(/^npx dscheck tlc (.*)/m.exec(first.stdout)![1]!);
+    const again = tlc(/^Command +npx dscheck tlc (.*)/m.exec(first.stdout)![1]!);
     expect(withoutTime(again)).toBe(withoutTime(first));
   });
 });
@@ -198,7 +198,7 @@ Falls == <>(x < 0)
 
 test("-checkpoint does not keep a spec from the ordered search, and says that it has no effect", () => {
   const { code, stderr } = tlc("-checkpoint 60 -deadlock Dial", "INIT Init NEXT Next INVARIANT Shallow");
-  expect([code, stderr]).toEqual([0, expect.stringContaining("no effect of -checkpoint")]);
+  expect([code, stderr]).toEqual([0, expect.stringContaining("ignoring -checkpoint")]);
 });
 
 test("operators that only Java computes are refused, also where a file defines them", () => {

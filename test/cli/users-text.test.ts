@@ -44,7 +44,7 @@ describe("the path of a spec", () => {
     const { code, stderr } = dscheck(["a\\b/s.ts"], scratch.directory);
     expect(code).toBe(150);
     expect(stderr).toBe(
-      "dscheck: a\\b/s.ts: the compiler takes \\ for /; rename the file or folder that has it in its name\n",
+      "dscheck: a\\b/s.ts: the path contains a backslash, which the compiler treats as /; rename the file or directory\n",
     );
   });
 });

@@ -127,17 +127,17 @@ test("a file that a spec in TLA+ reads is watched, also while it is missing", as
   });
   watching = it;
   it.start("M.tla", "--watch", "--workers", "1");
-  expect(await it.printed("Ctrl-C ends.")).toContain("there is no file data.json");
+  expect(await it.printed("(Ctrl-C to stop)")).toContain("there is no file data.json");
   it.save("data.json", "true");
   expect(await it.printed("HOLDS")).toContain("data.json changed");
 });
 
 test("the report first, then after each save what is different; errors are a line; Ctrl-C ends with 0", async () => {
   const it = watch({ "counter.ts": spec(), "lib/last.ts": lastIs(3) });
-  const first = await it.printed("Ctrl-C ends.");
+  const first = await it.printed("(Ctrl-C to stop)");
   expect(first).toContain("Verdict   HOLDS: every property holds in every reachable state");
   expect(first).toContain("States    4 generated, 4 distinct, 0 queued");
-  expect(first).toContain("Watching counter.ts and 1 file that it imports; Ctrl-C ends.");
+  expect(first).toContain("Watching counter.ts and 1 file that it imports (Ctrl-C to stop)");
 
   it.save("lib/last.ts", lastIs(9));
   const violated = await it.printed("States ");
@@ -176,8 +176,7 @@ distinct   6 -> 5
 depth      5 -> 4
 BelowFive  violated -> holds
 
-Verdict   HOLDS: every property holds in every reachable state; no bound cut
-          anything off.
+Verdict   HOLDS: every property holds in every reachable state.
 States    5 generated, 5 distinct, depth 4
 `);
 
@@ -188,7 +187,7 @@ States    5 generated, 5 distinct, depth 4
 
 test("files that are replaced by renaming, removed, and made again are still watched; so are new imports", async () => {
   const it = watch({ "counter.ts": spec(), "lib/last.ts": lastIs(3) }, "--quiet");
-  await it.printed("Ctrl-C ends.");
+  await it.printed("(Ctrl-C to stop)");
   for (const last of [2, 1]) {
     it.save("lib/last.ts.new", lastIs(last));
     renameSync(it.path("lib/last.ts.new"), it.path("lib/last.ts"));
@@ -206,7 +205,7 @@ test("files that are replaced by renaming, removed, and made again are still wat
 
 test("properties and actions that come and go, and actions that are never enabled any more, are told", async () => {
   const it = watch({ "counter.ts": spec(), "lib/last.ts": lastIs(8) }, "--quiet", "--continue");
-  await it.printed("Ctrl-C ends.");
+  await it.printed("(Ctrl-C to stop)");
   it.save("lib/last.ts", lastIs(4));
   expect(await it.printed("States ")).toContain("action Jump  enabled -> never enabled\n");
   it.save("counter.ts", spec('m.invariant("BelowTen", (s) => s.get(count) < 10);'));
@@ -220,7 +219,7 @@ test("a save during a run ends that run and starts again", async () => {
   await new Promise((resolve) => setTimeout(resolve, 1500));
   it.save("counter.ts", spec());
   it.save("lib/last.ts", lastIs(2));
-  const first = await it.printed("Ctrl-C ends.");
+  const first = await it.printed("(Ctrl-C to stop)");
   expect(first).toContain("counter.ts changed\n");
   expect(first).toContain("Verdict   HOLDS");
   expect(first).not.toContain("endless");
@@ -235,9 +234,9 @@ test("a save during a run ends that run and starts again", async () => {
 test("a spec that does not load at first, or never finishes loading, is watched until it does", async () => {
   const it = watch({ "counter.ts": "export default 1;\n" });
   await it.printed("dscheck: counter.ts: the default export is not a spec");
-  await it.printed("Watching counter.ts; Ctrl-C ends.");
+  await it.printed("Watching counter.ts (Ctrl-C to stop)");
   it.save("counter.ts", "await new Promise(() => {});\nexport default 1;\n");
-  await it.printed("dscheck: counter.ts: never finishes loading");
+  await it.printed("dscheck: counter.ts: the file never finishes loading");
   it.save("lib/last.ts", lastIs(2));
   it.save("counter.ts", spec());
   expect(await it.printed("Time ")).toContain("Verdict   HOLDS");
@@ -252,7 +251,7 @@ test("options that are about one run's files or exit code are refused, as are wr
     expect([code, words.includes("json") || stdout === ""]).toEqual([151, true]);
     return stderr;
   };
-  const why = "does not go with --watch, which prints differences for people; remove one";
+  const why = "cannot be combined with --watch, which only prints differences as text; remove one";
   expect(refused("--format", "json")).toContain(`--format json ${why}`);
   expect(refused("--report", "json=out.json")).toBe(`dscheck: --report ${why}\n`);
   expect(refused("--expect", "holds")).toBe(`dscheck: --expect ${why}\n`);
@@ -264,7 +263,7 @@ test("options that are about one run's files or exit code are refused, as are wr
 
 test("a file that is half written is not the end", async () => {
   const it = watch({ "counter.ts": spec(), "lib/last.ts": lastIs(3) }, "--quiet");
-  await it.printed("Ctrl-C ends.");
+  await it.printed("(Ctrl-C to stop)");
   writeFileSync(it.path("lib/last.ts"), "");
   await new Promise((resolve) => setTimeout(resolve, 30));
   writeFileSync(it.path("lib/last.ts"), lastIs(2));

@@ -22,36 +22,36 @@ function fails(words: readonly string[], code: number, line: string): void {
 describe("the command line", () => {
   test.each<[string, string[], string]>(
     sampleOf(3, [
-      ["no argument", [], "no spec file given; write dscheck FILE, or see dscheck --help"],
+      ["no argument", [], "no spec file given; run dscheck FILE, or see dscheck --help"],
       [
         "a command without a spec",
         ["describe"],
-        "no spec file given; write dscheck describe FILE, or see dscheck --help",
+        "no spec file given; run dscheck describe FILE, or see dscheck --help",
       ],
       ["two specs", [TEN, COUNTERS], `unexpected argument ${COUNTERS}; check takes one spec file`],
       [
         "suite with a spec that has no row",
         ["suite", TEN],
-        `no recorded model is of a spec named ${TEN}; dscheck suite alone has them all`,
+        `no packaged spec matches ${TEN}; change the filter, or add --all to include the large models`,
       ],
-      ["a request for help that is no option", ["help"], "there is no command help; write dscheck --help"],
-      ["a misspelt command", ["descripe", TEN], "there is no command descripe; did you mean describe?"],
+      ["a request for help that is no option", ["help"], "unknown command help; run dscheck --help"],
+      ["a misspelt command", ["descripe", TEN], "unknown command descripe; did you mean describe?"],
       [
         "a misspelt option",
         [TEN, "--max-state", "5"],
-        "there is no option --max-state; did you mean --max-states?",
+        "unknown option --max-state; did you mean --max-states?",
       ],
-      ["an unknown option", [TEN, "--frobnicate"], "there is no option --frobnicate; see dscheck --help"],
-      ["an unknown short option", [TEN, "-x"], "there is no option -x; see dscheck --help"],
+      ["an unknown option", [TEN, "--frobnicate"], "unknown option --frobnicate; see dscheck --help"],
+      ["an unknown short option", [TEN, "-x"], "unknown option -x; see dscheck --help"],
       [
         "a prototype's name as an option",
         [TEN, "--constructor", "1"],
-        "there is no option --constructor; see dscheck --help",
+        "unknown option --constructor; see dscheck --help",
       ],
       [
         "an option of another command",
         [TEN, "--all"],
-        "--all has no effect on check; it is an option of suite",
+        "--all has no effect on check; it is an option of suite and reproduce",
       ],
       [
         "an option twice",
@@ -59,31 +59,19 @@ describe("the command line", () => {
         "--nodes is given 2 times; give it once",
       ],
       ["an option without its value", [COUNTERS, "--nodes"], "--nodes needs a value: --nodes N"],
-      [
-        "a value for a switch",
-        [TEN, "--quiet=loudly"],
-        "--quiet takes no value; leave it out for the opposite",
-      ],
-      ["false for a switch", [TEN, "--quiet=false"], "--quiet takes no value; leave it out for the opposite"],
-      [
-        "an unknown format",
-        [TEN, "--format", "xml"],
-        '--format: there is no format "xml"; choose text or json',
-      ],
-      [
-        "an unknown report",
-        [TEN, "--report", "hmtl=x"],
-        '--report: there is no kind "hmtl"; did you mean html?',
-      ],
+      ["a value for a switch", [TEN, "--quiet=loudly"], "--quiet takes no value; to turn it off, omit it"],
+      ["false for a switch", [TEN, "--quiet=false"], "--quiet takes no value; to turn it off, omit it"],
+      ["an unknown format", [TEN, "--format", "xml"], '--format: unknown format "xml"; choose text or json'],
+      ["an unknown report", [TEN, "--report", "hmtl=x"], '--report: unknown kind "hmtl"; did you mean html?'],
       [
         "an unknown report, nothing like a known one",
         [TEN, "--report", "powerpoint=x"],
-        '--report: there is no kind "powerpoint"; there are text, json, html, itf, tlc, shiviz, junit, sarif, github, markdown, mermaid, scenario, vitest, script',
+        '--report: unknown kind "powerpoint"; available: text, json, html, itf, tlc, shiviz, junit, sarif, github, markdown, mermaid, scenario, vitest, script',
       ],
       [
         "a report without a file",
         [TEN, "--report", "json"],
-        "--report json: write KIND=FILE, such as json=report.json",
+        "--report json: expected KIND=FILE, such as json=report.json",
       ],
       [
         "a report in no directory",
@@ -110,32 +98,28 @@ describe("the command line", () => {
       ["a word for a number", ["--max-states", "many"], '--max-states: "many" is not a whole number'],
       ["no states", ["--max-states", "0"], "--max-states: 0 is out of range; choose 1 or more"],
       ["a negative depth", ["--max-depth", "-1"], "--max-depth: -1 is out of range; choose 0 or more"],
-      ["no time", ["--max-seconds", "0"], '--max-seconds: "0" is not a number of seconds above 0'],
+      ["no time", ["--max-seconds", "0"], '--max-seconds: expected a positive number of seconds, got "0"'],
       [
         "a word for time",
         ["--max-seconds", "soon"],
-        '--max-seconds: "soon" is not a number of seconds above 0',
+        '--max-seconds: expected a positive number of seconds, got "soon"',
       ],
       [
         "an unknown unit of memory",
         ["--max-memory", "4potatoes"],
-        '--max-memory: "4potatoes" is no amount of memory; write 4GiB, 512MiB, 75% or a number of bytes',
+        '--max-memory: "4potatoes" is not a valid memory size; use a value such as 4GiB, 512MiB, 75% or a number of bytes',
       ],
       [
         "more than all memory",
         ["--max-memory", "101%"],
-        '--max-memory: "101%" is no amount of memory; write 4GiB, 512MiB, 75% or a number of bytes',
+        '--max-memory: "101%" is not a valid memory size; use a value such as 4GiB, 512MiB, 75% or a number of bytes',
       ],
-      ["no memory", ["--max-memory", "0"], '--max-memory: "0" leaves no memory to run in'],
-      [
-        "an unknown outcome",
-        ["--expect", "hold"],
-        '--expect: there is no outcome "hold"; did you mean holds?',
-      ],
+      ["no memory", ["--max-memory", "0"], '--max-memory: must be at least 1 byte, got "0"'],
+      ["an unknown outcome", ["--expect", "hold"], '--expect: unknown outcome "hold"; did you mean holds?'],
       [
         "a name for an outcome that has none",
         ["--expect", "holds:InRange"],
-        "--expect holds:InRange: write holds, holds-without-warnings, deadlock, violated, unreached, stopped, violated:NAME or unreached:NAME",
+        "--expect holds:InRange: expected holds, holds-without-warnings, deadlock, violated, unreached, stopped, violated:NAME or unreached:NAME",
       ],
     ]),
   )("%s", (_, words, line) => fails([TEN, ...words], 151, line));
@@ -153,7 +137,7 @@ describe("the command line", () => {
 describe("options without effect", () => {
   test.each<[string, string[], string]>(
     sampleOf(3, [
-      ["--nodes", [TEN, "--nodes", "3"], "--nodes has no effect: ten has no parameter nodes"],
+      ["--nodes", [TEN, "--nodes", "3"], "--nodes has no effect: ten has no parameter named nodes"],
       ["--no-symmetry", [TEN, "--no-symmetry"], "--no-symmetry has no effect: ten declares no scalarset"],
       [
         "--faults on another parameter",
@@ -198,7 +182,7 @@ describe("options without effect", () => {
       [
         "--audit with anything but full",
         [TEN, "--audit", "all"],
-        '--audit: there is no "all"; write --audit full, or --no-audit',
+        '--audit: unknown value "all"; use --audit full, --audit sample, or --no-audit',
       ],
       [
         "--expect deadlock with --no-deadlock",
@@ -213,7 +197,7 @@ describe("options without effect", () => {
       [
         "--expect unreached without anything reachable",
         [TEN, "--expect", "unreached"],
-        "--expect unreached cannot be met: ten declares nothing reachable that is checked",
+        "--expect unreached cannot be met: no reachability property of ten is being checked",
       ],
     ]),
   )("%s", (_, words, line) => fails(words, 151, line));
@@ -230,9 +214,9 @@ describe("parameters and properties", () => {
       [
         "a prototype's name as a parameter",
         ["--set", "__proto__=3"],
-        "counters has no parameter __proto__; there are nodes, limit, crash, loud, bug",
+        "counters has no parameter __proto__; available: nodes, limit, crash, loud, bug",
       ],
-      ["a parameter without a value", ["--set", "limit"], "--set limit: write name=value"],
+      ["a parameter without a value", ["--set", "limit"], "--set limit: expected name=value"],
       ["no nodes", ["--nodes", "0"], "parameter nodes: 0 is out of range; choose 1 to 4"],
       ["too many nodes", ["--nodes", "5"], "parameter nodes: 5 is out of range; choose 1 to 4"],
       ["a negative number of nodes", ["--nodes", "-1"], "parameter nodes: -1 is out of range; choose 1 to 4"],
@@ -250,7 +234,7 @@ describe("parameters and properties", () => {
       [
         "a fault without a count",
         ["--faults", "crash"],
-        "--faults crash: write fault=count, or several with commas",
+        "--faults crash: expected fault=count, or several such pairs separated by commas",
       ],
       ["too many faults", ["--faults", "crash=4"], "parameter crash: 4 is out of range; choose 0 to 3"],
       [
@@ -267,12 +251,12 @@ describe("parameters and properties", () => {
       [
         "an unknown property in --expect",
         ["--expect", "violated:Smal"],
-        "--expect violated:Smal: counters has nothing named Smal that can be violated; did you mean Small?",
+        "--expect violated:Smal: counters has no invariant, step property, temporal property or action named Smal; did you mean Small?",
       ],
       [
         "an invariant as unreached",
         ["--expect", "unreached:Small"],
-        "--expect unreached:Small: counters has nothing named Small that can be unreached; there are AllDone, Nine",
+        "--expect unreached:Small: counters has no reachability property named Small; available: AllDone, Nine",
       ],
     ]),
   )("%s", (_, words, line) => fails([COUNTERS, ...words], 151, line));
@@ -292,20 +276,20 @@ describe("spec files", () => {
   test("a file that does not exist", () =>
     fails(["no-such-spec.ts"], 150, "no-such-spec.ts: there is no such file"));
 
-  test("a directory", () => fails(["specs"], 150, "specs: is a directory; name the spec file in it"));
+  test("a directory", () => fails(["specs"], 150, "specs: is a directory; expected a spec file"));
 
   test("a file of another kind", () =>
     fails(
       ["package.json"],
       150,
-      "package.json: a spec is a TypeScript, JavaScript or TLA+ file (.ts, .mts, .js, .mjs, .tla)",
+      "package.json: a spec must be a TypeScript, JavaScript or TLA+ file (.ts, .mts, .js, .mjs, .tla)",
     ));
 
   test("a URL that is no file", () =>
     fails(
       ["https://example.org/raft.ts"],
       150,
-      "https://example.org/raft.ts: a spec is a file or a file: URL",
+      "https://example.org/raft.ts: a spec must be a file path or a file: URL",
     ));
 
   const written = (text: string, line: (path: string) => string, code = 150): void => {
@@ -351,33 +335,34 @@ describe("spec files", () => {
   test("a default export that is no spec", () =>
     written(
       "export default { name: 'raft' };\n",
-      (path) => `${path}: the default export is not a spec; make it with defineSpec()`,
+      (path) => `${path}: the default export is not a spec; use defineSpec()`,
     ));
 
   test("a module that throws, with the line", () =>
     written(
       "const settings: { log?: string[] } = {};\n\nconsole.assert(settings.log!.length > 0);\nexport default 1;\n",
       (path) =>
-        `${path}:3: threw while it was loaded: TypeError: Cannot read properties of undefined (reading 'length')`,
+        `${path}:3: the file threw an error while loading: TypeError: Cannot read properties of undefined (reading 'length')`,
     ));
 
   test("a module that throws something that is no error", () =>
     written(
       "throw null;\nexport default 1;\n",
-      (path) => `${path}: threw while it was loaded: it threw null`,
+      (path) => `${path}: the file threw an error while loading: the thrown value is null`,
     ));
 
   test("a module that never finishes loading", () =>
     written(
       "await new Promise(() => {});\nexport default 1;\n",
-      (path) => `${path}: never finishes loading; it awaits something that does not happen`,
+      (path) =>
+        `${path}: the file never finishes loading, because a top-level await waits for a promise that never settles`,
     ));
 
   test("a model that throws, with the line", () =>
     written(
       specText({ model: "\n\n    (m as any).nodes.count();" }),
       (path) =>
-        `${path}:11: threw while the model was declared: TypeError: Cannot read properties of undefined (reading 'count')`,
+        `${path}:11: the spec threw an error while declaring its model: TypeError: Cannot read properties of undefined (reading 'count')`,
     ));
 
   test("a model that declares something twice", () =>
@@ -389,16 +374,16 @@ describe("spec files", () => {
   test("a default outside its range", () =>
     written(
       specText({ parameters: 'size: integer({ default: 0, min: 1, meaning: "size" })' }),
-      (path) => `${path}:3: the default of parameter size: 0 is out of range; choose 1 to 1000000`,
+      (path) => `${path}:3: invalid default for parameter size: 0 is out of range; choose 1 to 1000000`,
     ));
 
   test.each<[string, string, string]>([
     [
       "no parameters",
       '({ name: "x", model() {} })',
-      "x has no parameters; write parameters: {} if there are none",
+      'x has no field "parameters"; write parameters: {} for none',
     ],
-    ["no model", '({ name: "x", parameters: {} })', "x has no function model(m, p)"],
+    ["no model", '({ name: "x", parameters: {} })', "x has no function model(m, p); add one"],
     [
       "no name",
       "({ parameters: {}, model() {} })",
@@ -407,7 +392,7 @@ describe("spec files", () => {
     [
       "a parameter that is none",
       '({ name: "x", parameters: { size: 3 }, model() {} })',
-      "parameter size is no parameter; make it with integer, faultBudget, flag or choice",
+      "parameter size must be created with integer(), faultBudget(), flag() or choice()",
     ],
   ])("a definition with %s", (_, definition, line) =>
     written(
@@ -418,18 +403,22 @@ describe("spec files", () => {
 
   test.each<[string, string, string]>(
     sampleOf(2, [
-      ["a negative budget", 'm.budget("b", 1 - 2);', "the budget b has limit -1; give a whole number from 0"],
-      ["half a fault", 'm.faultBudget("b", 0.5);', "the budget b has limit 0.5; give a whole number from 0"],
-      ["a bound that is no number", 'm.bound("b", NaN);', "the bound b has limit NaN; give a number"],
+      ["a negative budget", 'm.budget("b", 1 - 2);', "the limit of budget b must be an integer >= 0, got -1"],
+      ["half a fault", 'm.faultBudget("b", 0.5);', "the limit of budget b must be an integer >= 0, got 0.5"],
+      [
+        "a bound that is no number",
+        'm.bound("b", NaN);',
+        "the limit of the bound b must be a finite number, got NaN",
+      ],
       [
         "an unknown kind of network",
         'm.network("n", m.scalarset("node", 2), { kind: "bagg" });',
-        "the network n: there is no kind bagg; did you mean bag?",
+        "the network n: unknown kind bagg; did you mean bag?",
       ],
       [
         "a network between a number of nodes",
         'm.network("n", 3, { kind: "bag" });',
-        "n needs an id set; make one with m.scalarset() or m.orderedIds()",
+        "n requires an id set; create one with m.scalarset() or m.orderedIds()",
       ],
     ]),
   )("a model with %s", (_, model, line) => written(specText({ model }), (path) => `${path}:9: ${line}`));
@@ -438,13 +427,14 @@ describe("spec files", () => {
     written(
       'import { defineSpec } from "dscheck";\nimport { Record } from "immutable";\nconst Server = Record({ term: 0 }, "Server");\n' +
         'export default defineSpec({ name: "x", parameters: {}, model(m) {\n  m.perNode("server", m.scalarset("node", 2), Server(), { persistent: ["trem"] });\n} });\n',
-      (path) => `${path}: server has no field trem, which is named persistent; did you mean term?`,
+      (path) => `${path}: server: the option "persistent" names the unknown field trem; did you mean term?`,
     ));
 
   test("a model function that is asynchronous", () =>
     written(
       'import { defineSpec } from "dscheck";\nexport default defineSpec({ name: "x", parameters: {}, async model() {} });\n',
-      (path) => `${path}: the model function returns a promise; it must declare everything before it returns`,
+      (path) =>
+        `${path}: the model function returns a promise; it must not be async, and must declare everything before it returns`,
     ));
 });
 
@@ -454,7 +444,11 @@ test.each<[string, string, string]>([
     'm.action("Wrong", {}, (s) => s.set(on, NaN));',
     "action Wrong: on is NaN, which cannot be part of a state",
   ],
-  ["an invariant", 'm.invariant("Wrong", () => 3);', "Wrong: gave a number, not true or false"],
+  [
+    "an invariant",
+    'm.invariant("Wrong", () => 3);',
+    "Wrong: must return true or false, but returned a number",
+  ],
 ])("a rule that %s breaks is told with its place", (_, model, line) => {
   const path = scratch.write("breaks.ts", specText({ model }));
   const { code, stdout } = dscheck([path, "--format", "json"]);
@@ -495,7 +489,7 @@ test("a limit of addresses, which the regions of a search do not fit into", () =
     spawnSync("bash", [...words, memory], { cwd: ROOT, env: cleanEnvironment(), encoding: "utf8" });
   const { status, stdout } = run("16GiB");
   expect(stdout.replaceAll(/\s+/g, " ")).toContain(
-    "FAILED: cannot reserve addresses for --max-memory 16.00 GiB, which are some four times as much; lower it",
+    "FAILED: cannot reserve address space for --max-memory 16.00 GiB; the search reserves about four times that size. Lower --max-memory",
   );
   expect(status).toBe(153);
   expect(run("1GiB").status).toBe(0);
@@ -511,7 +505,7 @@ test("values of a spec that are more than Node.js has room for; that is no less 
   const path = scratch.write("growing.ts", growing);
   const { code, stdout } = dscheck([path], ROOT, { NODE_OPTIONS: "--max-old-space-size=200" });
   expect(stdout.replaceAll(/\s+/g, " ")).toContain(
-    "FAILED: the values of a worker thread need more memory than Node.js gives them; set NODE_OPTIONS=",
+    "FAILED: a worker thread exceeded the Node.js heap limit; set NODE_OPTIONS=",
   );
   expect(code).toBe(153);
   const asking = specText({

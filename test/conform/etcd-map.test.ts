@@ -39,7 +39,5 @@ test("an event may be a line, or the field `event` of a line", () => {
     { verdict: "mismatch" },
     { verdict: "failed" },
   ]);
-  expect(stderr).toContain(
-    'the line is no TracingEvent: it has no "name", neither at the top nor in "event"',
-  );
+  expect(stderr).toContain('expected a TracingEvent, but the line has no field "name" or "event.name"');
 });

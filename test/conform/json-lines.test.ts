@@ -53,15 +53,15 @@ test("a last line that is cut at any byte is left out, and told", () => {
 });
 
 test.each([
-  ["a cut line in the middle", Buffer.from('{"a\n{}'), "not JSON"],
-  ["events without a line break", Buffer.from('{}\n{"a":1}{"a":2}'), "not JSON"],
-  ["text at the end", Buffer.from("{}\npanic"), "not JSON"],
+  ["a cut line in the middle", Buffer.from('{"a\n{}'), "invalid JSON"],
+  ["events without a line break", Buffer.from('{}\n{"a":1}{"a":2}'), "invalid JSON"],
+  ["text at the end", Buffer.from("{}\npanic"), "invalid JSON"],
   [
     "NaN after a mark and blanks",
     Buffer.from('\ufeff  {"a":NaN}\r\n'),
     'unexpected NaN at column 8: {"a":NaN};',
   ],
-  ["Latin-1", Buffer.from('{"a":"é"}\n', "latin1"), "not UTF-8"],
+  ["Latin-1", Buffer.from('{"a":"é"}\n', "latin1"), "not valid UTF-8"],
   ["UTF-16", Buffer.from("\ufeff{}", "utf16le"), "UTF-16"],
   ["cut gzip", gzipSync("{}\n").subarray(0, -9), "gzip file is damaged"],
 ])("%s is an error that names the cause", (_, bytes, message) => {

@@ -53,8 +53,8 @@ test("a difference is the innermost value", () => {
 test("what would fit everything or nothing by accident is refused", () => {
   expect(() => checkPattern({ a: [undefined] }, "after")).toThrow("after.a.0 is undefined");
   expect(() => checkPattern({ a: 2 ** 60 }, "after")).toThrow("log it as a string");
-  expect(() => checkPattern(new Date(0), "after")).toThrow("no plain data");
-  expect(() => fits({}, Set([1]))).toThrow("log it as an array");
+  expect(() => checkPattern(new Date(0), "after")).toThrow("not plain data");
+  expect(() => fits({}, Set([1]))).toThrow("log the value as an array");
   expect(() => fits({ trem: 2 }, Server())).toThrow("did you mean term?");
   expect(() => fits(() => "yes", 1)).toThrow("return true or false");
 });

@@ -160,21 +160,41 @@ describe("what is served", () => {
 
 describe("who is answered", () => {
   test.each<[string, Raw, number, string]>([
-    ["another name, which may be rebound", { headers: { host: "example.com" } }, 403, "own address only"],
-    ["the page of another origin", { headers: { origin: "http://example.com" } }, 403, "other origins"],
-    ["a page without an origin", { headers: { origin: "null" } }, 403, "other origins"],
-    ["a request from another site", { headers: { "sec-fetch-site": "cross-site" } }, 403, "other origins"],
+    [
+      "another name, which may be rebound",
+      { headers: { host: "example.com" } },
+      403,
+      "unexpected Host header",
+    ],
+    [
+      "the page of another origin",
+      { headers: { origin: "http://example.com" } },
+      403,
+      "cross-origin requests",
+    ],
+    ["a page without an origin", { headers: { origin: "null" } }, 403, "cross-origin requests"],
+    [
+      "a request from another site",
+      { headers: { "sec-fetch-site": "cross-site" } },
+      403,
+      "cross-origin requests",
+    ],
     [
       "a request without the secret",
       { path: "/api/status" },
       404,
-      "use the address that dscheck explore printed",
+      "use the full URL that dscheck explore printed",
     ],
-    ["a wrong secret", { path: `/${"0".repeat(32)}/api/status` }, 404, "there is nothing here"],
-    ["no resource", { path: "api/secrets" }, 404, 'there is no "api/secrets"'],
-    ["a search by GET", { path: "api/search" }, 405, "GET is not possible here; use POST"],
-    ["a path that is none", { path: "api/state?path=0.x" }, 400, 'path: "0.x" is not a path, such as 0.2.1'],
-    ["a step that is none", { path: "api/state?path=0&from=-1" }, 400, 'from: "-1" is not a step'],
+    ["a wrong secret", { path: `/${"0".repeat(32)}/api/status` }, 404, "not found"],
+    ["no resource", { path: "api/secrets" }, 404, 'unknown endpoint "api/secrets"'],
+    ["a search by GET", { path: "api/search" }, 405, "GET is not allowed here; use POST"],
+    [
+      "a path that is none",
+      { path: "api/state?path=0.x" },
+      400,
+      'path: expected a path such as 0.2.1, got "0.x"',
+    ],
+    ["a step that is none", { path: "api/state?path=0&from=-1" }, 400, 'from: "-1" is not a number'],
   ])("%s is refused", async (_, given, status, message) => {
     const [code, body] = await raw(given);
     expect(code).toBe(status);
@@ -234,7 +254,7 @@ describe("a spec that changes", () => {
     expect(await post<ReloadAnswer>("api/reload", "0.0.0.0", counter)).toMatchObject({
       status: { loading: 2, isOutdated: false },
       path: [0, 0, 0],
-      told: "Add is no longer possible after step 2: the path ends there",
+      told: "Add is no longer enabled after step 2, so the path ends there",
     });
     expect((await get<StateAnswer>("api/state?path=0.0.0", counter)).end).toBe("final");
     expect(await counter.end()).toBe(INTERRUPTED_OK);
@@ -245,7 +265,7 @@ describe("the command", () => {
   test("prints the address, and Ctrl-C ends it with code 0, also during a search", async () => {
     const raft = await explore(["specs/raft.ts", "--nodes", "5", "--workers", "1"]);
     expect(raft.stdout()).toMatch(
-      /^raft is at http:\/\/127\.0\.0\.1:\d+\/[0-9a-f]{32}\/\nCtrl-C ends it\.\n$/,
+      /^raft is at http:\/\/127\.0\.0\.1:\d+\/[0-9a-f]{32}\/\nPress Ctrl-C to stop\.\n$/,
     );
     await post("api/search", "", raft);
     expect(await raft.end()).toBe(INTERRUPTED_OK);
@@ -267,7 +287,7 @@ describe("the command", () => {
   test("says when the page can be reached from elsewhere", async () => {
     const open = await explore([DIE_HARD, "--host", "0.0.0.0"]);
     expect(open.stderr()).toBe(
-      "dscheck: --host 0.0.0.0: whoever can reach this address and knows the link can explore the spec\n",
+      "dscheck: --host 0.0.0.0: anyone who can reach this address and knows the link can explore the spec\n",
     );
     await open.end();
   });
@@ -277,24 +297,24 @@ describe("the command", () => {
       [
         ["--port", "70000"],
         151,
-        '--port: "70000" is not a port; choose 1 to 65535, or 0 for any that is free',
+        '--port: expected a number from 1 to 65535, or 0 for any free port, got "70000"',
       ],
+      [["--at", "zero"], 151, '--at: "zero" is not a path; copy the part after # from a link, such as 0.2.1'],
       [
-        ["--at", "zero"],
+        ["--at", "0.9"],
         151,
-        '--at: "zero" is not a path; copy what stands behind the # of a link, such as 0.2.1',
+        "--at 0.9: there is no choice 9 after step 0: that state has 6 choices, numbered from 0",
       ],
-      [["--at", "0.9"], 151, "--at 0.9: there is no choice 9 after step 0, only 6: the path ends there"],
       [
         ["--at", "0.1-00000000"],
         151,
-        "--at 0.1-00000000: this path leads to another state of die-hard here; the link is from another version of the spec, or from other parameters",
+        "--at 0.1-00000000: this path now leads to a different state of die-hard; the link was made with another version of the spec or with other parameters",
       ],
       [["--max-depth", "3"], 151, "--max-depth has no effect on explore; it is an option of check and spark"],
       [
         ["--host", "host.invalid"],
         151,
-        "--host host.invalid: is no address of this machine; leave it out for 127.0.0.1",
+        "--host host.invalid: not an address of this machine; omit --host to use 127.0.0.1",
       ],
     ]),
   )("refuses %j", (words, code, message) => {
@@ -310,7 +330,7 @@ describe("the command", () => {
     expect(dscheck(["explore", DIE_HARD, "--port", port])).toEqual({
       code: 153,
       stdout: "",
-      stderr: `dscheck: --port ${port}: the port is in use; choose another, or leave it out for one that is free\n`,
+      stderr: `dscheck: --port ${port}: the port is in use; choose another port, or omit --port to use any free port\n`,
     });
   });
 });

@@ -55,8 +55,10 @@ describe("a path", () => {
   test("that does not exist is followed as far as it does", () => {
     const told = dieHardSession().describe([0, 1, 99, 0]);
     expect(told.path).toEqual([0, 1]);
-    expect(told.cutShort).toBe("there is no choice 99 after step 1, only 6: the path ends there");
-    expect(dieHardSession().describe([7]).cutShort).toBe("there is no initial state 8: the spec has 1");
+    expect(told.cutShort).toBe(
+      "there is no choice 99 after step 1: that state has 6 choices, numbered from 0",
+    );
+    expect(dieHardSession().describe([7]).cutShort).toBe("there is no initial state 8: the spec has only 1");
   });
 
   test("has a digest that is that of its last state", () => {
@@ -246,7 +248,7 @@ describe("other traces and other specs", () => {
       "Invariant BigIsNot4 is violated after 6 steps",
     );
     const wrong = steps.map((step) => (step.step === 3 ? { ...step, action: "FillSmall" } : step));
-    expect(() => again.pathOf(wrong)).toThrow("step 3 of the trace (FillSmall) is not found again");
+    expect(() => again.pathOf(wrong)).toThrow("cannot reproduce step 3 of the trace (FillSmall)");
   });
 
   const counter = (limit: number, by = 1): Session => {
@@ -266,11 +268,11 @@ describe("other traces and other specs", () => {
     expect(counter(9).carriedOver([0, 1, 1, 1], counter(9))).toEqual({ path: [0, 1, 1, 1], told: null });
     expect(counter(9).carriedOver([0, 1, 1, 1], counter(2))).toEqual({
       path: [0, 1, 1],
-      told: "Add is no longer possible after step 2: the path ends there",
+      told: "Add is no longer enabled after step 2, so the path ends there",
     });
     expect(counter(9).carriedOver([0, 1], counter(9, 2))).toEqual({
       path: [0, 1],
-      told: "the same steps lead to other states now",
+      told: "the same steps now lead to different states",
     });
   });
 });
