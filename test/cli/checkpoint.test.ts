@@ -378,6 +378,6 @@ test("a search with --disk has a second opinion while its states are in memory, 
     "cross-checked all 56 states (safety only); no difference",
   );
   expect(dscheck([...words, "7", "--simulate", "--max-states", "20000"]).stdout).toContain(
-    "no cross-check was made",
+    "skipped its self-test",
   );
 });

@@ -194,7 +194,7 @@ describe("who is answered", () => {
       400,
       'path: expected a path such as 0.2.1, got "0.x"',
     ],
-    ["a step that is none", { path: "api/state?path=0&from=-1" }, 400, 'from: "-1" is not a number'],
+    ["a step that is none", { path: "api/state?path=0&from=-1" }, 400, 'from: "-1" is not a step number'],
   ])("%s is refused", async (_, given, status, message) => {
     const [code, body] = await raw(given);
     expect(code).toBe(status);

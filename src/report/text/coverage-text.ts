@@ -97,6 +97,8 @@ export function coverageInWords(run: RunInfo, result: SearchResult, compact: boo
   return [...texts, ...auditInWords(run, result, compact)];
 }
 
+const NO_CROSS_CHECK = "dscheck skipped its self-test (a cross-check of sample states without caches)";
+
 /** Describes the audit of symmetry and purity, and the cross-check. */
 function auditInWords(run: RunInfo, result: SearchResult, compact: boolean): string[] {
   const { audit, secondOpinion: crossCheck, states, inOrder } = result;
@@ -113,11 +115,11 @@ function auditInWords(run: RunInfo, result: SearchResult, compact: boolean): str
     );
   if (run.trustsSymmetry) return texts;
   if (run.view !== undefined)
-    texts.push(`states with the same VIEW ${run.view} count as one; no cross-check was made`);
+    texts.push(`states with the same VIEW ${run.view} count as one; ${NO_CROSS_CHECK}`);
   else if (run.hasLevel && inOrder === undefined)
-    texts.push('no cross-check was made, because the spec uses TLCGet("level")');
+    texts.push(`${NO_CROSS_CHECK}, because the spec uses TLCGet("level")`);
   else if (crossCheck === null && inOrder === undefined && states.generated > 0)
-    texts.push("no cross-check was made, because some states were not in memory");
+    texts.push(`${NO_CROSS_CHECK}, because some states were not in memory`);
   else if (!compact && states.generated > 0 && crossCheck != null && crossCheck.states > 0) {
     const all = states.distinct === 1 ? "the only state" : `all ${plural(states.distinct, "state")}`;
     const sample = `a sample of ${plural(crossCheck.states, "state")}${states.queued === 0 ? " from all depths" : ""}`;

@@ -50,7 +50,7 @@ function keptInWords(name: string): string {
 function exceptionsOf({ instant, spares = [], waitsForBusy }: FaultScope): string[] {
   const spared = spares.map(({ name, because }) => `${name} (${because})`);
   return [
-    ...(instant ? ["a restart takes no time, unless a crash precedes it"] : []),
+    ...(instant ? ["this fault restarts a node at once; only the fault crash keeps a node down while time passes"] : []),
     ...(spared.length > 0 ? [`the fault does not affect ${spared.join(", ")}`] : []),
     ...(waitsForBusy ? ["time stands still while a running node is busy, even during this fault"] : []),
   ];
