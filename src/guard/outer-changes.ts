@@ -85,14 +85,14 @@ function changed(url: string, target: object, index: number, owner: object | tru
   const file = bundlePath(url);
   const [name, kind, [line, column]] = factsAt({ file })!.watched[index];
   const location = (owner === true ? null : outer.get(owner)) ?? { file, line, column };
-  const message = `${name} ${WHAT[kind]}. No state has it, so what depends on it is not checked; declare it in the model, or compute it anew`;
+  const message = `${name} ${WHAT[kind]}. This data is not part of the state, so behaviour that depends on it is not checked; declare it as a state variable, or recompute it in each evaluation`;
   changes.set(`${location.line}:${location.column}`, { kind: "outside", name, message, location });
 }
 
 const WHAT = {
-  module: "is a variable of the module that functions change",
-  closure: "outlives the evaluations that change it",
-  package: "of a package keeps a variable that evaluations change",
+  module: "is a module variable that the spec's functions change",
+  closure: "is changed by one evaluation and still exists in the next",
+  package: "in an imported package has a variable that the spec's functions change",
 } as const;
 
 const GENERATOR: object = Object.getPrototypeOf(function* () {}).prototype;

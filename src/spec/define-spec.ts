@@ -74,12 +74,12 @@ export class Spec<P extends Parameters = Parameters, Variables = unknown> {
       const replacements = replaced[`${name}=${value}`];
       if (replacements === undefined)
         throw new ParameterError(
-          `${this.name} has no parameter ${name} any more, and does what ${name}=${removed[name]} did, not ${name}=${value}; remove it`,
+          `${this.name} no longer has the parameter ${name}, and always behaves as with ${name}=${removed[name]}; remove ${name}=${value}`,
         );
       for (const [other, now] of Object.entries(replacements)) {
         if (String(current[other] ?? now) !== String(now))
           throw new ParameterError(
-            `${this.name}: ${name}=${value} stands for ${other}=${now}, which conflicts with ${other}=${current[other]}; remove one`,
+            `${this.name}: ${name}=${value} now means ${other}=${now}, which conflicts with ${other}=${current[other]}; remove one of them`,
           );
         current[other] = now;
       }
@@ -141,7 +141,7 @@ export class Spec<P extends Parameters = Parameters, Variables = unknown> {
     const returned: unknown = this.#definition.model(model, this.#declared(own));
     if (returned instanceof Promise)
       throw new SpecError(
-        "the model function returns a promise; it must declare everything before it returns",
+        "the model function returns a promise; it must not be async, and must declare everything before it returns",
       );
     const added = Object.entries(values).filter(([name]) => !Object.hasOwn(this.parameters, name));
     if (added.length > 0) model.addFaults(this.name, Object.fromEntries(added));
@@ -168,10 +168,10 @@ function checkDefinition(definition?: {
   if (typeof name !== "string" || name === "")
     throw new SpecError('the spec has no name; write defineSpec({ name: "...", parameters: {...}, model })');
   if (typeof parameters !== "object" || parameters === null)
-    throw new SpecError(`${name} has no parameters; write parameters: {} if there are none`);
-  if (typeof model !== "function") throw new SpecError(`${name} has no function model(m, p)`);
+    throw new SpecError(`${name} has no field "parameters"; write parameters: {} for none`);
+  if (typeof model !== "function") throw new SpecError(`${name} has no function model(m, p); add one`);
   for (const [parameter, declared] of Object.entries(parameters)) checkParameter(parameter, declared);
   const both = Object.keys(removed).find((parameter) => Object.hasOwn(parameters, parameter));
   if (both !== undefined)
-    throw new SpecError(`${name} has the parameter ${both}, and names it among the removed ones`);
+    throw new SpecError(`${name} lists ${both} in both "parameters" and "removed"; delete one entry`);
 }

@@ -12,7 +12,7 @@ export function didYouMean(name: string, known: readonly string[]): string {
   }
   if (best !== "") return `; did you mean ${best}?`;
   if (known.length === 0) return "; there are none";
-  return `; there ${known.length === 1 ? "is" : "are"} ${known.join(", ")}`;
+  return `; available: ${known.join(", ")}`;
 }
 
 /** Returns whether two names differ by a typo: one letter added, removed or replaced, or letters reordered. */

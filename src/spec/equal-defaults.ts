@@ -40,7 +40,7 @@ export function watchingDefault<Update extends (...given: never[]) => unknown>(
         if (made !== old || !isCollection(made) || isList(made) || !made.isEmpty()) onEqualDefault();
         if (made !== old && doubts.some((doubt) => doubt(made)))
           throw new RuleError(
-            `gives ${name}() a function that returns a value equal to the default, which adds the key or not by the identity of objects; use set(key, change(get(key, otherwise)))`,
+            `calls ${name}() with a function that returns a value equal to the default, so object identity decides whether the key is added; use set(key, change(get(key, defaultValue)))`,
           );
         return made;
       };

@@ -53,7 +53,7 @@ export function withoutHooks(message: string): string {
     .replace(/\b__(?:(?:created|changed|linked|dscheck\.\w+)\(\.\.\.\)|held\d+)/g, "(intermediate value)")
     .replace(
       "Class constructor Comparing cannot be invoked without 'new'",
-      `JavaScript's Set and Map need 'new'; for a Set or Map of a state, import it from "immutable"`,
+      `JavaScript's Set and Map require 'new'; to store a Set or Map in a state, import it from "immutable"`,
     );
 }
 
@@ -61,7 +61,6 @@ export function messageOf(thrown: unknown): string {
   return thrown instanceof Error ? thrown.message : String(thrown);
 }
 
-/** An assertion inside an action failed (see `assert`). */
 export class AssertionFailure extends SpecError {
   override readonly name = "AssertionFailure";
 }
@@ -107,7 +106,7 @@ export class AsymmetryError extends RuleError {
 }
 
 export function rangesNotClosed(name: string, culprit: string): AsymmetryError {
-  const finding = `${name}: its ranges are not closed under renaming of interchangeable values`;
+  const finding = `${name}: a parameter range does not treat all interchangeable ids alike`;
   return new AsymmetryError(finding, "; range over the whole scalarset", culprit);
 }
 
@@ -116,7 +115,7 @@ export const IMPURITY = {
   action:
     "successors for the same state; actions must not read time, Math.random, module variables, object identity or the order of unordered collections",
   property:
-    "answers for the same state; a property must not read time, Math.random, module variables or the order of unordered collections, nor compare values with === that is() should compare",
+    "results for the same state; a property must not read time, Math.random, module variables or the order of unordered collections, and must compare records and collections with is(), not ===",
 } as const;
 
 /** Returns the error for an impure function. `name` is used in the message; `culprit` is its declared name. */
@@ -140,7 +139,7 @@ export class ModelValueMisuse extends RuleError {
   constructor(set: string, use: string) {
     super(
       `uses a model value of ${set} ${use}; members of a scalarset are interchangeable. ` +
-        `${use === "as a string" ? "Keep the id itself instead of its text" : "Compare them with ==="}, or declare ${set} with orderedIds()`,
+        `${use === "as a string" ? "Use the id itself instead of its name" : "Compare them with ==="}, or declare ${set} with m.orderedIds()`,
     );
     this.set = set;
   }

@@ -72,13 +72,13 @@ export function choice<const T extends string>(
 export function checkParameter(name: string, parameter: Parameter): void {
   if (!["integer", "flag", "choice", "constant"].includes(parameter?.type))
     throw new SpecError(
-      `parameter ${name} is no parameter; make it with integer, faultBudget, flag or choice`,
+      `parameter ${name} must be created with integer(), faultBudget(), flag() or choice()`,
     );
   try {
     readParameter(name, parameter, parameter.default);
   } catch (error) {
     if (!(error instanceof ParameterError)) throw error;
-    throw new SpecError(`the default of ${error.message}`);
+    throw new SpecError(`invalid default for ${error.message}`);
   }
 }
 

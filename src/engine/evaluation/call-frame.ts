@@ -1,4 +1,5 @@
 /** Wraps each call of a spec function: catches errors, and detects dependence on iteration order or object identity. */
+import { isImmutable } from "immutable";
 import { callSite } from "../../spec/call-site.ts";
 import {
   RuleError,
@@ -10,6 +11,7 @@ import {
 import type { PropertyKind } from "../../spec/model/definitions.ts";
 import { Disabled } from "../../spec/state/state-variable.ts";
 import { takeOrderRead, traversals } from "../../spec/values/order-reads.ts";
+import { show } from "../../spec/values/show.ts";
 import { type Evaluation, refusalOf, unambiguous } from "../identity/comparisons.ts";
 import type { Copies } from "../identity/copies.ts";
 import { haveSameContent } from "../identity/same.ts";
@@ -59,7 +61,7 @@ export function watchingOrder<T>(body: () => T): { readonly made: T; readonly is
 export class Thrown {
   readonly error: Error;
   constructor(thrown: unknown) {
-    this.error = thrown instanceof Error ? thrown : new Error(String(thrown));
+    this.error = thrown instanceof Error ? thrown : new Error((isImmutable(thrown) ? show : String)(thrown));
     if (thrown instanceof TypeError) Reflect.set(thrown, "message", withoutHooks(thrown.message));
   }
 }
@@ -145,9 +147,9 @@ export function nameOf(kind: FunctionKind, name: string): string {
     case "history":
       return `history ${name}: append`;
     case "change":
-      return `change of ${name}:`;
+      return `m.change(${name}):`;
     case "ignore":
-      return `ignore(${name})`;
+      return `m.ignore(${name})`;
     case "action":
     case "final":
       return `${kind} ${name}:`;

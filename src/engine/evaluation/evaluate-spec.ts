@@ -27,6 +27,7 @@ import { type Operation, type Outcome, type Source, State, type StateView } from
 import type { OperationCode, StateVariable } from "../../spec/state/state-variable.ts";
 import type { Addressed, Bound } from "../../spec/state/variables.ts";
 import { withNames } from "../../spec/values/ids.ts";
+import { show } from "../../spec/values/show.ts";
 import { Unordered } from "../../spec/values/unordered.ts";
 import { argumentsOf } from "../../spec/values/value.ts";
 import { type Copies, copyOf } from "../identity/copies.ts";
@@ -236,9 +237,7 @@ function computedBindings(
     const range: unknown =
       action.members?.range(state, bound, entry, !source.isSplit) ?? values(state, bound);
     if (!isSeveral(range))
-      throw new RuleError(
-        `its range ${name} gave ${range === null ? "null" : `a ${typeof range}`}, not a set or list`,
-      );
+      throw new RuleError(`the range of its parameter ${name} must be a set or list, got ${show(range)}`);
     const members = Unordered.itemsOf(range);
     rows = rows.flatMap((row) => members.map((member) => argumentsOf({ ...row, [name]: member })));
   }
@@ -314,9 +313,11 @@ function throwInitial(error: Error): never {
   throw new EvaluationError("action", `initial state: ${error.message}`, error);
 }
 
-/** Returns the error for an operation that is not possible in an initial state. In an action it would be a guard. */
+/** Returns the error for an operation that is disabled in an initial state. In an action it would be a guard. */
 export function refusedInitially({ kind, slot, code }: Operation): RuleError {
-  return new RuleError(`initial state: ${kind.describe(slot)} refuses ${code}`);
+  return new RuleError(
+    `initial state: ${code === "remove" ? "discard" : code}() is disabled for the current value of ${kind.describe(slot)}; change or remove the call in m.initial()`,
+  );
 }
 
 /** Evaluates a predicate on a state, or a step property on a step. Returns its result or the error that it threw. */
@@ -386,7 +387,7 @@ export function ignores(
     });
   });
   if (!(answer instanceof Thrown)) return answer;
-  throw new EvaluationError("action", `ignore(${name}) threw: ${answer.error.message}`, answer.error);
+  throw new EvaluationError("action", `m.ignore(${name}) threw: ${answer.error.message}`, answer.error);
 }
 
 /** Whether a `final` test of the spec accepts a state without successors, so that it is no deadlock. */
@@ -417,10 +418,10 @@ export function applied(
     return call(role, variable.name, [], () => variable.apply(old, code, event));
   });
   const what =
-    variable.role === "history" ? `history ${variable.name}: append` : `change of ${variable.name}`;
+    variable.role === "history" ? `history ${variable.name}: append` : `m.change(${variable.name})`;
   if (made === undefined && !variable.holdsUndefined)
     throw new RuleError(
-      `${variable.role === "history" ? what : `${what}: its function`} returns nothing; did you forget return?`,
+      `${variable.role === "history" ? what : `${what}: the function`} returns nothing; did you forget return?`,
       variable.name,
       variable.placeOfRecorder(operand),
     );

@@ -170,7 +170,7 @@ export class ObservedSource implements Source, FieldReader {
   }
 
   assertOpen(): void {
-    if (!this.#open) throw new RuleError("uses a state after its run has ended; keep no states between runs");
+    if (!this.#open) throw new RuleError("uses a state saved by an earlier evaluation; do not save states");
   }
 
   close(): void {

@@ -102,7 +102,7 @@ export class RecordProxy implements ProxyHandler<object> {
   }
 
   set(_target: object, key: string | symbol): never {
-    throw new RuleError(`assigns the field ${String(key)} of a record; records do not change, use set()`);
+    throw new RuleError(`assigns to the field ${String(key)} of an immutable record; use set() instead`);
   }
 
   ownKeys(): (string | symbol)[] {
@@ -180,10 +180,10 @@ export class RecordProxy implements ProxyHandler<object> {
     if (sample.has(field)) {
       if (value !== undefined || sample.get(field) === undefined || saysUndefined(callSite())) return field;
       throw new RuleError(
-        `sets the field ${field} of a ${name} to undefined; did a function forget return? remove("${field}") gives it its default value`,
+        `sets the field ${field} of the record ${name} to undefined; did you forget return in a function? To reset the field to its default, use remove("${field}")`,
       );
     }
-    throw new RuleError(`sets the field ${field}, which a ${name} does not have${didYouMean(field, fields)}`);
+    throw new RuleError(`sets the unknown field ${field} of the record ${name}${didYouMean(field, fields)}`);
   }
 
   /** Throws if no record type has a field `name`. Otherwise such a typo would silently read as `undefined`. */
@@ -191,7 +191,7 @@ export class RecordProxy implements ProxyHandler<object> {
     const { sample, name: type, fields } = this.type;
     // Immutable.js reads `size` and `length` to find out whether it is given a collection.
     if (name in sample || isProbe(name) || name === "size" || name === "length" || isFieldOfAny(name)) return;
-    throw new RuleError(`reads ${name}, which a ${type} does not have${didYouMean(name, fields)}`);
+    throw new RuleError(`reads the unknown field ${name} of the record ${type}${didYouMean(name, fields)}`);
   }
 
   #field(field: string): unknown {
@@ -229,7 +229,6 @@ export class RecordProxy implements ProxyHandler<object> {
   }
 }
 
-/** Whether a value is or contains the proxy of a record. */
 export function holdsProxy(value: unknown): boolean {
   if (proxyOf(value) !== undefined) return true;
   if (isValueObject(value)) return Object.values(value).some(holdsProxy);

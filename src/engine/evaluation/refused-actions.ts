@@ -54,7 +54,6 @@ export class RefusedActions {
     if ((this.#tables[at + 1] & limits) !== limits) Atomics.or(this.#tables, at + 1, limits);
   }
 
-  /** Whether an action ever returned a changed state. */
   everWrote({ ordinal }: ActionDefinition): boolean {
     return (this.#tables[this.#at + WORDS * ordinal] & KNOWN.wrote) !== 0;
   }
@@ -73,16 +72,16 @@ export class RefusedActions {
       some.map(({ name, limit }) => `${name}=${limit}`).join(", ");
     if (known === 0)
       return receive === null
-        ? "its parameters range over nothing"
-        : "no message that it receives came to be delivered";
+        ? "the range of one of its parameters is empty"
+        : "no message that it handles is ever ready for delivery";
     if ((known & KNOWN.hadOutcome) === 0)
       return limits.length === 0
         ? `its guard is false in every reachable state${computed.length === 0 ? "" : ", or its computed ranges are empty"}`
-        : `it gets no further than the bound ${named(limits)}`;
+        : `the bound ${named(limits)} disables it`;
     const empty = limits.filter(({ isBudget, limit }) => isBudget && limit === 0);
     if (empty.length > 0) return `the budget that it spends is 0 (${named(empty)})`;
     return limits.length === 0
-      ? "what it does is refused wherever its guard is true, as sendOnce() of a message that was sent before"
-      : `too little is left of ${named(limits)} wherever its guard is true`;
+      ? "whenever its guard is true, one of its operations is disabled, such as sendOnce() of a message that was already sent"
+      : `whenever its guard is true, a budget or bound disables it (${named(limits)})`;
   }
 }

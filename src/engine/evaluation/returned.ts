@@ -8,12 +8,11 @@ export function forced(outcome: Outcome, source: ObservedSource): State[] {
   if (outcome === null || outcome === undefined || outcome === false) return [];
   if (outcome instanceof State) {
     if (State.sourceOfReturned(outcome) === source) return [outcome];
-    throw new RuleError("returned a state of another run; keep no states between runs");
+    throw new RuleError("returned a state saved by an earlier evaluation; do not save states");
   }
   if (!isSeveral(outcome)) {
-    const what =
-      typeof (outcome as { then?: unknown }).then === "function" ? "a promise" : `a ${typeof outcome}`;
-    throw new RuleError(`returned ${what}; an action returns the states it leads to, or nothing`);
+    const what = typeof (outcome as { then?: unknown }).then === "function" ? "a promise" : describe(outcome);
+    throw new RuleError(`returned ${what}; an action must return its successor states, or nothing`);
   }
   const states: State[] = [];
   for (const one of Unordered.itemsOf(outcome)) for (const state of forced(one, source)) states.push(state);
@@ -29,7 +28,7 @@ export function isSeveral<T>(given: unknown): given is Iterable<T> | Unordered<T
 /** Throws unless the answer is a boolean: an object or a promise must not count as true, nor undefined as false. */
 export function asAnswer(given: unknown): boolean {
   if (typeof given === "boolean") return given;
-  throw new RuleError(`gave ${describe(given)}, not true or false`);
+  throw new RuleError(`must return true or false, but returned ${describe(given)}`);
 }
 
 function describe(given: unknown): string {

@@ -57,7 +57,7 @@ export function specWarningsIn(
 }
 
 function mailboxSlip({ name, receive, location }: ActionDefinition): SpecWarning {
-  const message = `Action ${name} looks into the mailbox from which it takes its message, and depends on that one not being there: a message that is handled has left ${receive!.network.name}`;
+  const message = `Action ${name} reads the mailbox of its own message, and would behave differently if that message were still there: m.receive() removes the message from ${receive!.network.name} before the action runs`;
   return { kind: "mailbox", name, message, location };
 }
 
@@ -84,7 +84,7 @@ function missedFields(
     );
     if (missed === undefined) return [];
     const { name } = kindAt(missed.slot);
-    const message = `${of.name} reads the field ${missed.field} of ${name}, which none of its values ever has`;
+    const message = `${of.name} reads the field ${missed.field} of ${name}, but no value of ${name} has that field`;
     const location = placeOfWord(missed.field, of.location) ?? of.location;
     return [{ kind: "field" as const, name, message, location }];
   });
@@ -155,11 +155,11 @@ function slipBetween(one: Shape, other: Shape): { readonly message: string; read
   const [lacked] = less.fields.filter((field) => !more.fields.includes(field));
   if (lacked === undefined)
     return {
-      message: `some have no field ${only.join(", ")}, which others have; give them null if that is meant`,
+      message: `some values have the field ${only.join(", ")} and others do not; if this is intended, set the missing field to null`,
       word: only[0],
     };
   if (only.length > 1 || less.fields.length !== more.fields.length || !isNear(only[0], lacked)) return null;
-  return { message: `some have a field ${only[0]}, others ${lacked}`, word: lacked };
+  return { message: `possible typo: some values have the field ${only[0]}, others ${lacked}`, word: lacked };
 }
 
 function messageSlips(
@@ -172,7 +172,7 @@ function messageSlips(
     ({ receive, transport }) => receive?.network === variable && transport === null,
   );
   if (receivers.length === 0) {
-    const message = `Nobody receives messages on ${variable.name}, though some are sent`;
+    const message = `Messages are sent on ${variable.name}, but no action receives them`;
     const isLost = messages.length > 0 && !isRead;
     return isLost ? [{ kind: "unreceived", name: variable.name, message, location: variable.place }] : [];
   }
@@ -197,8 +197,8 @@ function messageSlips(
       name: variable.name,
       message:
         type === null
-          ? `A message without a type is sent on ${variable.name}, where every m.receive() names one: nobody receives it`
-          : `Nobody receives messages of type ${type}, which are sent on ${variable.name}${near === undefined ? "" : `; did you mean ${near}?`}`,
+          ? `A message without a type is sent on ${variable.name}, but no action receives it: every m.receive() on ${variable.name} requires a type`
+          : `Messages of type ${type} are sent on ${variable.name}, but no action receives them${near === undefined ? "" : `; did you mean ${near}?`}`,
       location:
         (type === null ? null : placeOfWord(`type: ${JSON.stringify(type)}`, variable.place)) ??
         variable.place,

@@ -65,9 +65,9 @@ export class Attempt {
   }
 }
 
-const REMEDY = "write same(a, b) to compare contents, or compare ids or positions";
-const AMBIGUOUS = `compares two equal values by identity, and the result depends on the answer; a state keeps no identity, so ${REMEDY}`;
-const TOO_MANY = `compares too many equal values by identity to try both answers for each; ${REMEDY}`;
+const REMEDY = "use same(a, b) to compare contents, or compare ids or positions";
+const AMBIGUOUS = `compares two equal values by object identity (such as ===), and its result depends on that comparison; states do not preserve object identity, so ${REMEDY}`;
+const TOO_MANY = `compares equal values by object identity (such as ===) too often for dscheck to test whether identity matters; ${REMEDY}`;
 
 let current: Attempt | null = null;
 

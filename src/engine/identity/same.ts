@@ -48,7 +48,7 @@ export function same(a: unknown, b: unknown): boolean {
   if (!isObject(a) || !isObject(b) || isId(a) || isId(b)) return false;
   if (isCompound(a) && isCompound(b)) return compare(a, b, same);
   throw new RuleError(
-    "gives same() an array, a plain object or a lazy sequence, which equals no value of a state; write value({ ... }), List(...) or Set(...)",
+    "calls same() with an array, a plain object or a lazy sequence, which never equals a value in a state; use value({ ... }), List(...) or Set(...)",
   );
 }
 
@@ -85,7 +85,7 @@ function compareCollections(a: AnyCollection, b: AnyCollection, areSame: Equalit
     const unordered = (one: AnyCollection): AnyCollection => (isKeyed(one) ? ImmutableMap(one) : one.toSet());
     if (areSame === same && compareCollections(unordered(a), unordered(b), same))
       throw new RuleError(
-        "gives same() an ordered and an unordered collection with the same members; groupBy and sort return ordered ones, so call toMap() or toSet() on the result",
+        "calls same() with an ordered and an unordered collection that have the same members; groupBy() and sort() return ordered collections, so call toMap() or toSet() on their result",
       );
     return false;
   }

@@ -16,7 +16,6 @@ export interface Batch {
   readonly parentCount: number;
   readonly parents: Int32Array;
   readonly parentValues: Int32Array;
-  /** The number of successors. */
   readonly count: number;
   /** The packed words of each successor. */
   readonly words: Int32Array;

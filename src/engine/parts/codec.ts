@@ -69,7 +69,7 @@ function encodeString(text: string): Uint8Array {
   if (bytes === undefined) {
     // UTF-8 encodes every lone surrogate as U+FFFD, so different strings would get the same encoding.
     if (LONE_SURROGATE.test(text))
-      throw new ValueError("is a text with half a surrogate pair, which cannot be part of a state");
+      throw new ValueError("is a string with an unpaired UTF-16 surrogate, which cannot be part of a state");
     bytes = utf8.encode(text);
     if (text.length <= STRING_LENGTH_MAX && bytesOfString.size < STRINGS_MAX) bytesOfString.set(text, bytes);
   }
@@ -203,7 +203,7 @@ export class Codec {
         // Throw a RuleError, because the message of a ValueError would list a path with a thousand levels.
         if (++this.#nesting > NESTING_MAX)
           throw new RuleError(
-            `is nested more than ${NESTING_MAX} levels deep; use a List for what is a list`,
+            `is nested more than ${NESTING_MAX} levels deep; use a List instead of a chain of nested values`,
           );
         this.#object(value);
         this.#nesting--;
@@ -233,21 +233,22 @@ export class Codec {
     }
     if (isValueObject(value)) {
       if (Object.getOwnPropertySymbols(value).length > 0)
-        throw new ValueError("has a field named by a symbol, which cannot be part of a state");
+        throw new ValueError("has a field whose key is a symbol, which cannot be part of a state");
       return this.#fields(TAG.object, "", fieldNamesOf(value), value);
     }
     if (isRecord(value)) {
       const type = recordTypeOf(value as never);
       return this.#fields(TAG.record, type.name, type.fields, value.toObject());
     }
-    if (isSeq(value)) throw new ValueError("is a lazy sequence; make it a List, Set or Map");
+    if (isSeq(value)) throw new ValueError("is a lazy sequence; convert it to a List, Set or Map");
     if (isCollection(value)) return this.#collection(value);
     if (isPlainObject(value))
       throw new ValueError("is a plain object; wrap it as value({...}) or use a Record");
-    if (Array.isArray(value)) throw new ValueError("is an array; use a List of Immutable.js");
-    if (typeof (value as { then?: unknown }).then === "function") throw new ValueError("is a promise");
+    if (Array.isArray(value)) throw new ValueError("is an array; use an Immutable.js List");
+    if (typeof (value as { then?: unknown }).then === "function")
+      throw new ValueError("is a promise, which cannot be part of a state; do not use async functions");
     const name = value.constructor?.name ?? "class";
-    const instead = value instanceof Set || value instanceof Map ? `; use the ${name} of Immutable.js` : "";
+    const instead = value instanceof Set || value instanceof Map ? `; use an Immutable.js ${name}` : "";
     throw new ValueError(`is a ${name} object, which cannot be part of a state${instead}`);
   }
 
@@ -304,7 +305,7 @@ export class Codec {
       });
     } else {
       throw new ValueError(
-        `is an Immutable collection that is not a value${isAssociative(value) ? " (a view)" : ""}`,
+        `is an Immutable.js collection${isAssociative(value) ? " (a view)" : ""} that cannot be part of a state; convert it with toList(), toSet() or toMap()`,
       );
     }
   }
@@ -407,14 +408,14 @@ class Reader {
         const type = findRecordType(name, Object.keys(fields));
         if (type === undefined)
           throw new ValueError(
-            `the record type ${name} is not known; call Record() while the spec is loaded, not in an action`,
+            `unknown record type ${name}; call Record() when the spec is loaded, not inside an action`,
           );
         return (this.#isOfCopy ? factoryOfCopy(type) : type.make)(fields);
       }
       case TAG.object:
         return Object.freeze(this.#named(unfinishedValue()));
       default:
-        throw new Error(`not an encoding: tag ${String(tag)} at byte ${this.#at - 1}`);
+        throw new Error(`invalid encoding of a value: unknown tag ${String(tag)} at byte ${this.#at - 1}`);
     }
   }
 

@@ -16,7 +16,7 @@ import { type Codec, compareBytes } from "./codec.ts";
 
 export function mistakenMessage(network: StateVariable): RuleError {
   return new RuleError(
-    `${network.name} has two messages that Immutable.js calls equal, although they differ in the type of a record or collection; give messages a field that tells them apart`,
+    `${network.name} has two messages that differ only in the type of a record or collection, so Immutable.js treats them as equal; add a field that distinguishes the messages`,
   );
 }
 

@@ -107,7 +107,7 @@ export function restoreParts(
       stored.freeIds.push(id);
       const isSampled = restored++ < ENCODED_AGAIN;
       if (internContent(parts, stored, words, length, isSampled) !== id || stored.freeIds.length > 0)
-        throw new Error(`part ${id} of kind ${kind} is there already`);
+        throw new Error(`the checkpoint has a duplicate value (id ${id}, kind ${kind})`);
       used = id;
       parts.resizeIfNeeded();
     }
@@ -131,6 +131,6 @@ function internContent(
   const bytes = new Uint8Array(words.buffer, words.byteOffset, length).slice();
   // Equal values must have equal encodings, even if another build wrote the checkpoint.
   if (isSampled && compareBytes(parts.codec.encode(parts.codec.decode(bytes)), bytes) !== 0)
-    throw new Error("a value has another encoding now");
+    throw new Error("a value in the checkpoint is encoded differently by this version of dscheck");
   return parts.internBytes(stored, bytes);
 }

@@ -247,7 +247,6 @@ export class PartTable {
     this.internWords(this.kinds[this.notesKind], words);
   }
 
-  /** Yields the notes saved by `saveNote`. */
   *notes(): Generator<readonly number[]> {
     const stored = this.kinds[this.notesKind];
     for (let id = 0; id < this.countOf(this.notesKind); id++) yield this.content(stored, id);

@@ -22,7 +22,6 @@ const VALUE_BYTES = 64;
 /** Number of small primitives whose ids a worker caches for each part kind. */
 const PRIMITIVES_MAX = 10_000;
 
-/** The id of a link without messages. */
 export const EMPTY_LINK = 0;
 
 /** The shape of a value that is not a record or value object. Its part has one member: the value itself. */
@@ -41,7 +40,7 @@ export class PartValues extends PartTable {
         declared.rules !== null &&
         this.intern(ordinal, declared.initial([])) !== EMPTY_LINK
       )
-        throw new Error(`an empty link of ${declared.name} is not part ${EMPTY_LINK}`);
+        throw new Error(`the empty link of ${declared.name} must have the value id ${EMPTY_LINK}`);
   }
 
   intern(kind: number, value: unknown): number {

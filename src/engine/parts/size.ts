@@ -18,7 +18,7 @@ export function refuseTooLarge({ actions, properties, slotCount }: Model): void 
   refuseMany("properties", properties);
   if (instances * slotCount > READS_MAX)
     throw new SpecError(
-      `the model is too large: it has ${grouped(instances)} instances of actions and ${grouped(slotCount)} parts of a state (a network has one for each link), and their product may be ${grouped(READS_MAX)} at most. Use fewer nodes`,
+      `the model is too large: it has ${grouped(instances)} action instances and ${grouped(slotCount)} values per state (a network has one value per link). The product of these two numbers must be at most ${grouped(READS_MAX)}. Use fewer nodes`,
     );
 }
 
@@ -32,7 +32,7 @@ function refuseMany(
   const largest = Math.max(...counts);
   const { name } = all[counts.indexOf(largest)];
   throw new SpecError(
-    `the model is too large: its ${what} have ${grouped(total)} instances, ${name} alone ${grouped(largest)}, and there may be ${grouped(INSTANCES_MAX)} at most. Use fewer nodes, or fewer values for their parameters`,
+    `the model is too large: its ${what} have ${grouped(total)} instances (combinations of parameter values), and the limit is ${grouped(INSTANCES_MAX)}. ${name} alone has ${grouped(largest)}. Use fewer nodes, or smaller parameter ranges`,
   );
 }
 

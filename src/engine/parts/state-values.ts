@@ -144,7 +144,7 @@ export class StateValues {
         const other = seen.get(key);
         if (other === undefined) seen.set(key, id);
         else if (parts.compare(kind, id, other) !== 0)
-          throw new RuleError(`${name} has values of different types that Immutable.js calls equal`);
+          throw new RuleError(`${name} has values of different types that Immutable.js treats as equal`);
       }
     }
   }

@@ -10,7 +10,6 @@ export interface CheckInstance {
   readonly bound: Record<string, unknown>;
   /** Offset in `memory.tables` of the bitmap of the slots that the instance has read. */
   readonly slotsAt: number;
-  /** The root of the instance's decision tree. */
   readonly root: number;
 }
 

@@ -26,7 +26,7 @@ export const FOUND = { false: 1, error: 2 } as const;
 const ANSWER = { true: -1, false: -2, error: -3 } as const;
 
 /** A placeholder for the error of a memoized evaluation that threw. To get the real error, evaluate again. */
-const THREW = new Error("a remembered evaluation threw");
+const THREW = new Error("a cached evaluation threw an error");
 
 export interface CheckEvaluation {
   readonly check: Check;
@@ -277,7 +277,7 @@ export class Checks {
     if (this.#tree.memoizeAnswer(this.#rootOf(check, instance, before, after), path, found, end))
       return answer;
     throw new RuleError(
-      `${check.name} reads different parts of equal states, or answers differently; a property must depend on the state alone`,
+      `${check.name} read different variables or returned different results in two evaluations of the same state; a property must depend only on the state`,
       check.name,
     );
   }

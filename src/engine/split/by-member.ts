@@ -8,7 +8,6 @@ import { type Entry, isPlainMap, isPlainSet, type PartReader, PlanMismatch, type
 
 export class ByMember implements SplitCollection {
   readonly isMap: boolean;
-  /** The state variables of all buckets. */
   readonly variables: readonly StateVariable[];
   readonly #buckets: Buckets;
   readonly #slots: readonly number[];

@@ -41,7 +41,7 @@ export function forEachMember(
         const entry = member as Entry;
         if (isWhole) return Unordered.itemsOf(values(state, bound)).filter((one) => is(one, entry.key));
         if (keysIn(selecting(() => values(state, bound))) !== of)
-          throw new RuleError("has a range that is not always over the same collection");
+          throw new RuleError("has a parameter that does not always range over the same collection");
         return [entry.key];
       },
     },

@@ -31,5 +31,5 @@ export function keysOf(collection: object): object | undefined {
 }
 
 function refuse(): never {
-  throw new RuleError("has a range that does more with the keys of a collection than to return them");
+  throw new RuleError("has a parameter range that must return the keys of a collection unchanged");
 }

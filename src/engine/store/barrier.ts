@@ -22,7 +22,6 @@ export class Barrier {
     this.isLate = worker >= together;
   }
 
-  /** The number of workers that take part. */
   get size(): number {
     return this.#together + this.#control[CONTROL.joined];
   }

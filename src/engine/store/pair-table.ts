@@ -271,7 +271,6 @@ export class PairTable {
     return slots;
   }
 
-  /** Rebuilds the index with the given number of slots. */
   rebuild(slots: number): void {
     this.index.fill(0, 0, Math.max(slots, this.slotCount));
     this.#header[HEADER.slots] = slots;

@@ -50,7 +50,7 @@ export class ScalarsetMembers {
     });
     if (order >= ORDER_MAX)
       throw new SpecError(
-        `the symmetry sets ${this.sets.map((set) => `${set.name} (${set.size})`).join(", ")} have more than 2^31 permutations; use --no-symmetry`,
+        `the symmetry sets ${this.sets.map((set) => `${set.name} (${set.size} members)`).join(", ")} have more than 2^31 permutations; use --no-symmetry`,
       );
     this.nameCount = count;
     this.setOf = Int32Array.from(setOf);

@@ -136,7 +136,7 @@ export class RenamedInstances<Instance extends Bound> {
       } catch (error) {
         if (error instanceof ValueError)
           throw new RuleError(
-            `${this.#name}: its range ${name} has a member that ${error.message}`,
+            `${this.#name}: a value in the range of its parameter ${name} ${error.message}`,
             this.#name,
           );
         throw error;

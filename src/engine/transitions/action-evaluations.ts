@@ -233,7 +233,7 @@ export class ActionEvaluations {
     } catch (error) {
       if (error instanceof NotDeterministicError)
         throw new RuleError(
-          `action ${instance.action.name} reads different parts of equal states; actions must not read time, Math.random or module variables`,
+          `action ${instance.action.name} read different variables in two evaluations of the same state; actions must not read time, Math.random or module variables`,
           instance.action.name,
         );
       throw error;
@@ -342,13 +342,13 @@ export class ActionEvaluations {
     // Without splitting, these changes would be one assignment. A RuleError makes the search retry without splitting.
     if (operations.length > OPERATIONS_MAX && this.values.isSplit)
       throw new RuleError(
-        `action ${action.name} changes more than ${OPERATIONS_MAX} members in one step`,
+        `action ${action.name} changes more than ${OPERATIONS_MAX} members of collections in one step`,
         action.name,
       );
     if (operations.length > OPERATIONS_MAX)
       throw new EvaluationError(
         "action",
-        `action ${action.name} makes ${operations.length} changes in one step, more than ${OPERATIONS_MAX}; make it several steps`,
+        `action ${action.name} makes ${operations.length} changes in one step, and the limit is ${OPERATIONS_MAX}; split it into several steps`,
       );
     const steps = new Int32Array(operations.length * 2);
     operations.forEach(({ slot, code, operand, kind }, n) => {

@@ -110,7 +110,7 @@ export class EntryTable {
     if (words.length > (this.#memory.effects.length - this.#arenaBase) / 2)
       throw new EvaluationError(
         "action",
-        `one state has ${words[ENTRY_EFFECTS]} successors by actions that read the same variables, more than there is room for; raise --max-memory, or make the choice in several steps`,
+        `one state has ${words[ENTRY_EFFECTS]} successors from a group of actions, and they do not fit in memory; raise --max-memory, or split the nondeterministic choice into several steps`,
       );
     return this.#allocate(words.length) ? this.#write(words) : NO_ROOM;
   }

@@ -154,7 +154,6 @@ export class Audit {
     return this.isActive ? this.#audit(new AuditedAnswer(this.#context, evaluation), readsOrder()) : NOTHING;
   }
 
-  /** Audits an event that was appended to a history. */
   afterAppend(operation: number, slot: number, part: number, history: number): void {
     if (this.isActive)
       this.#audit(new AuditedAppend(this.#context, operation, slot, part, history), readsOrder());
@@ -360,7 +359,7 @@ export class Audit {
       2 * of + 1,
       new AsymmetryError(
         `${name} is not symmetric: it treats ${a} and ${b} differently`,
-        `, though members of ${set} are interchangeable. Do not choose by order or position, as first() does; or declare ${set} with orderedIds(), or use --no-symmetry`,
+        `, although the members of ${set} are interchangeable. Do not choose a member by order or position, for example with first(). If the order matters, declare ${set} with m.orderedIds(), or use --no-symmetry`,
         culprit,
         sites,
       ),

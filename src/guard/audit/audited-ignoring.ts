@@ -18,7 +18,7 @@ export class AuditedIgnoring implements AuditedEvaluation<boolean> {
   readonly name: string;
   readonly culprit = null;
   readonly impurity =
-    "answers for the same receiver and message; it must not read time, Math.random, module variables or the order of unordered collections";
+    "results for the same receiver and message; its test must not read time, Math.random, module variables or the order of unordered collections";
   readonly reads: readonly Read[];
   readonly made: boolean;
   readonly places = 0;
@@ -39,7 +39,7 @@ export class AuditedIgnoring implements AuditedEvaluation<boolean> {
     this.#receiver = receiver;
     this.made = isIgnored;
     this.reads = reads;
-    this.name = `ignore(${variable.name})`;
+    this.name = `m.ignore(${variable.name})`;
     this.of = model.actions.length + Checks.count(model) + variable.ordinal;
     const at = ignored.receiverAt[link];
     const pattern = new NamePattern(parts);

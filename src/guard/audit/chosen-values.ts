@@ -14,7 +14,6 @@ import { locateMessage } from "../../spec/state/messages.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 import type { Addressed } from "../../spec/state/variables.ts";
 
-/** The bit mask that selects all fields of a value. */
 export const ALL = -1;
 
 /** A state under construction. `chosen` has, for each slot, the bit mask of the fields whose values are fixed. */

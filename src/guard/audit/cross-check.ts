@@ -18,6 +18,7 @@ import { CONTROL } from "../../engine/store/memory.ts";
 import { swapsOf } from "../../engine/symmetry/renamings.ts";
 import type { PropertyDefinition } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
+import { show } from "../../spec/values/show.ts";
 import { type Parts, type PropertyInstance, Stepper, type Successor } from "../../walk/stepper.ts";
 import { isOfFaults } from "./ignored-looks.ts";
 
@@ -151,7 +152,6 @@ export class CrossCheck {
     return null;
   }
 
-  /** The estimated number of evaluations for one state. */
   get #callsPerState(): number {
     const asked = this.#engine.checks.all.reduce((sum, { instances }) => sum + instances.length, 0);
     return this.#stepper.instances.length + asked / PROPERTIES_PER_ASKED;
@@ -225,7 +225,7 @@ export class CrossCheck {
     const failed = this.#stepper.violatedSteps(this.#stored(ids), reached, this.#isAsked);
     const wrong = this.#unreported(failed, "step");
     if (wrong === null) return null;
-    return this.#disagreement(`${wrong} fails in the step ${next.successor.text}, ${UNREPORTED}`, from, ids);
+    return this.#disagreement(`the step ${next.successor.text} violates ${wrong}, ${UNREPORTED}`, from, ids);
   }
 
   /** Returns all successors, or a disagreement: an unstored successor, or a finding that the search did not report. */
@@ -233,13 +233,13 @@ export class CrossCheck {
     const stepper = this.#stepper;
     const settled = this.#stored(ids);
     const failed = this.#unreported(stepper.violatedInvariants(settled, this.#isAsked), "invariant");
-    if (failed !== null) return this.#disagreement(`${failed} fails in a state, ${UNREPORTED}`, from, ids);
+    if (failed !== null) return this.#disagreement(`a state violates ${failed}, ${UNREPORTED}`, from, ids);
     const goal = stepper
       .reachedIn(settled, this.#isAsked)
       .find(({ property }) => !this.#failed.has(`property-error ${property.name}`));
     if (goal !== undefined)
       return this.#disagreement(
-        `${goal.property.name} is reached, and the search says that it is not`,
+        `${goal.property.name} is reached, but the search reported it as not reached`,
         from,
         ids,
       );
@@ -262,7 +262,7 @@ export class CrossCheck {
       const state = isInside ? this.#find(next) : -1;
       if (isInside && state < 0)
         return this.#disagreement(
-          `${successor.text} leads to a state that the search does not know`,
+          `${successor.text} leads to a state that the search did not find`,
           from,
           ids,
         );
@@ -285,7 +285,7 @@ export class CrossCheck {
   }
 
   #disagreement(what: string, from: Parts, ids: Int32Array): Disagreement {
-    return { what, state: JSON.stringify(this.#stepper.stateOf(from)), ids };
+    return { what, state: show(this.#stepper.stateOf(from)), ids };
   }
 
   #unreported(failed: readonly PropertyInstance[], kind: "invariant" | "step"): string | null {
@@ -330,7 +330,7 @@ export class CrossCheck {
     this.#states = stored.size;
     if (stored.size === distinct) return null;
     const [first] = begun as [Int32Array];
-    const what = `${stored.size} states can be reached, and the search says ${distinct}`;
+    const what = `${stored.size} states are reachable, but the search counted ${distinct}`;
     return this.#disagreement(what, this.#valuesOf(first), first);
   }
 
@@ -390,7 +390,7 @@ export class CrossCheck {
   }
 }
 
-const UNREPORTED = "and the search did not report it";
+const UNREPORTED = "but the search did not report it";
 
 interface Reached {
   readonly successor: Successor;

@@ -10,11 +10,10 @@ class DisagreementError extends Error {
   override readonly name = "DisagreementError";
 
   constructor({ what, state }: Disagreement) {
-    super(`the search and the spec's own functions disagree: ${what}. The state is ${state}`);
+    super(`the cross-check disagrees with the search: ${what}. The state is ${state}`);
   }
 }
 
-/** A plan that gives every evaluation the full audit. */
 const ALL = { isChosen: () => true, isSample: false };
 
 /**

@@ -28,10 +28,11 @@ import type { Transitions } from "../../engine/transitions/transitions.ts";
 import { RuleError } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
+import { show } from "../../spec/values/show.ts";
 import { type Choice, ChosenValues } from "./chosen-values.ts";
 import { type IgnoreContext, IgnoredDeliveries, type Trial } from "./ignored-deliveries.ts";
 import { IgnoredLooks, isOfFaults, type Look, type Missing } from "./ignored-looks.ts";
-import { NOTE, type Sent, sentOn, textOf, wrongWith } from "./ignored-sent.ts";
+import { NOTE, type Sent, sentOn, wrongWith } from "./ignored-sent.ts";
 
 /** A change of a receiver's variable, and the action that made it, if known. */
 interface Change {
@@ -42,6 +43,7 @@ interface Change {
 
 /** `mustEnd` is called once per this many values or changes. */
 const ASKED_EVERY = 64;
+const HINT = " (for example, compare terms or request numbers with < instead of !==)";
 
 export class IgnoredAudit {
   readonly #report: (error: RuleError) => void;
@@ -68,7 +70,6 @@ export class IgnoredAudit {
   readonly #differentChanges = new Map<string, readonly Change[]>();
   /** The cache of `#missingAt`, keyed by link, the receiver's fixed fields, and the fields that `m.ignore` reads. */
   readonly #missing = new Map<string, readonly Missing[]>();
-  /** The cache of `sentOn`. */
   readonly #sent = new Map<StateVariable, Map<number, readonly Sent[]>>();
   /** The ordinals of the networks with an ignored message that no action consumes. */
   readonly #untaken = new Set<number>();
@@ -215,7 +216,8 @@ export class IgnoredAudit {
         if (stays === "unknown") return stays;
         if (stays !== null) texts.push(stays);
         const [first] = texts.sort();
-        if (first !== undefined) return this.#refusal(network, receiver, one.message, first);
+        if (first !== undefined)
+          return this.#refusal(network, receiver, one.message, first, first === stays ? HINT : "");
       }
     }
     return null;
@@ -267,7 +269,7 @@ export class IgnoredAudit {
             const wrong = trial === null ? null : wrongWith(trial, one);
             return wrong === null
               ? null
-              : `${wrong}; it does where ${this.#describe(receiver, each, trial!)}`;
+              : `${wrong}. This happens when ${this.#describe(receiver, each, trial!)}`;
           });
         seen |= found.seen;
         if (seen !== tried) break;
@@ -281,7 +283,7 @@ export class IgnoredAudit {
     return all
       .map(([slot, part]) => {
         const variable = this.#model.variables[this.#parts.kindAt[slot]];
-        return `${variable.describe(slot)} is ${textOf(this.#parts.value(variable.ordinal, part))}`;
+        return `${variable.describe(slot)} is ${show(this.#parts.value(variable.ordinal, part))}`;
       })
       .join(" and ");
   }
@@ -330,8 +332,8 @@ export class IgnoredAudit {
 
   #describeChange(receiver: number, { before, after, action }: Change): string {
     const variable = this.#model.variables[this.#parts.kindAt[receiver]];
-    const [from, to] = [before, after].map((part) => textOf(this.#parts.value(variable.ordinal, part)));
-    return `but not any more after ${action ?? "a later step"}; there ${variable.describe(receiver)} goes from ${from} to ${to}`;
+    const [from, to] = [before, after].map((part) => show(this.#parts.value(variable.ordinal, part)));
+    return `but the test is true when ${variable.describe(receiver)} is ${from}, and false after ${action ?? "a later step"} changes that value to ${to}`;
   }
 
   /** Returns the receiver's changes to the fields in mask `seen`. Changes equal in these fields are listed once. */
@@ -360,8 +362,8 @@ export class IgnoredAudit {
       const network = this.#model.variables[this.#parts.kindAt[missing.link]];
       const receiver = this.#ignored.receiverAt[missing.link];
       const variable = this.#model.variables[this.#parts.kindAt[receiver]];
-      const value = textOf(this.#parts.value(variable.ordinal, missing.value));
-      const reason = `but ${what}; so it is where ${variable.describe(receiver)} is ${value}`;
+      const value = show(this.#parts.value(variable.ordinal, missing.value));
+      const reason = `but ${what}. This happens when ${variable.describe(receiver)} is ${value}`;
       return this.#refusal(network, receiver, missing.message, reason).message;
     };
     const first = this.#least(this.#looks.pending, text);
@@ -400,11 +402,11 @@ export class IgnoredAudit {
     }
   }
 
-  #refusal(network: StateVariable, receiver: number, message: number, what: string): RuleError {
+  #refusal(network: StateVariable, receiver: number, message: number, what: string, hint = ""): RuleError {
     const variable = this.#model.variables[this.#parts.kindAt[receiver]].describe(receiver);
-    const text = textOf(this.#parts.message(network.ordinal, message));
+    const text = show(this.#parts.message(network.ordinal, message));
     return new RuleError(
-      `m.ignore(${network.name}) says that the owner of ${variable} ignores ${text}, now and for ever, ${what}. Leave such messages out of it`,
+      `m.ignore(${network.name}) declares that the owner of ${variable} ignores the message ${text} forever, ${what}. dscheck tries every message with every value of the receiver, so this pair may be unreachable. Even so, change the test to return false for this pair${hint}`,
     );
   }
 }

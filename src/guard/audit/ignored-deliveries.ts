@@ -39,7 +39,6 @@ export interface Trial {
   readonly where: readonly (readonly [location: number, part: number])[];
 }
 
-/** The state of the test of one delivery. */
 interface Attempt extends Choice {
   readonly instance: Instance;
   readonly message: number;
@@ -104,27 +103,28 @@ export class IgnoredDeliveries {
   #explore(attempt: Attempt): string | null {
     const { instance, message, receiver, ids } = attempt;
     const { network } = instance.action.receive!;
-    if (++attempt.count > EVALUATIONS_MAX) return "depends on too many values of other variables";
+    if (++attempt.count > EVALUATIONS_MAX)
+      return "depends on too many values of other variables, so dscheck cannot test the delivery";
     const evaluation = attempted(() => this.#transitions.observe(instance, message, ids));
-    if (evaluation === null) return "breaks a rule of specs with it";
+    if (evaluation === null) return "causes a spec error when it receives the message";
     for (const read of evaluation.reads) {
       const { slot } = read;
       const kind = this.#parts.kindAt[slot];
       if (this.#ignored.receiverAt[slot] >= 0)
-        return `looks into ${this.#model.variables[kind].name} before it takes no notice of it`;
+        return `reads the network ${this.#model.variables[kind].name} when it receives the message, so dscheck cannot test that the delivery has no effect`;
       const looked = this.#values.lookedAt(read, ids);
       if (slot === receiver) attempt.seen |= looked;
       else if (!this.#values.isChosen(attempt, slot, looked))
         return this.#values.forAll(attempt, slot, looked, () => this.#explore(attempt));
     }
-    if (evaluation.error !== null) return "throws an error";
+    if (evaluation.error !== null) return "throws an error when it receives the message";
     let isTaken = false;
     const untried: [location: number, changed: number][] = [];
     for (const { steps } of evaluation.outcomes) {
       const after = this.#after(attempt, steps, untried);
-      if (after === "does something") return `does something with it in ${network.name}`;
+      if (after === "does something") return `changes ${network.name} when it receives the message`;
       if (after.isPossible && [...after.parts].some(([slot, part]) => part !== ids[slot]))
-        return "does something with it";
+        return "changes the state when it receives the message";
       isTaken ||= after.isPossible && after.isTaken;
     }
     for (const [slot, changed] of untried)

@@ -139,7 +139,7 @@ export class IgnoredLooks {
     for (const { link, message: taken } of this.#takenBy(evaluation, message)) {
       const one = missingAt(link, attempt).find((other) => other.message === taken);
       if (one !== undefined)
-        return { missing: one, what: `${name} takes it out of the network and does something` };
+        return { missing: one, what: `${name} discards the message in a step that has other effects too` };
     }
     const found = this.#more(attempt);
     if (found === null) return null;
@@ -147,8 +147,8 @@ export class IgnoredLooks {
     // If the links that the action reads can hold no ignored message, the search has missed nothing.
     if (first === undefined) return null;
     const what = found.isKnown
-      ? `${name} does something when it finds it in the network`
-      : `${name} looks into the network for more than whether there are messages, and may do something with it`;
+      ? `${name} behaves differently when the message is in the network`
+      : `${name} may depend on the message, because it reads more of the network than isEmpty()`;
     return { missing: first, what };
   }
 

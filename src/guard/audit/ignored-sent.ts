@@ -1,11 +1,11 @@
 /** Lists the messages of a network for ignored-audit.ts, each with the reasons why an action must consume it. */
 import type { IgnoredMessages } from "../../engine/ignore/ignored.ts";
-import { toItf } from "../../engine/itf.ts";
 import type { PartStore } from "../../engine/parts/part-store.ts";
 import type { Renaming } from "../../engine/symmetry/renamings.ts";
 import { locateMessage } from "../../spec/state/messages.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 import type { Addressed } from "../../spec/state/variables.ts";
+import { show } from "../../spec/values/show.ts";
 import type { Trial } from "./ignored-deliveries.ts";
 
 /** The id of a message, and the slot of the link that it is sent on. */
@@ -58,21 +58,21 @@ export function sentOn(
     const waiting: Waiting[] = [];
     // Faults are irrelevant here: a fault that blocks this message also blocks the later ones on its channel.
     if (network.role === "channel")
-      waiting.push({ text: "and what comes after it waits", withFaults: false });
+      waiting.push({ text: "so it blocks the later messages on its FIFO link", withFaults: false });
     // While a fault blocks the delivery, the message stays in the network and blocks `sendOnce`. That matters only if
     // the sending outcome has another effect too, because merely sending the message again would give no new state.
     if (sentOnce.has(message))
       waiting.push({
-        text: "and sendOnce waits until it is gone",
+        text: "so it blocks sendOnce() of the same message",
         withFaults: sentOnceWithMore.has(message),
       });
     if (isLookedInto)
       waiting.push({
-        text: "and an action looks into the network, which may wait until it is gone",
+        text: "and an action that reads the network may be waiting for it to disappear",
         withFaults: true,
       });
     const sent = all.get(receiver) ?? [];
-    sent.push({ message, link, text: textOf(value), waiting });
+    sent.push({ message, link, text: show(value), waiting });
     all.set(receiver, sent);
   }
   for (const sent of all.values()) sent.sort((a, b) => (a.text < b.text ? -1 : a.text > b.text ? 1 : 0));
@@ -83,9 +83,5 @@ export function wrongWith({ effect, isTaken, isAlwaysTaken }: Trial, { waiting }
   if (effect !== null) return `but ${effect}`;
   const wrong = waiting.find(({ withFaults }) => !(withFaults ? isAlwaysTaken : isTaken));
   if (wrong === undefined) return null;
-  return `but no action takes it${isTaken ? " while a fault keeps it from its receiver" : ""}, ${wrong.text}`;
-}
-
-export function textOf(value: unknown): string {
-  return JSON.stringify(toItf(value));
+  return `but no action consumes the message${isTaken ? " while its receiver is down or cut off" : ""}, ${wrong.text}`;
 }

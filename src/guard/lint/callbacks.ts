@@ -47,17 +47,17 @@ export const callbacks: Rule = (module) => {
         return;
       const method = propertyName(callee)!;
       const suspect = (name: string, what: string) =>
-        suspects.push([name, callee.property, `gives ${method}() ${what}`]);
+        suspects.push([name, callee.property, `calls ${method}() ${what}`]);
       if (TESTS.has(method) && test.async)
-        suspect(method, "a function that returns a promise; it must not be async");
+        suspect(method, "with a function that returns a promise; the function must not be async");
       else if (TESTS.has(method) && test.body.type === "BlockStatement" && !canAnswer(test.body))
-        suspect(method, "a function that returns nothing; did you forget return?");
+        suspect(method, "with a function that returns nothing; did you forget return?");
       const source = callee.object.type === "CallExpression" ? propertyName(callee.object.callee) : null;
       // A mailbox is a Map from message to count, and a Map passes the value to its callback first.
       if ((source === "mailbox" || source === "sent") && MAP_TESTS.has(method) && readsField(module, test))
         suspect(
           source,
-          "of a mailbox a function that takes the count for the message; the message comes second: (count, message) => ...",
+          "on a mailbox with a function that treats its first argument as the message; the message is the second argument: (count, message) => ...",
         );
     },
     finish() {

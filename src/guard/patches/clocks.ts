@@ -93,10 +93,10 @@ function refuse(call: string, trap: Method): void {
   const callers = isDrawn ? frames : [caller];
   if (isEvaluating && !/[( ]node:/.test(caller))
     throw new RuleError(
-      `calls ${call}, so its result may not depend on the state alone; return every possible outcome, or keep time in a variable or in m.clock`,
+      `calls ${call}, but its result must depend only on the state; return every possible outcome instead of a random one, and model time with a state variable or m.clock()`,
     );
   if (!isEvaluating && loading.some((isOwnFrame) => callers.some(isOwnFrame)))
     throw new RuleError(
-      `asks ${call} while the spec is loaded; each run and each thread would have a spec of its own: make it a parameter`,
+      `calls ${call} while the spec is loading, so each run and each thread would check a different spec; use a parameter instead`,
     );
 }

@@ -57,14 +57,14 @@ function expectLiterals(collection: Iterated, method: string): void {
   });
   if (first !== null && !isLiteral(first))
     throw new RuleError(
-      `gives ${method}() an object or array that was written there, which equals no value of a collection; write value({ ... }) or List([...])`,
+      `calls ${method}() with an object or array literal, which never equals a member of the collection; use value({ ... }) or List([...])`,
     );
 }
 
 function withoutOrder(this: object, hint: string): string {
   if (hint === "number")
     throw new RuleError(
-      "compares collections or records with <, which compares their texts; compare a field or the size, or give sort() a function",
+      "compares collections or records with <, which compares them as strings; compare a field or the size, or pass a comparator to sort()",
     );
   return this.toString();
 }

@@ -62,7 +62,7 @@ export function refuseMistakenKeys(isInSpec: () => boolean): void {
             return true;
           const [a, b] = [ours, theirs].map(nameOf).sort();
           throw new RuleError(
-            `adds or looks for a value in a collection that has an equal one of another type (${a} and ${b}), and Immutable.js takes one for the other; give them a field that tells them apart`,
+            `mixes the types ${a} and ${b} in one collection or look-up, and Immutable.js treats their values as equal because the contents match; add a field that distinguishes them`,
           );
         },
     );

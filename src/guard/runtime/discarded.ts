@@ -128,6 +128,6 @@ function areAlike(a: object, b: object): boolean {
 
 function refuse(): never {
   throw new RuleError(
-    "changes a collection or record and throws the result away; they do not change, so return the new one or continue with it (void f() discards on purpose)",
+    "updates a collection or record and discards the result; these values are immutable, so return or use the updated copy (to discard it on purpose, write void before the call)",
   );
 }

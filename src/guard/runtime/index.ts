@@ -181,7 +181,7 @@ export function altered(given: unknown): unknown {
   const { toSeq } = given as { readonly toSeq?: () => { some(test: (item: unknown) => boolean): boolean } };
   if (toSeq?.call(given).some(isCompound) === true)
     throw new RuleError(
-      "calls wasAltered() on a collection of records or other values, which compares them by identity; use same(before, after)",
+      "calls wasAltered() on a collection of records or other objects, so the result depends on object identity; use same(before, after)",
     );
   return given;
 }

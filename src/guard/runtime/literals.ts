@@ -62,7 +62,7 @@ function isNative(given: unknown): given is object {
 function refuseNative(): void {
   if (currentAttempt() !== null)
     throw new RuleError(
-      "gives equals() or is() an array, an object literal or a native Set or Map, which equals no value; write List([...]), value({ ... }) or Set([...])",
+      "calls equals() or is() with an array, an object literal or a native Set or Map, which never equals a value in a state; use List([...]), value({ ... }) or Set([...])",
     );
 }
 
@@ -117,7 +117,7 @@ export function listing(name: "keys" | "values" | "entries"): (object: object) =
 export function listed<T>(object: T, use = "uses for...in"): T {
   if (isImmutable(object) && currentAttempt() !== null)
     throw new RuleError(
-      `${use} on a collection or record, which gives the internals of Immutable.js; call toObject() or toArray() first, or compare with same(a, b)`,
+      `${use} on a collection or record, which lists the internals of Immutable.js instead of the contents; call toObject() or toArray() first, or compare with same(a, b)`,
     );
   return object;
 }

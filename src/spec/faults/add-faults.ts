@@ -29,7 +29,7 @@ export function setFaults(model: Declarations, nodes: IdSet, budgets: FaultBudge
   };
   const { nodes: named, limits, environment } = model.building.faults;
   if (named !== nodes)
-    throw new SpecError(`m.faults() is called for ${named.name} already; faults have one set of nodes`);
+    throw new SpecError(`m.faults() was already called for ${named.name}; use one id set in all calls`);
   for (const [name, limit] of Object.entries(budgets)) limits.set(name as StandardFaultName, limit);
   return environment;
 }
@@ -38,7 +38,7 @@ export function setFaults(model: Declarations, nodes: IdSet, budgets: FaultBudge
 export function addFaults(model: Declarations, spec: string, budgets: FaultBudgets): void {
   if (model.frontEnd !== null)
     throw new ParameterError(
-      `${spec} cannot have the fault ${Object.keys(budgets)[0]}: a spec in TLA+ has its faults as actions; write one, and bound it with a constant`,
+      `${spec} cannot have the fault ${Object.keys(budgets)[0]}: built-in faults are not supported for TLA+ specs; write the fault as an action, and bound it with a constant`,
     );
   const nodes = nodesOf(model);
   for (const name of Object.keys(budgets) as StandardFaultName[]) {

@@ -7,7 +7,6 @@ export interface AppliedFault {
   readonly limit: number;
   /** The id set of the affected nodes. Absent for a fault of networks. */
   readonly nodes?: string;
-  /** The affected networks. */
   readonly networks?: readonly string[];
   /** The variables that a node loses. It keeps their persistent fields, if they have any. */
   readonly forgets?: readonly string[];

@@ -19,7 +19,7 @@ import { type Environment, endsOf } from "./environment.ts";
 
 type Busy = (state: StateView) => boolean;
 
-/** `canFinish` explores at most this many states, because the steps of a busy node may repeat for ever. */
+/** `canFinish` explores at most this many states, because the steps of a busy node may repeat forever. */
 const TRIED_MAX = 200;
 
 export function holdsTimeUp(s: State, i: Id, busy: Busy, environment: Environment | null): boolean {
@@ -27,7 +27,7 @@ export function holdsTimeUp(s: State, i: Id, busy: Busy, environment: Environmen
   const before = { ...environment?.asked };
   const isBusy = busy(s);
   if (typeof isBusy !== "boolean")
-    throw new RuleError("asks busy of m.clock(), which returns neither true nor false; return one of them");
+    throw new RuleError("the function busy of m.clock() must return true or false");
   if (!isBusy || environment === null) return isBusy;
   const { asked, down, paused, sides, cut } = environment;
   const lasts = (cell: Cell<{ readonly size: number }> | null): boolean =>
@@ -39,7 +39,7 @@ export function holdsTimeUp(s: State, i: Id, busy: Busy, environment: Environmen
   ].find(({ is }) => is);
   if (fault === undefined || tried(s, () => canFinish(s, i, busy, environment))) return true;
   throw new RuleError(
-    `waits for a busy node that cannot finish by a few steps of its own, so that no time would pass during ${fault.name}; let busy of m.clock() ask ${fault.ask}() about the nodes that it waits for`,
+    `a busy node cannot finish its work alone within a few steps, so time would stop during ${fault.name}; in the function busy of m.clock(), call ${fault.ask}() for the nodes that the busy node waits for`,
   );
 }
 

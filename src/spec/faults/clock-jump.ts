@@ -13,7 +13,7 @@ export function declareClockJump(m: Declares, environment: Environment, budget: 
       const now = s.get(shown, i) + ticks;
       return now >= 0 && s.spend(budget).set(shown, i, now);
     },
-    { fault: "clock-jump", meaning: "its clock jumps, and it does not notice" },
+    { fault: "clock-jump", meaning: "the node's clock jumps, and the node does not notice" },
   );
   environment.noteScope(budget, { nodes: owners.name, jump });
 }

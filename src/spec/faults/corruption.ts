@@ -57,7 +57,7 @@ export function declareCorruption(m: Declares, environment: Environment, budget:
       const copy: Copy = ImmutableMap(items.map((item) => [item.name, stored(s, item, i)]));
       return s.spend(budget).update(copies, i, (all) => all.push(copy));
     },
-    { fault: "corruption", meaning: "the data that it has stored now will come back later" },
+    { fault: "corruption", meaning: "the node's disk is copied, so that a Corrupt step can restore it" },
   );
   m.action(
     "Corrupt",
@@ -81,7 +81,7 @@ export function declareCorruption(m: Declares, environment: Environment, budget:
         );
       });
     },
-    { fault: "corruption", meaning: "it restarts with older data, and does not notice" },
+    { fault: "corruption", meaning: "the node restarts with older data, and does not notice" },
   );
   environment.noteScope(budget, { ...scopeOfRestart(environment, "Restart"), corrupts: names });
 }
@@ -100,10 +100,7 @@ export function declareDetectedCorruption(m: Declares, environment: Environment,
         .resumed(s.spend(budget), i)
         .update(down, (all) => all.add(i))
         .update(damaged, (all) => all.add(i)),
-    {
-      fault: "corruption",
-      meaning: "it finds its stored data damaged, stops, and cannot start with that disk",
-    },
+    { fault: "corruption", meaning: "the node finds its disk damaged, stops, and cannot restart with it" },
   );
   environment.noteScope(budget, { nodes: nodes.name, status: "damaged", ...stoppedBy(environment.context) });
 }

@@ -42,7 +42,7 @@ export function unlessDisabled(action: ActionDefinition, environment: Environmen
     if (!environment.cuts || from === to) return true;
     if (!isEnd(from))
       throw new RuleError(
-        `takes a message that does not say from which end of the network it comes, and a partition cannot tell whether it gets through; give it "from", or leave partitions out`,
+        `receives a message whose "from" is missing or is not a node, so dscheck cannot decide whether a partition blocks it; set "from" to the sender, or check without partitions`,
       );
     return !environment.isCut(s, from, to);
   };
@@ -76,38 +76,64 @@ export function unlessDisabled(action: ActionDefinition, environment: Environmen
         );
         if (taken !== undefined && !isAsked.cut)
           throw new RuleError(
-            `takes a message from ${taken.kind.name} that waits behind a partition; take it with m.receive(), or ask isCut() before`,
+            `discards a message from ${taken.kind.name} that a partition blocks; receive the message with m.receive(), or test isCut() first`,
           );
         if (action.by !== undefined) continue;
         const touched = operations.map(nodeTouched).filter(isNode);
         const dead = isAsked.down ? undefined : touched.find((i) => environment.isDown(s, i));
-        if (dead !== undefined) throw unclear(operations, dead, "which is down");
+        const unclearChange = (node: Id, why: Why): RuleError => {
+          const { code, kind } = operations.find((operation) => nodeTouched(operation) === node)!;
+          const does = SENDING.has(code) ? `sends on ${kind.name} from` : `changes ${kind.name} of`;
+          return unclear({ action, argument, actors, involved: touched }, does, node, why);
+        };
+        if (dead !== undefined) throw unclearChange(dead, "isDown");
         const still = isAsked.paused ? undefined : touched.find((i) => environment.isPaused(s, i));
-        if (still !== undefined) throw unclear(operations, still, "which is paused");
+        if (still !== undefined) throw unclearChange(still, "isPaused");
         const far = isAsked.cut
           ? undefined
           : touched.find((i) => isApart(s, [...actors, ...touched.slice(0, 1), i]));
-        if (far !== undefined) throw unclear(operations, far, "which a partition keeps from the others");
+        if (far !== undefined) throw unclearChange(far, "isCut");
       }
       if (made.length > 0 && action.by === undefined && action.receive === null) {
         const asked = othersRead(action, argument, read, environment.context, actors);
+        const unclearRead = ({ node, variable }: OtherRead, why: Why): RuleError =>
+          unclear({ action, argument, actors, involved: [node] }, `reads ${variable} of`, node, why);
         const dead = isAsked.down ? undefined : asked.find(({ node }) => environment.isDown(s, node));
-        if (dead !== undefined) throw unclearRead(dead, "which is down");
+        if (dead !== undefined) throw unclearRead(dead, "isDown");
         const still = isAsked.paused ? undefined : asked.find(({ node }) => environment.isPaused(s, node));
-        if (still !== undefined) throw unclearRead(still, "which is paused");
+        if (still !== undefined) throw unclearRead(still, "isPaused");
         const far = isAsked.cut ? undefined : asked.find(({ node }) => isApart(s, [...actors, node]));
-        if (far !== undefined) throw unclearRead(far, "which a partition keeps from the others");
+        if (far !== undefined) throw unclearRead(far, "isCut");
       }
       return outcome;
     },
   };
 }
 
-/** Returns the error for a step that acts for a node without declaring whether that node is an actor. */
-function unclear(operations: readonly Operation[], node: Id, why: string): RuleError {
-  const { code, kind } = operations.find((operation) => nodeTouched(operation) === node)!;
+/** Why a node cannot take part in a step, keyed by the method of `m.faults()` that tests for it. */
+const WHY = { isDown: "is down", isPaused: "is paused", isCut: "is cut off by a partition" } as const;
+type Why = keyof typeof WHY;
+
+/** Returns the error for a step that involves `node`, although `node` is not an actor and cannot take part. */
+function unclear(
+  step: { action: ActionDefinition; argument: unknown; actors: readonly Id[]; involved: readonly Id[] },
+  does: string,
+  node: Id,
+  why: Why,
+): RuleError {
+  const { action, actors, involved } = step;
+  const given = step.argument as Readonly<Record<string, unknown>>;
+  const names = [...action.bindings, ...action.computed].map(({ name }) => name);
+  const parameterOf = (id: Id): string | undefined =>
+    names.find((name) => given[name] === id) ?? names.find((name) => nodesIn(given[name], isId).includes(id));
+  const [own, actor] = [parameterOf(node), action.receive === null ? actors.map(parameterOf)[0] : "to"];
+  const all = names.filter((name) => name === actor || involved.some((id) => parameterOf(id) === name));
+  const allow = `{ by: ${actor === undefined || actor === own ? null : `"${actor}"`} }`;
+  const range = actor === undefined ? "make that node a parameter, such as { i: nodes }, or " : "";
   return new RuleError(
-    `${SENDING.has(code) ? "sends on" : "changes"} ${kind.name} as a node ${why}, and does not say whether that one takes the step; let it range over the node that does ({ i: nodes }), and say if several do ({ by: ["i", "j"] }), or one alone ({ by: "i" }), or none ({ by: null })`,
+    own === undefined
+      ? `${does} a node that ${WHY[why]} and is not a parameter of the action. To exclude such a node, ${range}test ${why}() of m.faults() first. To allow the step, add the action option ${allow}`
+      : `${does} the node in its parameter "${own}", which ${WHY[why]}, but does not declare whether that node takes part in the step. Add the action option { by: ["${all.join('", "')}"] } to disable the step in this case, or ${allow} to allow it`,
   );
 }
 
@@ -115,7 +141,6 @@ function unclear(operations: readonly Operation[], node: Id, why: string): RuleE
 interface OtherRead {
   readonly node: Id;
   readonly variable: string;
-  readonly parameter: string;
 }
 
 function othersRead(
@@ -134,14 +159,8 @@ function othersRead(
         (at) => at >= kind.firstSlot && at < kind.firstSlot + kind.slotCount && kind.ownerIds(at)[0] === node,
       ),
     );
-    return found === undefined ? [] : [{ node, variable: found.kind.name, parameter }];
+    return found === undefined ? [] : [{ node, variable: found.kind.name }];
   });
-}
-
-function unclearRead({ variable, parameter }: OtherRead, why: string): RuleError {
-  return new RuleError(
-    `reads ${variable} of its parameter ${parameter}, a node ${why}, and does not say whether that one takes part in the step; name all that do ({ by: ["i", "j"] }), or the one that needs no answer of others ({ by: "i" })`,
-  );
 }
 
 /**
@@ -170,7 +189,7 @@ export function stoppedBy(context: FaultContext): Pick<AppliedFault, "stops" | "
       .filter((action) => !isStopped(action))
       .map(({ name, by }) => ({
         name,
-        because: by?.length === 0 ? "no node takes it" : `its first argument is no ${nodes.name}`,
+        because: by?.length === 0 ? "no node takes it" : `its first argument is not a ${nodes.name}`,
       })),
   };
 }
@@ -195,7 +214,7 @@ export function actorsOf(
     if ((Array.isArray(value) && !(value instanceof Unordered)) || isList(value)) return nodes.slice(0, 1);
     if (fault !== null || !mustBeKnown) return [];
     throw new RuleError(
-      `is given nodes within its argument ${name}, and does not say which of them takes the step, which must not be down; let it range over that node first ({ i: nodes }), or say { by: "${name}" } if all of them do, or { by: null } if none does`,
+      `has nodes inside its parameter ${name}, but does not declare which of them takes the step, so dscheck cannot tell when a fault disables it. Add the option { by: "${name}" } if all of them take the step, or { by: null } if none does. If one does, make that node a parameter of its own, such as { i: nodes }`,
     );
   }
   return [];

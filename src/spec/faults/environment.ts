@@ -28,11 +28,9 @@ export interface Clocks {
 /** The declarations of a model that faults apply to. */
 export interface FaultContext {
   readonly nodes: IdSet;
-  /** Whether the spec names the nodes with `m.faults()`. */
   readonly areNodesNamed: boolean;
   /** The variables that have persistent data but belong to an id set other than `nodes`. */
   readonly storedElsewhere: readonly StateVariable[];
-  /** The steps of m.startAfter(). */
   readonly givenSteps: readonly string[];
   /** The variables of `nodes`. */
   readonly variables: readonly OwnVariable[];

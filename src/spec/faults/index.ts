@@ -27,51 +27,51 @@ export interface StandardFault {
 
 export const STANDARD_FAULTS = {
   crash: {
-    meaning: "nodes that crash, and take no step unless they restart",
+    meaning: "crashes after which a node takes no step unless it restarts",
     lacks: (context) => (context.networks.length > 0 ? null : withoutSteps(context)),
     declare: declareCrash,
   },
   restart: {
-    meaning: "crashes after which a node restarts with what is persistent",
+    meaning: "crashes after which a node restarts with its persistent data",
     lacks: withoutDisk,
     declare: declareRestart,
   },
   amnesia: {
-    meaning: "crashes after which a node restarts under its name, with an empty disk",
+    meaning: "crashes after which a node restarts with the same id and an empty disk",
     lacks: withoutDisk,
     declare: declareAmnesia,
   },
   powerLoss: {
-    meaning: "crashes after which a node restarts with what it has synced",
+    meaning: "crashes after which a node restarts with only the persistent data that it has synced",
     lacks: ({ variables }) =>
       variables.some(({ kind }) => kind.synced)
         ? null
-        : "it does not say when a node writes to disk; see the option synced of m.perNode",
+        : "no variable is declared with synced: true; see that option of m.perNode()",
     declare: declarePowerLoss,
   },
   corruption: {
-    meaning: "restarts with older values of stored data, which the node does not notice",
+    meaning: "restarts in which a node gets older values of its stored data, and does not notice",
     lacks: (context) => withoutStoredData(context) ?? withoutPast(context),
     declare: declareCorruption,
   },
   detectedCorruption: {
-    meaning: "nodes that find their stored data damaged, and cannot start with that disk",
+    meaning: "crashes in which a node finds its stored data damaged, and cannot restart with that disk",
     lacks: withoutStoredData,
     declare: declareDetectedCorruption,
   },
   pause: {
-    meaning: "nodes that stand still for a while, and go on with all that they knew",
+    meaning: "pauses in which a node takes no step, and then resumes with its memory intact",
     lacks: (context) =>
       withoutChoice(context, context.clocks?.owners, "has a clock") ?? withoutSteps(context),
     declare: declarePause,
   },
   clockJump: {
     meaning: "clocks that jump forward or back",
-    lacks: ({ clocks }) => (clocks === null ? "it has no clocks; see m.clock" : null),
+    lacks: ({ clocks }) => (clocks === null ? "it has no clocks; declare them with m.clock()" : null),
     declare: declareClockJump,
   },
   partition: {
-    meaning: "partitions into two sides; messages between them wait until it heals",
+    meaning: "partitions into two sides; messages between the sides wait until the partition heals",
     lacks: withoutNetwork,
     declare: declarePartition,
   },
@@ -81,18 +81,18 @@ export const STANDARD_FAULTS = {
     declare: declareIsolation,
   },
   oneWayPartition: {
-    meaning: "links on which messages wait, in one direction, until it heals",
+    meaning: "cuts of a link in one direction; its messages wait until the link heals",
     lacks: withoutNetwork,
     declare: declareOneWayPartition,
   },
   disconnect: {
-    meaning: "connections that break, with all that is under way on them",
+    meaning: "connections that break and lose all their messages in flight",
     lacks: ({ networks }) =>
       networks.some(({ role }) => role === "channel") ? null : "it has no FIFO network",
     declare: declareDisconnect,
   },
   loss: transport("loss", "lossless", "messages that are lost"),
-  duplication: transport("duplication", "unrepeating", "messages that arrive once more"),
+  duplication: transport("duplication", "unrepeating", "messages that are delivered one extra time"),
 } as const satisfies Readonly<Record<string, StandardFault>>;
 
 /** The names of the actions that faults declare. With several networks, the network's name may be appended. */
@@ -129,19 +129,19 @@ function withoutNetwork({ networks }: FaultContext): string | null {
 }
 
 function withoutSteps(context: FaultContext): string | null {
-  return stoppedBy(context).stops!.length > 0 ? null : `no action is a step of a ${context.nodes.name}`;
+  return stoppedBy(context).stops!.length > 0 ? null : `no action is taken by a ${context.nodes.name}`;
 }
 
 function withoutDisk({ nodes, variables }: FaultContext): string | null {
   return variables.some(({ kind }) => declaresPersistence(kind))
     ? null
-    : `it does not say what of a ${nodes.name} survives a crash; see the option persistent of m.perNode`;
+    : `it does not declare which data of a ${nodes.name} survives a crash; use the option "persistent" of m.perNode()`;
 }
 
 function withoutStoredData(context: FaultContext): string | null {
   return storedItems(context).length > 0
     ? withoutChoice(context, context.storedElsewhere[0]?.owners[0], "stores data")
-    : `a ${context.nodes.name} stores nothing; see the option persistent of m.perNode`;
+    : `a ${context.nodes.name} has no persistent data; use the option "persistent" of m.perNode()`;
 }
 
 /** Returns an error text if the spec has not named its nodes and the fault could equally apply to the set `other`. */
@@ -151,12 +151,12 @@ function withoutChoice(
   why: string,
 ): string | null {
   if (areNodesNamed || other === undefined || other === nodes) return null;
-  return `it would happen to a ${nodes.name} and not to a ${other.name}, which ${why}; name the nodes with m.faults()`;
+  return `the fault would apply to a ${nodes.name} but not to a ${other.name}, although a ${other.name} ${why}; choose the id set with m.faults()`;
 }
 
 function withoutPast({ givenSteps }: FaultContext): string | null {
   if (givenSteps.length === 0 || givenSteps.some((step) => step.startsWith("CopyDisk"))) return null;
-  return "data from before the end of m.startAfter() could not come back; put CopyDisk(node) among its steps, or start at the beginning";
+  return "the fault could not restore data that was overwritten during the steps of m.startAfter(); add CopyDisk(node) to those steps, or remove m.startAfter()";
 }
 
 function transport(

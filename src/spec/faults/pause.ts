@@ -17,7 +17,7 @@ export function declarePause(m: Declares, environment: Environment, budget: Budg
     "Pause",
     { i: nodes },
     (s, { i }) => environment.runs(s, i) && s.spend(budget).update(paused, (all) => all.add(i)),
-    { fault: "pause", meaning: "it stands still while the others go on, and does not notice" },
+    { fault: "pause", meaning: "the node pauses without noticing, while the other nodes continue" },
   );
   m.fair(
     m.action("Resume", { i: nodes }, (s, { i }) => environment.isPaused(s, i) && environment.resumed(s, i)),

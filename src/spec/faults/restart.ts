@@ -46,7 +46,13 @@ export function declarePowerLoss(m: Declares, environment: Environment, budget: 
   });
 }
 
-type RestartName = "Restart" | "LoseDisk" | "LosePower";
+const MEANINGS = {
+  Restart: "the node restarts with its persistent data, and loses its volatile data",
+  LoseDisk: "the node restarts with an empty disk",
+  LosePower: "the node restarts, and loses its volatile data and the persistent values that were not synced",
+} as const;
+
+type RestartName = keyof typeof MEANINGS;
 type Change = (next: State) => State;
 
 /** One slot of a variable at a crash. `before` is its value then, and `start` is one of its initial values. */
@@ -84,13 +90,7 @@ function declare(
         .filter((changes) => changes.length > 0)
         .map((changes) => changes.reduce((next, each) => each(next), s.spend(budget)));
     },
-    {
-      fault: name === "LoseDisk" ? "amnesia" : "restart",
-      meaning:
-        name === "LoseDisk"
-          ? "it comes back with an empty disk"
-          : "it comes back with what was persistent, and has forgotten the rest",
-    },
+    { fault: name === "LoseDisk" ? "amnesia" : "restart", meaning: MEANINGS[name] },
   );
   environment.noteScope(budget, scopeOfRestart(environment, name));
 }
@@ -146,7 +146,7 @@ export function scopeOfRestart(environment: Environment, name: RestartName): Fau
   const kinds = variables.map(({ kind }) => kind);
   const spares = storedElsewhere.map((variable) => ({
     name: variable.name,
-    because: `a ${variable.owners[0].name} has it`,
+    because: `it belongs to a ${variable.owners[0].name}`,
   }));
   return {
     nodes: nodes.name,
@@ -168,9 +168,9 @@ function survivorsOf(
   { name, survives, persistent, synced, afterCrash }: StateVariable,
   isPowerLost: boolean,
 ): string[] {
-  if (afterCrash !== null) return [`${name} as its function says`];
-  const all = survives === true ? [name] : persistent.map((field) => `${name}.${field}`);
-  return all.map((one) => (isPowerLost && synced ? `${one} as synced` : one));
+  const whole = afterCrash === null ? name : `${name} (its persistent part)`;
+  const all = survives || afterCrash !== null ? [whole] : persistent.map((field) => `${name}.${field}`);
+  return all.map((one) => (isPowerLost && synced ? `the last synced ${one}` : one));
 }
 
 /** Returns the owners of each slot of a variable. With `node`, covers only the slots that this node owns. */

@@ -10,6 +10,7 @@ import { holdsTimeUp } from "../faults/busy.ts";
 import type { Clocks } from "../faults/environment.ts";
 import type { Outcome, State, StateView } from "../state/state.ts";
 import { type Id, type IdSet, membersOf } from "../values/ids.ts";
+import { show } from "../values/show.ts";
 import type { Declarations } from "./declarations.ts";
 import { addAction } from "./declare-actions.ts";
 import { addAboutEach, addBound, addCell } from "./declare-variables.ts";
@@ -42,7 +43,7 @@ export function addClocks<Owner extends Id>(
   checkIds("m.clock()", owners);
   if (building.clocks !== null)
     throw new SpecError(
-      `m.clock() is called for ${building.clocks.owners.name} already; put all nodes that have a clock into one id set`,
+      `m.clock() was already called for ${building.clocks.owners.name}; call it once, with one id set for all nodes that have a clock`,
     );
   checkOptions("m.clock()", options, ["ticks", "skew", "jump", "busy"]);
   const ticks = wholeNumber("ticks", options?.ticks, 1);
@@ -50,7 +51,7 @@ export function addClocks<Owner extends Id>(
   const jump = wholeNumber("jump", options.jump ?? ticks, 1);
   const { busy } = options;
   if (busy !== undefined && typeof busy !== "function")
-    throw new SpecError(`m.clock(): busy is ${String(busy)}; give a function of the state and a node`);
+    throw new SpecError(`m.clock(): busy must be a function (state, node) => boolean, got ${show(busy)}`);
 
   const time = addCell(model, "time", 0);
   const shown = addAboutEach(model, "clock", owners, 0);
@@ -76,7 +77,7 @@ export function addClocks<Owner extends Id>(
   if (lead !== null) {
     const drift = (s: State, { i }: { readonly i: Owner }): Outcome =>
       s.get(lead, i) < skew && s.update(lead, i, (n) => n + 1).update(shown, i, (n) => n + 1);
-    addAction(model, "Drift", [{ i: owners }, drift, { meaning: "its clock ticks early", by: null }]);
+    addAction(model, "Drift", [{ i: owners }, drift, { meaning: "the node's clock ticks early", by: null }]);
   }
   building.clocks = { owners, shown, jump, hasBusy: busy !== undefined };
   return { ...building.clocks, now: (s, i) => s.get(shown, i), time: (s) => s.get(time) };
@@ -84,5 +85,5 @@ export function addClocks<Owner extends Id>(
 
 function wholeNumber(option: string, given: number, least: number): number {
   if (Number.isSafeInteger(given) && given >= least) return given;
-  throw new SpecError(`m.clock(): ${option} is ${String(given)}; give a whole number from ${least}`);
+  throw new SpecError(`m.clock(): ${option} must be an integer of at least ${least}, got ${show(given)}`);
 }

@@ -27,7 +27,6 @@ class Building {
   isOver = false;
   /** Whether a fault can erase a node's memory, which makes the `m.ignore` rules unsafe. */
   forgets = false;
-  /** The name of the enclosing `m.feature()` call, or null. */
   feature: string | null = null;
   readonly owned: OwnVariable[] = [];
   clocks: Clocks | null = null;
@@ -94,7 +93,7 @@ export class Declarations {
 /** Throws if the model is already complete, which means that an action or property is trying to declare something. */
 export function expectDeclaring(model: Declarations, what: string): void {
   if (model.building.isOver)
-    throw new RuleError(`declares ${what} while it runs; declare everything in model(m, p), outside`);
+    throw new RuleError(`declares ${what} inside an action or property; declare it in model(m, p)`);
 }
 
 /** Returns `name` for a fault's variable or action, with a suffix if the spec already uses that name. */

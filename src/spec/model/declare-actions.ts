@@ -6,6 +6,7 @@ import { FAULT_KINDS } from "../faults/kinds.ts";
 import type { IgnoreOff } from "../state/ignoring.ts";
 import type { StateVariable } from "../state/state-variable.ts";
 import { membersOf } from "../values/ids.ts";
+import { show } from "../values/show.ts";
 import { type Declarations, expectDeclaring } from "./declarations.ts";
 import { checkDeclaration, checkOptions } from "./declared.ts";
 import {
@@ -29,7 +30,7 @@ export function addAction(model: Declarations, name: string, given: readonly unk
   const [fixed, cells] = fixedAndCells(name, ranges);
   for (const [parameter, values] of Object.entries(computed))
     if (isCell(values))
-      throw new SpecError(`${name}: ${parameter} ranges over a cell; put it into the first object of ranges`);
+      throw new SpecError(`${name}: ${parameter} ranges over a cell; move it to the first object of ranges`);
   add(model, options, [...Object.keys(ranges), ...Object.keys(computed)], {
     name,
     bindings: bindingsOf(name, fixed),
@@ -51,9 +52,9 @@ export function addReceive(
   const known = ["meaning", "fault", "by", "keep", "delivered"];
   checkDeclaration({ method: "receive", name, run, options, known });
   if (network?.network === undefined || network.network === null)
-    throw new SpecError(`${name}: m.receive needs a network, made with m.network()`);
+    throw new SpecError(`${name}: the second argument of m.receive() must be a network from m.network()`);
   if (options?.delivered === true && network.network !== "sent-bag")
-    throw new SpecError(`${name}: "delivered" has no effect on ${network.name}; only a sent-bag remembers`);
+    throw new SpecError(`${name}: the option "delivered" requires ${network.name} to be a sent-bag`);
   add(model, options, ["from", "to"], {
     name,
     bindings: network.owners.map((set, at) => ({ name: at === 0 ? "from" : "to", values: membersOf(set) })),
@@ -71,12 +72,12 @@ function add(
 ): void {
   const { name } = action;
   if (typeof fault === "string" && !FAULT_KINDS.includes(fault))
-    throw new SpecError(`${name}: there is no kind of fault ${fault}${didYouMean(fault, FAULT_KINDS)}`);
+    throw new SpecError(`${name}: unknown fault kind ${fault}${didYouMean(fault, FAULT_KINDS)}`);
   const actors: readonly string[] = typeof by === "string" ? [by] : (by ?? []);
   const unknown = actors.find((actor) => !parameters.includes(actor));
   if (unknown !== undefined)
     throw new SpecError(
-      `${name}: by names the parameter ${String(unknown)}, which it does not have${didYouMean(String(unknown), parameters)}`,
+      `${name}: the option "by" names the unknown parameter ${show(unknown)}${didYouMean(show(unknown), parameters)}`,
     );
   expectDeclaring(model, `the action ${name}`);
   if (model.actions.some((other) => other.name === name))
@@ -102,31 +103,33 @@ export function addFairness(
   expectDeclaring(model, "fairness");
   const names = typeof actions === "string" ? [actions] : actions;
   if (strength !== "weak" && strength !== "strong")
-    throw new SpecError(`m.fair() takes "weak" or "strong" first, not ${String(strength)}`);
+    throw new SpecError(`the first argument of m.fair() must be "weak" or "strong", got ${show(strength)}`);
   if (!Array.isArray(names) || names.length === 0 || names.some((name) => typeof name !== "string"))
     throw new SpecError('m.fair() takes names of actions, such as m.fair("weak", ["Vote", "Answer"])');
   checkOptions("m.fair()", options, ["per"]);
   const per = options?.per ?? "instance";
   if (!FAIRNESS_GRAINS.includes(per))
-    throw new SpecError(`m.fair() has no grain ${String(per)}${didYouMean(String(per), FAIRNESS_GRAINS)}`);
+    throw new SpecError(
+      `m.fair(): the option "per" cannot be ${show(per)}${didYouMean(show(per), FAIRNESS_GRAINS)}`,
+    );
   model.fairness.push({ strength, actions: names, per, location: callSite() });
 }
 
 export function addIgnore(model: Declarations, kind: StateVariable, by: StateVariable, test: unknown): void {
-  expectDeclaring(model, "what is ignored");
+  expectDeclaring(model, "an m.ignore() rule");
   if (kind?.rules === undefined || kind.rules === null)
-    throw new SpecError("m.ignore() needs a network first, made with m.network()");
+    throw new SpecError("the first argument of m.ignore() must be a network from m.network()");
   if (by?.role !== "perNode" || by.owners[0] !== kind.owners[1])
-    throw new SpecError(`m.ignore(${kind.name}) needs a variable of the nodes that receive its messages`);
-  if (typeof test !== "function") throw new SpecError(`m.ignore(${kind.name}) needs a function`);
+    throw new SpecError(`m.ignore(${kind.name}) requires a per-node variable of the message receivers`);
+  if (typeof test !== "function") throw new SpecError(`m.ignore(${kind.name}) requires a test function`);
   if (kind.rules.order === "none" && kind.rules.retainsDelivered)
     throw new SpecError(
-      `${kind.name}: a ${kind.network} remembers what was sent; nothing on it can be ignored`,
+      `m.ignore(${kind.name}) is not supported on a ${kind.network} network, which retains every message that was sent`,
     );
   const other = model.ignores.find((definition) => definition.network === kind && definition.by !== by);
   if (other !== undefined)
     throw new SpecError(
-      `${kind.name}: what is ignored is decided by ${other.by.name} already, and cannot be by ${by.name} too`,
+      `m.ignore(${kind.name}) is called with both ${other.by.name} and ${by.name}; all calls for one network must use the same variable`,
     );
   model.ignores.push({ network: kind, by, test: test as IgnoreDefinition["test"], location: callSite() });
 }

@@ -30,7 +30,7 @@ export function addStepProperty(model: Declarations, name: string, rest: readonl
     known: ["except", "only", "meaning"],
   });
   if (options?.except !== undefined && options.only !== undefined)
-    throw new SpecError(`${name}: except and only say the same thing in two ways; keep one`);
+    throw new SpecError(`${name}: the option "except" cannot be combined with "only"; remove one`);
   const steps = { except: options?.except ?? [], only: options?.only ?? null };
   addProperty(model, { name, kind: "step", step, ...steps }, ranges, options);
 }
@@ -74,13 +74,13 @@ export function addProperty(
 }
 
 export function addReduction(model: Declarations, reduction: string, properties: readonly string[]): void {
-  expectDeclaring(model, `what the reduction ${reduction} rests on`);
+  expectDeclaring(model, `m.restsOn("${reduction}")`);
   if (typeof reduction !== "string" || reduction === "")
     throw new SpecError(
-      'm.restsOn() needs the name of a reduction first: m.restsOn("entries", ["OneLeader"])',
+      'the first argument of m.restsOn() must be the name of a reduction, as in m.restsOn("entries", ["OneLeader"])',
     );
   if (!Array.isArray(properties) || properties.some((name) => typeof name !== "string"))
-    throw new SpecError(`m.restsOn("${reduction}") takes a list of names of properties`);
+    throw new SpecError(`m.restsOn("${reduction}"): the second argument must be a list of property names`);
   if (properties.length === 0)
     throw new SpecError(`m.restsOn("${reduction}") names no property, and has no effect; remove it`);
   const isKnown = model.reductions.some(

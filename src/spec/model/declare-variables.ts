@@ -8,6 +8,7 @@ import { StateVariable, type StateVariableOptions } from "../state/state-variabl
 import type { Bound, Budget, Cell, PerNode, PerPair } from "../state/variables.ts";
 import { AnyOf, startsOf } from "../values/any-of.ts";
 import { type Id, type IdSet, membersOf } from "../values/ids.ts";
+import { show } from "../values/show.ts";
 import { type Declarations, expectDeclaring } from "./declarations.ts";
 import { checkIds, checkName, checkOptions } from "./declared.ts";
 import type { NetworkOptions, PerNodeOptions } from "./options.ts";
@@ -17,13 +18,14 @@ const BOUNDS_MAX = 31;
 
 export function memberNames(set: string, size: number): string[] {
   checkName(set);
-  if (!Number.isSafeInteger(size) || size < 0) throw new SpecError(`the id set ${set} has size ${size}`);
+  if (!Number.isSafeInteger(size) || size < 0)
+    throw new SpecError(`the size of the id set ${set} must be a positive integer, got ${show(size)}`);
   return Array.from({ length: size }, (_, index) => `${set[0] ?? "x"}${index + 1}`);
 }
 
 export function addIds<S extends IdSet>(model: Declarations, set: S): S {
   expectDeclaring(model, `the id set ${set.name}`);
-  if (set.size === 0) throw new SpecError(`the id set ${set.name} is empty`);
+  if (set.size === 0) throw new SpecError(`the id set ${set.name} must have at least one member`);
   if (model.idSets.some((other) => other.name === set.name))
     throw new SpecError(`two id sets are named ${set.name}`);
   model.idSets.push(set);
@@ -83,11 +85,11 @@ export function addPerNode<Owner extends Id, T>(
   const initialOf = (owner?: Id): T => {
     if (typeof initial === "function" && owner === undefined)
       throw new RuleError(
-        `${name} starts differently at each member of ${owners.name}; say of which one: restarted(${name}, record, node)`,
+        `the initial value of ${name} depends on the member of ${owners.name}; pass the node as the third argument: restarted(${name}, record, node)`,
       );
     const starts = startsOf(initial, owner) as readonly T[];
     if (starts.length > 1)
-      throw new RuleError(`${name} starts as any of ${starts.length} values; restarted() needs one`);
+      throw new RuleError(`${name} has ${starts.length} initial values; restarted() requires exactly one`);
     return starts[0]!;
   };
   const variable: PerNode<Owner, T> = { kind, owner: owners.name, initialOf };
@@ -144,7 +146,7 @@ export function addNetwork(
   if (options.from !== undefined) checkIds(name, options.from);
   if (!NETWORK_KINDS.includes(options.kind))
     throw new SpecError(
-      `the network ${name}: there is no kind ${String(options.kind)}${didYouMean(String(options.kind), NETWORK_KINDS)}`,
+      `the network ${name}: unknown kind ${show(options.kind)}${didYouMean(show(options.kind), NETWORK_KINDS)}`,
     );
   const fifo = NETWORK_RULES[options.kind].order === "fifo";
   return addVariable(model, {
@@ -158,14 +160,15 @@ export function addNetwork(
 
 export function addBudget(model: Declarations, name: string, limit: number, fault: boolean): Budget {
   if (!Number.isSafeInteger(limit) || limit < 0)
-    throw new SpecError(`the budget ${name} has limit ${limit}; give a whole number from 0`);
+    throw new SpecError(`the limit of budget ${name} must be an integer >= 0, got ${show(limit)}`);
   const kind = addVariable(model, { name, role: "budget", owners: [], initial: () => limit, limit, fault });
   return { kind, limit };
 }
 
 export function addBound(model: Declarations, name: string, limit: number): Bound {
   expectDeclaring(model, `the bound ${name}`);
-  if (!Number.isFinite(limit)) throw new SpecError(`the bound ${name} has limit ${limit}; give a number`);
+  if (!Number.isFinite(limit))
+    throw new SpecError(`the limit of the bound ${name} must be a finite number, got ${show(limit)}`);
   claimBoundName(model, name);
   const bound = { name, ordinal: model.bounds.length, limit };
   model.bounds.push(bound);
@@ -179,5 +182,5 @@ function claimBoundName(model: Declarations, name: string): void {
   );
   if (names.includes(name)) throw new SpecError(`two bounds or budgets are named ${name}`);
   if (names.length === BOUNDS_MAX)
-    throw new SpecError(`more than ${BOUNDS_MAX} bounds and budgets; ${name} is one too many`);
+    throw new SpecError(`cannot declare ${name}: a spec can have at most ${BOUNDS_MAX} bounds and budgets`);
 }

@@ -2,6 +2,7 @@
 import { didYouMean } from "../did-you-mean.ts";
 import { SpecError } from "../errors.ts";
 import { IdSet } from "../values/ids.ts";
+import { show } from "../values/show.ts";
 
 /** The declaration `m.method(name, ..., run, options)`. */
 interface Declaration {
@@ -14,8 +15,8 @@ interface Declaration {
 
 export function checkDeclaration({ method, name, run, options, known = [] }: Declaration): void {
   if (typeof name !== "string" || name === "")
-    throw new SpecError(`m.${method}() needs a name first: m.${method}("Name", ...)`);
-  if (typeof run !== "function") throw new SpecError(`${name}: m.${method}() needs a function`);
+    throw new SpecError(`the first argument of m.${method}() must be a name: m.${method}("Name", ...)`);
+  if (typeof run !== "function") throw new SpecError(`${name}: m.${method}() requires a function`);
   checkOptions(`${name}: m.${method}()`, options, known);
 }
 
@@ -23,7 +24,7 @@ export function checkDeclaration({ method, name, run, options, known = [] }: Dec
 export function checkOptions(where: string, options: object | undefined, known: readonly string[]): void {
   if (options === undefined) return;
   if (typeof options !== "object" || options === null)
-    throw new SpecError(`${where} has options that are no object`);
+    throw new SpecError(`${where}: the options must be an object, got ${show(options)}`);
   for (const option of Object.keys(options))
     if (!known.includes(option))
       throw new SpecError(`${where} has no option ${option}${didYouMean(option, known)}`);
@@ -32,10 +33,10 @@ export function checkOptions(where: string, options: object | undefined, known: 
 export function checkIds(name: unknown, ids: unknown): void {
   checkName(name);
   if (!(ids instanceof IdSet))
-    throw new SpecError(`${name} needs an id set; make one with m.scalarset() or m.orderedIds()`);
+    throw new SpecError(`${name} requires an id set; create one with m.scalarset() or m.orderedIds()`);
 }
 
 export function checkName(name: unknown): void {
   if (typeof name !== "string" || name === "")
-    throw new SpecError('what is declared needs a name first, such as m.cell("leader", null)');
+    throw new SpecError('the first argument of a declaration must be a name, as in m.cell("leader", null)');
 }

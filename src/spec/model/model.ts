@@ -213,7 +213,7 @@ export class Model extends Declarations {
   }
 
   /**
-   * Declares which messages a receiver ignores now and for ever: delivering them would change nothing, whatever happens
+   * Declares which messages a receiver ignores now and forever: delivering them would change nothing, whatever happens
    * to the receiver later. `test` gets the receiver's value of `variable` and a message. The message is dropped as soon
    * as `test` is true, so states that differ only in such messages are merged. The search verifies that dropped
    * messages have no effect and stay ignored. If a verdict could depend on them, it keeps them and the report says so.
@@ -238,7 +238,7 @@ export class Model extends Declarations {
       // Ordered ids have no symmetry, so the states of the other orders would be missed.
       if (!ids.ordered) return membersOf(ids);
       throw new RuleError(
-        `arranges ${ids.name}, whose members have an order; return a state for each of ${ids.name}.permutations()`,
+        `calls arrange() on ${ids.name}, but arrange() requires a scalarset, not ordered ids; return one state for each of ${ids.name}.permutations() instead`,
       );
     };
     this.initializers.push((state) => make(state, arrange));
@@ -246,11 +246,11 @@ export class Model extends Declarations {
 
   /**
    * Starts the search after these steps, named as in a trace: `Timeout(n1)`, `Vote(n2->n1)`. The steps are taken from
-   * each initial state in which they are possible. Behaviours that begin differently are not explored. A trace is the
-   * shortest among those that begin with these steps.
+   * each initial state in which they are enabled. Behaviours that start differently are not explored. A trace is the
+   * shortest among those that start with these steps.
    */
   startAfter(steps: readonly string[]): void {
-    expectDeclaring(this, "given steps");
+    expectDeclaring(this, "the steps of m.startAfter()");
     if (!Array.isArray(steps) || steps.some((step) => typeof step !== "string"))
       throw new SpecError('m.startAfter() takes a list of steps, such as ["Timeout(n1)"]');
     this.givenSteps.push(...steps);
@@ -445,8 +445,8 @@ export class Model extends Declarations {
 
   #ask(question: Question, name: string): boolean {
     if (this.building.isSealed)
-      throw new SpecError(`m.${question}() is called during the search; call it while the model is declared`);
-    if (typeof name !== "string") throw new SpecError(`m.${question}() takes a name, not ${String(name)}`);
+      throw new SpecError(`m.${question}() cannot be called during the search; call it in model(m, p)`);
+    if (typeof name !== "string") throw new SpecError(`m.${question}() takes a string, got ${typeof name}`);
     return this.lookahead(question, name);
   }
 

@@ -4,6 +4,7 @@ import { SpecError } from "../errors.ts";
 import type { State } from "../state/state.ts";
 import { StateVariable } from "../state/state-variable.ts";
 import type { Cell } from "../state/variables.ts";
+import { show } from "../values/show.ts";
 import { Unordered } from "../values/unordered.ts";
 import type { Binding, ComputedBinding } from "./definitions.ts";
 
@@ -38,7 +39,7 @@ export function fixedAndCells(action: string, ranges: CellRanges): [Ranges, Comp
     // parameters would change. Traces show that order, and faults use it to decide which node takes the step.
     else
       throw new SpecError(
-        `${action}: ${cells[0].name} ranges over a cell and stands before ${name}; write it last, and say with the option by if it takes the step`,
+        `${action}: the parameter ${cells[0].name} ranges over a cell, so it must come after ${name}; move it to the end. If it is the node that takes the step, also add the option { by: "${cells[0].name}" }`,
       );
   return [Object.fromEntries(fixed), cells];
 }
@@ -58,11 +59,11 @@ export function bindingsOf(declared: string, ranges: Ranges): Binding[] {
     if (values instanceof Unordered) return { name, values: Unordered.itemsOf(values) };
     if ((values as { readonly kind?: unknown })?.kind instanceof StateVariable)
       throw new SpecError(
-        `${declared}: ${name} ranges over a variable; only an action can, over a cell. Read it with s.get()`,
+        `${declared}: the parameter ${name} ranges over a state variable, which is supported only for actions and only for an m.cell(); read the variable with s.get() instead`,
       );
     if (typeof values?.[Symbol.iterator] !== "function")
       throw new SpecError(
-        `${declared}: ${name} ranges over ${String(values)}; give a set of ids, an array or a collection`,
+        `${declared}: the range of the parameter ${name} must be an id set, an array or a collection, got ${show(values)}`,
       );
     return { name, values: [...values] };
   });

@@ -28,14 +28,14 @@ export function seal(model: Declarations): void {
   if (building.forgets) model.ignores.length = 0;
   if (model.actions.length > ACTIONS_MAX)
     throw new SpecError(
-      `${model.actions.length} actions are more than ${ACTIONS_MAX}; make one of those that are alike, with parameters`,
+      `the spec has ${model.actions.length} actions, and the limit is ${ACTIONS_MAX}; merge similar actions into one action with parameters`,
     );
   for (const variable of model.variables) checkPersistent(variable);
   for (const property of model.properties)
     for (const name of [...property.except, ...(property.only ?? [])])
       if (!model.actions.some((action) => action.name === name) && !isLeftOut(model, name))
         throw new SpecError(
-          `${property.name}: ${property.only === null ? "except" : "only"} names the action ${name}, which does not exist`,
+          `${property.name}: the option "${property.only === null ? "except" : "only"}" names the action ${name}, which does not exist`,
         );
   for (const [at, property] of model.properties.entries())
     if (property.only !== null)
@@ -53,11 +53,11 @@ function checkPersistent(variable: StateVariable): void {
   if (variable.persistent.length === 0) return;
   const record = variable.initial(variable.ownerIds(variable.firstSlot));
   if (!isRecord(record))
-    throw new SpecError(`${variable.name} has persistent fields, but its values are no records`);
+    throw new SpecError(`${variable.name} has persistent fields, so its values must be Records`);
   for (const field of variable.persistent)
     if (!record.has(field))
       throw new SpecError(
-        `${variable.name} has no field ${field}, which is named persistent${didYouMean(field, Object.keys(record.toObject()))}`,
+        `${variable.name}: the option "persistent" names the unknown field ${field}${didYouMean(field, Object.keys(record.toObject()))}`,
       );
 }
 
@@ -72,7 +72,7 @@ function checkReductions({ reductions, properties }: Declarations): void {
         );
       if (property.kind !== "invariant" && property.kind !== "step")
         throw new SpecError(
-          `m.restsOn("${reduction}") names ${name}, which is neither an invariant nor a step property; name one that is`,
+          `m.restsOn("${reduction}") accepts only invariants and step properties, and ${name} is neither`,
         );
     }
 }
@@ -87,13 +87,13 @@ function checkFairness(model: Declarations): void {
         `m.fair() names the action ${name}, which does not exist${didYouMean(name, names)}`,
       );
     if (action.fault !== null)
-      throw new SpecError(`m.fair() names ${name}, which is a fault; nothing can rely on faults`);
+      throw new SpecError(`m.fair() names the fault ${name}, but faults cannot be fair; remove it`);
     if (fair.has(name)) throw new SpecError(`m.fair() names the action ${name} twice`);
     fair.add(name);
   }
   const temporal = model.properties.find(({ kind }) => isTemporal(kind) && kind !== "temporal");
   if (temporal !== undefined && fair.size === 0)
     throw new SpecError(
-      `${temporal.name} says what happens in the end, but nothing has to happen; say with m.fair() which actions go on`,
+      `${temporal.name} is a liveness property, but no action is fair, so a behaviour may stop in any state; declare fair actions with m.fair()`,
     );
 }

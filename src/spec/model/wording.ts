@@ -15,7 +15,7 @@ export function initializerName({ frontEnd }: WithFrontEnd): string {
 export function noInitialState({ frontEnd }: WithFrontEnd): SpecError {
   const why =
     frontEnd === null
-      ? "what m.initial() is given must return at least one"
+      ? "the function passed to m.initial() must return at least one state"
       : `no state satisfies ${INITIAL_PREDICATE}`;
   return new SpecError(`the spec has no initial state; ${why}`);
 }

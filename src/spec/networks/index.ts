@@ -54,7 +54,7 @@ export const NETWORK_RULES: Readonly<Record<NetworkKind, NetworkRules>> = {
     sent: () => 1,
     taken: () => 0,
     lossless: null,
-    unrepeating: "a repeat of a message is the same message",
+    unrepeating: "this kind of network holds at most one copy of a message",
   },
   // Everything ever sent stays deliverable: reordering and duplication without bound.
   "sent-set": {
@@ -62,8 +62,8 @@ export const NETWORK_RULES: Readonly<Record<NetworkKind, NetworkRules>> = {
     retainsDelivered: true,
     sent: () => 1,
     taken: (count) => count,
-    lossless: "a message need never be delivered",
-    unrepeating: "a message can be delivered again anyway",
+    lossless: "any message can already stay undelivered forever",
+    unrepeating: "any message can already be delivered repeatedly",
   },
   // One queue for each ordered pair of nodes, like TCP. A message that no action takes blocks those behind it.
   fifo: { order: "fifo", appends: () => true, lossless: null, unrepeating: null },
@@ -72,6 +72,6 @@ export const NETWORK_RULES: Readonly<Record<NetworkKind, NetworkRules>> = {
     order: "fifo",
     appends: (isQueued) => !isQueued,
     lossless: null,
-    unrepeating: "a queued message is not queued again",
+    unrepeating: "this kind of network never queues a message twice",
   },
 };

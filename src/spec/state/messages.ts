@@ -20,10 +20,10 @@ export function messagesIn(sent: Sent<Addressed>): readonly Addressed[] {
 
 /** Returns the slot of the link that holds a message (see state-variable.ts). */
 export function locateMessage(variable: StateVariable, message: Addressed): number {
-  if (message?.to === undefined) throw new RuleError(`a message on ${variable.name} has no "to"`);
+  if (message?.to === undefined) throw new RuleError(`a message on ${variable.name} has no field "to"`);
   const { from } = message;
   if (variable.role === "channel") {
-    if (from === undefined) throw new RuleError(`a message on ${variable.name} has no "from"`);
+    if (from === undefined) throw new RuleError(`a message on ${variable.name} has no field "from"`);
     return variable.locate([from, message.to]);
   }
   const isNode = from !== undefined && variable.owners[0].has(from);
@@ -68,7 +68,7 @@ function refuseUndefinedField(messages: object, wanted: unknown): void {
     );
     if (field !== undefined && is(withoutUndefined(message), withoutUndefined(wanted)))
       throw new RuleError(
-        `looks for a message that differs from one that is there in the field ${field} alone, which is undefined in one and missing in the other; leave it out of both, or use null`,
+        `searches for a message, and misses it only because the field ${field} is undefined in one message and absent from the other; omit the field in both, or use null`,
       );
   }
 }

@@ -19,7 +19,8 @@ import {
   type NetworkRules,
   type UnorderedRules,
 } from "../networks/index.ts";
-import { type Id, type IdSet, indexOfId, membersOf, nameOfId } from "../values/ids.ts";
+import { type Id, type IdSet, indexOfId, isId, membersOf, nameOfId } from "../values/ids.ts";
+import { show } from "../values/show.ts";
 import type { Ignoring } from "./ignoring.ts";
 
 export type Role = "cell" | "perNode" | "budget" | "history" | "mailbox" | "channel";
@@ -100,7 +101,6 @@ export class StateVariable {
   /** The variable that holds the last synced values; null unless the model has the fault `powerLoss`. */
   disk: StateVariable | null = null;
   readonly network: NetworkKind | null;
-  /** Null unless the variable is a network. */
   readonly rules: NetworkRules | null;
   /** For a network: its `m.ignore` rules, set when the model is sealed; null if it has none. */
   ignoring: Ignoring<StateVariable> | null = null;
@@ -167,8 +167,8 @@ export class StateVariable {
   get eventNames(): { readonly change: string; readonly result: string } {
     const { name } = this;
     return this.role === "history"
-      ? { change: `history ${name}`, result: `history ${name}: what append returns` }
-      : { change: `change of ${name}`, result: `change of ${name}: what it returns` };
+      ? { change: `history ${name}`, result: `history ${name}: the result of append` }
+      : { change: `m.change(${name})`, result: `m.change(${name}): the result` };
   }
 
   /** Adds the function of an `m.change`, and returns its number. */
@@ -205,9 +205,11 @@ export class StateVariable {
       const set = this.owners[at];
       const members = this.#members[at];
       if (id === undefined)
-        throw new RuleError(`${this.name} has a value for each member of ${set.name}; say which one`);
+        throw new RuleError(`${this.name} has one value per ${set.name}; pass the ${set.name} too`);
       if (id === null || members[indexOfId(id)] !== id)
-        throw new RuleError(`${this.name} is indexed by ${set.name}, not by ${describeId(id)}`);
+        throw new RuleError(
+          `${this.name} must be indexed by a member of ${set.name}, got ${isId(id) ? `a member of ${id.set}` : show(id)}`,
+        );
       offset = offset * members.length + indexOfId(id);
     }
     return this.firstSlot + offset;
@@ -289,27 +291,17 @@ function applyToChannel(channel: Channel, code: OperationCode, message: unknown,
   return rules.appends(isQueued) ? channel.push(message) : channel;
 }
 
-function describeId(id: unknown): string {
-  try {
-    return typeof id === "object" && id !== null && "set" in id
-      ? `a member of ${String(id.set)}`
-      : String(id);
-  } catch {
-    return "that";
-  }
-}
-
 const ROLE_IN_WORDS: Readonly<Record<Role, string>> = {
-  cell: "a cell: get, set, update",
-  perNode: "a variable of each node: get, set, update with the node",
-  history: "a history: record, and in properties get",
-  budget: "a budget: spend, left",
-  mailbox: "a network: send, sendOnce, discard, clear, mailbox",
-  channel: "a FIFO network: send, sendOnce, discard, clear, channel",
+  cell: "a cell; use get(), set() or update()",
+  perNode: "a per-node variable; use get(), set() or update() with the node",
+  history: "a history; use record() in actions and get() in properties",
+  budget: "a budget; use spend() or left()",
+  mailbox: "a network; use send(), sendOnce(), discard(), clear() or mailbox()",
+  channel: "a FIFO network; use send(), sendOnce(), discard(), clear() or channel()",
 };
 
 /** Throws if a State method is used on the wrong kind of variable. Specs are not type-checked when they are loaded. */
 export function expectRole(variable: StateVariable, roles: readonly Role[], method: string): void {
   if (!roles.includes(variable.role))
-    throw new RuleError(`${method}() is not for ${variable.name}, which is ${ROLE_IN_WORDS[variable.role]}`);
+    throw new RuleError(`cannot use ${method}() on ${variable.name}: it is ${ROLE_IN_WORDS[variable.role]}`);
 }

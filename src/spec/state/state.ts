@@ -9,6 +9,7 @@ import { RuleError } from "../errors.ts";
 import type { FaultKind } from "../faults/kinds.ts";
 import { type Id, type IdSet, membersOf } from "../values/ids.ts";
 import { INSPECT } from "../values/printing.ts";
+import { show } from "../values/show.ts";
 import { value } from "../values/value.ts";
 import { asValue, findingLiterals, locateMessage, mailboxOf, messagesIn, type Sent } from "./messages.ts";
 import { persistentPart } from "./restart.ts";
@@ -168,7 +169,7 @@ export class State implements StateView {
     expectRole(kind, NETWORKS, "sent");
     if (kind.rules!.order === "fifo" || !kind.rules!.retainsDelivered)
       throw new RuleError(
-        `asks what was sent on ${kind.name}; a ${kind.network} forgets what it has delivered: use mailbox(), or a sent-bag`,
+        `calls sent() on ${kind.name}, but a ${kind.network} network does not retain delivered messages; use mailbox(), or declare the network as a sent-bag`,
       );
     return this.#messages(network, to, from, true);
   }
@@ -203,7 +204,7 @@ export class State implements StateView {
   channel<M extends Addressed>(network: Network<M>, from: End<M>, to: M["to"]): List<M> {
     expectRole(network.kind, NETWORKS, "channel");
     if (network.kind.role !== "channel")
-      throw new RuleError(`${network.kind.name} is not FIFO; use mailbox()`);
+      throw new RuleError(`channel() requires a FIFO network; use mailbox() for ${network.kind.name}`);
     this.#source.noteListed?.(network.kind);
     this.#noteLook(network.kind, to, from);
     const queue = this.#read(network.kind, network.kind.locate([from, to])) as List<M>;
@@ -243,7 +244,7 @@ export class State implements StateView {
     const change = rest.at(-1) as (value: unknown) => unknown;
     const made = change(this.#read(kind, slot));
     if (made === undefined && !kind.holdsUndefined)
-      throw new RuleError(`updates ${kind.name} by a function that returns nothing; did you forget return?`);
+      throw new RuleError(`the update function for ${kind.name} returns nothing; did you forget return?`);
     return this.#with(kind, slot, "assign", made);
   }
 
@@ -335,7 +336,7 @@ export class State implements StateView {
     expectRole(budget.kind, BUDGETS, "spend");
     if (!Number.isInteger(amount) || amount < 0 || amount > AMOUNT_MAX)
       throw new RuleError(
-        `spends ${amount} of ${budget.kind.name}; spend a whole number from 0 to ${AMOUNT_MAX}`,
+        `spends ${show(amount)} of the budget ${budget.kind.name}; the amount must be an integer from 0 to ${AMOUNT_MAX}`,
       );
     return this.#with(budget.kind, budget.kind.firstSlot, "spend", amount);
   }
@@ -346,12 +347,12 @@ export class State implements StateView {
     return this.#with(history.kind, history.kind.firstSlot, "record", asValue(event));
   }
 
-  /** Returns whether `amount` is within a bound. If it is not, the report says that the bound cut the search short. */
+  /** Returns whether `amount` is within a bound. If it is not, the report says that the bound was reached. */
   within(bound: Bound, amount: number): boolean {
     this.#source.assertOpen();
     this.#isUsed = true;
     if (!Number.isInteger(bound.ordinal))
-      throw new RuleError("within() takes a bound (m.bound) and an amount; for a budget there is left()");
+      throw new RuleError("within() takes a bound from m.bound() and an amount; for a budget, use left()");
     if (amount <= bound.limit) return true;
     this.#source.hitBound(bound);
     return false;
@@ -364,7 +365,7 @@ export class State implements StateView {
 
   /** Makes console.log print a hint. Printing the state itself would count as reading every slot. @internal */
   [INSPECT](): string {
-    return "(a state: print what you want to see of it, such as s.get(variable))";
+    return "(a state cannot be printed; print its variables instead, such as s.get(variable))";
   }
 
   #sendAll(variable: StateVariable, code: OperationCode, messages: readonly Sent<Addressed>[]): State {
@@ -378,7 +379,7 @@ export class State implements StateView {
   #with(kind: StateVariable, slot: number, code: OperationCode, operand: unknown): State {
     this.#source.assertOpen();
     if (this.#source.isProperty)
-      throw new RuleError(`changes ${kind.name}; a property looks at a state and cannot change it`);
+      throw new RuleError(`changes ${kind.name}, but a property may only read the state`);
     return this.#make({ operation: { slot, kind, code, operand }, before: this.#last }, this.#fault);
   }
 
@@ -413,7 +414,7 @@ export class State implements StateView {
       const next = variable.apply(part, pending[at].code, pending[at].operand);
       if (next === undefined && !variable.holdsUndefined)
         throw new RuleError(
-          `reads ${variable.name} after a change of it whose function returns nothing; did you forget return?`,
+          `reads ${variable.name} after applying an m.change() function that returns nothing; did you forget return?`,
         );
       // An impossible operation drops the outcome when the evaluation ends. Until then, reads see the old value.
       if (!(next instanceof Disabled)) part = next;

@@ -13,7 +13,7 @@ export class AnyOf<T> {
 /** Gives a variable several initial values. Each value, chosen separately for each owner, makes an initial state. */
 export function anyOf<T>(values: Iterable<T>): AnyOf<T> {
   const all = Unordered.itemsOf(values);
-  if (all.length === 0) throw new SpecError("anyOf() is given no value; a variable starts as one");
+  if (all.length === 0) throw new SpecError("anyOf() requires at least one initial value");
   return new AnyOf(all);
 }
 

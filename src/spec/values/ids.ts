@@ -169,7 +169,7 @@ export class IdSet<Member extends Id = Id> extends Unordered<Member> {
     // Asking for subsets larger than the set is a mistake, such as a wrong quorum size. Sizes up to 2 are allowed,
     // because a claim about all pairs is rightly true when there is only one node.
     return size !== undefined && Number.isInteger(size) && size > Math.max(this.size, 2)
-      ? new NoSubsets(`the subsets of ${this.name} with ${size} members, which has ${this.size}`)
+      ? new NoSubsets(`${this.name}.subsets(${size}), which is empty: ${this.name}.size is ${this.size}`)
       : super.subsets(size);
   }
 
@@ -195,7 +195,7 @@ export class OrderedIdSet<Member extends OrderedId = OrderedId> extends IdSet<Me
   permutations(): readonly (readonly Member[])[] {
     if (this.size > PERMUTED_MAX)
       throw new SpecError(
-        `${this.name} has ${this.size} members; permutations() is for up to ${PERMUTED_MAX}`,
+        `${this.name} has ${this.size} members, but permutations() supports at most ${PERMUTED_MAX}`,
       );
     return permutationsOf(this.members);
   }

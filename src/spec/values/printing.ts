@@ -21,5 +21,5 @@ export function printing<T>(print: () => T): T {
 
 /** Returns the name of an id while the console prints, and otherwise a text that is the same for all ids of the set. */
 export function printedId(name: string, set: string): string {
-  return isPrinting ? name : `(one of ${set})`;
+  return isPrinting ? name : `(a member of ${set})`;
 }

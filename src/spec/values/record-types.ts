@@ -24,7 +24,6 @@ const ANY_RECORD = ImmutableRecord({})();
 
 const byKey = new Map<string, RecordType>();
 const byConstructor = new Map<unknown, RecordType>();
-/** The fields of all types. */
 const allFields = new Set<string>();
 
 let isCopying = false;
@@ -70,11 +69,11 @@ export function registerRecordType(sample: AnyRecord): RecordType {
   const hiding = fields.find((field) => field in ANY_RECORD);
   if (hiding !== undefined)
     throw new SpecError(
-      `the record ${name} has a field ${hiding}, by which Immutable.js has something else on every record; name it otherwise`,
+      `the record ${name} has a field named ${hiding}, but Immutable.js already uses that name on every record; rename the field`,
     );
   if (fields.includes("length"))
     throw new SpecError(
-      `the record ${name} has a field length; Immutable.js takes what is given as {length: 0} for an empty list, and ignores it; name it otherwise`,
+      `the record ${name} has a field named length, but Immutable.js treats {length: 0} as an empty list and ignores it; rename the field`,
     );
   const key = keyOf(name, fields);
   let type = byKey.get(key);
@@ -108,7 +107,7 @@ export function recordTypeOf(record: AnyRecord): RecordType {
   if (known !== undefined) return known;
   if (/^class\b/.test(Function.prototype.toString.call(record.constructor)))
     throw new ValueError(
-      `is a class that extends Record (${ImmutableRecord.getDescriptiveName(record)}); use Record and functions`,
+      `is an instance of a class that extends Record (${ImmutableRecord.getDescriptiveName(record)}), which is not supported; use a plain Record, and functions instead of methods`,
     );
   return registerRecordType(record);
 }

@@ -15,7 +15,6 @@ import { INSPECT } from "./printing.ts";
 
 let isDeclaring = false;
 
-/** Sets whether a spec is declaring its model. */
 export function noteDeclaring(now: boolean): void {
   isDeclaring = now;
 }
@@ -149,7 +148,7 @@ export class Unordered<T> extends Guarded<T> {
   }
 
   // The order of these overloads matters, because TypeScript infers T from the last one when it expects an array.
-  /** @deprecated No interchangeable id is the first one; give the value to begin with. */
+  /** @deprecated No interchangeable id is the first one; pass an initial value. */
   override reduce(step: (value: T, one: T, position: number, all: T[]) => T): T;
   /** Folds the items, whose order must not matter: `nodes.reduce((next, i) => next.set(role, i, "follower"), s)`. */
   override reduce<U>(step: (value: U, one: T, position: number, all: T[]) => U, initial: U): U;
@@ -161,7 +160,7 @@ export class Unordered<T> extends Guarded<T> {
     return items.reduce((value, item, at) => {
       const next = step(value, item, at, this);
       if (next === undefined && initial !== undefined && initial !== null)
-        throw new RuleError("gives reduce() a function that returns nothing; did you forget return?");
+        throw new RuleError("calls reduce() with a function that returns nothing; did you forget return?");
       return next;
     }, initial);
   }
@@ -170,7 +169,7 @@ export class Unordered<T> extends Guarded<T> {
   subsets(size?: number): Unordered<Unordered<T>> {
     if (size !== undefined && (!Number.isInteger(size) || size < 0))
       throw new RuleError(
-        `asks for subsets with ${size} members; give a whole number, such as nodes.majority or Math.floor(nodes.size / 2) + 1`,
+        `calls subsets() with the size ${size}; the size must be an integer of at least 0, such as nodes.majority or Math.floor(nodes.size / 2) + 1`,
       );
     const items = Unordered.itemsOf(this);
     const found: Unordered<T>[] = [];
@@ -324,9 +323,9 @@ export class NoSubsets<T> extends Unordered<T> {
     for (const name of [...asking, "count", "others"])
       Object.defineProperty(NoSubsets.prototype, name, {
         value(this: NoSubsets<unknown>): never {
-          const use = typeof name === "string" ? `calls ${name}() of` : "goes through";
+          const use = typeof name === "string" ? `calls ${name}() on` : "iterates over";
           throw new RuleError(
-            `${use} ${this.#what}: there are none; use a smaller size, or compare it with the size of the set first`,
+            `${use} ${this.#what}; use a smaller subset size, or test the size of the id set first`,
           );
         },
       });
@@ -344,10 +343,10 @@ function isYes(answer: unknown, method: string, test: unknown): boolean {
     answer === undefined
       ? "nothing; did you forget return?"
       : answer instanceof Promise
-        ? "a promise; it must not be async"
+        ? "a promise; the function must not be async"
         : typeof answer === "function" || (typeof answer === "object" && answer !== null)
-          ? `${typeof answer === "object" ? "an object" : "a function"}, not true or false`
+          ? `${typeof answer === "object" ? "an object" : "a function"} instead of true or false`
           : null;
   if (what === null) return Boolean(answer);
-  throw new RuleError(`gives ${method}() a function that returns ${what}`);
+  throw new RuleError(`calls ${method}() with a function that returns ${what}`);
 }

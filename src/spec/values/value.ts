@@ -19,7 +19,7 @@ const PROTOTYPE: ValueObject = Object.freeze(
         if (this === other) return true;
         if (isPlainObject(other) && is(this, value(other)))
           throw new RuleError(
-            "gives equals() an object literal, which equals no value; write value({ ... })",
+            "calls equals() with an object literal, which never equals a value object; use value({ ... })",
           );
         if (!isValueObject(other)) return false;
         const keys = Object.keys(this);
@@ -48,7 +48,7 @@ const PROTOTYPE: ValueObject = Object.freeze(
       value(hint: string): string {
         if (areIdsNamed()) return "[value object]";
         const use =
-          hint === "number" ? "with <, or as a number" : hint === "string" ? "as a text" : "with + or ==";
+          hint === "number" ? "with <, or as a number" : hint === "string" ? "as a string" : "with + or ==";
         throw new RuleError(
           `uses a value object ${use}; use one of its fields, or compare with is() or equals()`,
         );
@@ -64,7 +64,7 @@ export type Value<T extends object> = Readonly<T> & ValueObject;
 export function value<T extends object>(fields: T): Value<T> {
   if (isValueObject(fields)) return fields as Value<T>;
   if (isImmutable(fields))
-    throw new RuleError("gives value() a record or collection, which is a value already; leave value() out");
+    throw new RuleError("calls value() on a record or collection, which needs no wrapper; remove value()");
   // Sort the fields as decoding does, so that JSON.stringify and Object.values agree for new and decoded values.
   const made = unfinishedValue();
   for (const name of fieldNamesOf(fields ?? {})) made[name] = undefined;
@@ -74,7 +74,7 @@ export function value<T extends object>(fields: T): Value<T> {
 /** Returns a value object with some fields changed: `changed(entry, { term: 3 })`. */
 export function changed<T extends object>(old: T, fields: Partial<NoInfer<T>>): Value<T> {
   if (isImmutable(old))
-    throw new RuleError("gives changed() a record or collection; write old.merge({ ... })");
+    throw new RuleError("calls changed() with a record or collection; use its merge({ ... }) method instead");
   return value({ ...old, ...fields });
 }
 
@@ -102,7 +102,7 @@ const ARGUMENTS: object = new Proxy(Object.prototype, {
     // Immutable.js reads `size` and `length` to detect a collection, as in `Entry(given)`.
     if (name === "size" || name === "length" || isOptional(name)) return;
     throw new RuleError(
-      `reads the argument ${name}, which it is not given${didYouMean(name, Object.keys(given))}`,
+      `reads ${name}, which is not one of its parameters${didYouMean(name, Object.keys(given))}`,
     );
   },
 });
