@@ -42,8 +42,8 @@ test("a refused m.ignore prints values as traces do, and says that the pair may 
 test("messages and traces print a value alike", () => {
   const all = Record({
     words: List(["a", "two words", "true", "", null, undefined, 5n]),
-    set: ImmutableSet([value({ term: 2 }), value({ term: 1 })]),
-    map: ImmutableMap({ b: ImmutableSet(), a: List([1.5, false]) }),
+    votes: ImmutableSet([value({ term: 2 }), value({ term: 1 })]),
+    next: ImmutableMap({ b: ImmutableSet(), a: List([1.5, false]) }),
   })();
   expect(show(all)).toBe(format(toItf(all)));
   const encoded = { all: toItf(all), link: { "#tup": ["n1", "n2"] } };
