@@ -9,9 +9,9 @@ export default {
     "If a server truncates its log while it is taking a snapshot, it removes the entries from memory but never from disk.",
   repair: "The truncation must wait until the snapshot is finished, and then remove the entries from disk.",
   happened:
-    "In Jepsen tests a server refused to start, because a closed segment (a log file) started after the end of the last snapshot. Snapshots and truncations each wait at a barrier for the open segments. The snapshot's barrier owned all open segments, so the truncation's barrier had no segment to wait for, and the truncation never ran on disk.",
+    "In Jepsen tests a server refused to start, because there was a gap between its last snapshot and a closed log file. A snapshot and a truncation must each wait until the open log files are closed. The snapshot had already claimed all open files, so the truncation had no file to wait for. It was therefore never triggered, and the entries stayed on disk.",
   inference:
-    "The model also loses a committed entry, but no such loss was reported. The traces do not show the server's refusal to start.",
+    "In the model, the bug can also lose a committed entry; no such loss was reported in dqlite. The traces do not show the server's refusal to start.",
   sources: ["https://github.com/canonical/raft/issues/372", "https://github.com/canonical/raft/pull/435"],
   runs: [
     {

@@ -6,10 +6,10 @@ export default {
   system: "dqlite",
   symptom: "After some members are stopped, clients search for the leader forever",
   cause:
-    "A leader that is demoted to a non-voter keeps leading, but only voters tell clients which server leads, so the leader never confirms its role.",
+    "A leader is demoted to a non-voter and keeps leading; clients are sent to this leader, but a non-voter always answers that it knows of no leader.",
   repair: "A leader must step down when it commits a configuration in which it is not a voter.",
   happened:
-    "A leader that was demoted to a spare (a non-voter) kept leading. A dqlite server tells clients which server leads only if it is a voter itself. So the other servers sent clients to the leader, and the leader answered that it knew of no leader.",
+    "A leader that was demoted to a spare (a non-voter) kept leading. In dqlite, only voters tell clients which server is the leader. So the other servers sent clients to the leader, and the leader answered that it knew of no leader.",
   inference:
     "The model has two servers, and changes their roles in one step. The endless search starts after that step.",
   sources: [

@@ -6,7 +6,7 @@ export default {
   system: "etcd",
   symptom: "No leader is elected after a learner is promoted and the leader fails",
   cause:
-    "A learner that has not yet heard of its promotion refuses to vote, but the remaining voter needs that vote to win.",
+    "A learner (a non-voter) has been promoted to a voter but does not know it yet, so it refuses to vote, and the remaining voter cannot win without that vote.",
   repair: "A server must be allowed to vote even if it believes that it is a learner.",
   happened:
     "A learner's promotion can be committed before the learner hears of it. The learner then kept refusing to vote, although the remaining voter needed its vote.",

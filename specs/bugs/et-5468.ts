@@ -8,9 +8,9 @@ export default {
   system: "etcd",
   symptom: "After a partition heals, the isolated server never rejoins the cluster",
   cause:
-    "The server returns with a later term and ignores the leader, while check-quorum makes the other servers ignore its vote requests.",
+    "The isolated server returns with a later term, so it ignores the leader; the other servers ignore its vote requests, because they still hear from the leader (etcd's check-quorum option).",
   repair:
-    "A server must answer a heartbeat of an earlier term with its own term, so that the leader steps down and a new election starts.",
+    "When a server receives a heartbeat from an earlier term, it must reply with its own term, so that the leader steps down and a new election starts.",
   happened:
     "With check-quorum, servers that hear from a leader ignore vote requests. A server that returned with a later term ignored the leader, and the other servers ignored its vote requests. This continued forever.",
   inference: null,

@@ -8,10 +8,10 @@ export default {
   system: "etcd",
   symptom: "Two of three servers are up, but they never elect a leader",
   cause:
-    "One server is in an earlier term, so the other server discards its pre-vote requests and its pre-vote responses as stale.",
+    "One server is in an earlier term, so all pre-vote requests and responses that it sends are discarded as stale by the other server.",
   repair: "A pre-vote response must carry the term of the request, not the term of the responding server.",
   happened:
-    "One server had returned from a partition with an earlier term when the leader failed. The other server ignored its pre-vote requests and its pre-vote responses, because they carried that earlier term.",
+    "A server returned from a partition with an earlier term, and the leader failed. The returned server's pre-vote requests and responses carried that earlier term, so the other remaining server ignored them.",
   inference: null,
   sources: ["https://github.com/etcd-io/etcd/issues/8243", "https://github.com/etcd-io/etcd/pull/8288"],
   runs: [

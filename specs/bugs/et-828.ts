@@ -6,7 +6,7 @@ export default {
   system: "etcd",
   symptom: "Writes succeed although half of the servers are down, and two groups of servers accept writes",
   cause:
-    "The leader automatically removes silent servers, which shrinks the quorum; in the model, two groups form only if two removals are pending at once.",
+    "The leader automatically removes unresponsive servers, which shrinks the quorum; in the model, the cluster splits into two groups only if two removals are pending at once.",
   repair:
     "etcd raised the removal delay to 30 minutes and later dropped automatic removal; the model instead allows only one membership change at a time.",
   happened:
@@ -45,7 +45,7 @@ export default {
     },
     {
       shows:
-        "with one membership change at a time, the cluster can be left without a leader: a removed leader leaves before the last member learns of the commit",
+        "with one membership change at a time, the cluster can be left without a leader: a removed leader leaves before the only remaining member learns that the removal is committed",
       spec: "raft-members.ts",
       parameters: {
         pending: "one",

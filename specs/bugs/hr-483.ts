@@ -6,10 +6,10 @@ export default {
   system: "hashicorp/raft",
   symptom: "A non-voter can become leader during a membership change",
   cause:
-    "A non-voter starts an election if it loses contact with the leader before it knows that its latest configuration is committed.",
+    "A non-voter that does not yet know whether its latest configuration is committed starts an election when it loses contact with the leader.",
   repair: "A non-voter must not start an election.",
   happened:
-    "A non-voter started an election when it lost contact with the leader before it knew that its latest configuration was committed. This was seen with Consul's read replicas.",
+    "A non-voter did not yet know that its latest configuration was committed. It then lost contact with the leader, and started an election. This was seen with Consul's read replicas.",
   inference: "The trace ends when the non-voter becomes a candidate.",
   sources: ["https://github.com/hashicorp/raft/pull/483"],
   runs: [

@@ -8,7 +8,7 @@ export default {
   cause: "A leader erases its log when it receives an AppendEntries response with a later term.",
   repair: "A leader that sees a later term must step down and keep its log.",
   happened:
-    "A leader erased its log when an AppendEntries response had a later term. It could then vote for a server whose log was out of date.",
+    "A leader erased its log when an AppendEntries response had a later term. The former leader could then vote for a server whose log was out of date.",
   inference:
     "The trace ends as soon as too few servers store a committed entry. It does not show the vote for an out-of-date server.",
   sources: ["https://github.com/nats-io/nats-server/pull/5689"],

@@ -6,7 +6,7 @@ export default {
   system: "openraft",
   symptom: "With pre-vote, a cluster stays without a leader forever",
   cause:
-    "One server has the longer log and another has the later term, so they refuse each other's pre-votes, and a refusal does not update the term.",
+    "One server has the longer log and another has the later term, so they refuse each other's pre-votes, and the server with the earlier term does not adopt the later term from the refusal.",
   repair: "A server whose pre-vote is refused must adopt the later term in the refusal.",
   happened:
     "The servers with the longest log and the servers with the latest term refused each other's pre-votes. A server did not adopt the later term in a refusal.",

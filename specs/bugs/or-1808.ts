@@ -7,11 +7,11 @@ export default {
   symptom:
     "After installing a snapshot, a server uses an outdated configuration, and committed entries can be lost",
   cause:
-    "A snapshot replaces a server's uncommitted configuration entry, but the server keeps using that configuration because it has the higher index.",
+    "A snapshot replaces a server's uncommitted configuration entry, but the server keeps using the replaced configuration, whose index is higher than that of the snapshot's configuration.",
   repair:
     "When a snapshot replaces a server's configuration entry, the server must switch to the snapshot's configuration.",
   happened:
-    "A server installed a snapshot that replaced its uncommitted configuration entry. It kept that configuration, because the snapshot's configuration had a lower index. It could then win an election with a quorum of the wrong members.",
+    "A server installed a snapshot that replaced its uncommitted configuration entry. The server kept using the replaced configuration, because the snapshot's configuration had a lower index. The server could then win an election with a quorum of the wrong members.",
   inference: "The trace ends when the server uses the outdated configuration, before a second quorum forms.",
   sources: [
     "https://github.com/databendlabs/openraft/issues/1808",

@@ -6,11 +6,11 @@ export default {
   system: "Redis Cluster",
   symptom: "After a manual failover, some nodes see circular replication and hash slots without an owner",
   cause:
-    "The old and the new primary announce a failover on separate links, and a node that hears the old primary first applies only half of the change.",
+    "The old and the new primary announce a failover on separate links, and if the old primary's announcement reaches a node first, that node applies only half of the change.",
   repair:
     "A node must move the slots to the new primary when the old primary announces the failover, and must ignore messages of an older epoch.",
   happened:
-    "The new primary and the old primary each announce a failover on their own link. A node that hears the old primary first deletes the old primary's slots, and records each of the two nodes as a replica of the other. After the first repair, a message of an older epoch could still create the same cycle.",
+    "The new primary and the old primary each announce a failover on their own link. If the old primary's announcement reaches a third node first, that node deletes the old primary's hash slots, and records each of the two primaries as a replica of the other. After the first repair, a message of an older epoch could still create the same cycle.",
   inference: "In the model, a message has only three fields: master, epoch and slots.",
   sources: [
     "https://github.com/redis/redis/issues/13018",
@@ -19,7 +19,8 @@ export default {
   ],
   runs: [
     {
-      shows: "circular replication in an observer's view",
+      shows:
+        "a third node believes that the old and the new primary are replicas of each other (circular replication)",
       spec: "redis-failover.ts",
       parameters: {},
       expect: "violated:AcyclicReplication",

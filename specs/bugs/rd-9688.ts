@@ -6,9 +6,9 @@ export default {
   system: "Redis Cluster",
   symptom: "The buffer of a cluster link grows until clients get out-of-memory errors",
   cause:
-    "A link fails in one direction, but messages from the other direction make the peer look alive, so the node keeps buffering data for it.",
+    "A node's messages no longer reach a peer, but the peer's messages still arrive, so the node considers the link healthy and keeps buffering data for the peer.",
   repair:
-    "Redis closes a link whose buffer exceeds a limit, but the limit is off by default, and the failed link itself is still not detected.",
+    "Redis now closes a link whose buffer exceeds a limit (off by default); this bounds the buffer, but does not detect that the link has failed.",
   happened:
     "No messages got through from one node to another, while the opposite direction worked. The sender kept the link open, because any data from the peer counted as a sign of life. The repair closes a link whose buffer exceeds a limit. The limit is off by default.",
   inference: "The model counts time in discrete ticks.",

@@ -8,9 +8,9 @@ export default {
   cause:
     "A leader can remove any number of servers without waiting for a commit, so an isolated leader can shrink its cluster until it alone is a quorum.",
   repair:
-    "A leader must allow only one uncommitted membership change at a time, and must first commit an entry of its own term.",
+    "A leader must allow only one uncommitted membership change at a time, and must commit an entry of its own term before its first membership change.",
   happened:
-    "The limit of one membership change at a time applied to additions but not to removals, so a leader could remove any number of servers at once. A removal takes effect when it is appended. An isolated leader could therefore shrink its cluster to itself, and then commit any entry. The one-line repair was later replaced by a two-phase removal.",
+    "The limit of one membership change at a time applied to additions but not to removals, so a leader could remove any number of servers at once. A removal takes effect when it is appended. An isolated leader could therefore shrink its cluster to itself, and then commit any entry. The first repair changed one line; it was later replaced by a removal in two phases.",
   inference: "The model has three servers; the report has five.",
   sources: [
     "https://github.com/RedisLabs/redisraft/issues/17",

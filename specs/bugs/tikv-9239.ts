@@ -6,13 +6,13 @@ export default {
   system: "TiKV",
   symptom: "A follower read returns an old value after a leadership transfer",
   cause:
-    "A new leader checks its latest commit index before it allows a follower read, but sends the follower its stored commit index, which can be lower.",
+    "A leader has two commit indexes, the latest one and a stored one that can be lower; a new leader checks the latest index before it allows a follower to serve a read, but sends the stored index to that follower.",
   repair:
     "The leader must check the same commit index that it sends; the published repair uses the stored index, and the model uses the latest index.",
   happened:
     "A new leader checked that the entry at its latest commit index was from its own term. But it answered the follower with its stored commit index, which could be lower.",
   inference:
-    "The model assumes that the stored index lags only after the leader commits its no-op entry. An election replaces the leadership transfer. The model's repair sends the latest index, while the published repair checks the stored index.",
+    "The model assumes that the stored index lags only after the leader commits its no-op entry. The model uses an election instead of a leadership transfer. The model's repair sends the latest index, while the published repair checks the stored index.",
   sources: ["https://github.com/tikv/tikv/pull/9239"],
   runs: [
     {

@@ -12,7 +12,7 @@ export default {
   repair:
     "The leader must send a late follower every new proposal and the latest commit, and the follower must ignore duplicate proposals.",
   happened:
-    'The paper says that a leader proposes "to the quorum Q". Q must include every follower to which the leader has sent the initial history. When a follower acknowledges that history, the leader must send it the latest committed transaction id, not the id that the follower acknowledged. Both mistakes were repaired during the review of ZooKeeper\'s specification of the protocol.',
+    'The paper says that a leader proposes "to the quorum Q". Two details are easy to get wrong. First, Q must include every follower to which the leader has sent its initial history (its log at the start of the epoch). Second, when a follower acknowledges that history, the leader must reply with the id of the latest committed transaction, not with the id that the follower acknowledged. ZooKeeper\'s specification of the protocol had both mistakes, and they were repaired during its review.',
   inference: null,
   sources: [
     "https://github.com/apache/zookeeper/tree/master/zookeeper-specifications",

@@ -9,9 +9,9 @@ export default {
   system: "Zab",
   symptom: "After a restart, a committed transaction is missing, or an epoch has two leaders",
   cause:
-    "A follower acknowledges data before writing it, writes the epoch before the history, or loses an epoch or a transaction in a restart.",
+    "A follower makes one of three mistakes: it acknowledges data before writing the data to disk, it writes the new epoch before the leader's history, or it loses an epoch or a transaction in a restart.",
   repair:
-    "A follower must write the history, then write the epoch, and only then acknowledge the new leader; both must survive a restart.",
+    "A follower must write the history, then write the epoch, and only then acknowledge the new leader; the history and the epoch must survive a restart.",
   happened:
     "A follower must write the history and then the epoch to disk before it acknowledges its new leader. A committed transaction can be lost if a follower acknowledges data before writing it, or loses data that it has written.",
   inference: null,
@@ -37,7 +37,8 @@ export default {
       seconds: 2,
     },
     {
-      shows: "a server loses its accepted epoch in a restart, and one epoch has two leaders",
+      shows:
+        "a restart makes a server forget which epoch it has promised to follow, and one epoch has two leaders",
       spec,
       parameters: { ...oneRestart, bug: "accepted-epoch-not-persisted" },
       properties: ["LeadershipEver"],
@@ -46,7 +47,8 @@ export default {
       seconds: 1,
     },
     {
-      shows: "a server loses its current epoch in a restart, and a committed transaction is lost",
+      shows:
+        "a restart makes a server forget the epoch of the last leader that it acknowledged, and a committed transaction is lost",
       spec,
       parameters: { ...oneRestart, bug: "current-epoch-not-persisted" },
       properties: ["CommittedOnQuorum"],

@@ -9,7 +9,7 @@ export default {
   system: "Zab",
   symptom: "One epoch has two leaders, and they commit different transactions with the same id",
   cause:
-    "In ZooKeeper's TLA+ spec, a follower can promise the same epoch twice, so two leaders can count its promise if a disconnect is noticed late.",
+    "In ZooKeeper's TLA+ spec, a follower can promise the same epoch to two leaders, like voting twice in one Raft term; if a leader notices a disconnect late, both leaders count the promise.",
   repair:
     "A follower must promise each epoch only once (as in the Zab paper), or the leader must not count a repeated promise (as in ZooKeeper's code).",
   happened:

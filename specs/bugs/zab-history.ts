@@ -8,7 +8,7 @@ export default {
   system: "Zab",
   symptom: "A new leader lacks a committed transaction, or restores a transaction that must stay discarded",
   cause:
-    "A new leader chooses its initial history by a wrong rule: its own history, the longest history, the epoch alone, or the last transaction alone.",
+    "A new leader chooses the wrong history (log) to start from: it keeps its own, takes the longest, compares histories only by epoch, or compares them only by their last transaction.",
   repair:
     "A new leader must choose the history with the latest epoch, and break ties by the latest transaction.",
   happened:

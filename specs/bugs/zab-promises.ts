@@ -8,11 +8,11 @@ export default {
   system: "Zab",
   symptom: "An epoch has two leaders, or a committed transaction is stored on too few servers",
   cause:
-    "A leader reuses an epoch, a follower does not record its promise, or a leader commits a transaction without a quorum.",
+    "There are three separate mistakes: a leader reuses an epoch; a follower does not record its promise to reject earlier epochs; or a leader commits a transaction without a quorum.",
   repair:
-    "A new epoch must be later than every epoch that a quorum has promised, followers must record their promises, and a commit requires a quorum.",
+    "A new leader must choose an epoch later than any that the servers in its quorum have promised to follow; followers must record their promises; and a commit requires a quorum.",
   happened:
-    "Zab depends on three rules. A new epoch is later than every epoch that a quorum has promised. A follower keeps its promise. A transaction is committed only when a quorum has it. If any one rule is dropped, an epoch can have two leaders, or a committed transaction can be lost.",
+    "Zab depends on three rules. A new leader chooses an epoch later than any that the servers in its quorum have promised to follow. A follower keeps its promise to reject earlier epochs. A transaction is committed only when a quorum has it. If any one rule is dropped, an epoch can have two leaders, or a committed transaction can be lost.",
   inference: null,
   sources: [
     "Junqueira, Reed, Serafini: Zab: high-performance broadcast for primary-backup systems, DSN 2011",

@@ -10,11 +10,11 @@ export default {
   system: "Zab",
   symptom: "Requests are accepted but never answered, although all servers are connected",
   cause:
-    "In ZooKeeper's TLA+ spec, a transaction commits only when its own ACK arrives, but a follower that gets it while joining sends no such ACK.",
+    "In ZooKeeper's TLA+ spec, the leader commits a transaction only on an acknowledgement of that very transaction, but a joining follower acknowledges only the leader's history as a whole.",
   repair:
-    "After every acknowledgement, the leader must commit all transactions that a quorum has; ZooKeeper's code does not have this bug.",
+    "After every acknowledgement, the leader must commit all transactions that a quorum stores; only the TLA+ spec needs this repair, not ZooKeeper's code.",
   happened:
-    "In ZooKeeper's specification of the protocol, a leader commits a transaction only when it receives an acknowledgement of that transaction. Suppose that one follower leaves before it acknowledges, and another follower receives the transaction with the initial history. A quorum then has the transaction, but no acknowledgement will arrive, so all later transactions are blocked. The specification's safety properties still hold, and it is checked with deadlock detection off. Also, a leader without a quorum cannot step down in that specification, so every server can end up as a leader without followers.",
+    "In ZooKeeper's specification of the protocol, a leader commits a transaction only when it receives an acknowledgement of that transaction. Suppose that one follower leaves before it acknowledges, and another follower receives the transaction with the initial history. A quorum then has the transaction, but no acknowledgement will arrive, so all later transactions are blocked. Checking the specification does not reveal this bug, because the safety properties still hold and deadlock detection is turned off. Also, a leader without a quorum cannot step down in that specification, so every server can end up as a leader without followers.",
   inference:
     "ZooKeeper itself is not affected: its leader sends uncommitted proposals again to a new follower, and steps down when it has no quorum.",
   sources: ["https://github.com/apache/zookeeper/blob/master/zookeeper-specifications/protocol-spec/Zab.tla"],

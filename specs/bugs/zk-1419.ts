@@ -12,7 +12,7 @@ export default {
   happened:
     "If two votes had the same last transaction, the vote for the higher server id won, regardless of their epochs. So three votes could beat each other in a cycle, and the servers kept changing their votes.",
   inference:
-    "In this model, each server can start the election in any epoch. The published model needs a crash and most of its 41 steps to bring three servers into different epochs.",
+    "In this model, each server can start the election in any epoch. The published trace has 41 steps; it needs a crash and most of those steps just to bring three servers into different epochs.",
   sources: [
     "https://issues.apache.org/jira/browse/ZOOKEEPER-1419",
     "Tang et al.: SandTable: scalable distributed system model checking with specification-level state exploration, EuroSys 2024",

@@ -10,12 +10,12 @@ export default {
   system: "ZooKeeper",
   symptom: "A server repeatedly joins the leader and immediately leaves again",
   cause:
-    "The server has promised a later epoch than the leader's, so it rejects the leader, but each new election finds the same leader.",
+    "The server has promised to follow an epoch later than the leader's epoch, so the server rejects the leader, but each new election finds the same leader.",
   repair: "The Zab paper has no repair; in the model, a leader steps down when it learns of a later epoch.",
   happened:
     "A server rejects a leader whose epoch is earlier than an epoch that the server has promised. The server then searches for a leader again, and finds the same one. In the report, the leader had lost its data, including its epoch.",
   inference:
-    "The model shows the bug without any data loss: a server can become leader twice, and lose its followers each time before they learn its epoch. The repair is taken from etcd pull request #5468; the published protocol has no repair.",
+    "The model shows the bug without any data loss: a server can become leader twice, and lose its followers each time before they learn its epoch. The Zab paper has no repair, so the model borrows the repair of a similar Raft bug (etcd pull request #5468).",
   sources: [
     "https://issues.apache.org/jira/browse/ZOOKEEPER-2162",
     "Junqueira, Reed, Serafini: Zab: high-performance broadcast for primary-backup systems, DSN 2011",

@@ -13,7 +13,7 @@ export default {
   happened:
     "A disk error ends the thread that writes the leader's log, and the server stops handling requests. The leader continues to ping its followers, so they do not start an election.",
   inference:
-    "The model shows a remaining problem: even with the repair, a server with a permanently failed disk can be elected repeatedly. Requests are then served only if other servers are sometimes elected.",
+    "The model shows a remaining problem: even with the repair, a server with a permanently failed disk can be elected repeatedly. Requests are then served only if a server with a working disk sometimes wins an election.",
   sources: [
     "https://issues.apache.org/jira/browse/ZOOKEEPER-2247",
     "https://github.com/apache/zookeeper/pull/65",
@@ -47,7 +47,7 @@ export default {
     },
     {
       shows:
-        "repaired: even with a permanently failed disk, requests are served if other servers are sometimes elected",
+        "repaired: even if one server's disk has failed permanently, requests are served as long as another server sometimes wins an election",
       spec,
       parameters: { permanent: true, turns: true },
       expect: "holds",

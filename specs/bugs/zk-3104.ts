@@ -6,8 +6,8 @@ export default {
   system: "ZooKeeper",
   symptom: "A server that received a snapshot lacks a transaction after it restarts",
   cause:
-    "The leader queues NEWLEADER before it creates the snapshot, so the snapshot is marked as containing transactions that it lacks.",
-  repair: "A snapshot must be marked as containing only the transactions that it really contains.",
+    "The leader queues the NEWLEADER message, which tells a follower to save a snapshot, before it has created that snapshot; the saved snapshot then claims to contain transactions that are missing from it.",
+  repair: "A snapshot must not claim to contain a transaction that is missing from it.",
   happened:
     "A leader queued NEWLEADER, which tells the follower to write the snapshot, before it had started to create that snapshot. Transactions that were committed in between reached the follower later, but the snapshot was marked as containing them. After a restart, the follower skipped these transactions.",
   inference: null,
@@ -25,7 +25,7 @@ export default {
       seconds: 12,
     },
     {
-      shows: "repaired: a snapshot is marked only with the transactions that it contains",
+      shows: "repaired: a snapshot no longer claims to contain transactions that are missing from it",
       spec: "zookeeper.ts",
       parameters: { snapshots: true, requests: 2 },
       expect: "holds",

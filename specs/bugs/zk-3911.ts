@@ -6,7 +6,7 @@ export default {
   system: "ZooKeeper",
   symptom: "A committed transaction is lost when servers crash right after a leader change",
   cause:
-    "A follower acknowledges NEWLEADER while the new leader's transactions are only in its memory, so a crash loses them.",
+    "A follower acknowledges its new leader's NEWLEADER message before it has written that leader's transactions to disk, so a crash of the follower loses them.",
   repair:
     "A follower must write the committed transactions from its new leader to disk before it acknowledges NEWLEADER.",
   happened:

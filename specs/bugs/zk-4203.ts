@@ -6,11 +6,11 @@ export default {
   system: "ZooKeeper",
   symptom: "One server can never join the leader, although the other servers work normally",
   cause:
-    "The leader's thread that accepts followers fails and sets the state to ERROR, but the main thread then overwrites that state with RUNNING.",
+    "On the leader, the thread that accepts connections from followers fails and sets the server's state to ERROR, but the main thread then overwrites that state with RUNNING.",
   repair:
     "The main thread must not set the state to RUNNING after an error; the pull request for this repair was not merged.",
   happened:
-    "The leader's thread that accepts followers failed, and set the server's state to ERROR. The main thread, which had just reached a quorum, then overwrote the state with RUNNING.",
+    "On the leader, the thread that accepts connections from followers failed, and set the server's state to ERROR. The main thread, which had just reached a quorum, then overwrote the state with RUNNING.",
   inference: null,
   sources: [
     "https://issues.apache.org/jira/browse/ZOOKEEPER-4203",

@@ -6,11 +6,11 @@ export default {
   system: "ZooKeeper",
   symptom: "A joining server exits with a NullPointerException",
   cause:
-    "A joining follower hands its pending proposals to the log thread too early, so it cannot find the proposal when a COMMIT arrives.",
+    "A joining follower hands its uncommitted proposals to the thread that writes its log, and keeps no copy, so the follower cannot find the matching proposal when a COMMIT arrives.",
   repair:
-    "A joining follower must keep each uncommitted proposal until it receives the matching COMMIT or UPTODATE.",
+    "A joining follower must keep each uncommitted proposal until the leader sends either a COMMIT for that proposal or UPTODATE, the message that completes the join.",
   happened:
-    "A follower hands the proposals from its new leader to the log thread. If a COMMIT for one of them arrives before UPTODATE, the follower searches for the proposal and does not find it.",
+    "A follower hands the proposals from its new leader to the log thread. If a COMMIT for one of them arrives before the UPTODATE message that completes the join, the follower searches for the proposal and does not find it.",
   inference: null,
   sources: [
     "https://issues.apache.org/jira/browse/ZOOKEEPER-4394",

@@ -6,7 +6,7 @@ export default {
   system: "ZooKeeper",
   symptom: "Committed transactions are lost when servers crash right after a leader change",
   cause:
-    "A follower acknowledges NEWLEADER before its log thread has written the new leader's transactions, so a crash loses them.",
+    "A follower acknowledges its new leader's NEWLEADER message while a background thread (the log thread) is still writing that leader's transactions, so a crash of the follower loses them.",
   repair:
     "A follower must finish writing the committed transactions to disk before it acknowledges NEWLEADER.",
   happened:

@@ -6,8 +6,8 @@ export default {
   system: "ZooKeeper",
   symptom: "Transactions are missing on several servers after several leaders fail in turn",
   cause:
-    "A follower that catches up leaves transactions out of its in-memory log, and later, as leader, sends that incomplete log to other servers.",
-  repair: "A follower must add every transaction that it applies while catching up to its in-memory log.",
+    "While a follower catches up, it omits transactions from its in-memory log; if it later becomes leader, it sends that incomplete log to other servers.",
+  repair: "While a follower catches up, it must add every applied transaction to its in-memory log.",
   happened:
     "In ZooKeeper 3.9.3, the transactions that a follower applied while it was catching up were missing from its in-memory log. When that server became leader, it sent its followers only the transactions before and after the gap.",
   inference: null,
@@ -17,7 +17,8 @@ export default {
   ],
   runs: [
     {
-      shows: "a gap in one server's in-memory log spreads, and the next leader lacks a committed transaction",
+      shows:
+        "a gap in one server's in-memory log is copied to another server, and the next leader lacks a committed transaction",
       spec: "zookeeper.ts",
       parameters: { requests: 2, disconnect: 3, restart: 0, version: "hole-in-memory" },
       properties: ["LeaderCompleteness"],

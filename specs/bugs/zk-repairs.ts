@@ -6,12 +6,13 @@ export default {
   system: "ZooKeeper",
   symptom: "A repair passes code review and all tests, but the next release loses data",
   cause:
-    "Four pull requests changed how a follower handles NEWLEADER, but each of them still omitted a step or ran the steps in the wrong order.",
+    "Four pull requests changed how a follower handles its new leader's NEWLEADER message, but each pull request still omitted a step or ran the steps in the wrong order.",
   repair:
     "A follower must write and apply the committed transactions, then write the epoch, and only then acknowledge NEWLEADER (pull request #2152).",
   happened:
     "Between 2022 and 2024, four pull requests changed how a follower joins a new leader. Each one repaired the bug that it targeted, but a model checker found a remaining bug in each.",
-  inference: "The change in pull request #1930 is inferred from the violation that was published for it.",
+  inference:
+    "The model of pull request #1930 is inferred from the published violation that was found in that pull request.",
   sources: [
     "https://github.com/apache/zookeeper/pull/1848",
     "https://github.com/apache/zookeeper/pull/1930",

@@ -29,7 +29,7 @@ export default defineSpec({
       default: "payment",
       meaning: "which step the worker does first",
     }),
-    invoices: integer({ default: 3, min: 1, max: 20, meaning: "invoices, numbered from 1" }),
+    invoices: integer({ default: 3, min: 1, max: 20, meaning: "number of invoices to pay" }),
     restart: faultBudget({ default: 2, meaning: "restarts of the worker" }),
   },
   model(m, p) {

@@ -48,7 +48,7 @@ export default defineSpec({
   parameters: {
     ignoreErrors: choice(["never", "of-optional-services", "of-all-services"], {
       default: "never",
-      meaning: "which failed service calls a request ignores",
+      meaning: "the services whose errors a request ignores",
     }),
     outage: faultBudget({ default: 2, meaning: "services that go down" }),
   },

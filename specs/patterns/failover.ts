@@ -94,7 +94,7 @@ export default defineSpec({
 
     // This must be true in every state.
     m.invariant("NoLostOrder", (s) => s.get(storedCount) === s.get(confirmed).size, {
-      meaning: "the store counts every confirmed order",
+      meaning: "the stored order count includes every confirmed order",
     });
     // This must be true in some state. It rules out a repair that is safe only because it refuses every order.
     m.reachable("OrderAfterFailover", (s) => s.get(confirmed).some((epoch) => epoch > 0), {

@@ -75,7 +75,7 @@ const patterns: readonly Pattern[] = [
     symptom: "A customer is charged twice for one request.",
     cause: "The answer was lost, and the server executed the retry as a new request.",
     remedy:
-      "The server stores each request's key and its effect in one transaction, and skips requests with a known key.",
+      "Each request has a unique key. The server executes the request and stores its key in one transaction, and skips requests with a known key.",
     words:
       "double payment or order, duplicate message delivered, API call timed out, timeout, response, reply, acknowledgement, idempotency key, deduplication, exactly once, at least once",
     runs: [
@@ -93,7 +93,7 @@ const patterns: readonly Pattern[] = [
       },
       {
         shows:
-          "repaired: the server stores the request keys on disk, which is safe even if a client retries too early",
+          "repaired: the server stores the request keys on disk, so no card is charged twice, even if a client retries too early",
         parameters: { deduplication: "on-disk", earlyTimeout: 1 },
         // The server has no volatile state here, and a restart that changes nothing does not count as a step.
         allow: { neverEnabled: ["Restart"] },
@@ -289,7 +289,7 @@ const patterns: readonly Pattern[] = [
       },
       {
         shows:
-          "the same bug as an unreached goal: no purchase succeeds while the recommendations service is down",
+          "the same bug, shown by a goal that is never reached: no purchase succeeds while the recommendations service is down",
         parameters: {},
         properties: ["BuyWithoutRecommendations"],
         expect: "unreached:BuyWithoutRecommendations",
@@ -318,7 +318,7 @@ const patterns: readonly Pattern[] = [
     symptom: "A cluster elects two leaders in one term after a server restarted.",
     cause: "The server had not stored its vote on disk, so it voted again after the restart.",
     remedy:
-      "A server stores its vote on disk before it answers; Raft has no remedy if the disk silently loses the vote.",
+      "A server stores its vote on disk before it answers the candidate. This requires a reliable disk: Raft has no remedy if the disk silently loses the vote.",
     words:
       "Raft, quorum, election, split brain, voted twice, crash, reboot, fsync, corrupt disk, corruption, restored from a backup",
     runs: [

@@ -37,7 +37,7 @@ export default defineSpec({
       meaning: "the store refuses a write whose token is older than the last accepted token",
     }),
     clients: integer({ default: 2, min: 2, max: 5, meaning: "clients that want the lock" }),
-    duration: integer({ default: 1, min: 1, meaning: "ticks that a lease lasts" }),
+    duration: integer({ default: 1, min: 1, meaning: "duration of a lease, in clock ticks" }),
     leases: integer({ default: 3, min: 2, meaning: "length of the modelled time, in lease durations" }),
     pause: faultBudget({ default: 1, meaning: "pauses of a client, of any length" }),
     clockJump: faultBudget({ default: 0, meaning: "jumps of a client's clock, forward or back" }),

@@ -73,7 +73,7 @@ describe("dscheck reproduce", () => {
     try {
       const { code, stdout } = dscheck(["reproduce", "rd-13018", "--all", "--report", `html=${page}`]);
       expect(code).toBe(0);
-      expect(stdout).toContain("Run 1 of 3: circular replication in an observer's view");
+      expect(stdout).toContain("Run 1 of 3: a third node believes that the old and the new primary");
       expect(stdout).toContain("Invariant AcyclicReplication is violated after 3 steps");
       expect(stdout).toContain("Invariant AcyclicReplication is violated after 5 steps");
       expect(stdout.match(/^As recorded: /gm)).toHaveLength(3);
