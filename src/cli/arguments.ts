@@ -12,7 +12,7 @@ export const OPTIONS: Readonly<Record<string, Flag>> = {
   ...CHECK_FLAGS,
   "minimal-faults": {
     of: ["check"],
-    help: "for each property, find the smallest combinations of faults that violate it, up to the budgets in --faults",
+    help: "for each property, find the smallest combinations of faults that violate it; --faults gives the maximum number of each fault",
   },
   all: {
     of: ["suite", "reproduce"],
@@ -103,7 +103,7 @@ export const OPTIONS: Readonly<Record<string, Flag>> = {
   at: {
     of: ["explore", "repl"],
     value: "PATH",
-    help: "start at this path; copy it from the part after # in a link from dscheck explore",
+    help: "start after these steps, such as 0.2.1; PATH is the text after # in a dscheck explore link",
   },
   port: { of: ["explore"], value: "N", help: "listen on this port (default: any free port)" },
   host: { of: ["explore"], value: "ADDRESS", help: "listen on this address (default: 127.0.0.1)" },
@@ -136,7 +136,7 @@ export const OPTIONS: Readonly<Record<string, Flag>> = {
   node: {
     of: ["spark"],
     value: "FILE",
-    help: "send this Node.js binary to the cluster; it must run on the cluster's machines (default: the binary that runs dscheck)",
+    help: "the Node.js binary to send to the cluster, built for the cluster's machines (default: the binary that runs dscheck)",
   },
   help: { of: COMMANDS, help: "print this help" },
   version: { of: COMMANDS, help: "print the version" },
@@ -205,7 +205,7 @@ function commandOf(
   const command = COMMANDS.find((known) => known === positional[0]);
   if (command !== undefined) return { command, named: true, rest: positional.slice(1) };
   const [first] = positional;
-  if (first === "help") throw wrongOption("unknown command help; run dscheck --help");
+  if (first === "help") throw wrongOption('unknown command "help"; run dscheck --help');
   // Reject an argument that looks like a misspelt command and not like a file name.
   if (first !== undefined && /^[a-z-]+$/i.test(first) && packagedSpec(first) === null) {
     const hint = didYouMean(first, COMMANDS);

@@ -29,7 +29,7 @@ const EXAMPLES: readonly (readonly [Command, string, string])[] = [
   ["check", "specs/raft.ts --faults restart=1,loss=2", "check with faults"],
   ["check", "my.ts --faults crash=2 --minimal-faults", "find the fewest faults that violate a property"],
   ["check", "specs/raft.ts --property LogMatching", "check only one property"],
-  ["check", "my.ts --set bug=none --expect holds", "exit with 0 if it holds, otherwise with 1"],
+  ["check", "my.ts --set bug=none --expect holds", "exit with 0 if the spec holds, otherwise with 1"],
   ["check", "specs/raft.ts --nodes 7 --simulate", "sample a very large model"],
   ["check", "Raft.tla --config Small.cfg --set N=4", "check a TLA+ spec"],
   ["check", "my.ts --format json > report.json", "save the report as JSON"],

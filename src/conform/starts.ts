@@ -20,7 +20,7 @@ export function startsOf(stepper: Stepper): Parts[] {
         starts.set(stepper.keyOf(renamed), renamed);
         if (starts.size > countMax)
           throw new SpecError(
-            `the initial states have more than ${RENAMED_MAX} arrangements of ${set.name}; declare it with m.orderedIds()`,
+            `permuting the ids of ${set.name} gives more than ${RENAMED_MAX} initial states; declare ${set.name} with m.orderedIds()`,
           );
       }
   return [...starts.values()];

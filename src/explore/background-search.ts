@@ -57,7 +57,7 @@ export class BackgroundSearch {
       const wanted = result.failure?.ignoreOff;
       if (wanted !== undefined) {
         this.ignoreOffWanted = [...(this.#options.ignoreOff ?? []), ...wanted];
-        const message = `${result.failure!.message}. Reload the spec to switch m.ignore off, then search again`;
+        const message = `${result.failure!.message}. Reload the spec, which switches m.ignore off, and then search again`;
         this.#status = { state: "failed", message, needsReload: true };
         return;
       }

@@ -284,12 +284,12 @@ export function judge(run: ScenarioRun, claim: Claim): string | null {
       ? null
       : `${claim.name} is false in the last state`;
   }
-  const found = run.findings.filter((finding) => isClaimed(finding, claim));
-  const early = found.find(({ step }) => step < last);
-  if (early !== undefined) return `${findingText(early)} ${stepText(early.step)}, before the scenario ends`;
-  if (found.length > 0) return null;
+  const early = run.findings.find((finding) => finding.step < last && isClaimed(finding, claim));
+  if (early !== undefined) return `${findingText(early)} ${stepText(early.step)}, earlier than the last step`;
+  if (run.findings.some((finding) => isClaimed(finding, claim))) return null;
   const other = run.findings.find(({ step }) => step === last);
-  return other === undefined ? "nothing fails at the end" : `instead, ${findingText(other)} at the end`;
+  if (other === undefined) return "the expected failure does not occur";
+  return `a different failure occurs: ${findingText(other)} ${stepText(last)}`;
 }
 
 function isClaimed({ kind, name }: Failure, claim: Claim): boolean {

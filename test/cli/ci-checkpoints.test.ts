@@ -186,7 +186,7 @@ describe("a check that its budget ends", { timeout: 300_000 }, () => {
     write("dscheck.config.ts", config("parameters: { limit: 3 }"));
     const other = ci();
     expect(other.stderr).toMatch(
-      /^dscheck: dscheck\.config\.ts no longer has the check slow\.ts --no-audit --expect holds; removing its checkpoint \([\d,]+ states\)\n$/,
+      /^dscheck: dscheck\.config\.ts no longer has the check slow\.ts --no-audit --expect holds; removing the checkpoint of that check \([\d,]+ states\)\n$/,
     );
     expect(other.check).toMatchObject({ verdict: "holds", states: { distinct: 4 } });
     expect(kept()).toEqual([]);

@@ -180,9 +180,9 @@ describe("a check that holds must have covered its spec", () => {
     const refused = (allow: string): string =>
       ci(`${properties}, allow: { ${allow} }`, ["--no-cache"]).stderr;
     expect(refused('neverEnabled: ["Jum"]')).toContain(
-      "allow.neverEnabled: light has no action named Jum with these parameters; did you mean Jump?",
+      "allow.neverEnabled: with these parameters, light has no action named Jum; did you mean Jump?",
     );
-    expect(refused('vacuous: ["Off"]')).toContain("light has no possibly vacuous property named Off");
+    expect(refused('vacuous: ["Off"]')).toContain("light has no property Off that can hold vacuously");
     expect(refused('vacuous: "Off"')).toContain('allow.vacuous must be a list of names, got "Off"');
     expect(refused('never: ["Jump"]')).toContain("allow: unknown field never");
   });

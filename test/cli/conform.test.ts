@@ -323,7 +323,7 @@ test("actions without a rule happen unseen, as often as --unseen says", () => {
   scratch.write("budget.log", logText("wake"));
   const { logs, coverage } = reportOf("three.log four.log early.log budget.log --map unseen.ts --unseen 3");
   expect(logs.map(({ verdict }) => verdict)).toEqual(["conforms", "mismatch", "conforms", "conforms"]);
-  expect(logs[1]!.notes).toEqual([expect.stringContaining("more than 3 unseen steps")]);
+  expect(logs[1]!.notes).toEqual([expect.stringContaining("more than 3 unlogged steps")]);
   expect(coverage.onlyUnseen).toEqual(["Tick", "Nap"]);
   expect(reportOf("four.log --map unseen.ts --max-states 3")).toMatchObject({
     verdict: "stopped",
@@ -339,7 +339,7 @@ test("--merge trusts no clock, unless --skew says how far", () => {
     { ...conforms(4), notes: ["c.log has no line to check"] },
   ]);
   expect(reportOf("a.log b.log --map map.ts --merge --skew 98").logs).toMatchObject([
-    { ...mismatch({ file: "a.log", line: 1 }), notes: ["b.log:1 cannot be ordered earlier with --skew 98"] },
+    { ...mismatch({ file: "a.log", line: 1 }), notes: ["b.log:1 is too late to come next with --skew 98"] },
   ]);
 });
 

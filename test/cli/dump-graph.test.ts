@@ -98,7 +98,7 @@ export default defineSpec({
     );
     const ran = dscheck([spec, "--quiet", "--dump-graph", target]);
     expect(ran.stderr).toBe(
-      `dscheck: the spec breaks a rule such as purity, so ${target} (--dump-graph) was not written\n`,
+      `dscheck: the spec breaks a rule of dscheck (for example, an action is not a pure function), so ${target} (--dump-graph) was not written\n`,
     );
     expect([ran.code, existsSync(target)]).toEqual([78, false]);
   });

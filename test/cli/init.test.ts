@@ -174,7 +174,7 @@ test("a project that asks a registry for what none ever gave it is told the comm
   scratch.write("package.json", '{ "devDependencies": { "dscheck": "0.1.0" } }');
   const { stdout } = init();
   expect(stdout.replaceAll(/\s+/g, " ")).toContain(
-    "requires dscheck 0.1.0 from a registry, but dscheck was never installed from a registry; the npm command below fixes this",
+    "requires dscheck 0.1.0 from a package registry, but the project has never installed dscheck from one, so the install may fail; the npm command below fixes this",
   );
   expect(stdout).toContain(`\n  npm install --save-dev dscheck@file:${PACKED}\n`);
   expect(existsSync(at(PACKED))).toBe(true);

@@ -43,7 +43,7 @@ describe("dscheck replay", () => {
     expect(stdout).toContain("nodes=3 is set on the command line; the scenario has the default");
     expect(stdout).toContain("limit=4 is set on the command line; the scenario has 3");
     expect(stdout.replaceAll(/\s+/g, " ")).toContain(
-      "Claim violated:AtMostLimit: NOT MET, instead, OneAtATime(n2) is violated at the end",
+      "Claim violated:AtMostLimit: NOT MET, because a different failure occurs: OneAtATime(n2) is violated after step 4",
     );
   });
 

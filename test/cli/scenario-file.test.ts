@@ -190,7 +190,7 @@ steps:
     expect(await outcome(`${before}expect: throws:Take`)).toEqual([0, ""]);
     expect(await outcome(`${before}expect: violated:Take`)).toEqual([
       1,
-      "instead, OneAtATime(n1) is violated at the end",
+      "a different failure occurs: OneAtATime(n1) is violated after step 3",
     ]);
     expect(await outcome(`${before.replace("throws", "assertion")}expect: violated:Take`)).toEqual([0, ""]);
   });
@@ -234,13 +234,17 @@ describe("claims", () => {
     ["holds", `${TAKEN}  - Take(n1->n2)\n`, "OneAtATime(n2) is violated after step 4"],
     ["violated:OneAtATime", `${TAKEN}  - Take(n1->n2)\n`, ""],
     ["violated", `${TAKEN}  - Take(n1->n2)\n`, ""],
-    ["violated:AtMostLimit", `${TAKEN}  - Take(n1->n2)\n`, "instead, OneAtATime(n2) is violated at the end"],
+    [
+      "violated:AtMostLimit",
+      `${TAKEN}  - Take(n1->n2)\n`,
+      "a different failure occurs: OneAtATime(n2) is violated after step 4",
+    ],
     [
       "violated:AtMostLimit",
       `${TAKEN}  - Take(n1->n2)\nparameters: { limit: 0 }\n`,
-      "AtMostLimit(n2) is violated after step 3, before the scenario ends",
+      "AtMostLimit(n2) is violated after step 3, earlier than the last step",
     ],
-    ["deadlock", TAKEN, "nothing fails at the end"],
+    ["deadlock", TAKEN, "the expected failure does not occur"],
   ])("%s", async (claim, rest, why) => {
     expect(await outcome(`${HEAD}${rest}expect: ${claim}`)).toEqual([why === "" ? 0 : 1, why]);
   });
@@ -251,7 +255,10 @@ parameters: { nodes: 2, limit: 1, bug: deadlock }
 steps: [CountUp(n1), CountUp(n2)]
 expect: deadlock`;
     expect(await outcome(text)).toEqual([0, ""]);
-    expect(await outcome(text.replace(", CountUp(n2)", ""))).toEqual([1, "nothing fails at the end"]);
+    expect(await outcome(text.replace(", CountUp(n2)", ""))).toEqual([
+      1,
+      "the expected failure does not occur",
+    ]);
   });
 });
 

@@ -34,7 +34,7 @@ describe("the command line", () => {
         ["suite", TEN],
         `no packaged spec matches ${TEN}; change the filter, or add --all to include the large models`,
       ],
-      ["a request for help that is no option", ["help"], "unknown command help; run dscheck --help"],
+      ["a request for help that is no option", ["help"], 'unknown command "help"; run dscheck --help'],
       ["a misspelt command", ["descripe", TEN], "unknown command descripe; did you mean describe?"],
       [
         "a misspelt option",

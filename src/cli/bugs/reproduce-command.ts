@@ -55,7 +55,7 @@ export async function reproduceCommand(given: Arguments, json: boolean): Promise
   }
   const skipped = subject.runs.length - runs.length;
   if (skipped > 0)
-    await printOn(`npx dscheck reproduce ${given.spec} --all adds ${plural(skipped, "more run")}.\n`);
+    await printOn(`To see ${plural(skipped, "more run")}: npx dscheck reproduce ${given.spec} --all\n`);
   const exitCode = isAsRecorded ? EXIT.ok : EXIT.different;
   if (json)
     await print(

@@ -49,8 +49,8 @@ export async function writeGraph(given: Arguments, file: string): Promise<void> 
   } catch (error) {
     // Only warn about a spec error: the check that runs next finds it too, and reports it in detail.
     if (!(error instanceof RuleError || error instanceof EvaluationError)) throw error;
-    const why =
-      error instanceof RuleError ? "the spec breaks a rule such as purity" : "the spec cannot be evaluated";
+    const broken = "the spec breaks a rule of dscheck (for example, an action is not a pure function)";
+    const why = error instanceof RuleError ? broken : "the spec cannot be evaluated";
     process.stderr.write(`dscheck: ${why}, so ${file} (--dump-graph) was not written\n`);
   } finally {
     loaded.dispose();

@@ -153,7 +153,7 @@ async function declaredProperties(
       const { properties: _, ...unselected } = raw;
       const names = (await declaredWith(limits, unselected)).map(({ name }) => name);
       throw wrongOption(
-        `--property: the spec has no property ${unknown} with any of these faults${didYouMean(unknown, names)}`,
+        `--property: no combination of the given faults makes the spec declare a property named ${unknown}${didYouMean(unknown, names)}`,
       );
     }
   } finally {

@@ -63,7 +63,7 @@ export function minimalFaultsText(report: MinimalFaultsReport, paint: Paint, wid
       paint.unsure("Warning"),
       ...hang(
         "  ",
-        `With ${inWords(waiting)}, some states can be left only through another fault. These states are deadlocks, unless the protocol is meant to wait for that fault. Declare intended final states with m.final().`,
+        `With ${inWords(waiting)}, the system can get stuck in a state where only one more fault would let it continue. This may be a deadlock. If the protocol is meant to stop in such a state, declare the state with m.final().`,
         width,
       ),
       "",

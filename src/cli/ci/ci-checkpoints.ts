@@ -77,7 +77,7 @@ export class CiCheckpoints {
       const config = displayPath(this.#config.file);
       this.#remove(
         name,
-        `${config} no longer has the check ${what}; removing its checkpoint (${statesOf(manifest)})`,
+        `${config} no longer has the check ${what}; removing the checkpoint of that check (${statesOf(manifest)})`,
       );
     }
   }

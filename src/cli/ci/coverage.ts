@@ -47,11 +47,11 @@ export function checkAllowances({ allow = {} }: CiCheck, spec: string, model: Mo
   for (const field of ALLOWANCES)
     for (const name of allow[field] ?? []) {
       const names = known[field].map((one) => one.name);
-      const what = field === "vacuous" ? "possibly vacuous property" : "action";
+      const what = field === "vacuous" ? `property ${name} that can hold vacuously` : `action named ${name}`;
       if (!names.includes(name))
         throw new UserError(
           EXIT.option,
-          `allow.${field}: ${spec} has no ${what} named ${name} with these parameters${didYouMean(name, names)}`,
+          `allow.${field}: with these parameters, ${spec} has no ${what}${didYouMean(name, names)}`,
         );
     }
 }

@@ -50,7 +50,7 @@ export function summaryOf(report: ConformReport): (readonly [label: string, text
   const lines = logs.reduce((sum, log) => sum + log.lines, 0);
   const gaps = [
     ...(coverage.never.length === 0 ? [] : [`never taken: ${coverage.never.join(", ")}`]),
-    ...(coverage.onlyUnseen.length === 0 ? [] : [`taken, not logged: ${coverage.onlyUnseen.join(", ")}`]),
+    ...(coverage.onlyUnseen.length === 0 ? [] : [`taken but not logged: ${coverage.onlyUnseen.join(", ")}`]),
   ];
   return [
     ["Verdict", `${WORDS[verdict][0]}: ${counts.join("; ")}.`],
@@ -61,7 +61,7 @@ export function summaryOf(report: ConformReport): (readonly [label: string, text
     [
       "Unseen",
       unseen.actions.length === 0
-        ? "no action may happen without a log line"
+        ? "none; every step must have a log line"
         : `up to ${plural(unseen.max, "unlogged step")} between two log lines; actions: ${unseen.actions.join(", ")}`,
     ],
     ["Checked", properties.join(", ") || "no property"],

@@ -169,12 +169,12 @@ class Judge {
     const spent = [...this.#steps.budgetsRead].filter(
       ({ firstSlot, limit }) => limit > 0 && (frontier[0].parts[firstSlot] as number) <= 0,
     );
-    const unseen = `behaviours with more than ${plural(subject.info.unseen.max, "unseen step")} between two log lines were not explored; raise --unseen to allow more`;
+    const unseen = `behaviours with more than ${plural(subject.info.unseen.max, "unlogged step")} between two log lines were not explored; raise --unseen to allow more`;
     return [
       ...(isCut && stoppedBy === null ? [unseen] : []),
       ...spent.map(
         ({ name }) =>
-          `the budget ${name} is used up, and the spec reads it with s.left(); raise the parameter that sets this budget`,
+          `the budget ${name} is used up, which may affect the result because the spec reads the remaining amount with s.left(); raise the parameter that sets this budget`,
       ),
     ];
   }

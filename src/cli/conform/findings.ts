@@ -85,7 +85,7 @@ function mismatchFinding({ mismatches, lines, frontier }: LogResult): Finding {
     ),
     [
       "so far",
-      `the spec explains ${plural(lines, "log line")}, leaving ${plural(frontier, "possible state")}`,
+      `the spec explains ${plural(lines, "log line")}, and can then be in ${plural(frontier, "possible state")}`,
     ],
   ];
   return {
@@ -104,7 +104,7 @@ function violationFinding(violation: BrokenProperty, { files }: LogResult): Find
   const by =
     step === null
       ? "in the initial state"
-      : `by ${step.action}${step.unseen ? ", an unseen step before this line" : ""}`;
+      : `by ${step.action}${step.unseen ? ", an unlogged step before this line" : ""}`;
   return {
     rule: property,
     level: "error",
@@ -138,7 +138,7 @@ function some(texts: readonly string[]): readonly string[] {
 
 function writtenText(step: StepAt | null, here: LogPlace): string {
   if (step === null) return "unchanged since the initial state";
-  return `written ${step.unseen ? "before" : "at"} ${lineText(step, here)} by ${step.unseen ? "the unseen step " : ""}${step.action}`;
+  return `written ${step.unseen ? "before" : "at"} ${lineText(step, here)} by ${step.unseen ? "the unlogged step " : ""}${step.action}`;
 }
 
 function lineText({ file, line }: LogPlace, here: LogPlace): string {

@@ -88,11 +88,11 @@ export function mergedLog(
       const free = this.heads(positions).map(({ machine }) => machine);
       const held = machines.flatMap((lines, at) => (free.includes(at) ? [] : (lines[positions[at]] ?? [])));
       return [
-        ...held.map(({ file, line }) => `${file}:${line} cannot be ordered earlier with --skew ${skew}`),
+        ...held.map(({ file, line }) => `${file}:${line} is too late to come next with --skew ${skew}`),
         ...(ended.length === 0
           ? []
           : [
-              `the log has no more lines from ${ended.join(", ")}; if it was truncated, the messages sent in the lost lines are missing`,
+              `the log has no more lines from ${ended.join(", ")}; if the log was truncated, dscheck does not know about the messages that were sent in the lost lines`,
             ]),
       ];
     },

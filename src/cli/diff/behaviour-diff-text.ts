@@ -303,6 +303,6 @@ function lastLines(input: DiffInput, { changes }: DiffReport, width: number): st
     ["Unchanged", same.length === 0 ? "nothing" : same.join(", ")],
     ["Explored", `${explored.join("; ")}; ${pairs} state pairs; without symmetry, in ${duration(seconds)}`],
   ];
-  if (!observe.includes("ends")) groups.push(["Ignored", "how behaviours end (add --observe ends)"]);
+  if (!observe.includes("ends")) groups.push(["Ignored", "termination (to compare it, add --observe ends)"]);
   return groups.flatMap(([label, how]) => groupLines({ label, rows: [["", how]] }, width));
 }

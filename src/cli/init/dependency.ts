@@ -91,7 +91,7 @@ export function wrongDependency(
   const path = /^(?:file|link):(.*)$/.exec(range)?.[1];
   if (path === undefined)
     return dscheck.file !== null && VERSIONS.test(range) && !isFromRegistry(project, lockFile)
-      ? `requires dscheck ${range} from a registry, but dscheck was never installed from a registry`
+      ? `requires dscheck ${range} from a package registry, but the project has never installed dscheck from one, so the install may fail`
       : null;
   const file = resolve(project, path);
   if (!existsSync(file)) return `installs dscheck from ${path}, but that path was not found`;

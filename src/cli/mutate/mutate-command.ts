@@ -21,7 +21,7 @@ import { mutationText } from "./mutation-text.ts";
 
 export async function mutateCommand(given: Arguments, json: boolean): Promise<number> {
   const options = checkOptions(rawOptions(given), "command");
-  refuseTla(given.spec!, "mutate", "it can only change TypeScript source code");
+  refuseTla(given.spec!, "mutate", "mutate can change only TypeScript source code");
   const path = specPath(given.spec!);
   interruptible();
   const started = performance.now();

@@ -53,7 +53,7 @@ function helpOf(name: CommandName): CommandHelp {
 const TLA_EXPRESSIONS = [
   ["Len(log[n1])", "any TLA+ expression without primes"],
   ["TypeOK", "a definition of the module"],
-  ["(state)", "parentheses select a variable that has the name of a command"],
+  ["(state)", "the variable named state, not the command"],
 ];
 
 export function helpLines(width: number, isTla = false): string[] {
@@ -81,14 +81,14 @@ export function helpLines(width: number, isTla = false): string[] {
       isTla
         ? TLA_EXPRESSIONS
         : [
-            ["server[n1].role", "a variable, as traces print it"],
-            ["s.get(server, n1)", "a variable, as the spec reads it"],
+            ["server[n1].role", "a variable, in the notation of traces"],
+            ["s.get(server, n1)", "a variable, in the notation of the spec"],
             ["net.filter((m) => m.to === n2)", "messages in flight; net[n2] lists the messages to n2"],
-            ["nodes.every((i) => ...)", "an id set, by its name or plural"],
+            ["nodes.every((i) => ...)", "a set of ids; write node or nodes"],
             ["p", "the parameters of the spec"],
             ["ElectionSafety", "whether an invariant holds, or a goal is reached"],
             ["old = server[n1]", "store a value under a name"],
-            ["(state)", "parentheses select a variable that has the name of a command"],
+            ["(state)", "the variable named state, not the command"],
           ],
       "  ",
       width,

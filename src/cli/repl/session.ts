@@ -198,7 +198,7 @@ export class Session {
         EXIT.different,
         found.ended === "all"
           ? `the expression is false in every state that is reachable from here${found.isCut ? " within the bounds" : ""} (${plural(found.states, "state")})`
-          : `no matching state was found in ${looked}; ${found.ended === "limit" ? `the state limit was reached. Restart with a higher --max-states, or run a check with ${this.#isTla ? "the negated expression as an INVARIANT" : "m.reachable()"}, which is faster` : "the search was interrupted"}`,
+          : `no matching state was found in ${looked}; ${found.ended === "limit" ? `the state limit was reached. Restart with a higher --max-states, or, for a faster search, run dscheck check with ${this.#isTla ? "the negated expression as an INVARIANT" : "the expression in m.reachable()"}` : "the search was interrupted"}`,
       );
     if (found.path.length === path.length) await this.#say(["The expression is already true in this state."]);
     else await this.#advance(found.path);

@@ -44,7 +44,7 @@ function lastLines(report: ReplayReport, ending: Violation, { paint, width }: Te
   const how =
     differences === undefined
       ? ""
-      : " with --steps-only: the values above, and the check of the claim, use the current spec";
+      : " with --steps-only: the values above come from the current spec, and the claim is checked against these values";
   say("Replayed", `${plural(steps, "step")}${source}${how}`);
   for (const difference of differences?.slice(0, DIFFERENCES_MAX) ?? []) {
     const where = difference.step === 0 ? "initial state" : `step ${difference.step}`;
@@ -63,7 +63,7 @@ function lastLines(report: ReplayReport, ending: Violation, { paint, width }: Te
   const { expected } = report;
   if (expected === null) say("Claim", "none");
   else if (expected.met) say("Claim", `${expected.outcome}: met`, paint.good);
-  else say("Claim", `${expected.outcome}: NOT MET, ${expected.why}`, paint.bad);
+  else say("Claim", `${expected.outcome}: NOT MET, because ${expected.why}`, paint.bad);
   return lines;
 }
 

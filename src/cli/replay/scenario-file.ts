@@ -32,8 +32,8 @@ export function readScenario(file: string, text: string): FileRequest {
   if (error !== undefined) {
     const { line } = lines.linePos(error.pos[0]);
     // A no-break space looks like a blank, but YAML treats it as a letter.
-    const hint =
-      text.split("\n")[line - 1]?.includes("\u00a0") === true ? "; replace the line's no-break space" : "";
+    const hasNoBreak = text.split("\n")[line - 1]?.includes("\u00a0") === true;
+    const hint = hasNoBreak ? "; replace the no-break space (U+00A0) in this line with a normal space" : "";
     throw new UserError(EXIT.option, `${file}:${line}: invalid YAML: ${error.message}${hint}`);
   }
   return new Reader(file, document, lines).scenario();

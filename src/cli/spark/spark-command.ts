@@ -36,7 +36,7 @@ export async function sparkCommand(given: Arguments, json: boolean): Promise<num
   const quiet = given.flags.has("quiet");
   const targets = await reportTargets(given);
   expectEffect(given, json, targets);
-  refuseTla(given.spec!, "spark", "check it on one machine, and add --disk if it does not fit in memory");
+  refuseTla(given.spec!, "spark", "check the spec on one machine, with --disk if memory is too small");
   const path = specPath(given.spec!);
   const progress = progressLine(quiet ? null : process.stderr, { estimate: false });
   interruptible();

@@ -41,7 +41,7 @@ const IGNORED: readonly (readonly [RegExp, string])[] = [
 
 const REMEDIES: Readonly<Record<string, string>> = {
   "-dfid": "use --max-depth N to limit the depth of the search",
-  "-aril": "remove it, because -seed is enough to repeat a simulation",
+  "-aril": "remove the option, because -seed is enough to repeat a simulation",
   "-generate": "use -simulate",
   "-generateSpecTE": "use -dumpTrace tla FILE, or dscheck explore",
   "-loadTrace": "use dscheck replay FILE",
@@ -133,7 +133,7 @@ function searchWords(run: TlcRun): string[] {
   if (given.has("-simulate") && workers !== "1")
     ignored.set("-workers as a thread count", "with -simulate, one thread runs the walks of all workers");
   if (given.has("-depth") && !given.has("-simulate"))
-    ignored.set("-depth", "as in TLC, it applies only to -simulate");
+    ignored.set("-depth", "this option applies only to -simulate, as in TLC");
   return [
     ...(workers.toLowerCase() === "auto" || words.includes("--workers") ? [] : ["--workers", workers]),
     ...(given.has("-deadlock") ? ["--no-deadlock"] : []),
