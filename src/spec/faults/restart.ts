@@ -168,9 +168,9 @@ function survivorsOf(
   { name, survives, persistent, synced, afterCrash }: StateVariable,
   isPowerLost: boolean,
 ): string[] {
-  const whole = afterCrash === null ? name : `${name} (its persistent part)`;
-  const all = survives || afterCrash !== null ? [whole] : persistent.map((field) => `${name}.${field}`);
-  return all.map((one) => (isPowerLost && synced ? `the last synced ${one}` : one));
+  if (afterCrash !== null) return [`${name} as its function says`];
+  const all = survives === true ? [name] : persistent.map((field) => `${name}.${field}`);
+  return all.map((one) => (isPowerLost && synced ? `${one} as synced` : one));
 }
 
 /** Returns the owners of each slot of a variable. With `node`, covers only the slots that this node owns. */
