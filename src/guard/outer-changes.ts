@@ -85,13 +85,13 @@ function changed(url: string, target: object, index: number, owner: object | tru
   const file = bundlePath(url);
   const [name, kind, [line, column]] = factsAt({ file })!.watched[index];
   const location = (owner === true ? null : outer.get(owner)) ?? { file, line, column };
-  const message = `${name} ${WHAT[kind]}. This data is not part of the state, so behaviour that depends on it is not checked; declare it as a state variable, or recompute it in each evaluation`;
+  const message = `${name} ${WHAT[kind]}. This data is not part of the state, so behaviour that depends on it is not checked; declare it as a state variable, or recompute it in each call`;
   changes.set(`${location.line}:${location.column}`, { kind: "outside", name, message, location });
 }
 
 const WHAT = {
   module: "is a module variable that the spec's functions change",
-  closure: "is changed by one evaluation and still exists in the next",
+  closure: "is changed by one call of a spec function, and keeps the change in the next call",
   package: "in an imported package has a variable that the spec's functions change",
 } as const;
 

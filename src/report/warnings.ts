@@ -59,7 +59,7 @@ export function warningsOf({ declared, remarks = [] }: RunInfo, result: SearchRe
   const still: Warning = {
     kind: "stuck",
     name: "deadlock",
-    message: `In ${plural(idle, "state")}, no enabled action changes anything. These may be deadlocks: a disabled action must return nothing, not s. If the protocol should stop there, declare that with m.final()`,
+    message: `In ${plural(idle, "state")}, no enabled action changes anything. These states may be deadlocks. To disable an action, return nothing instead of the unchanged state. If the protocol should stop in these states, declare that with m.final()`,
     location: null,
   };
   return [

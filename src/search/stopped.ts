@@ -37,7 +37,7 @@ export function stoppedAt(
   const growing =
     ordersTried < ORDERS_MAX
       ? grows
-      : `symmetry reduction takes most of the time, because many ids look alike (as in a ring or a chain); try --no-symmetry${isTla ? "" : ", or declare the ids with m.orderedIds()"}`;
+      : `symmetry reduction takes most of the time, because many ids differ only in how they refer to each other (for example, nodes in a ring); try --no-symmetry${isTla ? "" : ", or declare the ids with m.orderedIds()"}`;
   const [by] = Object.entries(STOP).find(([, value]) => value === stop) as [never, number];
   const count = (n: number): string => n.toLocaleString("en-US");
   const where = `${count(states.distinct)} distinct states, depth ${count(states.depth)}, ${count(states.queued)} queued`;

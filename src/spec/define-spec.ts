@@ -74,7 +74,7 @@ export class Spec<P extends Parameters = Parameters, Variables = unknown> {
       const replacements = replaced[`${name}=${value}`];
       if (replacements === undefined)
         throw new ParameterError(
-          `${this.name} no longer has the parameter ${name}, and always behaves as with ${name}=${removed[name]}; remove ${name}=${value}`,
+          `${this.name} no longer has the parameter ${name}, and always behaves as if ${name} were ${removed[name]}; remove ${name}=${value}`,
         );
       for (const [other, now] of Object.entries(replacements)) {
         if (String(current[other] ?? now) !== String(now))

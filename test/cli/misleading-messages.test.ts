@@ -34,7 +34,7 @@ test("a refused m.ignore prints values as traces do, and says that the pair may 
   expect(code).toBe(78);
   expect(text).toContain("ignores the message {id: 1, to: c1, type: Answer} forever");
   expect(text).toContain("the test is true when request[c1] is {id: 0, got: {}}, and false after Ask");
-  expect(text).toContain("this pair may be unreachable");
+  expect(text).toContain("even if no reachable state has both");
   expect(text).toContain("with < instead of !==");
   expect(check(ignoring("<")).code).toBe(0);
 });
@@ -83,7 +83,7 @@ test("a step that changes a crashed node is refused with its own parameters, and
   const stream = "{ from: nodes, to: nodes }, (s, { from, to }) => from !== to && s.set(lsn, to, 1)";
   const { code, text } = check(streaming(stream));
   expect(code).toBe(78);
-  expect(text).toContain('changes lsn of the node in its parameter "to", which is down');
+  expect(text).toContain('changes lsn of the node in its parameter "to" while that node is down');
   for (const remedy of ['{ by: ["from", "to"] }', '{ by: "from" }']) {
     expect(text).toContain(remedy);
     expect(check(streaming(`${stream}, ${remedy}`)).code).toBe(0);
@@ -96,7 +96,7 @@ test("if the crashed node is not a parameter, the remedy is isDown()", () => {
       `{ from: nodes }, (s, { from }) => nodes.others(from).map((to) => ${guard} && s.set(lsn, to, 1))`,
     );
   expect(check(stream("true")).text).toContain(
-    'To exclude such a node, test isDown() of m.faults() first. To allow the step, add the action option { by: "from" }',
+    'To exclude such a node, test it first with isDown() of m.faults(). To allow the step, add the action option { by: "from" }',
   );
   expect(check(stream("!faults.isDown(s, to)")).code).toBe(0);
 });

@@ -34,7 +34,7 @@ function check(model: string) {
 }
 
 const THROWN_AWAY =
-  "creates a new state and discards it; states are immutable, so return the result of s.set(), s.send() and similar calls, or chain the next call to it";
+  "creates a new state and discards it; states are immutable, so return the result of s.set(), s.send() and similar calls, or chain the calls, as in s.set(...).send(...)";
 
 describe("a state that is thrown away is an error", () => {
   test.each<[string, string]>(
@@ -314,7 +314,7 @@ describe("what throws is told with the line that threw", () => {
         `const next = (n) => { n + 1; };
       m.action("A", {}, (s) =>
         s.set(x, next(s.get(x)))); // wrong`,
-        'action A: sets x to undefined, which is not one of its initial values; did you forget return in a function? To store "no value", use null',
+        'action A: sets x to undefined, which is allowed only if the variable can start as undefined; did you forget return in a function? To store "no value", use null',
       ],
       [
         "a field that is updated by a function without return",
@@ -492,21 +492,21 @@ describe("what types allow, or what nobody checked, and what makes a property ho
       `${ZXID}
       m.stepProperty("I", { i: nodes }, (before, after, { i }) =>
         !(after.get(zxid, i) < before.get(zxid, i))); // wrong`,
-      "I: uses a value object with <, or as a number; use one of its fields",
+      "I: uses a value({ ... }) object with <, or as a number; use one of its fields",
     ],
     [
       "the text of a value object",
       `${ZXID}
       m.invariant("I", { i: nodes }, (s, { i }) =>
         \`\${s.get(zxid, i)}\` !== "1"); // wrong`,
-      "I: uses a value object as a string; use one of its fields",
+      "I: uses a value({ ... }) object as a string; use one of its fields",
     ],
     [
       "the greatest of value objects",
       `${ZXID}
       m.invariant("I", { i: nodes }, (s, { i }) => // wrong
         List([value({ epoch: 3 }), s.get(zxid, i)]).max().epoch === 3);`,
-      "I: uses a value object with <, or as a number; use one of its fields",
+      "I: uses a value({ ... }) object with <, or as a number; use one of its fields",
     ],
     [
       "records compared with <",
@@ -598,7 +598,7 @@ describe("what types allow, or what nobody checked, and what makes a property ho
       `m.action("A", { to: nodes }, (s, { to }) => s.spend(sends).send(net, { type: "A", to, term: undefined }));
       m.invariant("I", { i: nodes }, (s, { i }) =>
         !s.mailbox(net, i).has({ type: "A", to: i })); // wrong`,
-      "I: searches for a message, and misses it only because the field term is undefined in one message",
+      "I: searches for a message, and misses it only because the field term is undefined in the wanted message",
     ],
   ])("%s is refused", (_, model, message) => {
     const { error, line } = check(model);
@@ -632,7 +632,7 @@ describe("what types allow, or what nobody checked, and what makes a property ho
     const { path } = specWith('m.action("Count", (s) => (s.get(x) < 2 ? s.set(x, s.get(x) + 1) : s));');
     const text = readFileSync(path, "utf8").replace('m.final("End", () => true);', "");
     expect(dscheck([scratch.write("idle.ts", text)]).stdout.replaceAll(/\s+/g, " ")).toContain(
-      "Warning In 1 state, no enabled action changes anything. These may be deadlocks: a disabled action must return nothing, not s",
+      "Warning In 1 state, no enabled action changes anything. These states may be deadlocks. To disable an action, return nothing instead of the unchanged state",
     );
   });
 

@@ -18,10 +18,10 @@ function slipsAmong(...values: readonly unknown[]): string[] {
 
 describe("fields of value objects at one place", () => {
   test("that differ by a letter, or by the order of letters", () => {
-    const message = "cell: possible typo: some values have the field term, others trem";
+    const message = "cell: possible typo: some values have the field term, and others have the field trem";
     expect(slipsAmong(value({ term: 1, vote: 1 }), value({ trem: 1, vote: 1 }))).toEqual([message]);
     expect(slipsAmong(value({ index: 1 }), value({ indx: 1 }))).toEqual([
-      "cell: possible typo: some values have the field index, others indx",
+      "cell: possible typo: some values have the field index, and others have the field indx",
     ]);
   });
 
@@ -119,7 +119,7 @@ describe("a receiver that looks into its own mailbox", () => {
       }),
     ).specWarnings.map(({ message }) => message);
   const warning =
-    "Action Take reads the mailbox of its own message, and would behave differently if that message were still there: m.receive() removes the message from net before the action runs";
+    "Action Take receives a message and also reads the mailbox that held the message. m.receive() removes the message from net before the action runs, and the action would behave differently if the message were still in the mailbox";
 
   test("for the type that it handles is warned of", () => {
     expect(slipsOf("bag", (s, net, to) => s.mailbox(net, to).isEmpty())).toEqual([warning]);

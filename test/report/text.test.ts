@@ -323,7 +323,7 @@ describe.each(CASES)("%s", (name, info, found) => {
     expect(text).not.toMatch(/verified|proved|correct/i);
     expect(text).toMatch(/\nVerdict {3}[A-Z ]+[: ]/);
     expect(text).toMatch(/\nStates +[\d,]+ generated, [\d,]+ distinct, [\d,]+ queued; stored exactly/);
-    expect(text).toMatch(/\nDepth +[\d,]+ steps? \(TLC counts states: [\d,]+\)/);
+    expect(text).toMatch(/\nDepth +[\d,]+ steps? \(TLC would report depth [\d,]+\)/);
   });
 
   test("the last line of all that is not well is the command that shows it again", () => {

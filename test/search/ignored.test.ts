@@ -152,7 +152,7 @@ function refusalOf(model: Model): string {
   try {
     explore(model, { deadlock: false });
   } catch (error) {
-    return / forever, but (.*)\. dscheck tries .* change the test to return false for this pair/.exec(
+    return / forever, but (.*)\. Change the m\.ignore\(\) test to return false for this message/.exec(
       (error as Error).message,
     )![1]!;
   }
@@ -316,7 +316,7 @@ describe("a delivery that is not decided by the receiver's variable", () => {
     expect(refusalOf(pinging(true, 0))).toBe("");
     expect(refusalOf(pinging(false, 1))).toBe("");
     expect(refusalOf(pinging(true, 1))).toMatch(
-      /^no action consumes the message while its receiver is down or cut off, so it blocks sendOnce\(\) of the same message\./,
+      /^no action consumes the message while its receiver is down or cut off, so sendOnce\(\) cannot send the same message again\./,
     );
   });
 });
@@ -329,7 +329,7 @@ describe("a message that no action takes", () => {
 
   test("cannot be ignored on a FIFO network, where it holds up the rest", () => {
     expect(refusalOf(asks(refusing, { kind: "fifo" }))).toMatch(
-      /^no action consumes the message, so it blocks the later messages on its FIFO link\./,
+      /^no action consumes the message, so the message blocks the later messages on its FIFO link\./,
     );
   });
 
@@ -345,7 +345,7 @@ describe("a message that no action takes", () => {
       );
     });
     expect(refusalOf(repeating)).toMatch(
-      /^no action consumes the message, so it blocks sendOnce\(\) of the same message\./,
+      /^no action consumes the message, so sendOnce\(\) cannot send the same message again\./,
     );
   });
 
@@ -396,7 +396,7 @@ describe("an action that looks into the network", () => {
   test("is refused if it asks what cannot be answered without the ignored messages", () => {
     const two = alarmed((s, i, { net }) => s.mailbox(net, i).size === 2);
     expect(refusalOf(two)).toMatch(
-      /^Look may depend on the message, because it reads more of the network than isEmpty\(\)/,
+      /^Look may depend on the message, because the action reads the network with a call other than isEmpty\(\)/,
     );
   });
 
@@ -407,7 +407,7 @@ describe("an action that looks into the network", () => {
       { kind: "fifo" },
     );
     expect(refusalOf(heads)).toMatch(
-      /^Look may depend on the message, because it reads more of the network than isEmpty\(\)/,
+      /^Look may depend on the message, because the action reads the network with a call other than isEmpty\(\)/,
     );
     expect(refusalOf(alarmed(isOld, { kind: "fifo" }))).toMatch(
       /^Look behaves differently when the message is in the network/,

@@ -37,10 +37,10 @@ describe("initial states", () => {
     const budget = model.budget("budget", 1);
     model.initial((state) => state.spend(budget, 2));
     expect(() => explore(model.seal())).toThrow(
-      /^initial state: spend\(\) is disabled for the current value of budget; change or remove the call in m\.initial\(\)$/,
+      /^initial state: spend\(\) cannot be applied to the current value of budget; change or remove the call in m\.initial\(\)$/,
     );
     expect(() => new Stepper(model).initialStates()).toThrow(
-      /^initial state: spend\(\) is disabled for the current value of budget; change or remove the call in m\.initial\(\)$/,
+      /^initial state: spend\(\) cannot be applied to the current value of budget; change or remove the call in m\.initial\(\)$/,
     );
   });
 

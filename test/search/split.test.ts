@@ -101,7 +101,7 @@ describe("a search with split variables", () => {
     const { splitVariables, specWarnings } = exploreSplit(model);
     expect(splitVariables).toEqual(["sent"]);
     expect(specWarnings).toMatchObject([
-      { message: "sent[]: possible typo: some values have the field term, others trem" },
+      { message: "sent[]: possible typo: some values have the field term, and others have the field trem" },
     ]);
     expect(specWarnings).toEqual(explore(model).specWarnings);
   });
@@ -197,8 +197,10 @@ describe("a search with split variables", () => {
     expect(declaring((m, i) => m.action("A", { i, j: [1] }, (s) => s))).toThrow(
       /i ranges over a cell, so it must come after j/,
     );
-    expect(declaring((m, i) => m.action("A", {}, { i }, (s) => s))).toThrow(/first object/);
-    expect(declaring((m, i) => m.invariant("I", { i }, () => true))).toThrow(/supported only for actions/);
+    expect(declaring((m, i) => m.action("A", {}, { i }, (s) => s))).toThrow(/2nd argument/);
+    expect(declaring((m, i) => m.invariant("I", { i }, () => true))).toThrow(
+      /Only the parameters of actions/,
+    );
   });
 
   const withSet = (next: (set: Set<unknown>) => unknown): Model =>

@@ -1040,7 +1040,7 @@ describe("restarted", () => {
 
   test("of which node must be said", () => {
     expect(() => explore(restarting(false))).toThrow(
-      "the initial value of server depends on the member of server; pass the node as the third argument: restarted(server, record, node)",
+      "the initial value of server depends on which server owns the value; pass the node as the third argument: restarted(server, record, node)",
     );
   });
 });

@@ -16,7 +16,7 @@ test("are accepted at the value that is true of the spec now, as data and as tex
 
 test("are refused at any other value, with what to do", () => {
   expect(() => spec.resolve({ sending: "later" })).toThrow(
-    "retries no longer has the parameter sending, and always behaves as with sending=at-once; remove sending=later",
+    "retries no longer has the parameter sending, and always behaves as if sending were at-once; remove sending=later",
   );
 });
 

@@ -167,5 +167,5 @@ export function readerOf({ path, readers }: Pick<SearchedSpec, "path" | "readers
   const [first] = readers;
   if (first === undefined) return null;
   const place = join(dirname(path), first);
-  return `that may read files (${displayPath(place)} imports a Node.js file or network module, or has a computed import). dscheck cannot detect changes to such files`;
+  return `that may read files, because dscheck cannot detect changes to those files. ${displayPath(place)} imports a Node.js module for file or network access, or imports a path that is computed at run time`;
 }

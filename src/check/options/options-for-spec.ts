@@ -103,7 +103,7 @@ function checkFrontEnd(spec: Spec, model: Model, { search, caller, expect, seed 
     throw wrongOption(`${label("split")} has no effect on a TLA+ spec; remove it`);
   if (search.trustsSymmetry && frontEnd?.partialSymmetry)
     throw new UnsupportedError(
-      `SYMMETRY cannot be applied, because it contains only some of the permutations of its sets; use a union of Permutations(S), or remove ${label("trustSymmetry")}`,
+      `SYMMETRY cannot be applied, because it lacks some permutations of the model values that it permutes; use a union of Permutations(S), or remove ${label("trustSymmetry")}`,
       frontEnd.partialSymmetry,
     );
   if (search.trustsSymmetry && (frontEnd === null || model.idSets.every((set) => set.ordered)))

@@ -60,8 +60,8 @@ export const CORRECTIONS: Readonly<Record<number, readonly Correction[]>> = {
       affects: ({ words, tla }) => tla !== null && hasOption(words, "--expect", "holds-without-warnings"),
     },
   ],
-  7: [{ subject: "lost state changes, spread records and literals", affects: ({ tla }) => tla === null }],
-  8: [{ subject: "state changes that are lost in helpers and loops", affects: ({ tla }) => tla === null }],
+  7: [{ subject: "the detection of mistakes in TypeScript specs", affects: ({ tla }) => tla === null }],
+  8: [{ subject: "the detection of discarded state changes", affects: ({ tla }) => tla === null }],
 };
 
 function hasOption(words: readonly string[], name: string, value: string): boolean {

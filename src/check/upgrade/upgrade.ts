@@ -70,7 +70,7 @@ export function upgrade(
   const needs = changedFile(about, now.about) === null ? "" : "restore the old spec and ";
   const old =
     damage === null
-      ? `the old checkpoint is not removed; to finish that search, ${needs}run this with the build of dscheck ${about.version} that wrote it: ${shellCommand(["resume", directory])}`
+      ? `the old checkpoint is not removed; to finish that search, ${needs}run this command with the build of dscheck ${about.version} that wrote the checkpoint: ${shellCommand(["resume", directory])}`
       : "the old checkpoint is not removed, but it is damaged";
   if (why !== null) {
     prepareCheckpoint(own);

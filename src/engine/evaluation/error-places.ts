@@ -41,14 +41,14 @@ export function checked<Stored>(
   const place = placeThrownAway(made);
   if (place !== null)
     throw new RuleError(
-      `${nameOf(kind, name)} creates a new state and discards it; states are immutable, so return the result of s.set(), s.send() and similar calls, or chain the next call to it`,
+      `${nameOf(kind, name)} creates a new state and discards it; states are immutable, so return the result of s.set(), s.send() and similar calls, or chain the calls, as in s.set(...).send(...)`,
       name,
       place,
     );
   const unset = placeUndefined(made, again);
   if (unset !== null)
     throw new RuleError(
-      `${nameOf(kind, name)} sets ${unset.variable} to undefined, which is not one of its initial values; did you forget return in a function? To store "no value", use null`,
+      `${nameOf(kind, name)} sets ${unset.variable} to undefined, which is allowed only if the variable can start as undefined; did you forget return in a function? To store "no value", use null`,
       name,
       unset.place,
     );

@@ -316,7 +316,7 @@ function throwInitial(error: Error): never {
 /** Returns the error for an operation that is disabled in an initial state. In an action it would be a guard. */
 export function refusedInitially({ kind, slot, code }: Operation): RuleError {
   return new RuleError(
-    `initial state: ${code === "remove" ? "discard" : code}() is disabled for the current value of ${kind.describe(slot)}; change or remove the call in m.initial()`,
+    `initial state: ${code === "remove" ? "discard" : code}() cannot be applied to the current value of ${kind.describe(slot)}; change or remove the call in m.initial()`,
   );
 }
 

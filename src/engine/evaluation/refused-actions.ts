@@ -76,7 +76,7 @@ export class RefusedActions {
         : "no message that it handles is ever ready for delivery";
     if ((known & KNOWN.hadOutcome) === 0)
       return limits.length === 0
-        ? `its guard is false in every reachable state${computed.length === 0 ? "" : ", or its computed ranges are empty"}`
+        ? `its guard is false in every reachable state${computed.length === 0 ? "" : ", or a parameter range that depends on the state is empty"}`
         : `the bound ${named(limits)} disables it`;
     const empty = limits.filter(({ isBudget, limit }) => isBudget && limit === 0);
     if (empty.length > 0) return `the budget that it spends is 0 (${named(empty)})`;

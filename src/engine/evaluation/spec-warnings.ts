@@ -57,7 +57,7 @@ export function specWarningsIn(
 }
 
 function mailboxSlip({ name, receive, location }: ActionDefinition): SpecWarning {
-  const message = `Action ${name} reads the mailbox of its own message, and would behave differently if that message were still there: m.receive() removes the message from ${receive!.network.name} before the action runs`;
+  const message = `Action ${name} receives a message and also reads the mailbox that held the message. m.receive() removes the message from ${receive!.network.name} before the action runs, and the action would behave differently if the message were still in the mailbox`;
   return { kind: "mailbox", name, message, location };
 }
 
@@ -159,7 +159,8 @@ function slipBetween(one: Shape, other: Shape): { readonly message: string; read
       word: only[0],
     };
   if (only.length > 1 || less.fields.length !== more.fields.length || !isNear(only[0], lacked)) return null;
-  return { message: `possible typo: some values have the field ${only[0]}, others ${lacked}`, word: lacked };
+  const message = `possible typo: some values have the field ${only[0]}, and others have the field ${lacked}`;
+  return { message, word: lacked };
 }
 
 function messageSlips(

@@ -31,5 +31,5 @@ export function keysOf(collection: object): object | undefined {
 }
 
 function refuse(): never {
-  throw new RuleError("has a parameter range that must return the keys of a collection unchanged");
+  throw new RuleError("processes a collection's keys in a parameter range; return the keys unchanged");
 }

@@ -406,7 +406,7 @@ export class IgnoredAudit {
     const variable = this.#model.variables[this.#parts.kindAt[receiver]].describe(receiver);
     const text = show(this.#parts.message(network.ordinal, message));
     return new RuleError(
-      `m.ignore(${network.name}) declares that the owner of ${variable} ignores the message ${text} forever, ${what}. dscheck tries every message with every value of the receiver, so this pair may be unreachable. Even so, change the test to return false for this pair${hint}`,
+      `m.ignore(${network.name}) declares that the owner of ${variable} ignores the message ${text} forever, ${what}. Change the m.ignore() test to return false for this message and this value of the receiver${hint}. dscheck tries every message with every value of the receiver, so the change is required even if no reachable state has both`,
     );
   }
 }

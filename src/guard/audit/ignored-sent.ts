@@ -58,17 +58,17 @@ export function sentOn(
     const waiting: Waiting[] = [];
     // Faults are irrelevant here: a fault that blocks this message also blocks the later ones on its channel.
     if (network.role === "channel")
-      waiting.push({ text: "so it blocks the later messages on its FIFO link", withFaults: false });
+      waiting.push({ text: "so the message blocks the later messages on its FIFO link", withFaults: false });
     // While a fault blocks the delivery, the message stays in the network and blocks `sendOnce`. That matters only if
     // the sending outcome has another effect too, because merely sending the message again would give no new state.
     if (sentOnce.has(message))
       waiting.push({
-        text: "so it blocks sendOnce() of the same message",
+        text: "so sendOnce() cannot send the same message again",
         withFaults: sentOnceWithMore.has(message),
       });
     if (isLookedInto)
       waiting.push({
-        text: "and an action that reads the network may be waiting for it to disappear",
+        text: "and an action that reads the network may be waiting for the message to disappear",
         withFaults: true,
       });
     const sent = all.get(receiver) ?? [];

@@ -50,7 +50,7 @@ function hasFields(stored: object, literal: object): boolean {
 export function refuseLookalikes(a: unknown, b: unknown): false {
   if (currentAttempt() !== null && (isLiteralOf(a, b) || isLiteralOf(b, a)))
     throw new RuleError(
-      "compares a value with an object or array literal of the same content, which is always false; write the literal as value({ ... }), List([...]) or Set([...]), and compare with same(a, b)",
+      "compares a value with an object or array literal of the same content, but such a comparison is always false; write the literal as value({ ... }), List([...]) or Set([...]), and compare with same(a, b)",
     );
   return false;
 }
@@ -91,7 +91,7 @@ export function watchLiterals(): void {
 export function copied<T>(object: T): T {
   if (isPlainObject(object) && "__ownerID" in object)
     throw new RuleError(
-      "spreads a record or collection, which copies the internals of Immutable.js and none of its fields; write me.merge({ ... }), or spread me.toObject()",
+      "spreads a record or collection, but the spread operator copies Immutable.js internals instead of the contents; write me.merge({ ... }), or spread me.toObject()",
     );
   return object;
 }

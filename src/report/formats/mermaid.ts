@@ -24,7 +24,7 @@ export function mermaidDiagram(run: RunInfo, violation: Violation): string {
   return full.length <= DIAGRAM_MAX ? full : new Diagram(run, violation, false).text();
 }
 
-/** Labels for the fate of a sent message. The label is printed first, so that it survives if the line is truncated. */
+/** Labels for the fate of a sent message. The label precedes the content, so truncation does not remove it. */
 const END_OF_SENT: Readonly<Record<MessageFate, string>> = {
   received: "",
   lost: " (lost)",
@@ -105,8 +105,8 @@ class Diagram {
       const verb = copy.duplicateOf === null ? "sends" : "duplicates";
       const fate = fateOf(copy);
       // A message that is in flight at the end of a loop may arrive in the next iteration.
-      const end = fate === "in-flight" && this.#isLoop ? " (in flight at the end)" : END_OF_SENT[fate];
-      lines.push(`${verb}${end} to ${copy.to}: ${content(copy)}`);
+      const end = fate === "in-flight" && this.#isLoop ? " (not delivered in this trace)" : END_OF_SENT[fate];
+      lines.push(`${verb} to ${copy.to}${end}: ${content(copy)}`);
     }
     if (!this.#withChanges) return lines;
     const { budgets } = this.#run;
@@ -128,7 +128,7 @@ class Diagram {
         "  ",
         [],
         [
-          "In flight at the end:",
+          "In flight after the last step:",
           ...flying.slice(0, CHANGES_MAX).map((copy) => `${copy.from ?? ""}->${copy.to} ${content(copy)}`),
           ...(flying.length > CHANGES_MAX ? [`and ${flying.length - CHANGES_MAX} more`] : []),
         ],

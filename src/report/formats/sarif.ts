@@ -43,7 +43,7 @@ const OWN_RULES: Readonly<Record<Exclude<RemarkKind, "violated" | "unreached" | 
   deadlock: rule(
     "dscheck/deadlock",
     "Deadlock",
-    "A state that is not declared final has no successor.",
+    "A state has no successor, and is not declared final.",
     "error",
   ),
   assertion: rule("dscheck/assertion", "Assertion failed", "An assertion in an action failed.", "error"),
@@ -62,7 +62,7 @@ const OWN_RULES: Readonly<Record<Exclude<RemarkKind, "violated" | "unreached" | 
   stuck: rule(
     "dscheck/waits-for-fault",
     "Waits for a fault",
-    "In some states, only faults or stuttering steps are enabled. These states are deadlocks, unless the protocol is meant to wait there.",
+    "In some states, only faults or stuttering steps are enabled. If the protocol is not meant to wait in these states, they are deadlocks.",
     "warning",
   ),
   configuration: rule(

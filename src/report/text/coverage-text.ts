@@ -88,7 +88,7 @@ export function coverageInWords(run: RunInfo, result: SearchResult, compact: boo
     texts.push(`only ${run.selected.checked} of ${run.selected.declared} properties checked (--property)`);
   if (!compact) texts.push(...added.map(whyAdded));
   else if (added.length > 0)
-    texts.push(`checked too, because reductions depend on them: ${listed(added.map((one) => one.property))}`);
+    texts.push(`also checked ${listed(added.map((one) => one.property))}, which the reductions depend on`);
   for (const { network, because } of result.ignoreOff ?? [])
     texts.push(`m.ignore(${network}) was off in this check: ${because}`);
   const isTla = run.declared.notation !== undefined;

@@ -50,8 +50,8 @@ function keptInWords(name: string): string {
 function exceptionsOf({ instant, spares = [], waitsForBusy }: FaultScope): string[] {
   const spared = spares.map(({ name, because }) => `${name} (${because})`);
   return [
-    ...(instant ? ["this fault restarts a node at once; only the fault crash keeps a node down while time passes"] : []),
+    ...(instant ? ['the node restarts at once; only a "crash" fault keeps it down while time passes'] : []),
     ...(spared.length > 0 ? [`the fault does not affect ${spared.join(", ")}`] : []),
-    ...(waitsForBusy ? ["time stands still while a running node is busy, even during this fault"] : []),
+    ...(waitsForBusy ? ["even during this fault, time does not advance while a running node is busy"] : []),
   ];
 }

@@ -80,7 +80,7 @@ function countRows(result: SearchResult, compact: boolean): [label: string, text
       "States",
       `${counts}; ${sampled?.walks === undefined ? "stored exactly, not as hashes" : "none stored"}`,
     ],
-    ["Depth", `${plural(states.depth, "step")} (TLC counts states: ${grouped(levels)})`],
+    ["Depth", `${plural(states.depth, "step")} (TLC would report depth ${grouped(levels)})`],
     ["Time", hasSize ? `${time}, ${Math.round(memory.bytesPerState)} bytes per state` : time],
     ...order,
   ];

@@ -112,9 +112,7 @@ const KIND_IN_WORDS: Readonly<Record<Violation["kind"], (violation: Violation) =
 };
 
 function unshownInWords({ unshown }: NonNullable<SearchResult["stopped"]>): string[] {
-  return (unshown ?? []).map(
-    (network) => `The audit of m.ignore(${network}) did not finish.`,
-  );
+  return (unshown ?? []).map((network) => `The audit of m.ignore(${network}) did not finish.`);
 }
 
 function stoppedInWords(
@@ -159,5 +157,5 @@ function undecidedInWords({ stopped }: SearchResult): string {
   const names = undecided.map(({ property }) => property);
   const bounds = [...new Set(undecided.flatMap((one) => one.bounds))];
   const are = names.length === 1 ? "is" : "are";
-  return `UNDECIDED: ${listed(names)} ${are} violated only by behaviours that stop at a bound (${bounds.join(", ")}). Remove the need for the bound, for example by storing terms relative to the lowest term, or replace it with a guard if the protocol really stops there.`;
+  return `UNDECIDED: ${listed(names)} ${are} violated only by behaviours that stop at a bound (${bounds.join(", ")}). Make the model finite without the bound, for example by storing each counter relative to the lowest one. If the protocol really stops at the bound, replace the bound with a guard.`;
 }

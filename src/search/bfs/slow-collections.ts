@@ -76,7 +76,7 @@ export function expectSameAsWhole({ values, findings, checks, model }: Engine, k
   if (thrown === undefined) return;
   if (keepGoing)
     throw new RuleError(
-      `action ${thrown.name} throws an error, and a search with split collections cannot continue after that`,
+      `action ${thrown.name} throws an error, and a search that stores Sets and Maps by key cannot continue after such an error`,
       thrown.name,
     );
   const isLater = (steps: number | null): boolean => steps !== null && steps > thrown.length;
@@ -85,7 +85,7 @@ export function expectSameAsWhole({ values, findings, checks, model }: Engine, k
     checks.all.find((check) => check.kind === "reachable" && isLater(findings.seenAt(check)));
   if (decided !== undefined)
     throw new RuleError(
-      `action ${thrown.name} throws an error for one member of a collection, and its steps for the other members may have changed the result of ${decided.name}`,
+      `action ${thrown.name} throws an error for one member of a collection, and the action's steps for the other members may have changed the result of ${decided.name}`,
       thrown.name,
     );
 }

@@ -84,7 +84,7 @@ export class FairSteps {
       for (const evaluation of this.#engine.transitions.replay.memoizedEvaluationsOf(instance, ids)) {
         if (evaluation.isRangeBounded && this.#fairness[ordinal] !== null)
           throw new RuleError(
-            `action ${name} is fair, but one of its ranges reaches a bound, so dscheck cannot determine which arguments the bound disables; test the bound in the action's body, not in the range`,
+            `action ${name} is fair, but the range of one of its parameters is limited by a bound that was reached, so dscheck cannot determine which arguments the bound disables; test the bound in the action's body, not in the range`,
             name,
           );
         for (const outcome of evaluation.outcomes) {

@@ -27,7 +27,7 @@ export function holdsTimeUp(s: State, i: Id, busy: Busy, environment: Environmen
   const before = { ...environment?.asked };
   const isBusy = busy(s);
   if (typeof isBusy !== "boolean")
-    throw new RuleError("the function busy of m.clock() must return true or false");
+    throw new RuleError('the "busy" function of m.clock() must return true or false');
   if (!isBusy || environment === null) return isBusy;
   const { asked, down, paused, sides, cut } = environment;
   const lasts = (cell: Cell<{ readonly size: number }> | null): boolean =>
@@ -39,7 +39,7 @@ export function holdsTimeUp(s: State, i: Id, busy: Busy, environment: Environmen
   ].find(({ is }) => is);
   if (fault === undefined || tried(s, () => canFinish(s, i, busy, environment))) return true;
   throw new RuleError(
-    `a busy node cannot finish its work alone within a few steps, so time would stop during ${fault.name}; in the function busy of m.clock(), call ${fault.ask}() for the nodes that the busy node waits for`,
+    `a busy node cannot finish its work alone within a few steps, so time would stop during ${fault.name}; in the "busy" function of m.clock(), use ${fault.ask}() to test each node that the busy node waits for`,
   );
 }
 

@@ -100,7 +100,7 @@ export function declareDetectedCorruption(m: Declares, environment: Environment,
         .resumed(s.spend(budget), i)
         .update(down, (all) => all.add(i))
         .update(damaged, (all) => all.add(i)),
-    { fault: "corruption", meaning: "the node finds its disk damaged, stops, and cannot restart with it" },
+    { fault: "corruption", meaning: "the node stops, and cannot restart while its disk is damaged" },
   );
   environment.noteScope(budget, { nodes: nodes.name, status: "damaged", ...stoppedBy(environment.context) });
 }

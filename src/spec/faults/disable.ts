@@ -42,7 +42,7 @@ export function unlessDisabled(action: ActionDefinition, environment: Environmen
     if (!environment.cuts || from === to) return true;
     if (!isEnd(from))
       throw new RuleError(
-        `receives a message whose "from" is missing or is not a node, so dscheck cannot decide whether a partition blocks it; set "from" to the sender, or check without partitions`,
+        `receives a message whose "from" is missing or is not a node, so dscheck cannot decide whether a partition blocks the message; set "from" to the sender, or check without partitions`,
       );
     return !environment.isCut(s, from, to);
   };
@@ -132,8 +132,8 @@ function unclear(
   const range = actor === undefined ? "make that node a parameter, such as { i: nodes }, or " : "";
   return new RuleError(
     own === undefined
-      ? `${does} a node that ${WHY[why]} and is not a parameter of the action. To exclude such a node, ${range}test ${why}() of m.faults() first. To allow the step, add the action option ${allow}`
-      : `${does} the node in its parameter "${own}", which ${WHY[why]}, but does not declare whether that node takes part in the step. Add the action option { by: ["${all.join('", "')}"] } to disable the step in this case, or ${allow} to allow it`,
+      ? `${does} a node that ${WHY[why]}, and that node is not a parameter of the action. To exclude such a node, ${range}test it first with ${why}() of m.faults(). To allow the step, add the action option ${allow}`
+      : `${does} the node in its parameter "${own}" while that node ${WHY[why]}. The action does not declare whether that node takes part in the step. Add the action option { by: ["${all.join('", "')}"] } to disable the step in this case, or ${allow} to allow it`,
   );
 }
 
@@ -214,7 +214,7 @@ export function actorsOf(
     if ((Array.isArray(value) && !(value instanceof Unordered)) || isList(value)) return nodes.slice(0, 1);
     if (fault !== null || !mustBeKnown) return [];
     throw new RuleError(
-      `has nodes inside its parameter ${name}, but does not declare which of them takes the step, so dscheck cannot tell when a fault disables it. Add the option { by: "${name}" } if all of them take the step, or { by: null } if none does. If one does, make that node a parameter of its own, such as { i: nodes }`,
+      `has nodes inside its parameter ${name}, but does not declare which of them takes the step, so dscheck cannot tell when a fault disables the action. Add the option { by: "${name}" } if all of these nodes take the step, or { by: null } if none does. If exactly one node takes the step, make that node a separate parameter, such as { i: nodes }`,
     );
   }
   return [];

@@ -46,7 +46,7 @@ export const STANDARD_FAULTS = {
     lacks: ({ variables }) =>
       variables.some(({ kind }) => kind.synced)
         ? null
-        : "no variable is declared with synced: true; see that option of m.perNode()",
+        : "no variable is declared with the option synced: true of m.perNode()",
     declare: declarePowerLoss,
   },
   corruption: {
@@ -81,7 +81,7 @@ export const STANDARD_FAULTS = {
     declare: declareIsolation,
   },
   oneWayPartition: {
-    meaning: "cuts of a link in one direction; its messages wait until the link heals",
+    meaning: "partitions that block a link in one direction; the blocked messages wait until the link heals",
     lacks: withoutNetwork,
     declare: declareOneWayPartition,
   },

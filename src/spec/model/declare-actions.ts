@@ -30,7 +30,7 @@ export function addAction(model: Declarations, name: string, given: readonly unk
   const [fixed, cells] = fixedAndCells(name, ranges);
   for (const [parameter, values] of Object.entries(computed))
     if (isCell(values))
-      throw new SpecError(`${name}: ${parameter} ranges over a cell; move it to the first object of ranges`);
+      throw new SpecError(`${name}: ${parameter} ranges over a cell; move it to m.action()'s 2nd argument`);
   add(model, options, [...Object.keys(ranges), ...Object.keys(computed)], {
     name,
     bindings: bindingsOf(name, fixed),
@@ -120,7 +120,7 @@ export function addIgnore(model: Declarations, kind: StateVariable, by: StateVar
   if (kind?.rules === undefined || kind.rules === null)
     throw new SpecError("the first argument of m.ignore() must be a network from m.network()");
   if (by?.role !== "perNode" || by.owners[0] !== kind.owners[1])
-    throw new SpecError(`m.ignore(${kind.name}) requires a per-node variable of the message receivers`);
+    throw new SpecError(`m.ignore(${kind.name}) requires an m.perNode() variable that the receivers own`);
   if (typeof test !== "function") throw new SpecError(`m.ignore(${kind.name}) requires a test function`);
   if (kind.rules.order === "none" && kind.rules.retainsDelivered)
     throw new SpecError(

@@ -50,7 +50,7 @@ const PROTOTYPE: ValueObject = Object.freeze(
         const use =
           hint === "number" ? "with <, or as a number" : hint === "string" ? "as a string" : "with + or ==";
         throw new RuleError(
-          `uses a value object ${use}; use one of its fields, or compare with is() or equals()`,
+          `uses a value({ ... }) object ${use}; use one of its fields, or compare with is() or equals()`,
         );
       },
     },

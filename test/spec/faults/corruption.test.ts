@@ -124,7 +124,7 @@ test("the report names what each fault was applied to", () => {
   });
   expect(faultsInWords(model.appliedFaults)).toMatchInlineSnapshot(`
     [
-      "corruption=1: a node keeps server.a, server.b, whole, known, and loses the rest of server; one or all of server.a, server.b, whole, known can revert to an older value; this fault restarts a node at once; only the fault crash keeps a node down while time passes",
+      "corruption=1: a node keeps server.a, server.b, whole, known, and loses the rest of server; one or all of server.a, server.b, whole, known can revert to an older value; the node restarts at once; only a "crash" fault keeps it down while time passes",
       "detectedCorruption=1: while a node is damaged, these actions are disabled: Write; the fault does not affect Tick (no node takes it)",
       "pause=1: while a node is paused, these actions are disabled: Write; the fault does not affect Tick (no node takes it)",
       "clockJump=1: the clock of a node jumps forward or back by up to 2",

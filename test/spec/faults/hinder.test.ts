@@ -160,12 +160,12 @@ describe("a spec is refused that does not say whose step it is:", () => {
     [
       "a state for each node",
       (m, { nodes, work }) => m.action("Work", (s) => nodes.map((i) => work(s, i))),
-      "changes done of a node that is down and is not a parameter of the action",
+      "changes done of a node that is down, and that node is not a parameter of the action",
     ],
     [
       "a client that changes what a node has",
       (m, { nodes, clients, work }) => m.action("Work", { c: clients, i: nodes }, (s, { i }) => work(s, i)),
-      'changes done of the node in its parameter "i", which is down, but does not declare whether that node takes part in the step',
+      'changes done of the node in its parameter "i" while that node is down. The action does not declare whether that node takes part in the step',
     ],
   ])("%s", (_, declare, message) => expect(whileDown(declare)).toContain(message));
 
@@ -208,7 +208,7 @@ describe("a step of two nodes", () => {
   test.each(["crash", "partition"] as const)("and a %s", (fault) => {
     expect(take(fault, { by: ["i", "j"] })).toBe("is not taken");
     expect(take(fault, { by: null })).toBe("is taken");
-    expect(take(fault)).toContain('changes peer of the node in its parameter "j", which');
+    expect(take(fault)).toContain('changes peer of the node in its parameter "j" while that node');
   });
 });
 
@@ -247,7 +247,9 @@ describe("a step that reads what another of its nodes has", () => {
   test.each(["crash", "partition"] as const)("and a %s", (fault) => {
     expect(catchUp(fault, { by: ["i", "from"] })).toBe("is not taken");
     expect(catchUp(fault, { by: "i" })).toBe("is taken");
-    expect(catchUp(fault)).toContain('CatchUp: reads knows of the node in its parameter "from", which');
+    expect(catchUp(fault)).toContain(
+      'CatchUp: reads knows of the node in its parameter "from" while that node',
+    );
   });
 });
 

@@ -119,7 +119,9 @@ describe("a pause", () => {
         (s, { j }) => !environment.isDown(s, j) && s.set(phase, j, "idle"),
       );
     });
-    expect(() => explore(model)).toThrow('changes phase of the node in its parameter "j", which is paused');
+    expect(() => explore(model)).toThrow(
+      'changes phase of the node in its parameter "j" while that node is paused',
+    );
   });
 
   test("is not added by a parameter of the spec that has its name", () => {
@@ -254,7 +256,7 @@ describe("a node that is busy", () => {
 
   test.each(["pause", "crash", "partition"])("is named as an assumption in the report of a %s", (fault) => {
     expect(faultsInWords(asking({ [fault]: 1 }, []).appliedFaults)[0]).toContain(
-      "time stands still while a running node is busy, even during this fault",
+      "even during this fault, time does not advance while a running node is busy",
     );
   });
 
