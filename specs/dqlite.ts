@@ -55,7 +55,7 @@ export default defineSpec({
     start: choice(["empty", "partition"], {
       default: "empty",
       meaning:
-        "empty: start with empty logs; partition: start as in MALLORY's report, with n1 and n2 partitioned from the rest and holding one extra entry",
+        "the initial state. empty: all logs are empty; partition: n1 and n2 have one extra entry and are cut off from the other servers, as in the bug report of the fuzzer MALLORY",
     }),
     defect: choice(["none", ...DEFECTS], {
       default: "none",
@@ -65,7 +65,7 @@ export default defineSpec({
   assumptions: [
     {
       holds: (p) => !hasFault(p, "corruption"),
-      meaning: "the corruption fault is not supported, because this spec has its own disk model; remove it",
+      meaning: "this spec has its own disk model and does not support the corruption fault; remove the fault",
     },
   ],
   model(m, p) {

@@ -25,10 +25,10 @@ export default defineSpec({
       default: "applied",
       meaning: "whether a server applies or ignores an operation that it has already applied",
     }),
-    waitingMax: integer({ default: 0, max: 9, meaning: "a leader's limit on uncommitted entries; 0: none" }),
+    waitingMax: integer({ default: 0, max: 9, meaning: "most uncommitted entries per leader; 0: no limit" }),
     refuses: choice(["before", "after", "never"], {
       default: "before",
-      meaning: "when a leader at waitingMax refuses an operation: before appending it, after, or never",
+      meaning: "when a leader enforces waitingMax: before appending an entry, after appending it, or never",
     }),
     applies: choice(["everywhere", "for-clients"], {
       default: "everywhere",

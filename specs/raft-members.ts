@@ -31,29 +31,29 @@ export default defineSpec({
     pending: choice(["one-after-own-entry", "one", "unlimited"], {
       default: "one-after-own-entry",
       meaning:
-        "how many membership changes may be uncommitted at once; only one-after-own-entry is safe (one change, after the leader has committed an entry of its term)",
+        "how many membership changes may be uncommitted at once. The only safe value is one-after-own-entry: it allows one change, and only after the leader has committed an entry of its own term",
     }),
     effective: choice(["append", "commit"], {
       default: "append",
-      meaning: "when a server starts to use a configuration: when it is appended, or when it is committed",
+      meaning: "whether a new configuration takes effect when it is appended or when it is committed",
     }),
     leaves: choice(["no-voter", "no-member"], {
       default: "no-voter",
       meaning:
-        "when a leader steps down: after it commits its own removal or demotion (no-voter), or only its removal (no-member)",
+        "when a leader steps down. no-voter: after it commits its own removal or demotion; no-member: only after it commits its own removal",
     }),
     stands: choice(["removed-too", "voters"], {
       default: "removed-too",
       meaning:
-        "which servers may start elections: only voters, or also a removed or demoted server until it learns that the change is committed (removed-too)",
+        "which servers may start elections. voters: only voters; removed-too: also a server that does not yet know that its removal or demotion is committed",
     }),
     writes: choice(["at-once", "late", "late-asserting"], {
       default: "at-once",
-      meaning: "a leader writes its log at once or in the background; late-asserting adds dqlite's assertion",
+      meaning: "when a leader writes its log to disk; late-asserting is late plus an assertion from dqlite",
     }),
     operator: flag({
       default: false,
-      meaning: "check OperatorQuorum, which counts automatically removed servers as members",
+      meaning: "check OperatorQuorum: a commit requires that most current and former members are up",
     }),
     crash: faultBudget({ default: 0, meaning: "server crashes; permanent unless the server restarts" }),
     restart: faultBudget({ default: 0, meaning: "crashes, each followed by a restart from disk" }),
@@ -64,7 +64,7 @@ export default defineSpec({
     }),
   },
   assumptions: [
-    { holds: ({ nodes, founders }) => founders <= nodes, meaning: "founders must be at most nodes" },
+    { holds: ({ nodes, founders }) => founders <= nodes, meaning: "founders must not exceed nodes" },
   ],
   model(m, p) {
     const nodes = m.scalarset("node", p.nodes);

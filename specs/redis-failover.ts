@@ -53,11 +53,11 @@ function heard(shard: Shard, from: Name, status: Status, repair: Repair): Shard 
 export default defineSpec({
   name: "redis-failover",
   summary:
-    "Redis Cluster: an observer gets failover messages out of order, and sees a replication cycle or loses slots",
+    "Redis Cluster: an observer gets failover messages out of order, and then sees two nodes as replicas of each other, or sees hash slots without an owner",
   source: "redis/redis issue #13018, pull request #13055; valkey issue #1015",
   parameters: {
     failovers: integer({ default: 1, min: 1, max: 3, meaning: "number of manual failovers" }),
-    gossips: integer({ default: 1, max: 3, meaning: "unprompted status messages to the observer C" }),
+    gossips: integer({ default: 1, max: 3, meaning: "extra status messages sent to the observer C" }),
     repair: choice(["none", "takeover", "takeover-and-epoch"], {
       default: "none",
       meaning: "how the observer C handles out-of-order messages; see the header of specs/redis-failover.ts",

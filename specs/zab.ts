@@ -94,27 +94,27 @@ export default defineSpec({
     maxEpoch: integer({ default: 20, min: 1, max: 20, meaning: "the highest epoch that may be proposed" }),
     disconnect: faultBudget({ default: 1, meaning: "lost connections between a leader and a follower" }),
     restart: faultBudget({ default: 0, meaning: "crashes, each followed by a restart from disk" }),
-    lazy: flag({ default: false, meaning: "each end notices a lost connection in a separate step" }),
+    lazy: flag({ default: false, meaning: "leader and follower notice a disconnect separately" }),
     election: choice(ELECTIONS, {
       default: "oracle",
       meaning:
-        "how the leader is chosen: by an oracle, arbitrarily (free), by a quorum in one step (coarse), or by ZooKeeper's fast leader election",
+        "how the leader is chosen. oracle: an oracle names the leader; free: any server may lead; coarse: a quorum elects the leader in one step; fast: ZooKeeper's fast leader election",
     }),
     lateJoin: flag({ default: true, meaning: "servers may join a leader after its discovery phase" }),
     giveUp: flag({ default: true, meaning: "a leader without a quorum resigns" }),
     yields: flag({
       default: false,
-      meaning: "a leader resigns if a joining server has promised a later epoch, so that the server can join",
+      meaning: "a leader resigns if a server cannot join because that server has promised a later epoch",
     }),
     split: flag({ default: false, meaning: "a leader appends and proposes a transaction in two steps" }),
     write: choice(["one-step", "history-first"], {
       default: "one-step",
-      meaning: "whether a follower writes a new leader's history and epoch in one step, or the history first",
+      meaning: "whether a follower saves the leader's history together with the new epoch, or before it",
     }),
     equalEpoch: choice(["uncounted", "strict", "counted"], {
       default: "uncounted",
       meaning:
-        "when a follower is offered an epoch that it has already promised: it follows but does not count towards the quorum (uncounted), leaves (strict), or counts again (counted)",
+        "what a follower does when a leader proposes an epoch that the follower has already promised. uncounted: it follows, but does not count towards the quorum; strict: it leaves; counted: it follows and counts",
     }),
     unreduced: choice(["nothing", ...REDUCTIONS], {
       default: "nothing",

@@ -21,7 +21,7 @@ export default defineSpec({
     acceptError: faultBudget({ default: 1, meaning: "how often accepting a connection may fail" }),
     start: choice(["from-initial", "always"], {
       default: "from-initial",
-      meaning: "when the main thread sets the state to RUNNING: only from INITIAL (the repair), or always",
+      meaning: "the main thread sets the state to RUNNING always, or only if it is INITIAL (the repair)",
     }),
   },
   model(m, p) {

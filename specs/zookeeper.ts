@@ -74,7 +74,7 @@ export default defineSpec({
     {
       holds: ({ version, snapshots }) => needsSnapshots(version) !== false || !snapshots,
       meaning:
-        "this version's bug does not occur with snapshots, because it requires a committed transaction to arrive as a proposal; set snapshots=false, or choose another version",
+        "this version's bug occurs only if a follower receives a committed transaction as a proposal, which never happens with snapshots; set snapshots=false, or choose another version",
     },
   ],
   model(m, p) {

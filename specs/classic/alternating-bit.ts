@@ -131,7 +131,7 @@ export default defineSpec({
         return acked === bit || s.get(receiver).bit !== bit || s.get(receiver).received === sent;
       },
       {
-        meaning: "while the sender waits for an ack, a receiver with the sender's bit has the sender's value",
+        meaning: "if the sender awaits an ack and both sides have the same bit, the value has been received",
         premise: (s) =>
           s.get(sender).acked !== s.get(sender).bit && s.get(receiver).bit === s.get(sender).bit,
       },

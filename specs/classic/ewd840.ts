@@ -94,7 +94,7 @@ export default defineSpec({
       },
       {
         meaning:
-          "Dijkstra's invariant: all nodes that the token has passed are passive, or the token is black, or a node that it has yet to pass is black",
+          "Dijkstra's invariant: all nodes that the token has passed are passive, or the token is black, or some node that the token has not yet passed is black",
       },
     );
     m.leadsTo("EndIsDetected", terminated, detected, { meaning: "termination is eventually detected" });

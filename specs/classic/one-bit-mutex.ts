@@ -132,7 +132,7 @@ export default defineSpec({
       { i: nodes, j: nodes },
       (s, { i, j }) => i === j || !isPast(s, i, j) || (!isPast(s, j, i) && s.get(raised, i)),
       {
-        meaning: "two processes never both see each other's bit lowered while their own bits are raised",
+        meaning: "of two processes that are trying to enter, at most one has seen the other's bit lowered",
         premise: (s, { i, j }) => i !== j && isPast(s, i, j),
       },
     );

@@ -87,7 +87,7 @@ export default defineSpec({
           ballots.some((b) => acceptors.count((a) => s.get(sent2b, a).get(b) === v) >= acceptors.majority);
         return values.count(isChosen) <= 1;
       },
-      { meaning: "at most one value is chosen (gets a majority of votes in some ballot)" },
+      { meaning: "at most one value is chosen; chosen means that a majority voted for it in one ballot" },
     );
 
     m.invariant(

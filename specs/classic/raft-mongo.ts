@@ -62,7 +62,7 @@ export default defineSpec({
     learning: choice(["heartbeat", "sync-source"], {
       default: "sync-source",
       meaning:
-        "a node learns the commit point from any node (heartbeat), or only from a node whose log extends its own (sync-source)",
+        "how a node learns the commit point. heartbeat: from any node; sync-source: only from a node whose log extends the learner's log",
     }),
     fair: flag({
       default: false,

@@ -365,7 +365,7 @@ export default defineSpec({
         return contains(s.get(server, i).log, v);
       },
       {
-        meaning: "a leader has every value acknowledged to a client, unless some server has a later term",
+        meaning: "a leader of the latest term has every value that was acknowledged to a client",
         premise: (s, { i, v }) => s.get(acked, v) === "acked" && s.get(server, i).role === "leader",
       },
     );
@@ -387,7 +387,7 @@ export default defineSpec({
         });
       },
       {
-        meaning: "if any leader has committed entries, a majority stores some leader's last committed entry",
+        meaning: "among leaders with committed entries, at least one has its last such entry on a majority",
         premise: (s) =>
           nodes.some((i) => s.get(server, i).role === "leader" && s.get(server, i).commitIndex > 0),
       },

@@ -623,7 +623,7 @@ export default defineSpec({
           (txn) => txn.epoch >= leader.currentEpoch || known.some((one) => isSameTxn(one, txn)),
         );
       },
-      { meaning: "a primary has delivered every transaction of earlier epochs that its followers delivered" },
+      { meaning: "if a follower has delivered a transaction of an earlier epoch, so has its leader" },
     );
   },
 });

@@ -29,7 +29,7 @@ export default defineSpec({
     clients: integer({ default: 2, min: 1, max: 6, meaning: "clients that want the lock" }),
     grants: integer({ default: 2, max: 9, meaning: "how often the lock is granted" }),
     expiries: faultBudget({ default: 1, meaning: "locks taken back from a client that seemed dead" }),
-    fencing: flag({ default: false, meaning: "the store refuses a token older than the last one" }),
+    fencing: flag({ default: false, meaning: "the store refuses writes with an outdated token" }),
   },
   model(m, p) {
     // Interchangeable ids: they can be compared with ===, but have no order and no number. The checker can therefore

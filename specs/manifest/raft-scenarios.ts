@@ -7,7 +7,7 @@ export const joinChecks: readonly RecordedCheck[] = [
     parameters: { repair: true },
     counts: { distinct: 103, generated: 329, depth: 12 },
     origin: "reference",
-    source: "dscheck 0.1.0; the reference search confirms smaller models",
+    source: "dscheck 0.1.0; cross-checked on smaller models by a simple search without caches",
   },
 ];
 

@@ -43,7 +43,7 @@ const either = (names: readonly string[]): string => names.map((name) => `${name
 const ASSUMPTIONS: readonly { readonly holds: (p: Values) => boolean; readonly meaning: string }[] = [
   ...namesOf(USERS).map((bound) => ({
     holds: (p: Values) => p[bound] === BOUNDS[bound].default || hasAny(p, USERS[bound]),
-    meaning: `${bound} has no effect without its module; set ${either(USERS[bound])}`,
+    meaning: `${bound} has no effect, because the module that uses it is off; set ${either(USERS[bound])}`,
   })),
   ...namesOf(MODULE_BUGS).flatMap((bug) =>
     MODULE_BUGS[bug].needs.map((some) => ({

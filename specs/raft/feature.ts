@@ -274,7 +274,7 @@ function rulesWith(core: Rules, features: readonly AnyFeature[]): Pick<Combined,
     Object.assign(rules, changed);
     expectKnown(
       one,
-      "lists, under keeps, the rule",
+      "has a keeps entry that names the rule",
       Object.values(one.keeps ?? {}).flatMap((names) => names || []),
       Object.keys(rules),
     );

@@ -22,7 +22,7 @@ export function declareProgress(
       );
       return !isStored || committable(me, i, rules) === me.log.size;
     },
-    { meaning: "a leader commits its last entry once a quorum has it, if it is from the current term" },
+    { meaning: "if a leader's last entry is from the current term and on a quorum, the leader commits it" },
   );
 
   m.invariant(

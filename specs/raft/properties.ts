@@ -196,7 +196,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
       return currentTerm(s, j) > currentTerm(s, i) || isPrefix(known(s, j), logOf(s, i));
     },
     meaning(
-      "a leader has every entry that was committed in an earlier term, or that a server in the same or an earlier term knows to be committed (Raft paper, 5.4)",
+      "a leader has every entry that was committed in an earlier term. It also has the committed entries of every server whose term is not later than the leader's (Raft paper, 5.4)",
     ),
   );
 
@@ -347,7 +347,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
           const entries = known(s, i);
           return entries.isEmpty() || !isQuorum(s, i, (j) => !isPrefix(entries, logOf(s, j)));
         },
-        { meaning: "every quorum has a server that stores all entries that server i knows to be committed" },
+        { meaning: "in every quorum, some member stores all entries up to the commitIndex of server i" },
       );
 
     if (applies("CommittedOnMajority"))
@@ -380,7 +380,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
         },
         {
           meaning:
-            "no log has an entry of a term that a candidate can still win, or an entry of a leader's term that the leader lacks",
+            "while a candidate can still win its term, no log has an entry of that term; and a leader has all entries of its own term",
         },
       );
 
@@ -419,7 +419,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
         },
         {
           meaning:
-            "every vote that a candidate or leader has counted comes from a server that voted for it in this term, or has moved to a later term",
+            "if server i has counted a vote from server j, then j voted for i in i's current term, or j has moved to a later term",
         },
       );
 
@@ -446,7 +446,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
         const log = logOf(s, i);
         return match <= log.size && isPrefix(log.take(match), logOf(s, j));
       },
-      { meaning: "a follower in the leader's term has the leader's entries up to its matchIndex" },
+      { meaning: "a follower j in the leader's term has the leader's entries up to matchIndex[j]" },
     );
 
     m.invariant(
@@ -464,7 +464,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
       two,
       (s, { i, j }) =>
         s.unignored(net, i, j).every((_, message) => message.term <= currentTerm(s, message.from)),
-      { meaning: "no message in flight has a later term than its sender, unless the receiver ignores it" },
+      { meaning: "a message's term never exceeds its sender's term; ignored messages are not checked" },
     );
 
     m.invariant(
@@ -479,7 +479,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
           return termAt(log, prevIndex) === prevTerm && isPrefix(entries, log.skip(prevIndex));
         }),
       {
-        meaning: "each AppendEntries from a current leader matches its log, unless the receiver ignores it",
+        meaning: "a current leader's AppendEntries match the leader's log; ignored messages are not checked",
       },
     );
 
@@ -505,7 +505,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
         (s, { i, j }) => s.unignored(net, i, j).every((count, message) => count === 1 || isRefusal(message)),
         {
           meaning:
-            "no message is in flight twice, except for refusals and messages that the receiver ignores",
+            "the network holds at most one copy of each message. Refusals are not checked, and neither are messages that the receiver would ignore",
         },
       );
 
@@ -531,7 +531,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
       },
       {
         meaning:
-          "a leader has at most one AppendEntries or response in flight per follower, and only while it waits for that follower; messages that the receiver ignores do not count",
+          "while a leader waits for a follower's response, at most one AppendEntries or response is in flight between them; at other times, none is. Messages that the receiver would ignore are not counted",
       },
     );
   }
@@ -557,7 +557,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
         }),
       {
         meaning:
-          "every AppendEntries in flight has a term that had an election winner, and its sender voted for itself in that term; messages that the receiver ignores do not count",
+          "if an AppendEntries of term T is in flight, then some server won term T, and the sender voted for itself in T. Messages that the receiver would ignore are not checked",
       },
     );
 

@@ -37,15 +37,15 @@ export default defineSpec({
     changes: integer({ default: 0, meaning: "number of membership changes (add or remove a voter)" }),
     snapshots: integer({ default: 0, meaning: "compactions" }),
     restart: faultBudget({ default: 1, meaning: "crashes, each followed by a restart from disk" }),
-    batching: flag({ default: false, meaning: "one Ready may contain the output of several inputs" }),
-    atomicReady: flag({ default: false, meaning: "a node takes, saves and sends a Ready in one step" }),
+    batching: flag({ default: false, meaning: "a node may handle several inputs before it saves" }),
+    atomicReady: flag({ default: false, meaning: "a node saves and sends its output in one step" }),
     bug: choice(["none", "send-before-save", "vote-not-saved"], {
       default: "none",
       meaning: "a seeded bug in the application",
     }),
   },
   assumptions: [
-    { holds: (p) => p.founders <= p.nodes, meaning: "founders must be at most nodes" },
+    { holds: (p) => p.founders <= p.nodes, meaning: "founders must not exceed nodes" },
     {
       holds: (p) => !(p.atomicReady && p.bug === "send-before-save"),
       meaning: "bug=send-before-save has no effect with atomicReady=true; remove one of the two",

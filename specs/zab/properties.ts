@@ -184,7 +184,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
       // Without atomic writes, a follower may have written the new epoch's history, but not yet its currentEpoch.
       return epochOf(lastZxid(historyOf(s, i))) <= (p.atomicWrites ? me.currentEpoch : me.acceptedEpoch);
     },
-    { meaning: "no server has a transaction from a later epoch than its own" },
+    { meaning: "no transaction in a server's history has a later epoch than the server" },
   );
 
   if (p.atomicWrites)
@@ -226,7 +226,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
     {
       meaning: forgets
         ? "a server's fields are empty unless its current role and phase use them"
-        : "only a follower has a leader or an unfinished write (other fields may be stale, because the reduction 'forgetting' is off)",
+        : "only a follower has a leader or an unfinished write. Other fields are not checked, because the state-space reduction 'forgetting', which clears them, is off",
     },
   );
 
@@ -254,7 +254,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
       },
       {
         meaning:
-          "when no message is in flight between a leader and a follower, the follower has acknowledged its whole history, and both have delivered the same number of transactions",
+          "when no message is in flight between a leader and a follower, the follower has acknowledged every transaction that it stores, and both servers have delivered the same number of transactions",
       },
     );
   }
@@ -318,7 +318,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
           initial.every((later, at) => at <= epoch || isPrefix(history, later)),
         );
       },
-      { meaning: "an established epoch's initial history extends those of all earlier established epochs" },
+      { meaning: "among established epochs, each initial history is a prefix of every later one" },
     );
 
     m.invariant(
@@ -429,7 +429,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
           });
         }),
       {
-        meaning: "a follower that already adopted its leader's epoch rejoins, and promises that epoch again",
+        meaning: "a follower rejoins its leader in the same epoch, and promises that epoch a second time",
         expected: leaves && p.lateJoin && p.equalEpoch !== "strict",
       },
     );

@@ -38,7 +38,7 @@ function smallSymmetrySets(program: Program): Remark[] {
   if (program.permutations === null) return [];
   const { name, term } = program.permutations;
   if (program.drawsInSearch) {
-    const message = `SYMMETRY ${name} is not applied, because symmetric states would draw different random values. The search may count more states than TLC`;
+    const message = `SYMMETRY ${name} is not applied, because the spec uses random values, which would differ between symmetric states. The search may count more states than TLC`;
     return [{ name: "SYMMETRY", message, location: term.place }];
   }
   return operandsOf(term).flatMap((operand) => {

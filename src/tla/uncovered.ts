@@ -24,7 +24,7 @@ export function uncoveredBy(terms: readonly Term[], seed: number | null): string
   const named = (calls: readonly Call[]): string => {
     const [{ definition, place }] = calls as [Call];
     const others = new Set(calls.map((call) => call.place)).size - 1;
-    return `${definition.name} (${fileName(place.file)}:${place.line}${others === 0 ? "" : `, and ${others} more`})`;
+    return `${definition.name} at ${fileName(place.file)}:${place.line}${others === 0 ? "" : ` and at ${others} other location${others === 1 ? "" : "s"}`}`;
   };
   const draws = drawsIn(terms);
   const ofApalache = callsIn(terms).filter(

@@ -73,7 +73,7 @@ export class LiveSource implements TraceSource {
     const answer = (await world.get(`api/state?path=${pathText(link?.path ?? [])}`)) as StateAnswer;
     const source = new LiveSource(world, model, answer);
     if (link === null && world.fragment() !== "")
-      source.#notice = `${JSON.stringify(world.fragment())} after the # in the URL is not a valid path`;
+      source.#notice = `the URL has an invalid path after the #: ${JSON.stringify(world.fragment())}`;
     else if (link !== null) source.#notice = noticeOf(link, answer);
     world.setFragment(source.#fragment(), "replace");
     source.#notify();
@@ -123,7 +123,7 @@ export class LiveSource implements TraceSource {
     if (fragment === this.#fragment()) return;
     const link = parseLink(fragment);
     if (link !== null) void this.#go(link, "replace");
-    else this.#reportError(`${JSON.stringify(fragment)} after the # in the URL is not a valid path`);
+    else this.#reportError(`the URL has an invalid path after the #: ${JSON.stringify(fragment)}`);
   }
 
   openTrace({ path }: FoundTrace): void {

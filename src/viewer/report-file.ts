@@ -60,11 +60,11 @@ function parsed(text: string): CheckReport {
     report = JSON.parse(text) as typeof report;
   } catch {
     throw new ReportFileError(
-      `the file is not valid JSON: ${jsonMistake(text)}; \`dscheck SPEC --format json\` prints a report`,
+      `the file is not valid JSON: ${jsonMistake(text)}; to create a report, run \`dscheck SPEC --format json\``,
     );
   }
   if (typeof report?.dscheck !== "string" || !Array.isArray(report.violations))
-    throw new ReportFileError("the file is not a check report; `dscheck SPEC --format json` prints one");
+    throw new ReportFileError("the file is not a report; create one with `dscheck SPEC --format json`");
   if (report.schemaVersion !== 1)
     throw new ReportFileError(`schemaVersion ${report.schemaVersion} is not supported; expected 1`);
   return report as CheckReport;

@@ -104,7 +104,7 @@ export function createUiState(source: TraceSource, start: LinkTarget) {
         select(at);
         return;
       }
-    notice.value = direction > 0 ? "No later marked step" : "No earlier marked step";
+    notice.value = direction > 0 ? "No later step is marked ★" : "No earlier step is marked ★";
   }
 
   function selectTrace(at: number): void {

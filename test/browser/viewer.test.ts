@@ -225,7 +225,7 @@ describe("what a step shows", () => {
     expect(labels).toContain("lost");
     expect(labels).toContain("copy");
     expect(await page.getByRole("list", { name: "Legend" }).innerText()).toContain(
-      "still in flight at the end",
+      "still in flight when the trace ends",
     );
   });
 });

@@ -256,7 +256,7 @@ test.each<readonly [object, RegExp]>([
   [{ rules: () => ({ syncsEntries: () => false }) }, /expected boolean, got function/],
   [{ persistent: ["x"] }, /has the persistent field x/],
   [{ keeps: { heartbeat: [] } }, /keeps the reduction heartbeat,/],
-  [{ keeps: { steps: ["mayVote"] } }, /under keeps, the rule mayVote,/],
+  [{ keeps: { steps: ["mayVote"] } }, /keeps entry that names the rule mayVote,/],
   [{ waives: ["ElectionSafety"] }, /waives the lemma ElectionSafety/],
   [{ fields: { log: 0 } }, /adds the field log, which already exists/],
   [

@@ -70,7 +70,7 @@ test.each<[string, typeof zab | typeof zookeeper, Parameters, string]>([
     "proposals that are not written, where a snapshot has all of them",
     zookeeper,
     { version: "unlogged-until-uptodate", snapshots: true },
-    "zookeeper: this version's bug does not occur with snapshots",
+    "zookeeper: this version's bug occurs only if a follower receives a committed transaction as a proposal",
   ],
   [
     "snapshots, where there are none",

@@ -104,7 +104,7 @@ test.each([
   "~Shifted!Own",
 ])("%s is refused, because it depends on two next values of one variable", (formula) => {
   expect(answerTo(formula)).toMatch(
-    /: [xh] is primed both in .*, and TLA\+ treats these as two different variables/,
+    /: [xh]' occurs both inside .*, and TLA\+ treats the two occurrences as different variables/,
   );
 });
 
@@ -121,7 +121,7 @@ test.each([
   ["D!Fair(D!Apart)", /^holds$/],
   ["D!FairInA(Next) => []<>(x = 1)", /^holds$/],
   ["D!FairInA(Next)", /^violated$/],
-  ["D!FairInA(x' = x)", /: x is primed both in/],
+  ["D!FairInA(x' = x)", /: x' occurs both inside/],
 ])("the fairness %s of an argument gives %s", (formula, answer) => {
   expect(answerTo(formula, "PROPERTY")).toMatch(answer);
 });

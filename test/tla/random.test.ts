@@ -141,8 +141,8 @@ describe("in a search", () => {
       raw`INSTANCE Apalache Unused == Gen(1) Next == x' = Die(2) /\ y' \in {Guess({1}), Guess({2, 3})}`,
     );
     expect(modelOf(one, 7).frontEnd!.uncovered).toEqual([
-      "RandomElement (M.tla:6) returns only the values drawn with --seed 7",
-      "Guess (M.tla:7, and 1 more) returns only one member of its set, as in TLC",
+      "RandomElement at M.tla:6 returns only the values drawn with --seed 7",
+      "Guess at M.tla:7 and at 1 other location returns only one member of its set, as in TLC",
     ]);
   });
 });

@@ -29,7 +29,7 @@ export const TEXTS: readonly (readonly [text: string, error: string | null])[] =
   ["A = 1", "2:3 expected == to define A, found ="],
   ["A == {1, }", "2:10 expected an expression, found }"],
   ["A == [x EXCEPT [1] = 2]", "2:16 expected !, found ["],
-  ['A == "open', '2:6 expected " to close this string on its line'],
+  ['A == "open', '2:6 expected a closing " on the same line'],
   ["(* open", "2:1 expected *) to close this comment"],
   ["A == 1;", '2:7 expected a name, a number or an operator, found ";"'],
   ["Count == 1 A == Cuont", "2:17 Cuont is not defined; did you mean Count?"],

@@ -67,8 +67,8 @@ describe("what is no report is refused in one line", () => {
 
   test.each([
     ["<html>", "the file is not valid JSON"],
-    ["[]", "the file is not a check report"],
-    ["null", "the file is not a check report"],
+    ["[]", "the file is not a report"],
+    ["null", "the file is not a report"],
     [
       '{"dscheck": "1", "violations": [], "schemaVersion": 2}',
       "schemaVersion 2 is not supported; expected 1",

@@ -205,6 +205,6 @@ export function declareClients(
       const taken = s.get(late);
       return placesIn(committed(s, i)).every((place) => place.term !== currentTerm || !taken.has(place));
     },
-    { meaning: "an entry that a leader accepts while a newer leader exists is never committed in its term" },
+    { meaning: "an entry that a stale leader accepts is never committed during the stale leader's term" },
   );
 }

@@ -30,7 +30,7 @@ export function declareLateWrites(
     if (asserts && !membersOf(me).has(i))
       assert(
         membersIn(entry) !== null,
-        "when a removed leader completes a write, the written entry must be the change that removed it",
+        "when a removed leader completes a write, the written entry must be the membership change that removed this leader",
       );
     return s.update(stored, i, (count) => count + 1);
   });

@@ -207,7 +207,7 @@ export function membership(nodes: IdSet<Node>, options: MembersOptions): Members
       },
       {
         meaning:
-          "every quorum that can still commit a leader's entry overlaps every quorum that can elect another leader (dissertation, 4.1)",
+          "every quorum that can still commit a leader's entry overlaps every quorum that can elect another leader (Ongaro's dissertation, 4.1)",
       },
     );
 
@@ -220,7 +220,7 @@ export function membership(nodes: IdSet<Node>, options: MembersOptions): Members
       },
       {
         meaning:
-          "once a leader has committed its latest configuration, it is a voter in that configuration (dissertation, 4.2.2)",
+          "a server remains leader after committing its latest configuration only if it is a voter in that configuration (Ongaro's dissertation, 4.2.2)",
       },
     );
   };

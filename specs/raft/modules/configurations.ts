@@ -193,7 +193,7 @@ function declareProperties(m: Model, { nodes, server }: ClusterWith<Configuratio
     },
     {
       meaning:
-        "a leader commits an entry only if a majority of the voters has it (in a joint configuration: of both the old and the new voters)",
+        "a leader commits an entry only if a majority of the voters has the entry; a joint configuration requires a majority of the old voters and a majority of the new voters",
     },
   );
 
@@ -204,6 +204,6 @@ function declareProperties(m: Model, { nodes, server }: ClusterWith<Configuratio
       const me = s.get(server, i);
       return me.role !== "candidate" || isEligible(me, configurationAt(me));
     },
-    { meaning: "a candidate is a voter, or lost its vote in a change that it does not know to be committed" },
+    { meaning: "a candidate is a voter, or does not yet know that its removal or demotion is committed" },
   );
 }

@@ -115,7 +115,7 @@ const onAppendResponse: Handler = (node, { from, index, reject }, rules) => {
 
 /** Models `handleHeartbeat` in etcd's raft.go. */
 const onHeartbeat: Handler = (node, { from, commit }, rules) => {
-  assert(commit <= node.me.log.size, "a heartbeat's commit index must not exceed the follower's log");
+  assert(commit <= node.me.log.size, "a heartbeat's commit index must not exceed the follower's last index");
   const me = node.me.set("commitIndex", rules.laterCommit(node.me.commitIndex, commit));
   return sending({ ...node, me }, "MsgHeartbeatResp", from);
 };

@@ -40,7 +40,7 @@ export function expressionWriter(unit: Unit): ExpressionWriter {
     const refused = refusal(
       unit,
       term,
-      `ENABLED or fairness in an instance is not supported here: ${sharing.variable.name} is primed both in the instantiated module and in an expression from outside that module, and TLA+ treats these as two different variables; write the formula outside the instantiated module`,
+      `ENABLED or fairness in an instance is not supported here: ${sharing.variable.name}' occurs both inside the instantiated module and in an expression from outside that module, and TLA+ treats the two occurrences as different variables; write the formula outside the instantiated module`,
     );
     return `(${solved(unit, term)}||${expressionWriter(unit).truth(sharing.weaker)}&&${refused})`;
   });

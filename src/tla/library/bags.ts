@@ -98,8 +98,8 @@ function foldBag(this: Host, op: Callback, base: Result, given: Result, commutes
   if (commutes || agreesInAnyOrder(all, base, step)) return result;
   const which =
     all.length > TRIED_MAX
-      ? `that has more than ${TRIED_MAX} distinct members and may depend on their order`
-      : "that depends on the order of the members";
+      ? `whose result may depend on the order of more than ${TRIED_MAX} distinct members`
+      : "whose result depends on the order of the members";
   throw new BeyondLimits(
     `a FoldBag ${which} is not supported; TLC's order depends on how the bag was built, so use FoldSet on the DOMAIN of the bag`,
   );

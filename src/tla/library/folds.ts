@@ -69,7 +69,7 @@ function folding(
     expectOrder("a fold", this.names, set, isHarmless);
     if (UNSORTED.get(asSet(set)) !== "union" || isHarmless()) return result;
     throw new BeyondLimits(
-      "a fold that may depend on the order of a union of intervals or Cartesian products is not supported; TLC does not sort such a set, so replace the set S with {x : x \\in S}",
+      "this fold is not supported, because its result may depend on the order of the set's members. The set is a union of intervals or Cartesian products, which TLC does not sort; replace the set S with {x : x \\in S}",
     );
   }
   return { arities: [2, ...Array<number>(count).fill(0)], totalAt: 1, run };

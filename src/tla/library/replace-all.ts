@@ -46,7 +46,7 @@ function chosenAmong(starts: readonly number[], length: number, total: number): 
   const fitting = cuts.filter(({ gapsBefore }) => fewest.every((count, n) => gapsBefore[n] === count));
   return (
     fitting.sort((a, b) => a.gaps - b.gaps)[0]?.chosen ??
-    fail("ReplaceAllSubSeqs is undefined here: the occurrences overlap, and its CHOOSE has no solution")
+    fail("ReplaceAllSubSeqs is undefined here, because the occurrences to replace overlap each other")
   );
 }
 

@@ -8,7 +8,7 @@ import type { Place } from "../errors.ts";
 import type { Program } from "../program.ts";
 import { isOperation, termsIn } from "../terms/term.ts";
 
-const EXCEPT = "An EXCEPT names a field or key that does not exist, so it changes nothing";
+const EXCEPT = "An EXCEPT names a field or key that does not exist, so the EXCEPT changes nothing";
 const UNCHANGED = "An UNCHANGED names a variable that the same step changes, so that step is disabled";
 
 export class SlipTable implements Slips {

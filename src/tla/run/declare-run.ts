@@ -23,7 +23,7 @@ export function declareRun(tla: TlaModel): OfRun {
   const print = useOf(searchedIn(program), ["print"], true);
   if (print !== null && order === null) {
     const message =
-      "Print and PrintT printed nothing, because dscheck caches evaluations. To see their output, limit the search to at most 100,000 distinct states, for example with --max-depth";
+      "Print and PrintT printed nothing, because dscheck caches evaluations. To see the printed values, limit the search to at most 100,000 distinct states, for example with --max-depth";
     const slip = slips.add({ name: "Print", message, location: print.location });
     const others = run.onLostPrint;
     run.onLostPrint = () => {

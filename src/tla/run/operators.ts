@@ -14,7 +14,7 @@ class OutsideSearch extends BeyondLimits {}
 function expectKnown({ run }: Host, what: string): void {
   if (!run.isKnown)
     throw new OutsideSearch(
-      `${what} cannot be evaluated here: it has a value only while dscheck check searches in TLC's order. To see the states of a counterexample, run dscheck check with --full-states`,
+      `${what} cannot be evaluated here: it has a value only during a search by \`dscheck check\` that visits the states in the same order as TLC. To see the states of a counterexample, run \`dscheck check\` with --full-states`,
     );
 }
 

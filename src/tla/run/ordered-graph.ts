@@ -93,7 +93,7 @@ export class OrderedGraph {
     );
     if (level !== null && this.#hasTwoLevels)
       throw new UnsupportedError(
-        `${name} reads ${level.name}, which is not supported in a temporal property if a state is reachable at two different depths; count the steps in a variable instead`,
+        `${name} reads ${level.name}, which is not supported in a temporal property here, because some state is reachable at two different depths; count the steps in a variable instead`,
         level.location,
       );
     const graph = this.#graph(mustStop);

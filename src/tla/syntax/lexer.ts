@@ -122,7 +122,7 @@ class Lexer {
   #string(): string {
     const place = this.#place();
     const written = this.#take(/"(?:[^"\\\n]|\\.)*"/y);
-    if (written === null) throw new TlaError("syntax", place, 'expected " to close this string on its line');
+    if (written === null) throw new TlaError("syntax", place, 'expected a closing " on the same line');
     return written.slice(1, -1).replace(/\\(.)/g, (all, letter: string) => {
       const meant = ESCAPES.get(letter);
       if (meant !== undefined) return meant;

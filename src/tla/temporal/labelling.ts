@@ -83,7 +83,7 @@ export class Labelling {
       for (let other = first[state] + 1; other < first[state + 1] && !answer; other++)
         answer = isOwn[by[other]] && (!isStep || made[other] === made[step]) && isChange(state, other);
       if (compared[Number(answer)]++ < COMPARED && ask(test, state, made[step]) !== answer)
-        throw new Error("the steps of a fair action disagree with its definition");
+        throw new Error("the steps recorded for a fair action do not match the action's definition");
       return answer;
     };
   }
@@ -108,7 +108,7 @@ export class Labelling {
         }
         const next = edges.get(key)!;
         if (typeof next !== "object" || next.read !== read)
-          throw new Error("a formula reads different parts of equal states");
+          throw new Error("two evaluations of a formula on equal states read different variables or fields");
         [edges, key] = [next.next, found(read)];
       }
       edges.set(key, answer);

@@ -102,7 +102,7 @@ class Declaring {
       this.remarks.push({
         name,
         location: place,
-        message: `PROPERTY ${name} ${reason}, so it holds whatever the actions do`,
+        message: `PROPERTY ${name} ${reason}, so the property holds regardless of what the actions do`,
       });
   }
 

@@ -128,7 +128,7 @@ function replacing(
   )
     throw misconfigured(
       place,
-      `${constant.name} is replaced by ${name}, which is also replaced; replace ${constant.name} directly by the final definition`,
+      `${constant.name} is replaced by ${name}, which is also replaced; replacements cannot be chained, so give ${constant.name} the same replacement as ${name}`,
     );
   const [needed, found] = [old, definition].map(({ parameters }) =>
     parameters.map(({ arity }) => arity).join(),

@@ -42,8 +42,8 @@ function openWithin(sorted: readonly Value[]): Pair | null {
 function refuseOrder(construct: string, [a, b]: Pair): never {
   const unplaced = [a, b].find(({ isUnplaced }) => isUnplaced);
   const remedy = unplaced
-    ? `SANY uses strings like ${brief(unplaced)} internally, so their order in TLC is unknown; use a different string`
-    : "TLC orders computed strings by creation time, so write these strings as literals in any definition to fix their order";
+    ? `TLC's parser uses strings like ${brief(unplaced)} internally, so dscheck cannot predict how TLC sorts them; use a different string`
+    : "TLC orders computed strings by creation time. To give these strings a known order, write them as literals somewhere in the module";
   throw new BeyondLimits(
     `${construct} that may depend on the order of ${brief(a)} and ${brief(b)} is not supported; ${remedy}`,
   );

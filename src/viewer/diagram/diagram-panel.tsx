@@ -168,10 +168,10 @@ function Hidden({ ui }: { readonly ui: UiState }) {
 }
 
 function shownText({ chain, mostRelevant }: Diagram): string {
-  if (chain.size === 0) return "The steps shown wrote the values that the failed property read.";
+  if (chain.size === 0) return "The diagram shows the steps that set the values used by the failed property.";
   return chain.size === mostRelevant.size
     ? "All steps that led to the failure are shown."
-    : "The most direct causes of the failure are shown, and every fault that led to it.";
+    : "The diagram shows the most direct causes of the failure, and every fault that led to the failure.";
 }
 
 /** Estimates the width of the widest text by measuring only the longest one. Measuring all would be slow. */

@@ -51,7 +51,7 @@ export function Legend({ ui }: { readonly ui: UiState }) {
               <circle class="line-ring" cx="7" cy="7" r="3.500" />
             </g>
           </svg>
-          still in flight at the end
+          still in flight when the trace ends
         </li>
       )}
       {roles?.values.map((value, role) => (

@@ -21,7 +21,7 @@ export function ExploreBar({ source, now, file }: BarProps) {
       {now.isThere && now.status.isOutdated && (
         <div class="explore-line warn" role="status">
           {now.status.search.state === "failed" && now.status.search.needsReload === true
-            ? "The search needs messages that m.ignore drops."
+            ? "The spec's m.ignore rule drops messages that the search needs. Reloading turns the rule off."
             : `${file}, or a file that it imports, has changed since it was loaded.`}
           <button type="button" onClick={() => source.reload()}>
             Reload the spec
