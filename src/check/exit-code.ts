@@ -1,4 +1,5 @@
 /** Maps the result of a search to an exit code from docs/CLI.md, with or without `--expect`. */
+import type { ReportedError } from "../report/formats/json.ts";
 import { AddressSpaceError } from "../search/reserve.ts";
 import type { SearchFailure, SearchResult } from "../search/result.ts";
 import { AssumptionError, EvaluationError, ParameterError, RuleError, SpecError } from "../spec/errors.ts";
@@ -77,9 +78,7 @@ export function exitCodeOfError(error: unknown): number {
 }
 
 /** Returns the error of a run for the JSON document; null if the run ended with a verdict or at a limit. */
-export function errorOf(
-  result: SearchResult,
-): { code: number; message: string; action: string | null } | null {
+export function errorOf(result: SearchResult): ReportedError | null {
   if (result.failure !== null)
     return {
       code: CODE_OF_FAILURE[result.failure.kind],

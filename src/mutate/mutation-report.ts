@@ -1,18 +1,17 @@
 /** The JSON document of `dscheck mutate`. It calls a mutant a "change". */
 
+import type { StateCounts } from "../search/result.ts";
+import type { ChangedLines } from "./edit.ts";
+
 /**
  * `noticed`: the check fails or warns. `survived`: states or steps differ, but nothing fails. `same-counts`: states and
  * steps are unchanged. `undecided`: the search hit a limit.
  */
 export type ChangeOutcome = "noticed" | "survived" | "same-counts" | "undecided";
 
-export interface TriedChange {
+export interface TriedChange extends ChangedLines {
   readonly file: string;
-  /** The first line that the mutant changes. */
-  readonly line: number;
   readonly operator: string;
-  readonly before: readonly string[];
-  readonly after: readonly string[];
   readonly outcome: ChangeOutcome;
   /** What caught the mutant: a property's name, `deadlock`, or the text of an error or warning. Null if nothing did. */
   readonly noticedBy: string | null;
@@ -24,11 +23,7 @@ export interface TriedChange {
   readonly like: number | null;
 }
 
-export interface Counts {
-  readonly generated: number;
-  readonly distinct: number;
-  readonly depth: number;
-}
+export type Counts = Pick<StateCounts, "generated" | "distinct" | "depth">;
 
 export interface MutationReport {
   readonly dscheck: string;

@@ -20,6 +20,7 @@ import { EvaluationError, messageOf, RuleError, SpecError } from "../spec/errors
 import type { ParameterValue } from "../spec/parameters.ts";
 import type { IgnoreOff } from "../spec/state/ignoring.ts";
 import type { Violation } from "../walk/trace.ts";
+import type { Counts } from "./mutation-report.ts";
 import { SWITCH } from "./switched-source.ts";
 
 export interface MutantSpec {
@@ -32,12 +33,8 @@ export interface MutantSpec {
   readonly mutantCount: number;
 }
 
-export interface Searched {
-  readonly states: { readonly generated: number; readonly distinct: number; readonly depth: number };
-  readonly levels: readonly number[];
-  readonly actions: Outcomes["actions"];
-  readonly properties: Outcomes["properties"];
-  readonly reached: Outcomes["reached"];
+export interface Searched extends Pick<Outcomes, "levels" | "actions" | "properties" | "reached"> {
+  readonly states: Counts;
   /** The StepsHash of all steps. */
   readonly steps: string;
   /** The failure with the shortest trace: the name of a property or action, or "deadlock". Null if nothing failed. */

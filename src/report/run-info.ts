@@ -1,5 +1,5 @@
 /** The plain data that reports need about a run, in addition to the SearchResult. */
-import type { PropertyResult, SearchResult } from "../search/result.ts";
+import type { AppliedFault, PropertyResult, Remark, SearchResult } from "../search/result.ts";
 import type { Place } from "../walk/trace.ts";
 import { listed } from "./layout.ts";
 import type { Notation } from "./notation.ts";
@@ -36,32 +36,7 @@ export interface Declared {
 }
 
 /** The nodes, networks, variables and actions that a fault affects, by their names in the model. */
-export interface FaultScope {
-  /** The name of the fault's budget. */
-  readonly name: string;
-  readonly limit: number;
-  /** The id set of the affected nodes; absent for a network fault. */
-  readonly nodes?: string;
-  readonly networks?: readonly string[];
-  /** The variables that a node loses, entirely or except for their persistent fields. */
-  readonly forgets?: readonly string[];
-  /** The variables and fields that survive the fault. */
-  readonly keeps?: readonly string[];
-  /** The actions that are disabled while a node is down. */
-  readonly stops?: readonly string[];
-  /** Set if the fault disables a node's actions for a reason other than a crash. */
-  readonly status?: "paused" | "damaged";
-  /** The variables and fields that may revert to an older value. */
-  readonly corrupts?: readonly string[];
-  /** Set for a restart in a model with clocks: the restart takes no time. */
-  readonly instant?: true;
-  /** Set if the clock has the option `busy`. Time then stands still while a node is busy, even during this fault. */
-  readonly waitsForBusy?: true;
-  /** The largest jump of a clock, in ticks. */
-  readonly jump?: number;
-  /** The networks or actions that the fault does not affect, each with the reason. */
-  readonly spares?: readonly { readonly name: string; readonly because: string }[];
-}
+export type FaultScope = AppliedFault;
 
 /** The configuration file and library directories of a TLA+ spec, if the user named them. */
 export interface TlaFiles {
@@ -77,11 +52,7 @@ export interface RunInfo {
   /** TLA+ only. The paths are relative to the spec's directory. */
   readonly files?: TlaFiles;
   /** TLA+ only: warnings about the configuration. */
-  readonly remarks?: readonly {
-    readonly name: string;
-    readonly message: string;
-    readonly location: Place | null;
-  }[];
+  readonly remarks?: readonly Remark[];
   /** TLA+ only: describes each operator for which only some possible results were explored; absent if none. */
   readonly uncovered?: readonly string[];
   /** The name of the VIEW, if one was applied. */

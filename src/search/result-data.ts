@@ -14,7 +14,7 @@ import type { StateVariable } from "../spec/state/state-variable.ts";
 import { AUDIT } from "./audit/control.ts";
 import { BFS } from "./bfs/control.ts";
 import { CONSTRAINT_BIT } from "./liveness/fair-steps.ts";
-import type { BoundResult, PropertyResult, SearchFailure, SearchOptions } from "./result.ts";
+import type { BoundResult, PropertyResult, SearchFailure, SearchOptions, StateCounts } from "./result.ts";
 import type { Undecided } from "./stopped.ts";
 
 /** A variable is reported as slow if it has at least this many values, and at least one value per ten states. */
@@ -28,19 +28,14 @@ const SLOW_EVALUATIONS_MIN = 5000;
 const JOINED_STATES_MAX = 100_000;
 
 /** The data that the serial section sends to the main thread. SearchResult describes most fields. */
-export interface Outcomes {
+export interface Outcomes extends StateCounts {
   readonly stop: number;
   /** Names the variables that kept growing, if a limit ended the search; see bfs/unbounded.ts. */
   readonly growing: string;
-  readonly generated: number;
-  readonly distinct: number;
-  readonly queued: number;
-  readonly boundTerminal: number;
   /** The number of non-final states in which only faults are enabled. */
   readonly faultTerminal: number;
   /** The number of non-final states with only stuttering steps; 0 unless some action has returned its input state. */
   readonly idle: number;
-  readonly depth: number;
   readonly levels: number[];
   readonly properties: PropertyResult[];
   readonly bounds: BoundResult[];

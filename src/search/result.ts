@@ -2,11 +2,15 @@
 
 import type { Plans } from "../engine/split/plan.ts";
 import type { WholeReader } from "../engine/split/whole-reads.ts";
+import type { AppliedFault } from "../spec/faults/applied.ts";
 import type { PropertyKind } from "../spec/model/definitions.ts";
 import type { Remark } from "../spec/model/front-end.ts";
 import type { Dump, Walks } from "../spec/model/ordered.ts";
 import type { IgnoreOff } from "../spec/state/ignoring.ts";
 import type { Place, Violation } from "../walk/trace.ts";
+
+// Reports may import types from this file, but not from the spec layer.
+export type { AppliedFault, Remark };
 
 export interface SearchOptions {
   /** The maximum number of worker threads; at least 1. */
@@ -134,18 +138,20 @@ export interface SearchFailure {
   readonly symmetryOff?: Remark;
 }
 
+export interface StateCounts {
+  readonly generated: number;
+  readonly distinct: number;
+  readonly queued: number;
+  readonly boundTerminal: number;
+  readonly depth: number;
+}
+
 export interface SearchResult {
   readonly verdict: Verdict;
   /** The id sets that symmetry reduction permuted. */
   readonly symmetry: readonly string[];
   readonly workers: number;
-  readonly states: {
-    readonly generated: number;
-    readonly distinct: number;
-    readonly queued: number;
-    readonly boundTerminal: number;
-    readonly depth: number;
-  };
+  readonly states: StateCounts;
   /** The number of non-final states in which only faults are enabled; absent if 0. */
   readonly waitingForFaults?: number;
   /** The number of non-final states that have steps, but only stuttering steps; absent if 0. */
@@ -187,12 +193,9 @@ export interface SearchResult {
   /** Set if this search is a retry without splitting: the failure of the earlier search with split variables. */
   readonly whyWhole?: SearchFailure;
   /** Likely typos and omissions, judged by the values that occurred; see src/engine/evaluation/spec-warnings.ts. */
-  readonly specWarnings: readonly {
+  readonly specWarnings: readonly (Remark & {
     readonly kind: "field" | "unreceived" | "unsent" | "outside" | "mailbox";
-    readonly name: string;
-    readonly message: string;
-    readonly location: Place | null;
-  }[];
+  })[];
   /** For each action that was never enabled: the reason, as the end of a sentence. Absent if not known. */
   readonly whyNever?: Readonly<Record<string, string>>;
   readonly seconds: number;
@@ -229,13 +232,9 @@ export interface SearchResult {
   readonly sampled?: Sample;
 }
 
-export interface Progress {
-  readonly depth: number;
+export interface Progress extends Omit<StateCounts, "boundTerminal"> {
   /** Distinct states of each depth up to this one. */
   readonly levels: readonly number[];
-  readonly generated: number;
-  readonly distinct: number;
-  readonly queued: number;
   readonly seconds: number;
   readonly memoryBytes: number;
   /** All states are known, and temporal properties are being decided. */

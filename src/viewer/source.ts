@@ -5,15 +5,12 @@
  * Snapshots are plain, immutable data, and the viewer compares them by identity. When a source changes, it creates a
  * new snapshot and then calls its listeners.
  */
-import type { RunInfo } from "../report/run-info.ts";
+import type { ModelAnswer, Offer } from "../explore/api.ts";
 import type { BoundResult, Verdict } from "../search/result.ts";
 import type { Cause, TraceStep, Violation } from "../walk/trace.ts";
 
 /** The data of the page header: the spec that was checked, and the command that repeats the run. */
-export type Subject = Pick<
-  RunInfo,
-  "version" | "spec" | "file" | "parameters" | "command" | "declared" | "networks" | "budgets" | "meanings"
-> & {
+export type Subject = ModelAnswer["run"] & {
   /** Null if no search was run. */
   readonly verdict: Verdict | null;
   /** Statistics of the search, such as `distinct states`, in display order. */
@@ -41,15 +38,9 @@ export interface ShownTrace {
 }
 
 /** An option that the user can pick: a successor of the last step, or an initial state if the path is empty. */
-export interface Choice {
-  /** Such as `Timeout(n1)` or `initial state 2`. */
-  readonly action: string;
-  readonly actionName: string | null;
-  readonly fault: boolean;
+export interface Choice extends Pick<Offer, "action" | "actionName" | "fault" | "violates"> {
   /** Text that tells this choice from others with the same `action`, such as its messages and changes. May be empty. */
   readonly detail: string;
-  /** The names of the properties that the step would violate. */
-  readonly violates: readonly string[];
   /** Short badges, for example that the choice was taken before or returns to an earlier state. */
   readonly notes: readonly string[];
 }

@@ -8,25 +8,15 @@ import { toItf } from "../engine/itf.ts";
 import { compareBytes } from "../engine/parts/codec.ts";
 import { callSite } from "../spec/call-site.ts";
 import { AssertionFailure } from "../spec/errors.ts";
-import type { SourceLocation } from "../spec/model/definitions.ts";
 import { boundText, callText } from "./step-text.ts";
 import { type Parts, readerOf, type Stepper } from "./stepper.ts";
-import type { ReadValue, ViolationKind } from "./trace.ts";
+import type { ReadValue, Violation, ViolationKind } from "./trace.ts";
 
-export interface Failure {
+export interface Failure extends Pick<Violation, "instance" | "question" | "message" | "reads" | "location"> {
   readonly step: number;
   readonly kind: Exclude<ViolationKind, "scenario">;
   /** The name of the property, the name of the action that threw, or "deadlock". */
   readonly name: string;
-  /** The values of the parameters, such as `(n1, n2)`; empty if there are none. */
-  readonly instance: string;
-  /** Set if the error was thrown by a constraint, or by a property's `premise` function. */
-  readonly question?: "constraint" | "premise";
-  /** The message of the thrown error; empty if nothing was thrown. */
-  readonly message: string;
-  readonly reads: readonly ReadValue[];
-  /** The line that threw, or else the declaration of the property or action. */
-  readonly location: SourceLocation | null;
 }
 
 /** A trace so far: its states, and the names of the actions between them. */

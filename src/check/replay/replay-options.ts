@@ -1,6 +1,8 @@
 /** The options of `replay()`, and its result. */
+
 import type { ReplayReport } from "../../report/formats/replay-json.ts";
 import type { Itf, ItfState } from "../../walk/trace.ts";
+import type { CheckOptions } from "../options/check-options.ts";
 
 /** A step with details that select it when several enabled steps have the same name. */
 export interface ReplayStep {
@@ -14,17 +16,11 @@ export interface ReplayStep {
   readonly choice?: number;
 }
 
-export interface ReplayOptions {
+export interface ReplayOptions extends Pick<CheckOptions, "nodes" | "set" | "faults"> {
   /** TLA+ only: the configuration file, relative to the spec's directory. */
   readonly config?: string;
   /** TLA+ only: directories with further modules, relative to the spec's directory. */
   readonly library?: readonly string[];
-  /** Short for `set: { nodes }`. */
-  readonly nodes?: number;
-  /** Parameter values by name. Other parameters keep their defaults. */
-  readonly set?: Readonly<Record<string, number | boolean | string>>;
-  /** Values of the fault budget parameters, by name. */
-  readonly faults?: Readonly<Record<string, number>>;
   /** Selects one of several initial states: by its number, from 1, or by the values of some variables. */
   readonly initial?: number | ItfState;
   readonly steps: readonly (string | ReplayStep)[];

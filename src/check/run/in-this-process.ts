@@ -2,9 +2,11 @@
  * Runs one check, from options to report, with worker threads of this process. All of the spec's code, including its
  * top level, runs in the workers, so that this thread can terminate it.
  */
+
 import { unknownRun } from "../../report/formats/failed-run.ts";
-import { type CheckReport, checkReport } from "../../report/formats/json.ts";
-import type { Expected, RunInfo } from "../../report/run-info.ts";
+import { checkReport } from "../../report/formats/json.ts";
+import type { ReportInput } from "../../report/formats/kinds.ts";
+import type { RunInfo } from "../../report/run-info.ts";
 import { warningsOf } from "../../report/warnings.ts";
 import type {
   CheckpointOptions,
@@ -34,13 +36,8 @@ import { packageVersion } from "../version.ts";
 import type { CheckRequest } from "./prepare.ts";
 import { simulate } from "./simulate.ts";
 
-export interface FinishedRun {
-  readonly run: RunInfo;
-  readonly result: SearchResult;
-  readonly expected: Expected | null;
-  readonly fullStates: boolean;
-  readonly report: CheckReport;
-  readonly variablesRead?: VariablesRead;
+export interface FinishedRun
+  extends Pick<ReportInput, "run" | "result" | "expected" | "fullStates" | "report" | "variablesRead"> {
   /** The text for a bug report if the run ended with an internal error; else null. */
   readonly internalError: string | null;
 }

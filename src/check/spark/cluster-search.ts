@@ -3,9 +3,9 @@
  * of processes, and keeps the new states as the next level. Committed levels survive the failure of those processes.
  */
 import { CONTROL_WORDS } from "../../engine/store/memory.ts";
-import type { SearchFailure, SearchOptions, SearchResult } from "../../search/result.ts";
+import type { SearchOptions, SearchResult } from "../../search/result.ts";
 import type { Outcomes } from "../../search/result-data.ts";
-import { resultOf } from "../../search/summary.ts";
+import { type Ended, resultOf } from "../../search/summary.ts";
 import type { Violation } from "../../walk/trace.ts";
 import { type Counted, NOTHING, type Progressed, sumOf } from "./counts.ts";
 import type { Level, Marked } from "./expander.ts";
@@ -39,12 +39,8 @@ export interface AsyncCoordinator {
   outcomes(progressed: Progressed, stop: number): Promise<Outcomes>;
 }
 
-export interface ClusterFound {
-  /** Null if the spec failed. */
-  readonly outcomes: Outcomes | null;
-  readonly violations: readonly Violation[];
-  readonly failure: SearchFailure | null;
-}
+/** `outcomes` is null if the spec failed. */
+export type ClusterFound = Pick<Ended, "outcomes" | "violations" | "failure">;
 
 /** Converts the cluster's findings into an ordinary SearchResult. */
 export function resultOnCluster(

@@ -3,27 +3,18 @@
  * graph has the same states as a search without symmetry, and one edge for each generated successor. It also has the
  * states that violate a constraint, because a search checks its properties on them too.
  */
+import type { SearchOptions } from "../../search/result.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { withNeededMessages } from "../../walk/ignore-off.ts";
 import { type Expansion, type Parts, type PropertyInstance, Stepper } from "../../walk/stepper.ts";
 import type { GraphState, GraphStep, StateGraph } from "./state-graph.ts";
 
-export interface GraphOptions {
+export interface GraphOptions extends Pick<SearchOptions, "depthMax" | "properties" | "deadlock"> {
   readonly statesMax: number;
-  /** States at this depth are not expanded. */
-  readonly depthMax: number | null;
-  /** The names of the properties to evaluate; null for all. */
-  readonly properties: readonly string[] | null;
-  readonly deadlock: boolean;
 }
 
-interface Found {
+interface Found extends Pick<GraphState, "number" | "initial" | "depth" | "from" | "unexplored"> {
   readonly parts: Parts;
-  readonly number: number;
-  readonly initial: boolean;
-  readonly depth: number;
-  readonly from: number | null;
-  readonly unexplored: GraphState["unexplored"];
   /** Null if the state is not explored. */
   expansion: Expansion | null;
 }

@@ -7,14 +7,13 @@
  * Deadlock freedom counts as a property unless the user selected specific properties. A failed assertion is reported
  * when it is found, but no combination is checked only for assertions.
  */
+
 import type { CheckReport } from "../../report/formats/json.ts";
+import type { PropertyResult } from "../../search/result.ts";
 
 export type Budgets = Readonly<Record<string, number>>;
 
-export interface DeclaredProperty {
-  readonly name: string;
-  readonly kind: CheckReport["properties"][number]["kind"];
-}
+export type DeclaredProperty = Pick<PropertyResult, "name" | "kind">;
 
 /** A minimal combination of budgets that violates a property. */
 export interface Breaking {

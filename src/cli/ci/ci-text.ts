@@ -5,20 +5,12 @@ import { duration, hang, plural } from "../../report/layout.ts";
 import type { Paint } from "../../report/text/style.ts";
 import { warningsOf, warningText } from "../../report/warnings.ts";
 import type { Verdict } from "../../search/result.ts";
-import type { Place } from "../../walk/trace.ts";
+import type { CiCheck } from "./ci-check.ts";
 
 /** One check of the configuration with its result. */
-export interface CiRow {
-  /** The position in the configuration, from 0. */
-  readonly index: number;
-  /** The spec and its settings; see `CiCheck.name`. */
-  readonly name: string;
+export interface CiRow extends Pick<CiCheck, "index" | "name" | "expect" | "place" | "at"> {
   /** The spec's path as shown to the user. */
   readonly file: string;
-  readonly expect: string;
-  /** The check's location for messages, such as `dscheck.config.ts:5`. */
-  readonly place: string;
-  readonly at: Place;
   /** The result, as input for reports; null if the check was not run and has no cached result. */
   readonly input: ReportInput | null;
   /** Whether the result is as expected; null if the check was skipped or interrupted. */

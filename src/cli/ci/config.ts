@@ -9,44 +9,25 @@
  *     ],
  *   });
  *
- * This module imports nothing, because every spec loads it through the package's main export. load-config.ts validates
- * the values at run time, since a configuration may be written in JavaScript.
+ * This module imports only types, because every spec loads it through the package's main export. load-config.ts
+ * validates the values at run time, since a configuration may be written in JavaScript.
  */
+import type { CheckOptions } from "../../check/options/check-options.ts";
 
 /** One check: a spec, its parameter values, the properties to check, the expected result and the limits. */
-export interface CheckConfig {
+export interface CheckConfig
+  extends Pick<CheckOptions, "symmetry" | "deadlock" | "properties" | "continue" | "audit" | "split">,
+    Pick<CheckOptions, "trustView" | "trustSymmetry" | "maxDepth" | "maxMemory"> {
   /** The path of the spec, relative to the configuration file. */
   readonly spec: string;
   /** TLA+ only: the `.cfg` file, relative to the configuration file. By default `Foo.tla` uses `Foo.cfg`. */
   readonly config?: string;
   /** TLA+ only: more directories to search for modules, relative to the configuration file. */
   readonly library?: readonly string[];
-  /** TLA+ only: apply the spec's VIEW even if it may hide a violation. */
-  readonly trustView?: boolean;
-  /** TLA+ only: apply the spec's SYMMETRY without testing that the spec is symmetric. */
-  readonly trustSymmetry?: boolean;
   /** Parameter values by name, such as `{ nodes: 3 }`. Omitted parameters keep their defaults. */
   readonly parameters?: Readonly<Record<string, number | boolean | string>>;
   /** Fault budgets by name, such as `{ restart: 1 }`. They may also be given in `parameters`. */
   readonly faults?: Readonly<Record<string, number>>;
-  /** The names of the properties to check. Default: all. An empty list checks no property. */
-  readonly properties?: readonly string[];
-  /** Set to false to turn off symmetry reduction. */
-  readonly symmetry?: boolean;
-  /** Set to false to allow states without a successor, which otherwise fail the check as a deadlock. */
-  readonly deadlock?: boolean;
-  /** Continue after a violation until every property is decided. */
-  readonly continue?: boolean;
-  /**
-   * Controls the audit, which tests that the spec's functions are pure and symmetric. By default it covers every
-   * evaluation. "full" also tries every permutation of ids, "sample" covers only some evaluations, and false turns the
-   * audit off.
-   */
-  readonly audit?: boolean | "full" | "sample";
-  /** Set to false to store each Set or Map in a cell as one value, instead of splitting it by key. */
-  readonly split?: boolean;
-  /** Do not expand states that are this many steps from an initial state. */
-  readonly maxDepth?: number;
   /** The expected outcome, as for `--expect`, such as "violated:ElectionSafety". Default: "holds". */
   readonly expect?: string;
   /** The exact counts that the search must produce. Any difference fails the check. */
@@ -55,8 +36,6 @@ export interface CheckConfig {
   readonly allow?: Allowances;
   /** The time limit of the search in one run of `dscheck ci`, in seconds. */
   readonly maxSeconds?: number;
-  /** The memory limit: a number of bytes, or a text such as "4GiB", "512MiB" or "75%". */
-  readonly maxMemory?: number | string;
 }
 
 export interface ExpectedCounts {

@@ -1,18 +1,28 @@
 /** The thread program of `dscheck describe`: loads a spec and returns its declarations as data. */
 
 import { type LoadedFile, loadSpec } from "../../check/load/load-spec.ts";
+import { sourcePlace } from "../../check/load/source-map.ts";
 import { checkOptions, type RawOptions } from "../../check/options/options.ts";
 import { givenParameters } from "../../check/options/options-for-spec.ts";
-import { displayPath } from "../../check/paths.ts";
 import { byName, declaredBy } from "../../check/run/model-info.ts";
 import { packageVersion } from "../../check/version.ts";
+import type { BoundResult } from "../../search/result.ts";
 import { STANDARD_FAULTS } from "../../spec/faults/index.ts";
-import type { Binding, SourceLocation } from "../../spec/model/definitions.ts";
+import type { Binding } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { Parameter, ParameterValue } from "../../spec/parameters.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 import { membersOf, nameOfId } from "../../spec/values/ids.ts";
 import type { Place } from "../../walk/trace.ts";
+
+/** An action or a property. */
+interface Declaration {
+  readonly name: string;
+  readonly parameters: readonly { readonly name: string; readonly values: number | null }[];
+  readonly meaning: string;
+  readonly feature: string | null;
+  readonly location: Place | null;
+}
 
 export interface Description {
   readonly dscheck: string;
@@ -46,31 +56,14 @@ export interface Description {
     /** The feature that declares the variable; null if the spec declares it directly. */
     readonly feature: string | null;
   }[];
-  readonly bounds: readonly {
-    readonly name: string;
-    readonly kind: "bound" | "budget" | "fault" | "constraint";
-    readonly limit: number | null;
-  }[];
-  readonly actions: readonly {
-    readonly name: string;
-    readonly parameters: readonly { readonly name: string; readonly values: number | null }[];
+  readonly bounds: readonly Omit<BoundResult, "hit">[];
+  readonly actions: readonly (Declaration & {
     readonly receives: { readonly network: string; readonly type: string | null } | null;
     readonly fault: boolean;
-    readonly meaning: string;
-    readonly feature: string | null;
-    readonly location: Place | null;
-  }[];
+  })[];
   /** The standard faults that --faults can add to the model although the spec does not declare them. */
   readonly faults: readonly { readonly name: string; readonly meaning: string }[];
-  readonly properties: readonly {
-    readonly name: string;
-    readonly kind: string;
-    readonly meaning: string;
-    readonly parameters: readonly { readonly name: string; readonly values: number | null }[];
-    readonly checked: boolean;
-    readonly feature: string | null;
-    readonly location: Place | null;
-  }[];
+  readonly properties: readonly (Declaration & { readonly kind: string; readonly checked: boolean })[];
   /** The actions that are declared fair, for temporal properties. */
   readonly fairness: readonly {
     readonly strength: "weak" | "strong";
@@ -122,11 +115,6 @@ function description(
   values: Record<string, ParameterValue>,
   model: Model,
 ): Description {
-  const place = (location: SourceLocation | null): Place | null => {
-    if (location === null) return null;
-    const { file, line, column } = bundle.locate(location);
-    return { file: displayPath(file), line, column };
-  };
   const ranges = (bindings: readonly Binding[]): { name: string; values: number | null }[] =>
     bindings.map((binding) => ({ name: binding.name, values: binding.values.length }));
   return {
@@ -135,7 +123,7 @@ function description(
     spec: spec.name,
     summary: spec.summary,
     source: spec.source,
-    location: place(spec.location),
+    location: sourcePlace(spec.location, bundle),
     parameters: Object.entries(spec.parameters).map(([name, parameter]) => ({
       name,
       type: parameter.type,
@@ -183,7 +171,7 @@ function description(
       fault: action.fault !== null,
       meaning: action.meaning,
       feature: action.feature,
-      location: place(action.location),
+      location: sourcePlace(action.location, bundle),
     })),
     properties: model.properties.map((property) => ({
       name: property.name,
@@ -192,7 +180,7 @@ function description(
       parameters: ranges(property.bindings),
       checked: property.expected,
       feature: property.feature,
-      location: place(property.location),
+      location: sourcePlace(property.location, bundle),
     })),
     faults: model
       .possibleFaults()

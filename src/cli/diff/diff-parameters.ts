@@ -5,7 +5,8 @@
  * bounds. The report lists the defaults that differ.
  */
 
-import { wrongOption } from "../../check/options/options.ts";
+import { wrongOption } from "../../check/errors.ts";
+import type { GivenParameter } from "../../check/options/option-table.ts";
 import type { ParameterChange } from "../../diff/behaviour-diff.ts";
 import type { Parameter, ParameterValue } from "../../spec/parameters.ts";
 import type { Arguments } from "../arguments.ts";
@@ -19,12 +20,10 @@ export interface DeclaringSide {
   readonly parameters: Readonly<Record<string, Parameter>>;
 }
 
-interface Given {
+interface Given extends GivenParameter {
   /** Null if the value applies to both versions. */
   readonly side: Side | null;
-  readonly name: string;
   readonly value: string;
-  readonly by: "nodes" | "set" | "faults";
 }
 
 /** Returns the parameter values of each version. Throws a UserError for a malformed or inapplicable value. */

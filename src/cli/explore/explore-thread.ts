@@ -1,19 +1,13 @@
 /** The thread program of `dscheck explore`. It runs the spec's functions and serves the page until the thread ends. */
 
-import { EXIT, UserError } from "../../check/errors.ts";
-import { type CheckedOptions, wrongOption } from "../../check/options/options.ts";
+import { EXIT, UserError, wrongOption } from "../../check/errors.ts";
+import type { CheckedOptions } from "../../check/options/options.ts";
 import { linkText } from "../../explore/api.ts";
 import { type Listening, type LiveModel, serve } from "../../explore/server.ts";
 import { viewerPage } from "../../report/formats/html.ts";
 import { linkedPath, loadLiveModel } from "./explore-model.ts";
 
-export interface Served {
-  readonly url: string;
-  /** The name of the spec. */
-  readonly spec: string;
-  /** The version of dscheck. */
-  readonly version: string;
-}
+export type Served = Pick<LiveModel["run"], "spec" | "version"> & { readonly url: string };
 
 /** Loads the spec and starts the server. `at` is the value of --at, or null. */
 export async function explore(

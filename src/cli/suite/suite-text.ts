@@ -2,20 +2,14 @@
 
 import { duration, grouped, hang } from "../../report/layout.ts";
 import type { Paint } from "../../report/text/style.ts";
-import type { Verdict } from "../../search/result.ts";
+import type { StateCounts, Verdict } from "../../search/result.ts";
+import type { RecordedCheck } from "../ci/config.ts";
 
-export interface SuiteRow {
-  /** The spec's path, relative to specs/. */
-  readonly spec: string;
-  readonly parameters: Readonly<Record<string, number | boolean | string>>;
-  readonly symmetry: boolean;
+export interface SuiteRow
+  extends Required<Pick<RecordedCheck, "spec" | "parameters" | "symmetry" | "deadlock" | "expect">>,
+    Pick<StateCounts, "distinct" | "generated" | "depth"> {
   readonly properties: readonly string[] | null;
-  readonly deadlock: boolean;
-  readonly expect: string;
   readonly verdict: Verdict;
-  readonly distinct: number;
-  readonly generated: number;
-  readonly depth: number;
   readonly traceLength: number | null;
   readonly seconds: number;
   /** One message for each difference from the recorded result. */

@@ -2,18 +2,10 @@
  * The JSON report of a run, which `check()` also returns. While `schemaVersion` is 1, fields may be added but never
  * changed. Unless a limit or an interrupt ended the run, only `time`, `memory` and `workers` vary between runs.
  */
+
 import { FORMATS } from "../../formats.ts";
-import type { BoundResult, PropertyResult, SearchResult, Verdict } from "../../search/result.ts";
-import type {
-  FairProcess,
-  Itf,
-  ItfState,
-  ReadValue,
-  TraceMessage,
-  TraceStep,
-  Violation,
-  ViolationKind,
-} from "../../walk/trace.ts";
+import type { SearchResult } from "../../search/result.ts";
+import type { FairProcess, Itf, ItfState, TraceStep, Violation } from "../../walk/trace.ts";
 import {
   type Change,
   changesByPosition,
@@ -22,8 +14,9 @@ import {
   type ListChanges,
   listChangesIn,
 } from "../changes.ts";
+import type { MESSAGE_WORDS } from "../itf.ts";
 import { inNotation } from "../notation.ts";
-import type { AddedProperty, Declared, Expected, FaultScope, RunInfo, TlaFiles } from "../run-info.ts";
+import type { AddedProperty, Declared, Expected, RunInfo, TlaFiles } from "../run-info.ts";
 import { storyOf } from "../story.ts";
 import { headline } from "../text/trace-text.ts";
 import { type Warning, warningsOf } from "../warnings.ts";
@@ -35,42 +28,23 @@ export type ReportedChange =
   | { readonly before?: Itf; readonly after?: Itf }
   | { readonly added: readonly Itf[]; readonly removed: readonly Itf[] };
 
-export interface ReportedStep {
-  readonly step: number;
-  /** For example `Timeout(n1)`; null for the initial state. */
-  readonly action: string | null;
-  readonly arguments?: Readonly<Record<string, Itf>>;
-  readonly fault?: boolean;
+/** A step of a trace. Step 0, the initial state, lacks the fields that describe an action. */
+export interface ReportedStep
+  extends Pick<TraceStep, "step" | "action" | "alias">,
+    Partial<Pick<TraceStep, "arguments" | "fault" | "relevant" | (typeof MESSAGE_WORDS)[number]>> {
   readonly faultKind?: string;
-  /** Whether the failed property read a value that was last written by this step. */
-  readonly relevant?: boolean;
-  readonly sent?: readonly TraceMessage[];
-  readonly received?: readonly TraceMessage[];
-  /** Messages that a node removed from a network unread. */
-  readonly discarded?: readonly TraceMessage[];
-  /** Messages that the network lost (`lost`) or duplicated (`doubled`). */
-  readonly lost?: readonly TraceMessage[];
-  readonly doubled?: readonly TraceMessage[];
   /** The changes by path, such as `server[n1].log[2]`. Absent at step 0. */
   readonly changed?: Readonly<Record<string, ReportedChange>>;
   /** The items that were inserted into or removed from lists. `changed` also lists the items that merely shifted. */
   readonly lists?: ListChanges;
   /** Present at the first and the last step; at every step with `fullStates` or for a TLA+ spec. */
   readonly state?: ItfState;
-  /** The value of a TLA+ spec's ALIAS. */
-  readonly alias?: ItfState;
 }
 
-export interface ReportedViolation {
-  readonly kind: ViolationKind;
-  readonly property: string;
-  /** Set if the property itself did not throw. Names the function that did: a constraint or the property's premise. */
-  readonly question?: "constraint" | "premise";
-  /** The arguments for which the property failed, such as `(n1, n2)`; or empty. */
-  readonly instance: string;
-  /** The message of a failed assertion or an error; else empty. */
-  readonly message: string;
-  readonly location: { readonly file: string; readonly line: number; readonly column: number } | null;
+/** The fields that describe a failure, in the reports of both checks and replays. */
+export type FailureFields = "property" | "question" | "instance" | "message" | "location" | "reads";
+
+export interface ReportedViolation extends Pick<Violation, "kind" | FailureFields> {
   /** A one-line headline: the property, the number of steps, and the location. */
   readonly title: string;
   /** The spec's description of the property; may be empty. */
@@ -88,8 +62,6 @@ export interface ReportedViolation {
   readonly dueAt?: number;
   /** The steps and changes that caused the failure, latest first. */
   readonly causes?: Violation["causes"];
-  /** The values that the failed property read. */
-  readonly reads: readonly ReadValue[];
 }
 
 export interface ReportedError {
@@ -98,7 +70,12 @@ export interface ReportedError {
   readonly action: string | null;
 }
 
-export interface CheckReport extends TlaFiles {
+export interface CheckReport
+  extends TlaFiles,
+    Ending,
+    Pick<RunInfo, "parameters" | "assumed" | "uncovered" | "faults">,
+    Pick<SearchResult, "verdict" | "symmetry" | "workers" | "states" | "levels" | "properties" | "bounds">,
+    Pick<SearchResult, "reached" | "coverage" | "inOrder" | "stopped" | "memory"> {
   readonly dscheck: string;
   readonly schemaVersion: typeof SCHEMA_VERSION;
   /** The spec's name; null if the spec could not be loaded. */
@@ -106,47 +83,21 @@ export interface CheckReport extends TlaFiles {
   readonly file: string | null;
   /** The command that reproduces the verdict and trace. */
   readonly command: string | null;
-  readonly parameters: Readonly<Record<string, number | boolean | string>>;
-  /** The id sets that symmetry reduction permuted. */
-  readonly symmetry: readonly string[];
   /** The model's ids and variables, for interpreting its states; null if the spec could not be loaded. */
   readonly model: Pick<Declared, "idSets" | "variables" | "notation"> | null;
-  readonly workers: number;
-  readonly verdict: Verdict;
-  readonly states: SearchResult["states"];
-  /** The number of distinct states at each depth. */
-  readonly levels: readonly number[];
-  readonly properties: readonly PropertyResult[];
   /** The properties that were not selected, but were checked because a reduction depends on them; absent if none. */
   readonly added?: readonly AddedProperty[];
   /** The networks on which `m.ignore` was turned off, each with the reason; absent if none. */
   readonly ignoreOff?: SearchResult["ignoreOff"];
-  /** The spec's unchecked assumptions, on which the verdict depends; absent if none. */
-  readonly assumed?: readonly string[];
-  /** Describes each TLA+ operator for which only some possible results were explored; absent if there is none. */
-  readonly uncovered?: readonly string[];
-  readonly bounds: readonly BoundResult[];
-  /** The scope of each fault; absent if the model has no faults. */
-  readonly faults?: readonly FaultScope[];
   readonly violations: readonly ReportedViolation[];
-  readonly reached: SearchResult["reached"];
-  readonly coverage: SearchResult["coverage"];
   /** How many memoized evaluations of actions were audited for purity and symmetry; null without an audit. */
   readonly audit: NonNullable<SearchResult["audit"]> | null;
   /** How many states were cross-checked by evaluating the spec directly; null without a cross-check. */
   readonly secondOpinion: { readonly states: number } | null;
-  /** The TLA+ construct that forced a search in TLC's order, with one worker and no cache; absent if none. */
-  readonly inOrder?: string;
   readonly warnings: readonly Warning[];
-  /** The limit or interrupt that ended the run without a verdict, or null. */
-  readonly stopped: SearchResult["stopped"];
   /** Set if only a sample was searched (`--simulate`). Traces may then not be shortest. */
   readonly sampled?: SearchResult["sampled"];
-  readonly expected: Expected | null;
   readonly time: { readonly wallSeconds: number };
-  readonly memory: SearchResult["memory"];
-  readonly error: ReportedError | null;
-  readonly exitCode: number;
 }
 
 export interface Ending {

@@ -1,15 +1,20 @@
 /** The JSON report of a replay, which `replay()` also returns. While `schemaVersion` is 1, fields are only added. */
 import type {
-  Place,
-  ReadValue,
   StepDifference,
   TraceStep,
   ValueDifference,
+  Violation,
   ViolationKind,
 } from "../../walk/trace.ts";
 import type { Expected, RunInfo, TlaFiles } from "../run-info.ts";
 import { effectRows } from "../text/trace-text.ts";
-import { type ReportedError, type ReportedStep, reportedStep, type SCHEMA_VERSION } from "./json.ts";
+import {
+  type FailureFields,
+  type ReportedError,
+  type ReportedStep,
+  reportedStep,
+  type SCHEMA_VERSION,
+} from "./json.ts";
 
 export interface ReplayedStep extends ReportedStep {
   /** The step's messages and changes, one per line, as in the text report. */
@@ -21,20 +26,9 @@ export interface ReplayedStep extends ReportedStep {
 }
 
 /** A failure at any step of the replay. */
-export interface ReplayFinding {
+export interface ReplayFinding extends Pick<Violation, FailureFields> {
   readonly step: number;
   readonly kind: Exclude<ViolationKind, "scenario">;
-  /** The name of the property, or of the action that threw, or "deadlock". */
-  readonly property: string;
-  /** Set if the property itself did not throw. Names the function that did: a constraint or the property's premise. */
-  readonly question?: "constraint" | "premise";
-  /** The arguments for which the property failed, such as `(n1, n2)`; or empty. */
-  readonly instance: string;
-  /** The message of a failed assertion or an error; else empty. */
-  readonly message: string;
-  readonly location: Place | null;
-  /** The values that the failed function read. */
-  readonly reads: readonly ReadValue[];
 }
 
 export interface ReplayExpected extends Expected {
