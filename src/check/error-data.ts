@@ -18,7 +18,7 @@ export interface ErrorData {
 export function errorData(thrown: unknown): ErrorData {
   const error = placedError(thrown) ?? thrown;
   const code = exitCodeOfError(error);
-  const message = oneLine(error instanceof Error ? error.message : String(error));
+  const message = oneLine(messageOf(error));
   const stack = (error instanceof Error ? error.stack : null) ?? message;
   return {
     code,

@@ -42,6 +42,19 @@ export class UserError extends Error {
   }
 }
 
+export function wrongOption(message: string): UserError {
+  return new UserError(EXIT.option, message);
+}
+
+/** Returns the result of `work`, or `fallback` if it throws. */
+export function orElse<T, Fallback>(work: () => T, fallback: Fallback): T | Fallback {
+  try {
+    return work();
+  } catch {
+    return fallback;
+  }
+}
+
 /** A bug in dscheck that the code has detected and can describe. */
 export class InternalError extends Error {
   override readonly name = "InternalError";

@@ -2,9 +2,11 @@
  * Parses the command line. No other file imports yargs, which only splits the arguments; all validation is here and in
  * check/options/options.ts, so that the error messages are dscheck's own.
  */
+
 import { Parser } from "yargs/helpers";
+import { wrongOption } from "../check/errors.ts";
 import { CHECK_FLAGS, COMMANDS, type Command, type Flag } from "../check/options/option-table.ts";
-import { wrongOption } from "../check/options/options.ts";
+import { listed } from "../report/layout.ts";
 import { didYouMean } from "../spec/did-you-mean.ts";
 import { packagedSpec } from "./packaged-spec.ts";
 
@@ -267,10 +269,6 @@ function readOption(
   if (texts.length > 1 && option.repeatable !== true)
     throw wrongOption(`${label} is given ${texts.length} times; give it once`);
   values.set(name, texts);
-}
-
-function listed(words: readonly string[]): string {
-  return words.length < 2 ? words.join() : `${words.slice(0, -1).join(", ")} and ${words.at(-1)}`;
 }
 
 /** Whether the arguments ask for JSON. It does not parse them, so that even a parse error can be printed as JSON. */

@@ -1,6 +1,6 @@
 /** File system helpers that several commands share. */
 import { readdirSync } from "node:fs";
-import { EXIT, UserError } from "../check/errors.ts";
+import { EXIT, orElse, UserError } from "../check/errors.ts";
 
 /** Runs `work`. If it throws, throws a UserError (EXIT.system) whose message starts with `failure`. */
 export function attempt(failure: string, work: () => void): void {
@@ -13,9 +13,5 @@ export function attempt(failure: string, work: () => void): void {
 
 /** Returns the sorted names in a directory; none if the path is a file or cannot be read. */
 export function namesIn(directory: string): string[] {
-  try {
-    return readdirSync(directory).sort();
-  } catch {
-    return [];
-  }
+  return orElse(() => readdirSync(directory).sort(), []);
 }

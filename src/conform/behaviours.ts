@@ -1,5 +1,7 @@
 /** Behaviours of a spec that explain a prefix of a log, and sets that keep one behaviour for each state. */
+
 import type { Codec } from "../engine/parts/codec.ts";
+import { cached } from "../walk/cached.ts";
 import type { Parts } from "../walk/stepper.ts";
 import type { Line } from "./claims.ts";
 import { hashOf, isSame } from "./equality.ts";
@@ -91,9 +93,7 @@ export class BehaviourSet {
     let hash = 0;
     for (const position of positions) hash = mixed(hash, position);
     for (const slot of this.#slots) hash = mixed(hash, hashOf(parts[slot]));
-    const bucket = this.#buckets.get(hash) ?? [];
-    this.#buckets.set(hash, bucket);
-    return bucket;
+    return cached(this.#buckets, hash, () => []);
   }
 
   #areOne(one: Behaviour, other: Behaviour): boolean {

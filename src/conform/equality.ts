@@ -1,7 +1,9 @@
 /** Compares values as the codec does, but avoids encoding the substructures that both values share. */
+
 import { hash, isCollection, isList, isRecord } from "immutable";
 import { type Codec, compareBytes } from "../engine/parts/codec.ts";
 import { recordTypeOf } from "../spec/values/record-types.ts";
+import { cached } from "../walk/cached.ts";
 
 export function isSame(codec: Codec, one: unknown, other: unknown): boolean {
   if (one === other) return true;
@@ -20,10 +22,5 @@ const hashes = new WeakMap<object, number>();
 /** Returns a hash that is consistent with `isSame`. */
 export function hashOf(value: unknown): number {
   if (typeof value !== "object" || value === null) return hash(value);
-  let known = hashes.get(value);
-  if (known === undefined) {
-    known = hash(value);
-    hashes.set(value, known);
-  }
-  return known;
+  return cached(hashes, value, () => hash(value));
 }

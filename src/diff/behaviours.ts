@@ -9,6 +9,7 @@
  * steps. As in a check, a state outside the constraint can be entered but is not expanded.
  */
 
+import { cached } from "../walk/cached.ts";
 import type { Parts, Stepper, Successor } from "../walk/stepper.ts";
 import { MemoizedSteps, type Numbers } from "./memoized-steps.ts";
 
@@ -144,13 +145,7 @@ class Labels {
   readonly #ids = new Map<string, number>([["", HIDDEN]]);
 
   idOf(text: string): number {
-    let id = this.#ids.get(text);
-    if (id === undefined) {
-      id = this.texts.length;
-      this.#ids.set(text, id);
-      this.texts.push(text);
-    }
-    return id;
+    return cached(this.#ids, text, () => this.texts.push(text) - 1);
   }
 }
 

@@ -15,6 +15,7 @@
  * from a pair (a, S) if a or a member of S is unexpanded. A difference that is found is then still real, but may not be
  * a shortest one. If none is found, the result is "undecided".
  */
+import { addTo } from "../walk/cached.ts";
 import { BEFORE, HIDDEN, type TransitionSystem } from "./behaviours.ts";
 
 export interface Difference {
@@ -229,9 +230,7 @@ class StateSets {
     for (const state of this.#members[set])
       for (let step = firstStep[state]; step < firstStep[state + 1]; step++) {
         if (label[step] === HIDDEN) continue;
-        const known = targets.get(label[step]);
-        if (known === undefined) targets.set(label[step], [target[step]]);
-        else known.push(target[step]);
+        addTo(targets, label[step], target[step]);
       }
     this.#targets[set] = targets;
     return targets;

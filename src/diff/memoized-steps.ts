@@ -15,6 +15,7 @@ import { droppedFrom } from "../engine/ignore/ignored.ts";
 import { RuleError } from "../spec/errors.ts";
 import type { Operation } from "../spec/state/state.ts";
 import { Disabled } from "../spec/state/state-variable.ts";
+import { cached } from "../walk/cached.ts";
 import { actionText, messageToItf } from "../walk/step-text.ts";
 import type { Parts, Stepper, Successor } from "../walk/stepper.ts";
 import type { TraceMessage } from "../walk/trace.ts";
@@ -165,11 +166,7 @@ export class MemoizedSteps {
 
   /** Applies an operation to the value `number`. Returns the new value's number, NOT_POSSIBLE or BUDGET_SPENT. */
   #applyOne(operation: Operation, number: number): number {
-    let known = this.#applied.get(operation);
-    if (known === undefined) {
-      known = new Map();
-      this.#applied.set(operation, known);
-    }
+    const known = cached(this.#applied, operation, () => new Map());
     let made = known.get(number);
     if (made === undefined) {
       const part = this.#stepper.applied(this.#values[number], operation);

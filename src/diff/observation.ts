@@ -2,11 +2,13 @@
  * Labels the steps of a model for a comparison. A step's label is the text of everything that `--observe` selects in
  * it. A step with an empty label is hidden. The order of a record's fields does not affect the label.
  */
+
 import { toItf } from "../engine/itf.ts";
 import { format, partPath, recordFields } from "../report/itf.ts";
 import type { Model } from "../spec/model/model.ts";
 import type { StateVariable } from "../spec/state/state-variable.ts";
 import { nameOfId } from "../spec/values/ids.ts";
+import { cached } from "../walk/cached.ts";
 import type { Parts, Successor } from "../walk/stepper.ts";
 import type { Itf, TraceMessage } from "../walk/trace.ts";
 import { messagesOf } from "../walk/trace-step.ts";
@@ -141,12 +143,7 @@ class ObservedVariable {
   #textAt(parts: Parts, at: number): string {
     const part = parts[this.#variable.firstSlot + at];
     if (typeof part !== "object" || part === null) return this.#textOf(part);
-    let text = this.#texts.get(part);
-    if (text === undefined) {
-      text = this.#textOf(part);
-      this.#texts.set(part, text);
-    }
-    return text;
+    return cached(this.#texts, part, () => this.#textOf(part));
   }
 
   #textOf(part: unknown): string {

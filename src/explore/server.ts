@@ -8,7 +8,7 @@ import { randomBytes, timingSafeEqual } from "node:crypto";
 import { once } from "node:events";
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import { type AddressInfo, isIP } from "node:net";
-import { SpecError } from "../spec/errors.ts";
+import { messageOf, SpecError } from "../spec/errors.ts";
 import { type ModelAnswer, type Path, parsePath, type ReloadAnswer, type StatusAnswer } from "./api.ts";
 import type { BackgroundSearch } from "./background-search.ts";
 import type { Session } from "./session.ts";
@@ -252,7 +252,7 @@ function quoted(text: string): string {
 
 /** Returns the HTTP status and message of an error. Internal errors are shown too: the only client is the user. */
 function described(error: unknown): readonly [status: number, message: string] {
-  const message = (error instanceof Error ? error.message : String(error)).split("\n", 1)[0];
+  const message = messageOf(error).split("\n", 1)[0];
   if (error instanceof RequestError) return [error.status, message];
   if (error instanceof SpecError || (error instanceof Error && error.name === "UserError"))
     return [422, message];

@@ -13,8 +13,8 @@ import type { PropertyDefinition, SourceLocation } from "../spec/model/definitio
 import type { Model } from "../spec/model/model.ts";
 import { noInitialState } from "../spec/model/wording.ts";
 import type { StateView } from "../spec/state/state.ts";
-import { cached } from "../walk/cached.ts";
-import { differentInitialStates, firstByKey, stepChoice } from "../walk/choice.ts";
+import { cached, firstByKey } from "../walk/cached.ts";
+import { differentInitialStates, stepChoice } from "../walk/choice.ts";
 import { failedProperties, reachedAt } from "../walk/evaluate.ts";
 import { findingsAt } from "../walk/scenario.ts";
 import { actionName, argumentsOf, NO_MESSAGES } from "../walk/step-text.ts";

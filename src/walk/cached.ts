@@ -1,5 +1,5 @@
 /** Returns the value that a Map or WeakMap has for `key`. If there is none, stores and returns the result of `make`. */
-export function cached<Key, Value extends object | string>(
+export function cached<Key, Value extends object | string | number>(
   cache: { get(key: Key): Value | undefined; set(key: Key, value: Value): unknown },
   key: Key,
   make: () => Value,
@@ -9,4 +9,19 @@ export function cached<Key, Value extends object | string>(
   const made = make();
   cache.set(key, made);
   return made;
+}
+
+/** Appends `item` to the list that `groups` has for `key`. */
+export function addTo<Key, Item>(groups: Map<Key, Item[]>, key: Key, item: Item): void {
+  cached(groups, key, () => []).push(item);
+}
+
+/** Keeps the first item for each key. */
+export function firstByKey<Item extends object>(
+  items: readonly Item[],
+  keyOf: (item: Item) => string,
+): Item[] {
+  const byKey = new Map<string, Item>();
+  for (const item of items) cached(byKey, keyOf(item), () => item);
+  return [...byKey.values()];
 }

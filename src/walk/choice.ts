@@ -2,8 +2,8 @@
  * Distinguishes steps that have the same text, such as two messages between the same nodes or two outcomes of one
  * action, so that a trace can be written to a file and replayed. Steps that lead to the same state count as one.
  */
-import { cached } from "./cached.ts";
-import { matches } from "./pattern.ts";
+import { firstByKey } from "./cached.ts";
+import { isFields, matches } from "./pattern.ts";
 import { argumentsOf } from "./step-text.ts";
 import type { Parts, Stepper, Successor } from "./stepper.ts";
 import type { Itf, StepChoice } from "./trace.ts";
@@ -11,12 +11,6 @@ import type { Itf, StepChoice } from "./trace.ts";
 /** Returns the first successor for each distinct next state. */
 export function differentStates(stepper: Stepper, successors: readonly Successor[]): Successor[] {
   return firstByKey(successors, ({ parts }) => stepper.keyOf(parts));
-}
-
-export function firstByKey(successors: readonly Successor[], keyOf: (one: Successor) => string): Successor[] {
-  const byKey = new Map<string, Successor>();
-  for (const one of successors) cached(byKey, keyOf(one), () => one);
-  return [...byKey.values()];
 }
 
 /** Returns the distinct initial states, in the spec's order. */
@@ -69,7 +63,7 @@ function distinguishingPattern(given: Arguments, all: readonly Arguments[]): Arg
   const others = all.filter((one) => !matches(given, one));
   if (others.length === 0) return null;
   const { message } = given;
-  const candidates: Arguments[] = isFields(message)
+  const candidates: Arguments[] = isFields<Itf>(message)
     ? [
         ...Object.entries(message).map(([field, value]) => ({ message: { [field]: value } })),
         { message: Object.fromEntries(Object.entries(message).filter(([field]) => !ENDS.includes(field))) },
@@ -80,7 +74,3 @@ function distinguishingPattern(given: Arguments, all: readonly Arguments[]): Arg
 
 /** Message fields that the text of a delivery already shows. */
 const ENDS: readonly string[] = ["from", "to"];
-
-function isFields(value: Itf | undefined): value is Readonly<Record<string, Itf>> {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
-}

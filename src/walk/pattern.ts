@@ -66,6 +66,11 @@ function entriesOf(value: Itf): readonly (readonly [Itf, Itf])[] | null {
   return entries.filter(isPair);
 }
 
+/** Whether a value is an object other than an array. `Field` is the type of its fields, which is not checked. */
+export function isFields<Field = unknown>(value: unknown): value is Readonly<Record<string, Field>> {
+  return typeof value === "object" && value !== null && !Array.isArray(value);
+}
+
 function isPair(entry: Itf): entry is readonly [Itf, Itf] {
   return Array.isArray(entry) && entry.length === 2;
 }

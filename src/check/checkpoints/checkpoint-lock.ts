@@ -24,7 +24,7 @@ import {
 } from "node:fs";
 import { hostname } from "node:os";
 import { join } from "node:path";
-import { EXIT, UserError } from "../errors.ts";
+import { EXIT, orElse, UserError } from "../errors.ts";
 
 export const LOCK = "checkpoint.lock";
 
@@ -128,12 +128,8 @@ function isGone(holder: Holder | null): boolean | null {
 }
 
 function holderIn(text: string): Holder | null {
-  try {
-    const holder = JSON.parse(text) as Holder;
-    return typeof holder?.pid === "number" ? holder : null;
-  } catch {
-    return null;
-  }
+  const holder = orElse(() => JSON.parse(text) as Holder, null);
+  return typeof holder?.pid === "number" ? holder : null;
 }
 
 /** Returns the time by the clock of the file system, which may be another machine's. */
@@ -159,14 +155,11 @@ function placeHere(): string {
 
 /** Returns the start time of a process; null if there is no such process, or on systems other than Linux. */
 function startOf(pid: number): string | null {
-  try {
-    const text = readFileSync(`/proc/${pid}/stat`, "utf8");
-    // The process name may contain spaces, so split only the text after it. Field 22 of the line is the start time.
-    const fields = text.slice(text.lastIndexOf(")") + 2).split(" ");
-    return /[ZX]/.test(fields[0]) ? null : fields[19];
-  } catch {
-    return null;
-  }
+  const text = orElse(() => readFileSync(`/proc/${pid}/stat`, "utf8"), null);
+  if (text === null) return null;
+  // The process name may contain spaces, so split only the text after it. Field 22 of the line is the start time.
+  const fields = text.slice(text.lastIndexOf(")") + 2).split(" ");
+  return /[ZX]/.test(fields[0]) ? null : fields[19];
 }
 
 function hasNone(pid: number): boolean {

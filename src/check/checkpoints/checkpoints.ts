@@ -114,7 +114,7 @@ export function settleCheckpoint(directory: string, result: SearchResult, keepGo
     : `${grouped(manifest.states)} states are saved; resume with: ${shellCommand(["resume", directory])}`;
 }
 
-function removeIfEmpty(directory: string): void {
+export function removeIfEmpty(directory: string): void {
   try {
     rmdirSync(directory);
   } catch {

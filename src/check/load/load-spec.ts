@@ -5,7 +5,6 @@ import { withoutNondeterminism, withoutNondeterminismNow } from "../../guard/pat
 import { asSpecCall } from "../../search/spec-calls.ts";
 import { Spec } from "../../spec/define-spec.ts";
 import { ParameterError, SpecError } from "../../spec/errors.ts";
-import type { SourceLocation } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
 import { documentPath } from "../documents.ts";
@@ -14,7 +13,6 @@ import { describeThrown, EXIT, UserError } from "../errors.ts";
 import { exitCodeOfError } from "../exit-code.ts";
 import { displayPath } from "../paths.ts";
 import { type Bundle, bundle, bundleSpec } from "./bundle.ts";
-import { sourcePlace } from "./source-map.ts";
 import { specPath } from "./spec-path.ts";
 import type { TlaFiles } from "./tla-files.ts";
 
@@ -27,8 +25,6 @@ export interface LoadedFile {
   resolve(given: Readonly<Record<string, ParameterValue>>): Record<string, ParameterValue>;
   /** Builds the model from parameter values that `resolve` returned. */
   instantiate(values: Readonly<Record<string, ParameterValue>>): Model;
-  /** Formats a location in the bundle as a source location, such as `specs/raft.ts:123`. */
-  place(location: SourceLocation | null): string | null;
   dispose(): void;
 }
 
@@ -96,10 +92,6 @@ async function importModule(
 }
 
 function loadedFile(file: string, bundled: Bundle, spec: Spec): LoadedFile {
-  const place = (location: SourceLocation | null): string | null => {
-    const found = sourcePlace(location, bundled);
-    return found === null ? null : `${found.file}:${found.line}`;
-  };
   return {
     spec,
     file,
@@ -124,7 +116,6 @@ function loadedFile(file: string, bundled: Bundle, spec: Spec): LoadedFile {
         throw failure(file, bundled, error, "the spec threw an error while declaring its model");
       }
     },
-    place,
     dispose: bundled.dispose,
   };
 }

@@ -1,7 +1,7 @@
 /** Inspects the files that users name. */
 import { type Stats, statSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { EXIT, UserError } from "../errors.ts";
+import { EXIT, orElse, UserError } from "../errors.ts";
 
 /** Like `statSync`, but returns undefined for a missing path. Throws a UserError if the path is inaccessible. */
 export function statOf(path: string): Stats | undefined {
@@ -30,10 +30,6 @@ function identityOf(path: string): string | null {
 }
 
 function pathOf(given: string): string {
-  try {
-    return given.startsWith("file:") ? fileURLToPath(given) : given;
-  } catch {
-    // The code that reads the file reports the invalid URL.
-    return given;
-  }
+  // An invalid URL is reported by the code that reads the file.
+  return given.startsWith("file:") ? orElse(() => fileURLToPath(given), given) : given;
 }

@@ -2,12 +2,14 @@
  * Parses and validates the options of a check, from the command line or from `check()`. An option that is unknown,
  * invalid or without effect is an error, because ignoring it would give a verdict on a different question.
  */
+
 import type { TlaFiles } from "../../report/run-info.ts";
 import type { CheckpointOptions, SearchOptions } from "../../search/result.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import { positiveNumber, wholeNumber } from "../../spec/numbers.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
-import { EXIT, UserError } from "../errors.ts";
+import { isFields } from "../../walk/pattern.ts";
+import { orElse, wrongOption } from "../errors.ts";
 import { type Expectation, OUTCOMES } from "../exit-code.ts";
 import { defaultShare, memoryLimitBytes, parseMemory } from "../system/memory.ts";
 import { processorCount } from "../system/processors.ts";
@@ -43,10 +45,6 @@ export interface CheckedOptions {
 
 type By = GivenParameter["by"];
 type GivenOptions = Omit<RawOptions, By | "onProgress" | "signal">;
-
-export function wrongOption(message: string): UserError {
-  return new UserError(EXIT.option, message);
-}
 
 /** Validates the options as far as possible without loading the spec. */
 export function checkOptions(raw: RawOptions, caller: Caller): CheckedOptions {
@@ -261,7 +259,7 @@ class Reader {
     const given = this.#raw[key];
     if (given === undefined) return [];
     if (this.#caller === "program") {
-      if (typeof given !== "object" || given === null || Array.isArray(given))
+      if (!isFields(given))
         throw wrongOption(`${this.label(key)}: expected an object of names and values, got ${show(given)}`);
       return Object.entries(given);
     }
@@ -295,9 +293,5 @@ class Reader {
 }
 
 function show(value: unknown): string {
-  try {
-    return JSON.stringify(value) ?? String(value);
-  } catch {
-    return String(value);
-  }
+  return orElse(() => JSON.stringify(value), null) ?? String(value);
 }

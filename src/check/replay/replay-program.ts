@@ -1,9 +1,12 @@
 /** Implements `replay()`: validates the options, then replays the steps in a separate thread. */
+
 import { didYouMean } from "../../spec/did-you-mean.ts";
+import { isFields } from "../../walk/pattern.ts";
 import type { ScenarioStep } from "../../walk/scenario.ts";
 import type { Itf } from "../../walk/trace.ts";
+import { wrongOption } from "../errors.ts";
 import { SpecThread } from "../load/spec-thread.ts";
-import { checkOptions, type RawOptions, wrongOption } from "../options/options.ts";
+import { checkOptions, type RawOptions } from "../options/options.ts";
 import type { Replay, ReplayOptions } from "./replay-options.ts";
 import { CLAIM_FORMS, parseClaim } from "./run-replay.ts";
 
@@ -81,10 +84,6 @@ function stepOf(step: unknown, at: number): ScenarioStep {
 
 function isPlace(value: unknown): value is number {
   return typeof value === "number" && Number.isInteger(value) && value >= 1;
-}
-
-function isFields(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
 function show(value: unknown): string {

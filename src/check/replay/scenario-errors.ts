@@ -1,9 +1,11 @@
 /** One-line errors for a scenario that cannot be replayed: the step, and the alternatives to choose from. */
+
 import { changesOf } from "../../report/changes.ts";
 import { differenceText } from "../../report/formats/replay-json.ts";
 import { format } from "../../report/itf.ts";
 import { changeText } from "../../report/text/trace-text.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
+import { isFields } from "../../walk/pattern.ts";
 import type { Alternative, Reason, Scenario, ScenarioError } from "../../walk/scenario.ts";
 import type { Itf, ItfState, ValueDifference } from "../../walk/trace.ts";
 import { EXIT, UserError } from "../errors.ts";
@@ -116,9 +118,7 @@ function argumentsText(given: Readonly<Record<string, Itf>>): string {
 }
 
 function offeredText(given: Itf): string {
-  return typeof given === "object" && given !== null && !Array.isArray(given)
-    ? argumentsText(given as Readonly<Record<string, Itf>>)
-    : format(given);
+  return isFields<Itf>(given) ? argumentsText(given) : format(given);
 }
 
 function listed(texts: readonly string[]): string {

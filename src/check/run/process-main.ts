@@ -1,8 +1,10 @@
 /** The process that process.ts starts: runs one check, and sends the result back. */
+
 import { readFileSync } from "node:fs";
 import { setFlagsFromString } from "node:v8";
 import type { Progress } from "../../search/result.ts";
 import { errorData } from "../error-data.ts";
+import { orElse } from "../errors.ts";
 import { hideHugePages } from "../system/huge-pages.ts";
 import { removeDirectory, useTemporaryRoot } from "../system/temporary-directory.ts";
 import { type CheckHooks, checkHere } from "./in-this-process.ts";
@@ -46,12 +48,8 @@ async function answer({ path, options, scratch }: Extract<ToProcess, { type: "ch
 
 /** Returns the resident memory of another process; 0 if /proc does not provide it. */
 function residentBytes(pid: number): number {
-  try {
-    const [, kibibytes] = /^VmRSS:\s+(\d+) kB$/m.exec(readFileSync(`/proc/${pid}/status`, "utf8")) ?? [];
-    return Number(kibibytes ?? 0) * 1024;
-  } catch {
-    return 0;
-  }
+  const status = orElse(() => readFileSync(`/proc/${pid}/status`, "utf8"), "");
+  return Number(/^VmRSS:\s+(\d+) kB$/m.exec(status)?.[1] ?? 0) * 1024;
 }
 
 hideHugePages(process.env);

@@ -3,7 +3,9 @@
  * then removes all known states. States are compared by content, not by hash, so the result is exact. A value that
  * occurs only in known states is never interned.
  */
+
 import { avalanche } from "../../engine/parts/words.ts";
+import { cached } from "../../walk/cached.ts";
 import { encodeBlock, keyOf, type PartContent, StateBlock } from "./state-block.ts";
 
 const SLOTS_FIRST = 2 ** 10;
@@ -34,12 +36,7 @@ export class Merge {
 
   #intern(part: PartContent): number {
     const key = keyOf(part);
-    let id = this.#ids.get(key);
-    if (id === undefined) {
-      id = this.#parts.push({ kind: part.kind, bytes: part.bytes.slice() }) - 1;
-      this.#ids.set(key, id);
-    }
-    return id;
+    return cached(this.#ids, key, () => this.#parts.push({ kind: part.kind, bytes: part.bytes.slice() }) - 1);
   }
 
   #reserve(count: number): void {

@@ -1,6 +1,8 @@
 /** Reads Linux control groups, which containers and batch systems use to limit a process. */
+
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { orElse } from "../errors.ts";
 
 export interface ControlGroup {
   readonly version: 1 | 2;
@@ -31,9 +33,5 @@ function groupsFrom(mount: string, path: string, version: 1 | 2): ControlGroup[]
 }
 
 function read(file: string): string | null {
-  try {
-    return readFileSync(file, "utf8");
-  } catch {
-    return null;
-  }
+  return orElse(() => readFileSync(file, "utf8"), null);
 }

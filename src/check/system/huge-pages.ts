@@ -3,7 +3,9 @@
  * `madvise` mode, glibc requests huge pages only if an environment variable is set when the process starts. On other
  * systems huge pages are either always on or always off.
  */
+
 import { readFileSync } from "node:fs";
+import { orElse } from "../errors.ts";
 
 const TUNABLE = "glibc.malloc.hugetlb";
 
@@ -27,9 +29,5 @@ export function hideHugePages(environment: NodeJS.ProcessEnv): void {
 }
 
 function read(file: string): Buffer {
-  try {
-    return readFileSync(file);
-  } catch {
-    return Buffer.alloc(0);
-  }
+  return orElse(() => readFileSync(file), Buffer.alloc(0));
 }

@@ -10,6 +10,7 @@
 
 import type { CheckReport } from "../../report/formats/json.ts";
 import type { PropertyResult } from "../../search/result.ts";
+import { addTo } from "../../walk/cached.ts";
 
 export type Budgets = Readonly<Record<string, number>>;
 
@@ -90,8 +91,7 @@ export async function minimalFaults(
     for (const claim of report.assumed ?? []) assumed.add(claim);
     for (const { property, steps } of report.violations) {
       if (isBroken(property)) continue;
-      const known = breaking.get(property) ?? [];
-      breaking.set(property, [...known, { faults: budgets, steps }]);
+      addTo(breaking, property, { faults: budgets, steps });
     }
     const isOpen = report.properties.some(
       ({ kind, verdict }) => kind !== "reachable" && verdict === "undecided",

@@ -8,12 +8,14 @@
  * deleted, or if its spec code matches neither the current code nor the base's. A checkpoint of another dscheck version
  * is never changed or removed (check/checkpoints/versions.ts).
  */
-import { existsSync, mkdirSync, readdirSync, renameSync, rmdirSync, rmSync } from "node:fs";
+
+import { existsSync, mkdirSync, readdirSync, renameSync, rmSync } from "node:fs";
 import { basename, join } from "node:path";
 import { LOCK, lockCheckpoint } from "../../check/checkpoints/checkpoint-lock.ts";
-import { aboutIn } from "../../check/checkpoints/checkpoints.ts";
+import { aboutIn, removeIfEmpty } from "../../check/checkpoints/checkpoints.ts";
 import { differenceFrom, type SearchedSpec, searchedSpec } from "../../check/checkpoints/same-spec.ts";
 import { otherSearches, ownDirectory } from "../../check/checkpoints/versions.ts";
+import { orElse } from "../../check/errors.ts";
 import { bundleSpec } from "../../check/load/bundle.ts";
 import { codeHash, environmentHashes, hashOf } from "../../check/load/content-hash.ts";
 import { checkOptions } from "../../check/options/options.ts";
@@ -118,7 +120,7 @@ export class CiCheckpoints {
         if (result !== null && isOver(result)) removeCheckpoint(directory);
         const states = manifestIn(directory)?.states ?? 0;
         release();
-        this.#tidy();
+        removeIfEmpty(this.#directory);
         return states;
       },
     };
@@ -184,11 +186,7 @@ export class CiCheckpoints {
   }
 
   #names(start: string): string[] {
-    try {
-      return readdirSync(this.#directory).filter((name) => name.startsWith(start));
-    } catch {
-      return [];
-    }
+    return orElse(() => readdirSync(this.#directory), []).filter((name) => name.startsWith(start));
   }
 
   /** Renames directory `name` to `own`. Returns false if `own` exists, or if another version or process uses `name`. */
@@ -221,14 +219,6 @@ export class CiCheckpoints {
       // Another process holds the lock or is removing the directory.
     }
   }
-
-  #tidy(): void {
-    try {
-      rmdirSync(this.#directory);
-    } catch {
-      // The directory still contains other checkpoints.
-    }
-  }
 }
 
 function short(text: string): string {
@@ -245,20 +235,12 @@ function statesOf(manifest: Manifest | null): string {
 
 /** Returns the manifest in a directory; null if there is none, or if it cannot be read. */
 function manifestIn(directory: string): Manifest | null {
-  try {
-    return readManifest(directory);
-  } catch {
-    return null;
-  }
+  return orElse(() => readManifest(directory), null);
 }
 
 /** Whether the directory has no checkpoint, for example because a run was killed before it wrote one. */
 function isEmpty(directory: string): boolean {
-  try {
-    return readManifest(directory) === null;
-  } catch {
-    return false;
-  }
+  return orElse(() => readManifest(directory) === null, false);
 }
 
 /** Returns why a checkpoint cannot be resumed, such as "is damaged"; null if it can, or if there is none. */

@@ -14,6 +14,8 @@ import {
 import { categoryId, sarifReport } from "../../report/formats/sarif.ts";
 import { duration, grouped, plural } from "../../report/layout.ts";
 import { repositoryPath } from "../../report/source-root.ts";
+import { firstByKey } from "../../walk/cached.ts";
+import { jsonText } from "../terminal.ts";
 import { type CiRow, isUnfinished } from "./ci-text.ts";
 
 export async function ciJunit(rows: readonly CiRow[]): Promise<string> {
@@ -64,14 +66,14 @@ export function ciSarif(rows: readonly CiRow[], config: string, category = ""): 
   const [first] = documents;
   if (first === undefined) return null;
   const runs = documents.map((document) => document.runs[0]);
-  const rules = firstOfEach(
+  const rules = firstByKey(
     runs.flatMap((run) => run.tool.driver.rules),
     ({ id }) => id,
   );
   const findings = runs
     .flatMap((run) => run.results)
     .filter(({ suppressions }) => suppressions === undefined);
-  const results = firstOfEach(findings, ({ ruleId, message, locations }) =>
+  const results = firstByKey(findings, ({ ruleId, message, locations }) =>
     JSON.stringify([ruleId, message, locations]),
   ).map((result) => ({ ...result, ruleIndex: rules.findIndex(({ id }) => id === result.ruleId) }));
   const { properties: _properties, ...run } = first.runs[0];
@@ -85,18 +87,12 @@ export function ciSarif(rows: readonly CiRow[], config: string, category = ""): 
     invocations: runs.flatMap((one) => one.invocations),
     results,
   };
-  return `${JSON.stringify({ ...first, runs: [combined] }, null, 2)}\n`;
+  return jsonText({ ...first, runs: [combined] });
 }
 
 /** Returns the default SARIF category. It includes the configuration's path, unless that is `dscheck.config.*`. */
 function categoryOf(config: string): string {
   return /^dscheck\.config\.\w+$/.test(config) ? "dscheck/ci" : `dscheck/ci/${config}`;
-}
-
-function firstOfEach<T>(items: readonly T[], keyOf: (item: T) => string): T[] {
-  const firsts = new Map<string, T>();
-  for (const item of items) if (!firsts.has(keyOf(item))) firsts.set(keyOf(item), item);
-  return [...firsts.values()];
 }
 
 const LEVELS = ["error", "warning", "notice"] as const;
@@ -122,29 +118,13 @@ function annotationsOfRow(row: CiRow): Annotation[] {
   const { input, good, name, at, unusedAllowances, differences } = row;
   if (input === null) return [];
   const { sourceRoot } = input;
-  if (isUnfinished(row))
-    return [
-      {
-        level: "error",
-        place: at,
-        title: `${name} is unfinished`,
-        message: differences.join("\n"),
-        command: null,
-        sourceRoot,
-      },
-    ];
+  const atCheck = (level: Annotation["level"], title: string, message: string): Annotation => {
+    return { level, place: at, title, message, command: null, sourceRoot };
+  };
+  if (isUnfinished(row)) return [atCheck("error", `${name} is unfinished`, differences.join("\n"))];
   return [
     ...annotationsOf(input).filter(({ level }) => good === false || level === "warning"),
-    ...unusedAllowances.map(
-      (message): Annotation => ({
-        level: "warning",
-        place: at,
-        title: name,
-        message,
-        command: null,
-        sourceRoot,
-      }),
-    ),
+    ...unusedAllowances.map((message) => atCheck("warning", name, message)),
   ];
 }
 

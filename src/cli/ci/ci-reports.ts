@@ -2,6 +2,7 @@
  * Writes the report files of `dscheck ci`, and the annotations, job summary and step outputs for GitHub. Each run lists
  * its files in files.json. The next run deletes them, so that an old trace is not mistaken for a new one.
  */
+
 import {
   appendFileSync,
   existsSync,
@@ -12,6 +13,7 @@ import {
   writeFileSync,
 } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
+import { orElse } from "../../check/errors.ts";
 import { displayPath, pathInside, slashed } from "../../check/paths.ts";
 import { REPORT_KINDS, reportFiles } from "../../report/formats/kinds.ts";
 import { GITHUB_SUMMARY_BYTES_MAX, SUMMARY_BYTES_MAX } from "../../report/formats/page-size.ts";
@@ -108,12 +110,8 @@ export class ReportDirectory {
 
 /** Parses the list of files. Returns no names if it is truncated, for example by a full disk. */
 function listIn(text: string): readonly unknown[] {
-  try {
-    const names: unknown = JSON.parse(text);
-    return Array.isArray(names) ? names : [];
-  } catch {
-    return [];
-  }
+  const names: unknown = orElse(() => JSON.parse(text), null);
+  return Array.isArray(names) ? names : [];
 }
 
 export function isOnGithub(environment: NodeJS.ProcessEnv): boolean {

@@ -1,4 +1,5 @@
 /** Loads and validates `dscheck.config.ts`. Each error is one line that starts with the file and line number. */
+
 import { readFileSync, statSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { documentPath } from "../../check/documents.ts";
@@ -10,6 +11,7 @@ import { optionWords } from "../../check/options/option-table.ts";
 import { checkOptions } from "../../check/options/options.ts";
 import { displayPath } from "../../check/paths.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
+import { isFields } from "../../walk/pattern.ts";
 import type { Place } from "../../walk/trace.ts";
 import { CHECK_FIELDS, decisiveOptions, optionsOf } from "../recorded-check.ts";
 import type { CiCheck } from "./ci-check.ts";
@@ -134,7 +136,7 @@ class Reader {
     if (typeof spec !== "string") throw this.#wrong(what, `spec must be a file name, got ${show(spec)}`);
     const path = resolve(dirname(this.#file), spec);
     if (!isFile(path)) throw this.#wrong(what, `there is no file ${displayPath(path)}`, spec);
-    if (typeof parameters !== "object" || parameters === null || Array.isArray(parameters))
+    if (!isFields(parameters))
       throw this.#wrong(what, `parameters must be an object, got ${show(parameters)}`, spec);
     for (const [name, count] of Object.entries(this.#object(counts, `${what}: counts`, COUNTS)))
       if (!Number.isSafeInteger(count) || Number(count) < 0)
@@ -166,12 +168,11 @@ class Reader {
   }
 
   #object(given: unknown, what: string, fields: readonly string[]): Readonly<Record<string, unknown>> {
-    if (typeof given !== "object" || given === null || Array.isArray(given))
-      throw this.#wrong(what, `expected an object, got ${show(given)}`);
+    if (!isFields(given)) throw this.#wrong(what, `expected an object, got ${show(given)}`);
     for (const name of Object.keys(given))
       if (!fields.includes(name))
         throw this.#wrong(what, `unknown field ${name}${didYouMean(name, fields)}`, name);
-    return given as Readonly<Record<string, unknown>>;
+    return given;
   }
 
   #wrong(what: string, message: string, value: unknown = null): UserError {

@@ -1,4 +1,5 @@
 /** The thread program of `dscheck conform`. It opens the spec and the map once, then judges one log after another. */
+
 import { writeSync } from "node:fs";
 import { EXIT, oneLine } from "../../check/errors.ts";
 import { codeOfKind, exitCodeOfError } from "../../check/exit-code.ts";
@@ -14,6 +15,7 @@ import { instancesOf } from "../../engine/evaluation/instances.ts";
 import { plural } from "../../report/layout.ts";
 import { logLine } from "../../report/printable.ts";
 import { EvaluationError, SpecError } from "../../spec/errors.ts";
+import { cached } from "../../walk/cached.ts";
 import type { TraceStep } from "../../walk/trace.ts";
 import { chunksOf, jsonLines, LogError, STANDARD_INPUT } from "./json-lines.ts";
 import { type FileLog, mergedLog, orderedLog } from "./logs.ts";
@@ -224,9 +226,8 @@ function takenBy(path: Path): LogResult["taken"] {
   const taken = new Map<string, { logged: number; unseen: number }>();
   for (const { step, isUnseen } of linksOf(path)) {
     const { name } = step.instance.action;
-    const counts = taken.get(name) ?? { logged: 0, unseen: 0 };
+    const counts = cached(taken, name, () => ({ logged: 0, unseen: 0 }));
     counts[isUnseen ? "unseen" : "logged"]++;
-    taken.set(name, counts);
   }
   return Object.fromEntries(taken);
 }

@@ -1,7 +1,9 @@
 /** Adapts log files for the search: one totally ordered sequence of lines, or one sequence for each machine. */
+
 import type { EventReader, Line } from "../../conform/claims.ts";
 import { MapError } from "../../conform/pattern.ts";
 import type { Head, Log } from "../../conform/search.ts";
+import { cached } from "../../walk/cached.ts";
 import { type JsonLine, LogError } from "./json-lines.ts";
 
 export interface FileLog extends Log {
@@ -60,8 +62,7 @@ export function mergedLog(
       if (line === null) continue;
       empty.delete(at);
       const machine = reading(json, () => reader.machineOf(json.event)) ?? json.file;
-      const lines = byMachine.get(machine) ?? [];
-      byMachine.set(machine, lines);
+      const lines = cached(byMachine, machine, () => []);
       const back = lines.length === 0 ? 0 : lines.at(-1)!.time! - line.time!;
       if (skew !== null && back > skew)
         throw new LogError(

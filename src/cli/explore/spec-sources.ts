@@ -1,6 +1,8 @@
 /** Detects whether the source files of a spec have changed since it was bundled. */
-import { createHash } from "node:crypto";
+
 import { readFileSync, statSync } from "node:fs";
+import { orElse } from "../../check/errors.ts";
+import { hashOf } from "../../check/load/content-hash.ts";
 
 export class SpecSources {
   readonly #files = new Map<string, { stamp: string | null; readonly content: string | null }>();
@@ -29,9 +31,5 @@ function stampOf(file: string): string | null {
 }
 
 function contentOf(file: string): string | null {
-  try {
-    return createHash("sha256").update(readFileSync(file)).digest("hex");
-  } catch {
-    return null;
-  }
+  return orElse(() => hashOf(readFileSync(file)), null);
 }

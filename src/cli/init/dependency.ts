@@ -7,7 +7,7 @@ import { spawnSync } from "node:child_process";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
-import { EXIT, oneLine, UserError } from "../../check/errors.ts";
+import { EXIT, oneLine, orElse, UserError } from "../../check/errors.ts";
 import { pathInside } from "../../check/paths.ts";
 import { removeDirectory, temporaryDirectory } from "../../check/system/temporary-directory.ts";
 import { jsonMistake } from "../../report/json-mistake.ts";
@@ -114,11 +114,7 @@ function isFromRegistry(project: string, lockFile: string): boolean {
 
 /** Parses a package.json; returns {} if it is not valid JSON. */
 function manifestIn(text: string): Manifest {
-  try {
-    return (JSON.parse(withoutMark(text)) as Manifest | null) ?? {};
-  } catch {
-    return {};
-  }
+  return orElse(() => JSON.parse(withoutMark(text)) as Manifest | null, null) ?? {};
 }
 
 /** Returns the syntax error in a package.json; null if it is valid JSON. */

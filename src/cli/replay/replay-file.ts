@@ -1,6 +1,6 @@
 /** The thread program of `dscheck replay`: reads a scenario or a recorded trace, and replays it. */
 import { readFileSync } from "node:fs";
-import { EXIT, UserError } from "../../check/errors.ts";
+import { EXIT, orElse, UserError } from "../../check/errors.ts";
 import type { RawOptions } from "../../check/options/options.ts";
 import { type ReplayRun, runReplay } from "../../check/replay/run-replay.ts";
 import { decoded } from "../../report/decoded.ts";
@@ -35,7 +35,8 @@ export async function replayFile(
 export async function requestIn(file: string, violation: string | null): Promise<FileRequest> {
   const text = readText(file);
   if (text.trimStart().startsWith("{")) {
-    const document = parsed(text);
+    // Text that is not JSON may still be YAML, so errors are left to the YAML reader.
+    const document: unknown = orElse(() => JSON.parse(text), null);
     const { isTrace, readTrace } = await import("./trace-file.ts");
     if (isTrace(document)) return readTrace(file, document, violation);
   }
@@ -65,14 +66,5 @@ function readText(file: string): string {
           ? "is a directory; expected a scenario file or a trace file"
           : (error as Error).message;
     throw new UserError(EXIT.option, `${file}: ${what}`);
-  }
-}
-
-/** Parses JSON, or returns null. Text that is not JSON may still be YAML, so errors are left to the YAML reader. */
-function parsed(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return null;
   }
 }

@@ -1,4 +1,5 @@
 /** Reads a scenario file in YAML or JSON. Every error names its line. No other file imports the yaml package. */
+
 import { dirname, resolve } from "node:path";
 import {
   type Document,
@@ -16,6 +17,7 @@ import { CLAIM_FORMS, type Part, parseClaim, type ReplayRequest } from "../../ch
 import { FORMATS } from "../../formats.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
+import { isFields } from "../../walk/pattern.ts";
 import type { ScenarioStep } from "../../walk/scenario.ts";
 import type { Itf, ItfState } from "../../walk/trace.ts";
 
@@ -130,7 +132,7 @@ class Reader {
   #initial(node: Node | null): number | ItfState {
     const value = this.#value(node);
     if (typeof value === "number" && Number.isInteger(value) && value >= 1) return value;
-    if (isFields(value)) return value;
+    if (isFields<Itf>(value)) return value;
     throw this.#wrong(
       node,
       `initial: expected the number of an initial state (1, 2, ...) or a partial state such as { server: { n1: { role: leader } } }, got ${JSON.stringify(value)}`,
@@ -158,7 +160,7 @@ class Reader {
           ? null
           : this.#value(given)
         : { message: this.#value(message) };
-    if (pattern !== null && !isFields(pattern))
+    if (pattern !== null && !isFields<Itf>(pattern))
       throw this.#wrong(
         given ?? null,
         `arguments: expected a map from argument names to values, got ${JSON.stringify(pattern)}`,
@@ -250,8 +252,4 @@ class Reader {
   #wrong(node: Node | null, message: string): UserError {
     return new UserError(EXIT.option, `${this.#place(node)}${message}`);
   }
-}
-
-function isFields(value: Itf): value is Readonly<Record<string, Itf>> {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
 }

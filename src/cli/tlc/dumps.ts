@@ -1,12 +1,13 @@
 /** The files of `-dump` and `-dumpTrace`. Unsupported formats and invalid paths are refused before the search. */
+
 import { mkdirSync } from "node:fs";
 import { dirname, parse } from "node:path";
-import { EXIT, UserError } from "../../check/errors.ts";
 import { isSameFile, statOf } from "../../check/load/stat.ts";
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import { tlcModule, tlcTrace } from "../../report/formats/tlc-trace.ts";
 import type { Dump } from "../../spec/model/ordered.ts";
 import { writeReport } from "../check/report-files.ts";
+import { attempt } from "../files.ts";
 import { type TlcRun, wrongFlag } from "./flags.ts";
 
 export function dumpOf(run: TlcRun): Dump | undefined {
@@ -45,10 +46,6 @@ export function traceWriter(run: TlcRun): (checked: FinishedRun) => void {
 function prepared(file: string, { words: [spec] }: TlcRun): string {
   if (isSameFile(file, spec) || statOf(file)?.isDirectory() === true)
     throw wrongFlag(`cannot write ${file}: it is the spec or a directory; choose another file`);
-  try {
-    mkdirSync(dirname(file), { recursive: true });
-    return file;
-  } catch (error) {
-    throw new UserError(EXIT.system, `cannot write ${file}: ${(error as Error).message}`);
-  }
+  attempt(`cannot write ${file}`, () => mkdirSync(dirname(file), { recursive: true }));
+  return file;
 }

@@ -1,6 +1,8 @@
 /** Keeps state files in a directory. Each worker has its own instance, and closes its files after use. */
+
 import { closeSync, openSync, readSync, rmSync, statfsSync, writeSync } from "node:fs";
 import { join } from "node:path";
+import { cached } from "../../walk/cached.ts";
 import { type Storage, StorageError } from "./storage.ts";
 
 export class DirectoryStorage implements Storage {
@@ -30,11 +32,7 @@ export class DirectoryStorage implements Storage {
 
   read(file: string, position: number, into: Uint8Array): number {
     return this.#tried("read", () => {
-      let handle = this.#reading.get(file);
-      if (handle === undefined) {
-        handle = openSync(join(this.#directory, file), "r");
-        this.#reading.set(file, handle);
-      }
+      const handle = cached(this.#reading, file, () => openSync(join(this.#directory, file), "r"));
       return readSync(handle, into, 0, into.length, position);
     });
   }

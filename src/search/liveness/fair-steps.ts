@@ -18,6 +18,7 @@ import { RenamedInstances } from "../../engine/symmetry/renamings.ts";
 import type { CompiledOutcome } from "../../engine/transitions/action-evaluations.ts";
 import { RuleError, rangesNotClosed } from "../../spec/errors.ts";
 import type { FairnessDefinition } from "../../spec/model/definitions.ts";
+import { cached } from "../../walk/cached.ts";
 
 /** The bit for "blocked by a constraint" in a bit set of bounds and budgets. */
 export const CONSTRAINT_BIT = 1 << 31;
@@ -155,11 +156,6 @@ export class FairSteps {
   }
 
   #numberOf(key: string, make: () => Process): number {
-    let number = this.#numbers.get(key);
-    if (number === undefined) {
-      number = this.#processes.push(make()) - 1;
-      this.#numbers.set(key, number);
-    }
-    return number;
+    return cached(this.#numbers, key, () => this.#processes.push(make()) - 1);
   }
 }

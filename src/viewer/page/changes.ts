@@ -8,6 +8,7 @@ import {
   format,
   listItems,
   mapEntries,
+  ownerText,
   recordFields,
   same,
   setMembers,
@@ -66,8 +67,8 @@ export function childrenOf({ path, before, after, mark }: Difference): Differenc
         path,
         mapEntries(old) ?? [],
         mapEntries(now) ?? [],
-        ownerLabel,
-        (key) => `[${ownerLabel(key)}]`,
+        ownerText,
+        (key) => `[${ownerText(key)}]`,
       );
     case "record":
       return keyed(
@@ -122,11 +123,6 @@ function kindOf(value: Itf): Kind {
   if (tupleItems(value) !== null) return "tuple";
   if (listItems(value) !== null) return "list";
   return recordFields(value) === null ? "leaf" : "record";
-}
-
-function ownerLabel(key: Itf): string {
-  const owners = tupleItems(key);
-  return owners === null ? format(key) : owners.map(format).join("->");
 }
 
 type Entries = readonly (readonly [Itf, Itf])[];
