@@ -4,10 +4,9 @@
  * takes longer than checking a small model.
  */
 
-import { EXIT, InternalError, UserError, writeInternalError } from "../check/errors.ts";
+import { EXIT, InternalError, writeInternalError, wrongOption } from "../check/errors.ts";
 import type { Command } from "../check/options/option-table.ts";
 import { exitOnInterrupt } from "../check/system/interrupt.ts";
-import type { CheckReport, ReportedError } from "../report/formats/json.ts";
 import { logLine } from "../report/printable.ts";
 import type { Arguments } from "./arguments.ts";
 import { jsonText, print } from "./terminal.ts";
@@ -51,51 +50,32 @@ async function run(words: readonly string[]): Promise<number> {
   const specs = withPackagedSpecs(given.command, given.specs, (message) => {
     process.stderr.write(`dscheck: ${message}\n`);
   });
-  return (await commandOf(given.command))(
-    { ...given, specs, spec: given.spec === null ? null : specs[0] },
-    json,
-  );
+  if (given.command === "tlc")
+    throw wrongOption("tlc must be the first argument: dscheck tlc [options] Spec");
+  const runCommand = await COMMANDS[given.command]();
+  return runCommand({ ...given, specs, spec: given.spec === null ? null : specs[0] }, json);
 }
 
 type RunCommand = (given: Arguments, json: boolean) => Promise<number>;
 
-/** Imports only the module of the given command. */
-async function commandOf(command: Command): Promise<RunCommand> {
-  switch (command) {
-    case "bugs":
-      return (await import("./bugs/bugs-command.ts")).bugsCommand;
-    case "reproduce":
-      return (await import("./bugs/reproduce-command.ts")).reproduceCommand;
-    case "ci":
-      return (await import("./ci/ci-command.ts")).ciCommand;
-    case "check":
-      return (await import("./check/check-command.ts")).checkCommand;
-    case "conform":
-      return (await import("./conform/conform-command.ts")).conformCommand;
-    case "diff":
-      return (await import("./diff/diff-command.ts")).diffCommand;
-    case "describe":
-      return (await import("./describe/describe-command.ts")).describeCommand;
-    case "explore":
-      return (await import("./explore/explore-command.ts")).exploreCommand;
-    case "init":
-      return (await import("./init/init-command.ts")).initCommand;
-    case "repl":
-      return (await import("./repl/repl-command.ts")).replCommand;
-    case "mutate":
-      return (await import("./mutate/mutate-command.ts")).mutateCommand;
-    case "replay":
-      return (await import("./replay/replay-command.ts")).replayCommand;
-    case "resume":
-      return (await import("./check/resume-command.ts")).resumeCommand;
-    case "spark":
-      return (await import("./spark/spark-command.ts")).sparkCommand;
-    case "tlc":
-      throw new UserError(EXIT.option, "tlc must be the first argument: dscheck tlc [options] Spec");
-    case "suite":
-      return (await import("./suite/suite-command.ts")).suiteCommand;
-  }
-}
+/** Each function imports only the module of its command. */
+const COMMANDS: Readonly<Record<Exclude<Command, "tlc">, () => Promise<RunCommand>>> = {
+  bugs: async () => (await import("./bugs/bugs-command.ts")).bugsCommand,
+  reproduce: async () => (await import("./bugs/reproduce-command.ts")).reproduceCommand,
+  ci: async () => (await import("./ci/ci-command.ts")).ciCommand,
+  check: async () => (await import("./check/check-command.ts")).checkCommand,
+  conform: async () => (await import("./conform/conform-command.ts")).conformCommand,
+  diff: async () => (await import("./diff/diff-command.ts")).diffCommand,
+  describe: async () => (await import("./describe/describe-command.ts")).describeCommand,
+  explore: async () => (await import("./explore/explore-command.ts")).exploreCommand,
+  init: async () => (await import("./init/init-command.ts")).initCommand,
+  repl: async () => (await import("./repl/repl-command.ts")).replCommand,
+  mutate: async () => (await import("./mutate/mutate-command.ts")).mutateCommand,
+  replay: async () => (await import("./replay/replay-command.ts")).replayCommand,
+  resume: async () => (await import("./check/resume-command.ts")).resumeCommand,
+  spark: async () => (await import("./spark/spark-command.ts")).sparkCommand,
+  suite: async () => (await import("./suite/suite-command.ts")).suiteCommand,
+};
 
 /** Prints an error in one line, or with the details for a bug report if it is internal. Returns the exit code. */
 async function reportError(error: unknown, words: readonly string[]): Promise<number> {
@@ -105,10 +85,9 @@ async function reportError(error: unknown, words: readonly string[]): Promise<nu
   else process.stderr.write(`${logLine(`dscheck: ${message}`)}\n`);
   const { wantsJson } = await import("./arguments.ts");
   if (wantsJson(words)) {
-    const { errorReport } = await import("../report/formats/json.ts");
+    const { errorReport } = await import("../report/formats/failed-run.ts");
     const { packageVersion } = await import("../check/version.ts");
-    const reported: ReportedError = { code, message, action: null };
-    const document: CheckReport = errorReport(packageVersion(), reported);
+    const document = errorReport(packageVersion(), { code, message, action: null });
     // Ignore a failure to print the JSON: the error message has already gone to standard error.
     await print(jsonText(document)).catch(() => {});
   }

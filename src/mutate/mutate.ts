@@ -6,6 +6,7 @@
  */
 
 import { InternalError } from "../check/errors.ts";
+import { bundleData } from "../check/load/bundle.ts";
 import type { CheckedOptions } from "../check/options/options.ts";
 import type { FinishedRun } from "../check/run/in-this-process.ts";
 import { interrupted } from "../check/system/interrupt.ts";
@@ -41,12 +42,12 @@ export type Mutation = Pick<MutationReport, "changes" | "notRun" | "untried">;
 /** Tries all mutants. The first argument is the check of the original spec, which must hold. */
 export async function mutate(
   { run, report }: FinishedRun,
-  { all, bundle: { file, inputs, readers, links } }: Mutants,
+  { all, bundle }: Mutants,
   { options, searcherFor, together, onProgress }: MutationOptions,
 ): Promise<Mutation> {
   const spec = {
     file: run.file,
-    bundle: { file, inputs, readers, links },
+    bundle: bundleData(bundle),
     parameters: run.parameters,
     options: {
       ...options.search,

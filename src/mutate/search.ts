@@ -89,10 +89,7 @@ export async function load(given: MutantSpec, controlWords: SharedArrayBuffer): 
       return mutant === current && (isRule || kind === "ignore");
     },
   });
-  spec = await openSpec(
-    given.file,
-    openBundle(given.bundle, () => {}),
-  );
+  spec = await openSpec(given.file, openBundle(given.bundle));
 }
 
 /** Returns the EXECUTED flags of each mutant, accumulated over all searches so far. */

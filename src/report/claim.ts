@@ -1,4 +1,4 @@
-import type { ViolationKind } from "../walk/trace.ts";
+import type { TraceStep, Violation, ViolationKind } from "../walk/trace.ts";
 
 /** Returns the `expect` of a scenario that replays a violation, such as `violated:ElectionSafety`; null if none. */
 export function claimOf(kind: string, property: string): string | null {
@@ -14,4 +14,9 @@ export function claimOf(kind: string, property: string): string | null {
     scenario: property === "" ? null : `reached:${property}`,
   };
   return Object.hasOwn(claims, kind) ? claims[kind as ViolationKind] : null;
+}
+
+/** Wraps a trace in which nothing fails, for the functions that format violations. */
+export function scenarioOf(trace: readonly TraceStep[]): Violation {
+  return { kind: "scenario", property: "", instance: "", message: "", reads: [], location: null, trace };
 }

@@ -60,10 +60,8 @@ function listOf(value: Itf): readonly Itf[] | null {
 }
 
 function entriesOf(value: Itf): readonly (readonly [Itf, Itf])[] | null {
-  if (typeof value !== "object" || value === null || Array.isArray(value)) return null;
-  const { "#map": entries } = value as Fields;
-  if (!Array.isArray(entries)) return null;
-  return entries.filter(isPair);
+  const entries = isFields<Itf>(value) ? value["#map"] : null;
+  return Array.isArray(entries) ? entries.filter(isPair) : null;
 }
 
 /** Whether a value is an object other than an array. `Field` is the type of its fields, which is not checked. */

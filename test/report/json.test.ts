@@ -1,6 +1,7 @@
 /** The JSON document, field by field as it is promised. */
 import { expect, test } from "vitest";
-import { checkReport, errorReport } from "../../src/report/formats/json.ts";
+import { errorReport } from "../../src/report/formats/failed-run.ts";
+import { checkReport } from "../../src/report/formats/json.ts";
 import { result, run, step, violation } from "./results.ts";
 
 const ending = { exitCode: 0, error: null, expected: null };

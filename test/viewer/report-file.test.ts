@@ -1,7 +1,8 @@
 /** A JSON report as the page opens it: the same trace as the one that the run itself showed. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { changedByPath, checkReport, errorReport } from "../../src/report/formats/json.ts";
+import { errorReport } from "../../src/report/formats/failed-run.ts";
+import { changedByPath, checkReport } from "../../src/report/formats/json.ts";
 import { ReportFileError, snapshotOfReport, stateAfter } from "../../src/viewer/report-file.ts";
 import type { Itf } from "../../src/walk/trace.ts";
 import * as results from "../report/results.ts";

@@ -101,7 +101,12 @@ export async function bundle(
   }
 }
 
+/** Returns only the plain data of a bundle, which can be sent to another thread. */
+export function bundleData({ file, inputs, readers, links }: BundleFile): BundleFile {
+  return { file, inputs, readers, links };
+}
+
 /** Opens a bundle that was made before, perhaps by another thread. */
-export function openBundle({ file, inputs, readers, links }: BundleFile, dispose: () => void): Bundle {
-  return { file, inputs, readers, links, url: pathToFileURL(file).href, dispose, ...locator(file) };
+export function openBundle(data: BundleFile, dispose: () => void = () => {}): Bundle {
+  return { ...bundleData(data), url: pathToFileURL(data.file).href, dispose, ...locator(data.file) };
 }

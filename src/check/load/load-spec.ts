@@ -80,14 +80,13 @@ async function importModule(
 ): Promise<object> {
   importing = file;
   try {
-    const module = await asSpecCall("the top level of the spec", () =>
+    return await asSpecCall("the top level of the spec", () =>
       loading(() => import(bundled.url) as Promise<object>),
     );
-    importing = null;
-    return module;
   } catch (error) {
-    importing = null;
     throw failure(file, bundled, error, "the file threw an error while loading");
+  } finally {
+    importing = null;
   }
 }
 

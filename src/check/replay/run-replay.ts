@@ -1,4 +1,5 @@
 /** Runs one replay, from steps to report, for `dscheck replay` and `replay()`. */
+import { scenarioOf } from "../../report/claim.ts";
 import { emptyResult, unknownRun } from "../../report/formats/failed-run.ts";
 import { checkReport, SCHEMA_VERSION } from "../../report/formats/json.ts";
 import type { ReportInput } from "../../report/formats/kinds.ts";
@@ -26,7 +27,7 @@ import {
 import { Stepper } from "../../walk/stepper.ts";
 import type { Violation } from "../../walk/trace.ts";
 import { withRelevance } from "../../walk/trace-step.ts";
-import { EXIT, UserError } from "../errors.ts";
+import { EXIT, UserError, wrongOption } from "../errors.ts";
 import { codeOfKind, exitCodeOfError } from "../exit-code.ts";
 import { placeInSpec } from "../load/bundle.ts";
 import { type LoadedFile, loadSpec } from "../load/load-spec.ts";
@@ -34,13 +35,7 @@ import { declaredInSource, sourcePlace } from "../load/source-map.ts";
 import { specPath } from "../load/spec-path.ts";
 import { restoredFiles, type TlaFiles } from "../load/tla-files.ts";
 import { optionWords, parameterWords } from "../options/option-table.ts";
-import {
-  type Caller,
-  type CheckedOptions,
-  checkOptions,
-  type RawOptions,
-  wrongOption,
-} from "../options/options.ts";
+import { type Caller, type CheckedOptions, checkOptions, type RawOptions } from "../options/options.ts";
 import { givenParameters } from "../options/options-for-spec.ts";
 import { isPackaged } from "../packaged.ts";
 import { declaredBy, frontEndInfo, modelInfo } from "../run/model-info.ts";
@@ -269,20 +264,10 @@ function assembled(
       ? findings.find(({ step }) => step === trace.length - 1)
       : findings[replayed.findings.indexOf(claimed)];
   const goal = claim?.outcome === "reached" && met ? claim.name! : null;
+  const goalAt = model.properties.find(({ name }) => name === goal)?.location ?? null;
   const ending: Violation =
     failed === undefined
-      ? {
-          kind: "scenario",
-          property: goal ?? "",
-          instance: "",
-          message: "",
-          trace,
-          reads: [],
-          location: sourcePlace(
-            model.properties.find(({ name }) => name === goal)?.location ?? null,
-            loaded.bundle,
-          ),
-        }
+      ? { ...scenarioOf(trace), property: goal ?? "", location: sourcePlace(goalAt, loaded.bundle) }
       : { ...failed, trace };
   const result = resultOf(ending);
   return {

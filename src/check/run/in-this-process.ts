@@ -20,7 +20,7 @@ import { NeverLoaded, RefusedSpec, search } from "../../search/search.ts";
 import type { Violation } from "../../walk/trace.ts";
 import { type ErrorData, thrownFrom } from "../error-data.ts";
 import { errorOf, expectedExitCode, isMet } from "../exit-code.ts";
-import { type Bundle, bundleSpec } from "../load/bundle.ts";
+import { type Bundle, bundleData, bundleSpec } from "../load/bundle.ts";
 import { type VariablesRead, variablesRead } from "../load/content-hash.ts";
 import { fileWarnings } from "../load/data-files.ts";
 import { declaredInSource, sourcePlace } from "../load/source-map.ts";
@@ -132,13 +132,7 @@ async function searched(
   searchWith: SearchWith,
 ): Promise<{ readonly loadedInfo: RunInfo | null; readonly found: SearchResult }> {
   const preparedBy = new URL("./prepare.js", import.meta.url).href;
-  const ask = bundling.then(
-    ({ file: module, inputs, readers, links }): CheckRequest => ({
-      file,
-      bundle: { file: module, inputs, readers, links },
-      options,
-    }),
-  );
+  const ask = bundling.then((bundled): CheckRequest => ({ file, bundle: bundleData(bundled), options }));
   let loadedInfo: RunInfo | null = null;
   const onLoaded = (loaded: unknown): void => {
     loadedInfo = loaded as RunInfo;

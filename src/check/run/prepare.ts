@@ -21,7 +21,7 @@ export async function prepare({ file, bundle, options }: CheckRequest): Promise<
   try {
     watchEnvironment(bundle.file);
     allowWrites();
-    const bundled = openBundle(bundle, () => {});
+    const bundled = openBundle(bundle);
     const loaded = await openSpec(file, bundled);
     const parameters = loaded.resolve(givenParameters(loaded.spec, options));
     const model = loaded.instantiate(parameters);

@@ -7,7 +7,7 @@ import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/
 import { shellCommand } from "../../check/system/shell.ts";
 import type { FailedRun } from "../../report/formats/failed-run.ts";
 import { progressLine } from "../../report/progress/progress.ts";
-import type { Progress } from "../../search/result.ts";
+import type { SearchHooks } from "../../search/result.ts";
 import type { Arguments } from "../arguments.ts";
 import { rawOptions } from "../raw-options.ts";
 import { jsonText, print } from "../terminal.ts";
@@ -27,23 +27,35 @@ export async function checkAndReport(
   adjust?: CommandHooks["adjust"],
 ): Promise<FinishedRun> {
   const started = startCheck(true);
-  const quiet = given.flags.has("quiet");
   const targets = await reportTargets(given);
   expectEffect(given, json, targets);
   // --max-depth ends the search at a known depth, so an estimate of the remaining levels would be wrong.
   const estimate = !given.values.has("max-depth");
-  const progress = progressLine(quiet ? null : process.stderr, { estimate });
-  interruptible();
-  const onProgress = (now: Progress): void => progress.show(now);
-  let checked: FinishedRun;
-  try {
+  const checked = await runAndReport(given, { json, targets, estimate }, async (hooks) => {
     const [graphFile] = given.values.get("dump-graph") ?? [];
     if (graphFile !== undefined) await (await import("./dump-graph.ts")).dumpGraph(given, graphFile);
-    const raw = { ...rawOptions(given), onProgress, signal: interrupted };
-    checked = await runCheck(given.spec!, raw, "command", started, {
-      adjust,
-      onEnding: stopHandlingInterrupts,
-    });
+    const raw = { ...rawOptions(given), ...hooks };
+    return runCheck(given.spec!, raw, "command", started, { adjust, onEnding: stopHandlingInterrupts });
+  });
+  const [directory] = given.values.get("checkpoint") ?? given.values.get("disk") ?? [];
+  if (directory !== undefined) await finishCheckpoint(directory, checked, given.flags.has("continue"));
+  // Wait for the child process to exit. Tools such as `time` count a child's time and memory only after it exits.
+  await started?.end();
+  return checked;
+}
+
+/** Calls `run` with a progress line, then writes the reports and prints the result. Also writes reports if it throws. */
+export async function runAndReport(
+  given: Arguments,
+  { json, targets, estimate }: { json: boolean; targets: readonly Target[]; estimate: boolean },
+  run: (hooks: Required<Pick<SearchHooks, "onProgress" | "signal">>) => Promise<FinishedRun>,
+): Promise<FinishedRun> {
+  const quiet = given.flags.has("quiet");
+  const progress = progressLine(quiet ? null : process.stderr, { estimate });
+  interruptible();
+  let checked: FinishedRun;
+  try {
+    checked = await run({ onProgress: (now) => progress.show(now), signal: interrupted });
   } catch (error) {
     progress.clear();
     if (targets.length > 0) await print(await writeFailedReports(targets, await failedRun(given, error)));
@@ -51,15 +63,10 @@ export async function checkAndReport(
   }
   progress.clear();
   await stopHandlingInterrupts();
-  const { report, internalError } = checked;
-  if (internalError !== null) writeInternalError(internalError);
+  if (checked.internalError !== null) writeInternalError(checked.internalError);
   const input = { ...checked, coverage: given.flags.has("coverage"), verbose: given.flags.has("verbose") };
   const printed = await writeReports(targets, input);
-  await print((json ? jsonText(report) : await terminalText(input, quiet)) + printed);
-  const [directory] = given.values.get("checkpoint") ?? given.values.get("disk") ?? [];
-  if (directory !== undefined) await finishCheckpoint(directory, checked, given.flags.has("continue"));
-  // Wait for the child process to exit. Tools such as `time` count a child's time and memory only after it exits.
-  await started?.end();
+  await print((json ? jsonText(checked.report) : await terminalText(input, quiet)) + printed);
   return checked;
 }
 
@@ -88,7 +95,7 @@ async function finishCheckpoint(
   if (howToResume !== null) process.stderr.write(`dscheck: ${howToResume}\n`);
 }
 
-export async function failedRun({ spec, values, flags }: Arguments, error: unknown): Promise<FailedRun> {
+async function failedRun({ spec, values, flags }: Arguments, error: unknown): Promise<FailedRun> {
   const { exitCodeOfError } = await import("../../check/exit-code.ts");
   const { packageVersion } = await import("../../check/version.ts");
   const file = spec!;

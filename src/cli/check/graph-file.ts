@@ -1,11 +1,13 @@
 /** The thread program of `--dump-graph`: explores a small model and writes its state graph for Graphviz. */
+
 import { writeFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
+import { wrongOption } from "../../check/errors.ts";
 import { loadSpec } from "../../check/load/load-spec.ts";
 import { isSameFile, statOf } from "../../check/load/stat.ts";
-import { checkOptions, wrongOption } from "../../check/options/options.ts";
+import { checkOptions } from "../../check/options/options.ts";
 import { checkAgainstModel, givenParameters } from "../../check/options/options-for-spec.ts";
-import { declaredBy } from "../../check/run/model-info.ts";
+import { declaredBy, modelInfo } from "../../check/run/model-info.ts";
 import { packageVersion } from "../../check/version.ts";
 import { useNotation } from "../../report/notation.ts";
 import { EvaluationError, RuleError } from "../../spec/errors.ts";
@@ -34,9 +36,7 @@ export async function writeGraph(given: Arguments, file: string): Promise<void> 
         `--dump-graph ${file}: ${loaded.spec.name} has more than ${GRAPH_STATES_MAX.toLocaleString("en-US")} states (counted without symmetry); use smaller parameter values, or add --max-depth`,
       );
     const { dotGraph } = await import("./dot.ts");
-    const networks = model.variables
-      .filter((variable) => variable.network !== null)
-      .map((variable) => variable.name);
+    const { networks } = modelInfo(model);
     const run = {
       spec: loaded.spec.name,
       file: loaded.file,

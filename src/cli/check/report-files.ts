@@ -2,10 +2,12 @@
  * `--report KIND=FILE`: validates the targets and writes the reports. FILE may be `-` if that kind of report is a
  * single file. The report is then printed to standard output, after the command's own text.
  */
+
 import { rmSync, writeFileSync } from "node:fs";
 import { dirname, relative, resolve } from "node:path";
-import { EXIT, UserError } from "../../check/errors.ts";
+import { EXIT, UserError, wrongOption } from "../../check/errors.ts";
 import { isSameFile, statOf } from "../../check/load/stat.ts";
+import type { Command } from "../../check/options/option-table.ts";
 import { isSamePath, slashed } from "../../check/paths.ts";
 import type { FailedRun } from "../../report/formats/failed-run.ts";
 import type { ReportFile, ReportInput } from "../../report/formats/kinds.ts";
@@ -54,6 +56,15 @@ export async function reportTargets({ values, specs }: Arguments): Promise<Targe
   );
   if (repeated >= 0) throw new UserError(EXIT.option, `--report: ${targets[repeated].file} is given twice`);
   return targets;
+}
+
+/** Throws a UserError if a target is not of one of the `kinds` that `command` can write. */
+export function expectKinds(targets: readonly Target[], kinds: readonly string[], command: Command): void {
+  for (const { kind, file } of targets)
+    if (!kinds.includes(kind))
+      throw wrongOption(
+        `--report ${kind}=${file}: ${command} does not support this format; use one of ${kinds.join(", ")}${kind === "json" ? ", or use --format json" : ""}`,
+      );
 }
 
 function standardOutput(kind: string, of: "run" | "trace", values: Arguments["values"]): Target {

@@ -1,13 +1,13 @@
 /** `dscheck conform`: checks logs of a real system against a spec, several logs in parallel. */
 
 import { resolve } from "node:path";
-import { EXIT, UserError } from "../../check/errors.ts";
-import { type BundleFile, bundle } from "../../check/load/bundle.ts";
+import { EXIT, UserError, wrongOption } from "../../check/errors.ts";
+import { bundle, bundleData } from "../../check/load/bundle.ts";
 import { specPath } from "../../check/load/spec-path.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
 import { statOf } from "../../check/load/stat.ts";
 import { refuseTla } from "../../check/load/tla-files.ts";
-import { checkOptions, wrongOption } from "../../check/options/options.ts";
+import { checkOptions } from "../../check/options/options.ts";
 import { displayPath } from "../../check/paths.ts";
 import { interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
 import { shellCommand } from "../../check/system/shell.ts";
@@ -15,6 +15,7 @@ import { logLine } from "../../report/printable.ts";
 import type { Arguments } from "../arguments.ts";
 import {
   categoryOfEnvironment,
+  expectKinds,
   reportTargets,
   sourceRoot,
   type Target,
@@ -88,11 +89,7 @@ async function targetsOf(given: Arguments, map: string): Promise<Target[]> {
     ...given,
     specs: [...given.specs.map((file) => (file === STANDARD_INPUT ? "/dev/stdin" : file)), map],
   });
-  const other = targets.find(({ kind }) => !Object.hasOwn(FORMATS, kind));
-  if (other !== undefined)
-    throw wrongOption(
-      `--report ${other.kind}=${other.file}: conform does not support this format; use one of ${Object.keys(FORMATS).join(", ")}`,
-    );
+  expectKinds(targets, Object.keys(FORMATS), "conform");
   // Empty the old reports now. If this run fails, they could be mistaken for its result.
   for (const { kind, file } of targets)
     if (file !== "-" && statOf(file)?.isFile()) writeReport(kind, { file, text: "" });
@@ -113,15 +110,9 @@ async function setupOf(given: Arguments, map: string, targets: readonly Target[]
   refuseTla(given.specs.at(-1)!, "conform", "a log map requires a TypeScript spec");
   const [specFile, mapFile] = [specPath(given.specs.at(-1)!), specPath(map)];
   const specBundle = await bundle(specFile, new Map(), [reportConditions]);
-  const dataOf = ({ file, inputs, readers, links }: BundleFile): BundleFile => ({
-    file,
-    inputs,
-    readers,
-    links,
-  });
   return {
-    spec: { file: displayPath(specFile), bundle: dataOf(specBundle) },
-    map: { file: displayPath(mapFile), bundle: dataOf(await bundle(mapFile)) },
+    spec: { file: displayPath(specFile), bundle: bundleData(specBundle) },
+    map: { file: displayPath(mapFile), bundle: bundleData(await bundle(mapFile)) },
     options,
     unseenMax,
     fileCount: given.specs.length - 1,

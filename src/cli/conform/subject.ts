@@ -1,9 +1,9 @@
 /** Loads a spec and its event map, which maps log events to actions. Checks that spec, map and options fit together. */
-import { describeThrown, EXIT, UserError } from "../../check/errors.ts";
+import { describeThrown, EXIT, UserError, wrongOption } from "../../check/errors.ts";
 import { type Bundle, type BundleFile, openBundle } from "../../check/load/bundle.ts";
 import { openSpec } from "../../check/load/load-spec.ts";
 import { declaredInSource, sourcePlace } from "../../check/load/source-map.ts";
-import { type CheckedOptions, wrongOption } from "../../check/options/options.ts";
+import type { CheckedOptions } from "../../check/options/options.ts";
 import { checkAgainstModel, givenParameters } from "../../check/options/options-for-spec.ts";
 import { runInfo } from "../../check/run/model-info.ts";
 import { type AnyMap, asMap, EventReader } from "../../conform/claims.ts";
@@ -65,8 +65,8 @@ export async function openSubject(setup: Setup): Promise<Subject> {
 
 async function opened(setup: Setup): Promise<Subject> {
   const { options } = setup;
-  const specBundle = openBundle(setup.spec.bundle, () => {});
-  const mapBundle = openBundle(setup.map.bundle, () => {});
+  const specBundle = openBundle(setup.spec.bundle);
+  const mapBundle = openBundle(setup.map.bundle);
   const loaded = await openSpec(setup.spec.file, specBundle);
   const map = await importMap(mapBundle);
   const ofMap = map.parameters as Record<string, ParameterValue> | undefined;

@@ -11,6 +11,7 @@ import type {
   PropertyChange,
   VersionInput,
 } from "../../diff/behaviour-diff.ts";
+import { scenarioOf } from "../../report/claim.ts";
 import { columns, duration, grouped, hang, plural } from "../../report/layout.ts";
 import { type TextOptions, violationLines } from "../../report/text/trace-text.ts";
 import type { PropertyVerdict, Verdict } from "../../search/result.ts";
@@ -256,16 +257,9 @@ export function behaviourLines(input: DiffInput, side: "old" | "new", options: T
 
 function traceLines(trace: readonly TraceStep[], { run }: VersionInput, options: TextOptions): string[] {
   const isHidden = trace.slice(1).some((step) => !step.relevant);
+  const shown = isHidden ? trace : trace.map((step) => ({ ...step, relevant: false }));
   const lines = violationLines(
-    {
-      kind: "scenario",
-      property: "",
-      instance: "",
-      message: "",
-      trace: isHidden ? trace : trace.map((step) => ({ ...step, relevant: false })),
-      reads: [],
-      location: null,
-    },
+    scenarioOf(shown),
     run,
     { ...options, fullStates: false, quiet: false },
     "replay",

@@ -1,9 +1,8 @@
 /** `dscheck diff`: compares the verdicts and behaviours of two versions of a spec. */
 
-import { EXIT, UserError } from "../../check/errors.ts";
+import { EXIT, UserError, wrongOption } from "../../check/errors.ts";
 import { specPath } from "../../check/load/spec-path.ts";
 import { refuseTla } from "../../check/load/tla-files.ts";
-import { wrongOption } from "../../check/options/options.ts";
 import { displayPath } from "../../check/paths.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
 import { removeDirectory, temporaryDirectory } from "../../check/system/temporary-directory.ts";
@@ -20,7 +19,7 @@ import type { Observation } from "../../diff/observation.ts";
 import { type Paint, paintFor } from "../../report/text/style.ts";
 import { wholeNumber } from "../../spec/numbers.ts";
 import type { Arguments } from "../arguments.ts";
-import { reportTargets, type Target, writeReport } from "../check/report-files.ts";
+import { expectKinds, reportTargets, writeReport } from "../check/report-files.ts";
 import { fileAtRevision } from "../git-revision.ts";
 import { resources } from "../raw-options.ts";
 import { jsonText, paint, print, width } from "../terminal.ts";
@@ -35,7 +34,8 @@ const PAIRS_MAX = 1_000_000;
 const LIMIT_MAX = 10_000_000;
 
 export async function diffCommand(given: Arguments, json: boolean): Promise<number> {
-  const targets = await diffTargets(given);
+  const targets = await reportTargets(given);
+  expectKinds(targets, ["text", "json", "markdown"], "diff");
   const observation = parseObservation(given.values.get("observe") ?? []);
   const limits = {
     states: limitOf(given, "max-states", STATES_MAX),
@@ -189,18 +189,6 @@ async function direction(
     undecided,
     difference: { word: textsOf(word), instead: textsOf(instead).sort(), isShortest, trace },
   };
-}
-
-const KINDS = ["text", "json", "markdown"];
-
-async function diffTargets(given: Arguments): Promise<Target[]> {
-  const targets = await reportTargets(given);
-  for (const { kind, file } of targets)
-    if (!KINDS.includes(kind))
-      throw wrongOption(
-        `--report ${kind}=${file}: diff does not support this format; use one of ${KINDS.join(", ")}`,
-      );
-  return targets;
 }
 
 async function textOf(input: DiffInput, report: DiffReport, paint: Paint, width: number): Promise<string> {

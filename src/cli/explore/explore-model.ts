@@ -1,9 +1,11 @@
 /** Loads a spec for `explore` and `repl`, with its session, its background search and the export of scenarios. */
+
 import { resolve } from "node:path";
+import { wrongOption } from "../../check/errors.ts";
 import { type LoadedFile, loadSpec } from "../../check/load/load-spec.ts";
 import { declaredInSource, sourcePlace } from "../../check/load/source-map.ts";
 import { optionWords, parameterWords } from "../../check/options/option-table.ts";
-import { type CheckedOptions, wrongOption } from "../../check/options/options.ts";
+import type { CheckedOptions } from "../../check/options/options.ts";
 import { givenParameters } from "../../check/options/options-for-spec.ts";
 import { runInfo } from "../../check/run/model-info.ts";
 import { shellCommand } from "../../check/system/shell.ts";
@@ -12,13 +14,13 @@ import { BackgroundSearch } from "../../explore/background-search.ts";
 import type { LiveModel } from "../../explore/server.ts";
 import { Session } from "../../explore/session.ts";
 import { mute } from "../../guard/patches/spec-console.ts";
+import { scenarioOf } from "../../report/claim.ts";
 import { useNotation } from "../../report/notation.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { Spec } from "../../spec/define-spec.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { IgnoreOff } from "../../spec/state/ignoring.ts";
 import { withNeededMessages } from "../../walk/ignore-off.ts";
-import type { Violation } from "../../walk/trace.ts";
 import { SpecSources } from "./spec-sources.ts";
 
 export interface LoadedModel extends LiveModel {
@@ -125,16 +127,7 @@ async function scenario(run: RunInfo, session: Session, path: Path, spec: string
   if (steps.length === 0) throw wrongOption("a scenario must start with an initial state; pick one first");
   const before = new Set(found.slice(1).flatMap((_, at) => session.failing(found.slice(0, at + 1))));
   const claimed = failures.find(({ property }) => !before.has(property));
-  const violation: Violation = { ...(claimed ?? NOTHING), trace: steps };
+  const violation = { ...scenarioOf(steps), ...claimed };
   const { scenarioFile } = await import("../../report/formats/scenario.ts");
   return scenarioFile(run, violation, spec);
 }
-
-const NOTHING = {
-  kind: "scenario",
-  property: "",
-  instance: "",
-  message: "",
-  reads: [],
-  location: null,
-} as const;

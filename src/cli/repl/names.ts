@@ -59,13 +59,8 @@ function partsOf(kind: StateVariable, state: StateView): unknown {
       return state.get({ kind } as Cell<unknown>);
     case "budget":
       return state.left({ kind, limit: kind.limit });
-    case "perNode": {
-      const made = byOwner(kind, state, []);
-      variablesByValue.set(made, kind);
-      return made;
-    }
     default: {
-      const made = messagesOn(kind, state);
+      const made = kind.role === "perNode" ? byOwner(kind, state, []) : messagesOn(kind, state);
       variablesByValue.set(made, kind);
       return made;
     }

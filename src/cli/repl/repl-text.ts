@@ -1,5 +1,7 @@
 /** Formats the answers of an exploration session for `dscheck repl`. */
+
 import type { FailureNow, ModelAnswer, Offer, StateAnswer } from "../../explore/api.ts";
+import { scenarioOf } from "../../report/claim.ts";
 import { format, formatMessage, MESSAGE_WORDS } from "../../report/itf.ts";
 import { columns, hang, hangProse, plural } from "../../report/layout.ts";
 import { useNotation } from "../../report/notation.ts";
@@ -13,7 +15,8 @@ import {
   violationLines,
   whyLines,
 } from "../../report/text/trace-text.ts";
-import type { Itf, TraceMessage, TraceStep, Violation, ViolationKind } from "../../walk/trace.ts";
+import { addTo } from "../../walk/cached.ts";
+import type { Itf, TraceMessage, ViolationKind } from "../../walk/trace.ts";
 
 type Run = ModelAnswer["run"];
 
@@ -82,7 +85,7 @@ export class ReplText {
 
   #failure(failure: FailureNow, { steps }: StateAnswer): string[] {
     const { paint, width } = this.#options;
-    const violation = violationOf(failure, steps);
+    const violation = { ...failure, trace: steps };
     const meaning = this.#run.meanings[failure.property] ?? "";
     return [
       ...hang("", headline(violation), width).map(paint.bad),
@@ -176,7 +179,7 @@ export class ReplText {
   /** Formats the whole path, and explains the failure in its last state, if any. */
   trace({ steps, failures, relevant }: StateAnswer): string[] {
     const marked = steps.map((step) => ({ ...step, relevant: relevant.includes(step.step) }));
-    return violationLines(violationOf(failures[0] ?? null, marked), this.#run, this.#options, "replay");
+    return violationLines({ ...scenarioOf(marked), ...failures[0] }, this.#run, this.#options, "replay");
   }
 
   /** Formats the value of an expression. A per-node variable is printed as a table, as in a full state. */
@@ -192,11 +195,6 @@ export class ReplText {
 }
 
 const ABOUT_ACTIONS: ReadonlySet<ViolationKind> = new Set(["deadlock", "assertion", "action-error"]);
-
-function violationOf(failure: FailureNow | null, trace: readonly TraceStep[]): Violation {
-  if (failure !== null) return { ...failure, trace };
-  return { kind: "scenario", property: "", instance: "", message: "", reads: [], location: null, trace };
-}
 
 /** Returns remarks on an enabled step: the properties it would newly violate, and whether it revisits a state. */
 function remarks({ violates, repeats }: Offer, { failures, steps }: StateAnswer): string[] {
@@ -222,7 +220,7 @@ function sentTo(messages: readonly TraceMessage[]): Map<string, string[]> {
   for (const { from, to, message } of messages) {
     const [type = ""] = formatMessage(message, from, format(to)).split(" ", 1);
     const name = type.startsWith("{") ? "a message" : type;
-    byType.set(name, [...(byType.get(name) ?? []), format(to)]);
+    addTo(byType, name, format(to));
   }
   return byType;
 }

@@ -1,10 +1,9 @@
 /** `dscheck replay`: replays a scenario or a recorded trace step by step against the current spec. */
 
-import { EXIT, UserError } from "../../check/errors.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
 import { interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
 import type { Arguments } from "../arguments.ts";
-import { reportTargets, type Target, writeReports } from "../check/report-files.ts";
+import { expectKinds, reportTargets, type Target, writeReports } from "../check/report-files.ts";
 import { rawOptions } from "../raw-options.ts";
 import { jsonText, paint, print, width } from "../terminal.ts";
 import { replayText } from "./replay-text.ts";
@@ -44,12 +43,7 @@ async function checkTargets(targets: readonly Target[]): Promise<void> {
   const ofTraces = Object.keys(REPORT_KINDS).filter(
     (kind) => REPORT_KINDS[kind].of === "trace" || SHOWS_TRACES.includes(kind),
   );
-  for (const { kind, file } of targets)
-    if (!ofTraces.includes(kind))
-      throw new UserError(
-        EXIT.option,
-        `--report ${kind}=${file}: replay does not support this format; use one of ${ofTraces.join(", ")}${kind === "json" ? ", or use --format json" : ""}`,
-      );
+  expectKinds(targets, ofTraces, "replay");
 }
 
 /** Report formats that cover a whole run but show only its traces, and so also work for a replay. */

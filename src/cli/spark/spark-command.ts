@@ -1,22 +1,18 @@
 /** `dscheck spark`: the same check as `dscheck check`, on a cluster. */
 
-import { EXIT, UserError, writeInternalError } from "../../check/errors.ts";
+import { EXIT, UserError, wrongOption } from "../../check/errors.ts";
 import { specPath } from "../../check/load/spec-path.ts";
 import { statOf } from "../../check/load/stat.ts";
 import { refuseTla } from "../../check/load/tla-files.ts";
-import { type CheckedOptions, checkOptions, wrongOption } from "../../check/options/options.ts";
-import { checkHere, type FinishedRun } from "../../check/run/in-this-process.ts";
+import { type CheckedOptions, checkOptions } from "../../check/options/options.ts";
+import { checkHere } from "../../check/run/in-this-process.ts";
 import type { ClusterStorage } from "../../check/spark/spark-cluster.ts";
 import type { DriverOptions } from "../../check/spark/spark-driver.ts";
 import { sparkSearch } from "../../check/spark/spark-search.ts";
-import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
-import { progressLine } from "../../report/progress/progress.ts";
 import type { Arguments } from "../arguments.ts";
-import { expectEffect, failedRun } from "../check/check-command.ts";
-import { reportTargets, writeFailedReports, writeReports } from "../check/report-files.ts";
-import { terminalText } from "../check/terminal-text.ts";
+import { expectEffect, runAndReport } from "../check/check-command.ts";
+import { reportTargets } from "../check/report-files.ts";
 import { rawOptions } from "../raw-options.ts";
-import { jsonText, print } from "../terminal.ts";
 
 /** The default of --max-memory for each process that expands states. Spark runs one process per concurrent task. */
 const PROCESS_BYTES = 2 ** 30;
@@ -33,39 +29,17 @@ export async function sparkCommand(given: Arguments, json: boolean): Promise<num
   const memoryBytesMax = given.values.has("max-memory") ? checked.search.memoryBytesMax : PROCESS_BYTES;
   // Turn the audit off: it needs all evaluations in one process, but on a cluster each process sees only some.
   const options: CheckedOptions = { ...checked, search: { ...checked.search, memoryBytesMax, audit: false } };
-  const quiet = given.flags.has("quiet");
   const targets = await reportTargets(given);
   expectEffect(given, json, targets);
   refuseTla(given.spec!, "spark", "check it on one machine, and add --disk if it does not fit in memory");
   const path = specPath(given.spec!);
-  const progress = progressLine(quiet ? null : process.stderr, { estimate: false });
-  interruptible();
-  let run: FinishedRun;
-  try {
-    run = await checkHere(
-      path,
-      options,
-      { signal: interrupted, onProgress: (now) => progress.show(now) },
-      sparkSearch(spark, storage),
-    );
-  } catch (error) {
-    progress.clear();
-    if (targets.length > 0) await print(await writeFailedReports(targets, await failedRun(given, error)));
-    throw error;
-  }
-  progress.clear();
-  if (run.internalError !== null) writeInternalError(run.internalError);
-  const input = { ...run, coverage: given.flags.has("coverage"), verbose: given.flags.has("verbose") };
-  await stopHandlingInterrupts();
-  const printed = await writeReports(targets, input);
-  await print((json ? jsonText(run.report) : await terminalText(input, quiet)) + printed);
-  return run.report.exitCode;
+  const { report } = await runAndReport(given, { json, targets, estimate: false }, (hooks) =>
+    checkHere(path, options, hooks, sparkSearch(spark, storage)),
+  );
+  return report.exitCode;
 }
 
-function sparkOptions({ values }: Arguments): {
-  readonly spark: DriverOptions;
-  readonly storage: ClusterStorage;
-} {
+function sparkOptions({ values }: Arguments): { spark: DriverOptions; storage: ClusterStorage } {
   const needed = (name: string, example: string): string => {
     const [value] = values.get(name) ?? [];
     if (value === undefined) throw wrongOption(`dscheck spark needs --${name}, such as --${name} ${example}`);

@@ -3,6 +3,7 @@
  * Each check runs in its own process, so that checks share no memory and a crash affects no other row. Rows with the
  * same spec and options share one run, but each is compared with its own recorded result.
  */
+
 import { fileURLToPath } from "node:url";
 import { errorData } from "../../check/error-data.ts";
 import { traceLengthOf } from "../../check/exit-code.ts";
@@ -14,7 +15,9 @@ import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import { CheckProcess } from "../../check/run/process.ts";
 import { shellCommand } from "../../check/system/shell.ts";
 import { packageVersion } from "../../check/version.ts";
-import { type CheckReport, errorReport } from "../../report/formats/json.ts";
+import { errorReport } from "../../report/formats/failed-run.ts";
+import type { CheckReport } from "../../report/formats/json.ts";
+import { addTo } from "../../walk/cached.ts";
 import type { RecordedCheck } from "../ci/config.ts";
 import type { Resources } from "../raw-options.ts";
 import { differencesFrom, optionsOf, wordsOf } from "../recorded-check.ts";
@@ -60,10 +63,7 @@ export async function runSuite(rows: readonly RecordedCheck[], options: SuiteOpt
 /** Groups the indexes of rows with the same spec and options. Many published bugs share one check of the fixed spec. */
 export function sameChecks(rows: readonly RecordedCheck[]): number[][] {
   const groups = new Map<string, number[]>();
-  for (const [at, row] of rows.entries()) {
-    const key = JSON.stringify([row.spec, optionsOf(row)]);
-    groups.set(key, [...(groups.get(key) ?? []), at]);
-  }
+  for (const [at, row] of rows.entries()) addTo(groups, JSON.stringify([row.spec, optionsOf(row)]), at);
   return [...groups.values()];
 }
 

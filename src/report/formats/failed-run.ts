@@ -2,7 +2,7 @@
 import type { SearchFailure, SearchResult } from "../../search/result.ts";
 import type { Place } from "../../walk/trace.ts";
 import type { RunInfo } from "../run-info.ts";
-import { errorReport } from "./json.ts";
+import { type CheckReport, checkReport, type ReportedError } from "./json.ts";
 import type { ReportInput } from "./kinds.ts";
 
 export interface FailedRun {
@@ -19,14 +19,17 @@ export interface FailedRun {
 
 export function failedInput(failed: FailedRun): ReportInput {
   const { version, file, command, exitCode, message, kind, location } = failed;
-  const report = {
-    ...errorReport(version, { code: exitCode, message, action: null }),
-    file,
-    command,
-  };
+  const report = { ...errorReport(version, { code: exitCode, message, action: null }), file, command };
   const result: SearchResult = { ...emptyResult(), failure: { kind, message, action: null, location } };
   const run = unknownRun(version, file, command);
   return { run, result, expected: null, fullStates: false, report };
+}
+
+/** Returns the report of a run that never began because of a wrong input. */
+export function errorReport(version: string, error: ReportedError): CheckReport {
+  const ending = { exitCode: error.code, error, expected: null };
+  const report = checkReport(unknownRun(version, "", ""), emptyResult(), ending, false);
+  return { ...report, spec: null, file: null, command: null, model: null };
 }
 
 export function emptyResult(): SearchResult {

@@ -158,38 +158,6 @@ export function checkReport(
   };
 }
 
-/** Returns the report of a run that never began because of a wrong input. */
-export function errorReport(version: string, error: ReportedError): CheckReport {
-  return {
-    dscheck: version,
-    schemaVersion: SCHEMA_VERSION,
-    spec: null,
-    file: null,
-    command: null,
-    parameters: {},
-    symmetry: [],
-    model: null,
-    workers: 0,
-    verdict: "failed",
-    states: { generated: 0, distinct: 0, queued: 0, boundTerminal: 0, depth: 0 },
-    levels: [],
-    properties: [],
-    bounds: [],
-    violations: [],
-    reached: [],
-    coverage: { actions: {} },
-    audit: null,
-    secondOpinion: null,
-    warnings: [],
-    stopped: null,
-    expected: null,
-    time: { wallSeconds: 0 },
-    memory: { peakBytes: 0, bytesPerState: 0 },
-    error,
-    exitCode: error.code,
-  };
-}
-
 function reportedViolation(violation: Violation, run: RunInfo, fullStates: boolean): ReportedViolation {
   const { kind, property, question, instance, message, location, trace, reads, ending } = violation;
   return {

@@ -1,4 +1,7 @@
-/** The formats of `--report kind=FILE`, each loaded on demand. Trace formats write a file for each counterexample. */
+/**
+ * The formats of `--report kind=FILE`, each loaded on demand. Trace formats write a file for each counterexample.
+ * docs/REPORTS.md describes them.
+ */
 import type { SearchResult } from "../../search/result.ts";
 import type { Violation } from "../../walk/trace.ts";
 import type { Expected, RunInfo } from "../run-info.ts";
@@ -29,105 +32,50 @@ export interface ReportInput {
 
 interface RunKind {
   readonly of: "run";
-  /** The description in the help. */
-  readonly summary: string;
   readonly write: (input: ReportInput) => Promise<string>;
 }
 
 interface TraceKind {
   readonly of: "trace";
-  readonly summary: string;
   /** `specPath` is relative to the report's directory if possible. It uses forward slashes and starts with . or /. */
   readonly write: (input: ReportInput, violation: Violation, specPath: string) => Promise<string>;
 }
 
 export type ReportKind = RunKind | TraceKind;
 
+const ofRun = (write: RunKind["write"]): RunKind => ({ of: "run", write });
+const ofTrace = (write: TraceKind["write"]): TraceKind => ({ of: "trace", write });
+
 export const REPORT_KINDS: Readonly<Record<string, ReportKind>> = {
-  text: {
-    of: "run",
-    summary: "the same text that the command prints",
-    write: async ({ run, result, expected, fullStates, coverage = false, verbose }) => {
-      const { textReport } = await import("../text/text.ts");
-      const { paintFor } = await import("../text/style.ts");
-      return textReport(run, result, expected, {
-        paint: paintFor(false),
-        width: 80,
-        fullStates,
-        quiet: false,
-        coverage,
-        compact: verbose !== true,
-      });
-    },
-  },
-  json: {
-    of: "run",
-    summary: "the full result as JSON",
-    write: async ({ report }) => `${JSON.stringify(report, null, 2)}\n`,
-  },
-  html: {
-    of: "run",
-    summary: "the trace viewer: one self-contained page with all counterexamples",
-    write: async (input) => (await import("./html.ts")).htmlReport(input),
-  },
-  itf: {
-    of: "trace",
-    summary: "each counterexample in the trace format of Apalache and Quint (.itf.json)",
-    write: async ({ run }, violation) => (await import("./itf-trace.ts")).itfTrace(run, violation),
-  },
-  tlc: {
-    of: "trace",
-    summary: "each counterexample in the format of TLC's -dumpTrace json",
-    write: async ({ run }, violation) => (await import("./tlc-trace.ts")).tlcTrace(run, violation),
-  },
-  shiviz: {
-    of: "trace",
-    summary: "each counterexample as a log for ShiViz, with vector clocks",
-    write: async ({ run }, violation) => (await import("./shiviz.ts")).shivizLog(run, violation),
-  },
-  junit: {
-    of: "run",
-    summary: "JUnit XML, for test reporters of CI systems",
-    write: async (input) => (await import("./junit.ts")).junitReport(input),
-  },
-  sarif: {
-    of: "run",
-    summary: "SARIF 2.1.0, for code scanning",
-    write: async (input) => (await import("./sarif.ts")).sarifReport(input),
-  },
-  github: {
-    of: "run",
-    summary: "annotations for GitHub Actions; use github=- because GitHub reads them from standard output",
-    write: async (input) => (await import("./github.ts")).githubReport(input),
-  },
-  markdown: {
-    of: "run",
-    summary: "a summary for $GITHUB_STEP_SUMMARY or a comment",
-    write: async (input) => (await import("./markdown.ts")).markdownReport(input),
-  },
-  mermaid: {
-    of: "trace",
-    summary: "the trace as a Mermaid sequence diagram (.mmd)",
-    write: async ({ run }, violation) => (await import("./mermaid.ts")).mermaidDiagram(run, violation),
-  },
-  scenario: {
-    of: "trace",
-    summary: "each counterexample as a scenario for dscheck replay (.yaml)",
-    write: async ({ run }, violation, specPath) =>
-      (await import("./scenario.ts")).scenarioFile(run, violation, specPath),
-  },
-  vitest: {
-    of: "trace",
-    summary: "each counterexample as a vitest test (.test.ts)",
-    write: async ({ run }, violation, specPath) =>
-      (await import("./vitest.ts")).vitestFile(run, violation, specPath),
-  },
-  script: {
-    of: "trace",
-    summary: "each counterexample as JSON lines, for driving a real system (.jsonl)",
-    write: async ({ run }, violation) => (await import("./script.ts")).scriptFile(run, violation),
-  },
+  text: ofRun(plainText),
+  json: ofRun(async ({ report }) => `${JSON.stringify(report, null, 2)}\n`),
+  html: ofRun(async (input) => (await import("./html.ts")).htmlReport(input)),
+  itf: ofTrace(async ({ run }, violation) => (await import("./itf-trace.ts")).itfTrace(run, violation)),
+  tlc: ofTrace(async ({ run }, violation) => (await import("./tlc-trace.ts")).tlcTrace(run, violation)),
+  shiviz: ofTrace(async ({ run }, violation) => (await import("./shiviz.ts")).shivizLog(run, violation)),
+  junit: ofRun(async (input) => (await import("./junit.ts")).junitReport(input)),
+  sarif: ofRun(async (input) => (await import("./sarif.ts")).sarifReport(input)),
+  github: ofRun(async (input) => (await import("./github.ts")).githubReport(input)),
+  markdown: ofRun(async (input) => (await import("./markdown.ts")).markdownReport(input)),
+  mermaid: ofTrace(async ({ run }, violation) =>
+    (await import("./mermaid.ts")).mermaidDiagram(run, violation),
+  ),
+  scenario: ofTrace(async ({ run }, violation, specPath) =>
+    (await import("./scenario.ts")).scenarioFile(run, violation, specPath),
+  ),
+  vitest: ofTrace(async ({ run }, violation, specPath) =>
+    (await import("./vitest.ts")).vitestFile(run, violation, specPath),
+  ),
+  script: ofTrace(async ({ run }, violation) => (await import("./script.ts")).scriptFile(run, violation)),
 };
+
+async function plainText(input: ReportInput): Promise<string> {
+  const { run, result, expected, fullStates, coverage = false, verbose } = input;
+  const { textReport } = await import("../text/text.ts");
+  const { paintFor } = await import("../text/style.ts");
+  const options = { paint: paintFor(false), width: 80, fullStates, quiet: false, coverage };
+  return textReport(run, result, expected, { ...options, compact: verbose !== true });
+}
 
 /** A file to write. `text` is null if the format needs a counterexample and there is none. */
 export interface ReportFile {

@@ -1,5 +1,7 @@
 /** Memoizes how permutations compose, and how they map processes and the instances of a property. */
+
 import type { Permutation, ScalarsetMembers } from "../../engine/symmetry/permutation.ts";
+import { cached } from "../../walk/cached.ts";
 import type { Renamings } from "./fair-components.ts";
 import type { FairSteps } from "./fair-steps.ts";
 import type { Nodes, TemporalProperty } from "./nodes.ts";
@@ -24,20 +26,20 @@ export class KnownRenamings {
       composed: (first, second) => {
         if (first === 0) return second;
         if (second === 0) return first;
-        return memoized(memoized(this.#composed, first, newRow), second, () =>
+        return cached(cached(this.#composed, first, newRow), second, () =>
           this.#rankOf(this.#names.composed(this.#permutation(first), this.#permutation(second))),
         );
       },
       inverse: (rank) => {
         if (rank === 0) return 0;
-        return memoized(this.#inverse, rank, () =>
+        return cached(this.#inverse, rank, () =>
           this.#rankOf(this.#names.inverseOf(this.#permutation(rank))),
         );
       },
       process: (process, rank) => {
         if (rank === 0) return process;
-        const row = memoized(this.#processes, rank, newRow);
-        return memoized(row, process, () => this.#steps.renamed(process, this.#permutation(rank)));
+        const row = cached(this.#processes, rank, newRow);
+        return cached(row, process, () => this.#steps.renamed(process, this.#permutation(rank)));
       },
       values: (rank) => this.#nodes.moved(property, rank),
     };
@@ -49,17 +51,8 @@ export class KnownRenamings {
   }
 
   #permutation(rank: number): Permutation {
-    return memoized(this.#permutations, rank, () => this.#names.permutationOf(rank));
+    return cached(this.#permutations, rank, () => this.#names.permutationOf(rank));
   }
 }
 
 const newRow = () => new Map<number, number>();
-
-function memoized<T>(known: Map<number, T>, key: number, make: () => T): T {
-  let value = known.get(key);
-  if (value === undefined) {
-    value = make();
-    known.set(key, value);
-  }
-  return value;
-}
