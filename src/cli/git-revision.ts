@@ -5,7 +5,7 @@
  */
 import { existsSync, mkdirSync, statSync, symlinkSync } from "node:fs";
 import { basename, dirname, join, relative, resolve } from "node:path";
-import { EXIT, UserError } from "../check/errors.ts";
+import { EXIT, UserError, wrongOption } from "../check/errors.ts";
 import { displayPath, realPath, slashed } from "../check/paths.ts";
 import { git, repositoryRoot, whyNoGit } from "./git.ts";
 
@@ -26,8 +26,7 @@ export function fileAtRevision(file: string, revision: string, directory: string
     throw new UserError(EXIT.spec, `${displayPath(path)}: there is no such file`);
   const top = repositoryRoot(folder);
   if (top === null)
-    throw new UserError(
-      EXIT.option,
+    throw wrongOption(
       `--base ${revision}: ${whyNoGit(folder) ?? `${displayPath(path)} is not in a git working tree`}`,
     );
   const toplevel = realPath(top);
@@ -35,10 +34,10 @@ export function fileAtRevision(file: string, revision: string, directory: string
     ? null
     : git(["rev-parse", "--verify", "--quiet", `${revision}^{commit}`], toplevel);
   if (commit === null)
-    throw new UserError(EXIT.option, `--base ${revision}: the git repository ${top} has no such revision`);
+    throw wrongOption(`--base ${revision}: the git repository ${top} has no such revision`);
   const inside = relative(toplevel, join(realPath(folder), basename(path))).replaceAll("\\", "/");
   if (git(["cat-file", "-t", `${commit}:${inside}`], toplevel) !== "blob")
-    throw new UserError(EXIT.option, `--base ${revision}: ${inside} does not exist in that revision`);
+    throw wrongOption(`--base ${revision}: ${inside} does not exist in that revision`);
   const root = join(directory, "base");
   mkdirSync(root);
   const index = { GIT_INDEX_FILE: join(directory, "base-index") };

@@ -1,6 +1,6 @@
 /** Converts parsed command-line arguments into the options of a check. */
 
-import { EXIT, UserError } from "../check/errors.ts";
+import { wrongOption } from "../check/errors.ts";
 import { OPTION_ROWS } from "../check/options/option-table.ts";
 import type { RawOptions } from "../check/options/options.ts";
 import type { Arguments } from "./arguments.ts";
@@ -8,7 +8,7 @@ import type { Arguments } from "./arguments.ts";
 export function formatOf({ values }: Arguments): "text" | "json" {
   const format = values.get("format")?.[0] ?? "text";
   if (format === "text" || format === "json") return format;
-  throw new UserError(EXIT.option, `--format: unknown format ${JSON.stringify(format)}; choose text or json`);
+  throw wrongOption(`--format: unknown format ${JSON.stringify(format)}; choose text or json`);
 }
 
 /** Returns the given options under the names that `check()` uses, without validating their values. */
@@ -17,7 +17,7 @@ export function rawOptions({ values, flags }: Arguments): RawOptions {
     const texts = on === undefined ? undefined : values.get(on.name);
     if (off !== undefined && flags.has(off.name)) {
       if (texts !== undefined)
-        throw new UserError(EXIT.option, `--${on!.name} has no effect with --${off.name}; remove one`);
+        throw wrongOption(`--${on!.name} has no effect with --${off.name}; remove one`);
       return [name, on?.repeatable === true ? [] : false];
     }
     if (on === undefined) return [name, undefined];

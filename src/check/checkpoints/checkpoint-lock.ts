@@ -24,7 +24,7 @@ import {
 } from "node:fs";
 import { hostname } from "node:os";
 import { join } from "node:path";
-import { EXIT, orElse, UserError } from "../errors.ts";
+import { orElse, wrongOption } from "../errors.ts";
 
 export const LOCK = "checkpoint.lock";
 
@@ -78,8 +78,7 @@ function create(path: string, text: string, directory: string): number {
       return file;
     } catch (error) {
       const { code, message } = error as NodeJS.ErrnoException;
-      if (code !== "EEXIST")
-        throw new UserError(EXIT.option, `cannot write checkpoints to ${directory}: ${message}`);
+      if (code !== "EEXIST") throw wrongOption(`cannot write checkpoints to ${directory}: ${message}`);
     }
     breakStaleLock(path, directory);
   }
@@ -100,7 +99,7 @@ function breakStaleLock(path: string, directory: string): void {
   const holder = holderIn(text);
   const gone = isGone(holder);
   if (gone === false || (gone === null && silentMs <= SILENT_MS_MAX))
-    throw new UserError(EXIT.option, `${directory} is in use by ${whoHolds(holder, gone === null, path)}`);
+    throw wrongOption(`${directory} is in use by ${whoHolds(holder, gone === null, path)}`);
   // Another process may have taken the lock since it was read above. If so, restore that process's lock file.
   const removed = `${path}.${randomUUID()}`;
   try {

@@ -12,7 +12,7 @@ import {
   removeCheckpoint,
 } from "../../search/checkpoint/checkpoint-file.ts";
 import type { SearchResult } from "../../search/result.ts";
-import { EXIT, UserError } from "../errors.ts";
+import { wrongOption } from "../errors.ts";
 import { displayPath } from "../paths.ts";
 import { shellCommand } from "../system/shell.ts";
 import { differenceFrom, IMPORT_DATA, readerOf, type SearchedSpec } from "./same-spec.ts";
@@ -48,8 +48,7 @@ export function checkpointIn(directory: string): FoundCheckpoint {
   const place = resumedDirectory(directory);
   const manifest = wrong(() => readManifest(place));
   if (manifest === null)
-    throw new UserError(
-      EXIT.option,
+    throw wrongOption(
       `${directory}: there is no checkpoint; to write one, run dscheck SPEC --checkpoint ${directory}`,
     );
   return { place, manifest, about: aboutIn(place, manifest) };
@@ -63,14 +62,13 @@ export function checkpointIn(directory: string): FoundCheckpoint {
 export function expectNoCheckpoint(directory: string, now: CheckpointAbout): void {
   const reader = now.isDisk ? null : readerOf(now);
   if (reader !== null)
-    throw new UserError(EXIT.option, `--checkpoint is not supported for a spec ${reader}; ${IMPORT_DATA}`);
+    throw wrongOption(`--checkpoint is not supported for a spec ${reader}; ${IMPORT_DATA}`);
   if (wrong(() => readManifest(resumedDirectory(directory))) !== null) {
     const { place, manifest, about } = checkpointIn(directory);
     const damage = damageIn(place, manifest);
-    if (damage !== null) throw new UserError(EXIT.option, damage.message);
+    if (damage !== null) throw wrongOption(damage.message);
     const command = shellCommand([displayPath(about.path), ...about.words]);
-    throw new UserError(
-      EXIT.option,
+    throw wrongOption(
       `${directory} already has a checkpoint with ${grouped(manifest.states)} states, written by ${command}; remove the checkpoint, or resume it with: ${shellCommand(["resume", directory])}`,
     );
   }
@@ -87,8 +85,7 @@ export function expectSameSearch(directory: string, about: SearchedSpec, now: Se
   const difference = differenceFrom(about, now);
   if (difference === null) return;
   const [what, remedy] = difference;
-  throw new UserError(
-    EXIT.option,
+  throw wrongOption(
     `the checkpoint in ${directory} ${what}; ${remedy}, or remove the checkpoint and start over`,
   );
 }
@@ -126,7 +123,7 @@ function wrong<Given>(read: () => Given): Given {
   try {
     return read();
   } catch (error) {
-    if (error instanceof CheckpointError) throw new UserError(EXIT.option, error.message);
+    if (error instanceof CheckpointError) throw wrongOption(error.message);
     throw error;
   }
 }

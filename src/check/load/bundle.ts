@@ -6,7 +6,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { join, sep } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Rule } from "../../guard/lint/rule.ts";
-import { EXIT, UserError } from "../errors.ts";
+import { EXIT, UserError, wrongOption } from "../errors.ts";
 import { displayPath } from "../paths.ts";
 import { removeDirectory, temporaryDirectory } from "../system/temporary-directory.ts";
 import { type BundledFiles, compile, compiledFiles, type Texts } from "./compile.ts";
@@ -49,7 +49,7 @@ export async function bundleSpec(path: string, files: TlaFiles): Promise<Bundle>
   if (isTla(path)) return (await import("./tla-bundle.ts")).bundleTla(path, files);
   const [option] = Object.keys(files);
   if (option === undefined) return bundle(path);
-  throw new UserError(EXIT.option, `--${option} has no effect: ${displayPath(path)} is not a TLA+ spec`);
+  throw wrongOption(`--${option} has no effect: ${displayPath(path)} is not a TLA+ spec`);
 }
 
 /** Returns the files that the bundle of a TypeScript or TLA+ spec depends on. */

@@ -9,7 +9,7 @@ import { decoded } from "../../report/decoded.ts";
 import { collectModules, configWithin, environmentNames, type SourceText } from "../../tla/sources.ts";
 import { modelOfLaunch } from "../../tla/toolbox/launch.ts";
 import { placedError } from "../error-data.ts";
-import { EXIT, UserError } from "../errors.ts";
+import { EXIT, UserError, wrongOption } from "../errors.ts";
 import { displayPath } from "../paths.ts";
 import { removeDirectory, temporaryDirectory } from "../system/temporary-directory.ts";
 import { type Bundle, openBundle } from "./bundle.ts";
@@ -64,7 +64,7 @@ function sourcesOf(path: string, files: TlaFiles, sought: Set<string>): SourceTe
   const { config = path.replace(/\.tla$/i, ".cfg"), library = [] } = foundFiles(path, files);
   for (const directory of library)
     if (statOf(directory)?.isDirectory() !== true)
-      throw new UserError(EXIT.option, `--library ${displayPath(directory)}: there is no such directory`);
+      throw wrongOption(`--library ${displayPath(directory)}: there is no such directory`);
   const read = (file: string): SourceText | null => {
     sought.add(file);
     if (statOf(file)?.isFile() !== true) return null;
@@ -93,7 +93,7 @@ function sourcesOf(path: string, files: TlaFiles, sought: Set<string>): SourceTe
           EXIT.spec,
           `${displayPath(path)}: there is no ${basename(config)} in the same directory; ${remedyFor(path)}`,
         )
-      : new UserError(EXIT.option, `--config ${files.config}: there is no such file`);
+      : wrongOption(`--config ${files.config}: there is no such file`);
   const moduleNamed = (name: string): SourceText | null =>
     [dirname(path), ...library].reduce<SourceText | null>(
       (found, directory) => found ?? read(join(directory, `${name}.tla`)),

@@ -1,7 +1,7 @@
 /** Resolves the paths of `--config` and `--library` for a TLA+ spec, and converts them to and from stored form. */
 import { dirname, extname, relative, resolve } from "node:path";
 import type { TlaFiles } from "../../report/run-info.ts";
-import { EXIT, UserError } from "../errors.ts";
+import { wrongOption } from "../errors.ts";
 import { slashed } from "../paths.ts";
 import { statOf } from "./stat.ts";
 
@@ -13,8 +13,7 @@ export function isTla(path: string): boolean {
 
 /** Throws a UserError if a command or an option that needs TypeScript is given a spec in TLA+. */
 export function refuseTla(path: string, what: string, remedy: string): void {
-  if (isTla(path))
-    throw new UserError(EXIT.option, `${what} does not support TLA+ specs (got ${path}); ${remedy}`);
+  if (isTla(path)) throw wrongOption(`${what} does not support TLA+ specs (got ${path}); ${remedy}`);
 }
 
 export function mapFiles({ config, library }: TlaFiles, change: (path: string) => string): TlaFiles {

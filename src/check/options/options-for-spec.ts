@@ -1,4 +1,5 @@
 /** Validates options against the loaded spec. */
+
 import type { Spec } from "../../spec/define-spec.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import { UnsupportedError } from "../../spec/errors.ts";
@@ -7,9 +8,10 @@ import { isTemporal } from "../../spec/model/definitions.ts";
 import { SEED, searchedView } from "../../spec/model/front-end.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
+import { wrongOption } from "../errors.ts";
 import type { CheckOptions } from "./check-options.ts";
 import type { GivenParameter } from "./option-table.ts";
-import { type CheckedOptions, labelOf, wrongOption } from "./options.ts";
+import { type CheckedOptions, labelOf } from "./options.ts";
 
 /** Returns the parameter values that were given, for `Spec.resolve`. */
 export function givenParameters(

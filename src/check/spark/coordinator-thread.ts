@@ -5,7 +5,7 @@ import { isTemporal } from "../../spec/model/definitions.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
 import type { Violation } from "../../walk/trace.ts";
 import { type ErrorData, thrownFrom } from "../error-data.ts";
-import { EXIT, UserError } from "../errors.ts";
+import { wrongOption } from "../errors.ts";
 import { type CheckRequest, prepare } from "../run/prepare.ts";
 import { Coordinator } from "./coordinator.ts";
 import type { Progressed } from "./counts.ts";
@@ -26,8 +26,7 @@ export async function open(
     ({ name, kind }) => isTemporal(kind) && (options.properties?.includes(name) ?? true),
   );
   if (temporal.length > 0)
-    throw new UserError(
-      EXIT.option,
+    throw wrongOption(
       `${temporal.map(({ name }) => name).join(", ")} cannot be checked on Spark, because temporal properties require all states in the memory of one machine; select other properties with --property`,
     );
   model.switchIgnoreOff(options.ignoreOff);

@@ -1,6 +1,6 @@
 /** Implements Cluster for one search, by requests to a Spark driver. */
 import { differenceFrom, type SearchedSpec } from "../checkpoints/same-spec.ts";
-import { EXIT, UserError } from "../errors.ts";
+import { wrongOption } from "../errors.ts";
 import { toolHash } from "../load/content-hash.ts";
 import type { Cluster } from "./cluster-search.ts";
 import type { Counted, Progressed } from "./counts.ts";
@@ -71,13 +71,11 @@ export class SparkCluster implements Cluster {
     if (committed === null) return null;
     const difference = differenceFrom(committed.about, this.#about) ?? buildDifference(committed.about);
     if (difference !== null)
-      throw new UserError(
-        EXIT.option,
+      throw wrongOption(
         `the search in ${url} ${difference[0]}; ${difference[1]}, or use a different --storage`,
       );
     if (partitions !== null && partitions !== committed.partitions)
-      throw new UserError(
-        EXIT.option,
+      throw wrongOption(
         `the search in ${url} was started with --partitions ${committed.partitions}; use the same value, or omit --partitions`,
       );
     return committed.progressed;

@@ -1,6 +1,6 @@
 /** Reads the catalogue of fault-tolerance patterns (specs/patterns), each with a summary and its recorded runs. */
 import { fileURLToPath } from "node:url";
-import { EXIT, UserError } from "../../check/errors.ts";
+import { wrongOption } from "../../check/errors.ts";
 import { loadDefaultExport } from "../../check/load/load-spec.ts";
 import type { RecordedCheck } from "../ci/config.ts";
 import type { BugRun } from "./registry.ts";
@@ -35,7 +35,7 @@ export async function findPattern(id: string): Promise<Pattern> {
   const found = patterns.find((pattern) => pattern.id === id.toLowerCase());
   if (found !== undefined) return found;
   const ids = patterns.map((pattern) => pattern.id).join(", ");
-  throw new UserError(EXIT.option, `--pattern ${id}: unknown pattern; choose one of ${ids}`);
+  throw wrongOption(`--pattern ${id}: unknown pattern; choose one of ${ids}`);
 }
 
 /** Converts a run of a pattern into a check of the suite. */

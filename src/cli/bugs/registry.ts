@@ -1,6 +1,6 @@
 /** Reads the registry of published bugs (specs/bugs), each with the recorded runs that show the bug and its repair. */
 import { fileURLToPath } from "node:url";
-import { EXIT, UserError } from "../../check/errors.ts";
+import { wrongOption } from "../../check/errors.ts";
 import { loadDefaultExport } from "../../check/load/load-spec.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
@@ -49,10 +49,7 @@ export async function findBug(id: string, others: readonly string[]): Promise<Pu
   const found = bugs.find((bug) => bug.id === id.toLowerCase());
   if (found !== undefined) return found;
   const hint = didYouMean(id, [...bugs.map((bug) => bug.id), ...others]);
-  throw new UserError(
-    EXIT.option,
-    `unknown bug ${id}${hint.startsWith("; did") ? hint : "; dscheck bugs lists all bugs"}`,
-  );
+  throw wrongOption(`unknown bug ${id}${hint.startsWith("; did") ? hint : "; dscheck bugs lists all bugs"}`);
 }
 
 /** Returns the bugs whose texts contain all the words, ignoring case. */

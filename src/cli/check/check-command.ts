@@ -1,6 +1,6 @@
 /** `dscheck check`: runs one check, then prints its result and writes its reports. */
 
-import { EXIT, oneLine, UserError, writeInternalError } from "../../check/errors.ts";
+import { EXIT, oneLine, UserError, writeInternalError, wrongOption } from "../../check/errors.ts";
 import { type CommandHooks, runCheck, startCheck } from "../../check/run/check.ts";
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
@@ -74,12 +74,11 @@ export async function runAndReport(
 export function expectEffect({ flags }: Arguments, json: boolean, targets: readonly Target[]): void {
   const quiet = flags.has("quiet");
   if (quiet && flags.has("full-states") && !json && !targets.some(({ kind }) => kind === "json"))
-    throw new UserError(EXIT.option, "--full-states has no effect with --quiet; remove one");
+    throw wrongOption("--full-states has no effect with --quiet; remove one");
   if (flags.has("verbose") && json && !targets.some(({ kind }) => kind === "text"))
-    throw new UserError(EXIT.option, "--verbose has no effect with --format json; remove one");
+    throw wrongOption("--verbose has no effect with --format json; remove one");
   if (flags.has("coverage") && (quiet || json) && !targets.some(({ kind }) => kind === "text"))
-    throw new UserError(
-      EXIT.option,
+    throw wrongOption(
       `--coverage has no effect with ${quiet ? "--quiet" : "--format json, which always includes coverage"}; remove one`,
     );
 }

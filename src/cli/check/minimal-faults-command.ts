@@ -1,11 +1,11 @@
 /** `dscheck <spec> --faults ... --minimal-faults`: runs and prints the analysis of minimal-faults.ts. */
 
-import { EXIT, UserError } from "../../check/errors.ts";
+import { EXIT, UserError, wrongOption } from "../../check/errors.ts";
 import { specPath } from "../../check/load/spec-path.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
 import { refuseTla } from "../../check/load/tla-files.ts";
 import { commandFor } from "../../check/options/check-words.ts";
-import { checkOptions, type RawOptions, wrongOption } from "../../check/options/options.ts";
+import { checkOptions, type RawOptions } from "../../check/options/options.ts";
 import { CheckProcess } from "../../check/run/process.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
 import { packageVersion } from "../../check/version.ts";

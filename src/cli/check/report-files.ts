@@ -5,7 +5,7 @@
 
 import { rmSync, writeFileSync } from "node:fs";
 import { dirname, relative, resolve } from "node:path";
-import { EXIT, UserError, wrongOption } from "../../check/errors.ts";
+import { wrongOption } from "../../check/errors.ts";
 import { isSameFile, statOf } from "../../check/load/stat.ts";
 import type { Command } from "../../check/options/option-table.ts";
 import { isSamePath, slashed } from "../../check/paths.ts";
@@ -32,29 +32,22 @@ export async function reportTargets({ values, specs }: Arguments): Promise<Targe
     const at = text.indexOf("=");
     const [kind, file] = [text.slice(0, at), text.slice(at + 1)];
     if (at <= 0 || file === "")
-      throw new UserError(EXIT.option, `--report ${text}: expected KIND=FILE, such as json=report.json`);
+      throw wrongOption(`--report ${text}: expected KIND=FILE, such as json=report.json`);
     if (!kinds.includes(kind))
-      throw new UserError(
-        EXIT.option,
-        `--report: unknown kind ${JSON.stringify(kind)}${didYouMean(kind, kinds)}`,
-      );
+      throw wrongOption(`--report: unknown kind ${JSON.stringify(kind)}${didYouMean(kind, kinds)}`);
     if (file === STANDARD_OUTPUT) return standardOutput(kind, REPORT_KINDS[kind].of, values);
     const directory = statOf(dirname(resolve(file)));
     if (directory === undefined || !directory.isDirectory())
-      throw new UserError(EXIT.option, `--report ${text}: the directory ${dirname(file)} does not exist`);
-    if (statOf(file)?.isDirectory() === true)
-      throw new UserError(EXIT.option, `--report ${text}: ${file} is a directory`);
+      throw wrongOption(`--report ${text}: the directory ${dirname(file)} does not exist`);
+    if (statOf(file)?.isDirectory() === true) throw wrongOption(`--report ${text}: ${file} is a directory`);
     if (specs.some((given) => isSameFile(given, file)))
-      throw new UserError(
-        EXIT.option,
-        `--report ${text}: the report would overwrite an input file; choose another file`,
-      );
+      throw wrongOption(`--report ${text}: the report would overwrite an input file; choose another file`);
     return { kind, file };
   });
   const repeated = targets.findIndex(({ file }, at) =>
     targets.slice(0, at).some((earlier) => isSamePath(earlier.file, file)),
   );
-  if (repeated >= 0) throw new UserError(EXIT.option, `--report: ${targets[repeated].file} is given twice`);
+  if (repeated >= 0) throw wrongOption(`--report: ${targets[repeated].file} is given twice`);
   return targets;
 }
 
@@ -69,13 +62,11 @@ export function expectKinds(targets: readonly Target[], kinds: readonly string[]
 
 function standardOutput(kind: string, of: "run" | "trace", values: Arguments["values"]): Target {
   if (of === "trace")
-    throw new UserError(
-      EXIT.option,
+    throw wrongOption(
       `--report ${kind}=-: ${kind} writes one file for each counterexample, so it cannot use standard output; give a file name`,
     );
   if (values.get("format")?.includes("json") === true)
-    throw new UserError(
-      EXIT.option,
+    throw wrongOption(
       `--report ${kind}=- and --format json cannot both use standard output; write the report to a file`,
     );
   return { kind, file: STANDARD_OUTPUT };

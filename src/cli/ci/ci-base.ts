@@ -6,7 +6,7 @@
  * counts as changed if it may read data files. So does a spec that imports an npm package, which git does not track.
  */
 import { dirname, relative, resolve } from "node:path";
-import { EXIT, UserError } from "../../check/errors.ts";
+import { UserError, wrongOption } from "../../check/errors.ts";
 import { removeDirectory, temporaryDirectory } from "../../check/system/temporary-directory.ts";
 import { git, whyNoGit } from "../git.ts";
 import { fileAtRevision } from "../git-revision.ts";
@@ -48,8 +48,7 @@ export async function readBase(
   if (found === null) {
     const why = whyNoGit(config.directory);
     if (given)
-      throw new UserError(
-        EXIT.option,
+      throw wrongOption(
         `--base ${revision}: ${why ?? `there is no such revision in the git repository of ${config.directory}`}`,
       );
     return unknown(

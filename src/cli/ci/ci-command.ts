@@ -1,8 +1,8 @@
 /** `dscheck ci`: runs the checks of a configuration as a gate for changes. */
 
 import { join } from "node:path";
-import { EXIT, UserError } from "../../check/errors.ts";
-import { checkOptions, wrongOption } from "../../check/options/options.ts";
+import { EXIT, UserError, wrongOption } from "../../check/errors.ts";
+import { checkOptions } from "../../check/options/options.ts";
 import { displayPath, realPath } from "../../check/paths.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
 import { packageVersion } from "../../check/version.ts";

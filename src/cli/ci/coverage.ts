@@ -5,7 +5,7 @@
  * or is meant to show that something is impossible.
  */
 
-import { EXIT, UserError } from "../../check/errors.ts";
+import { wrongOption } from "../../check/errors.ts";
 import type { ReportInput } from "../../report/formats/kinds.ts";
 import {
   type AllowedWarnings,
@@ -49,8 +49,7 @@ export function checkAllowances({ allow = {} }: CiCheck, spec: string, model: Mo
       const names = known[field].map((one) => one.name);
       const what = field === "vacuous" ? "possibly vacuous property" : "action";
       if (!names.includes(name))
-        throw new UserError(
-          EXIT.option,
+        throw wrongOption(
           `allow.${field}: ${spec} has no ${what} named ${name} with these parameters${didYouMean(name, names)}`,
         );
     }

@@ -8,7 +8,7 @@
  *   sent[:TYPE,...], received[:TYPE,...]
  *   ends                             how a behaviour ends: in a final state, in a deadlock, or at a bound
  */
-import { wrongOption } from "../../check/options/options.ts";
+import { wrongOption } from "../../check/errors.ts";
 import { isComplete } from "../../diff/behaviours.ts";
 import type { Observation } from "../../diff/observation.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";

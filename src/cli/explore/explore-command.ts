@@ -3,9 +3,9 @@
  * errors during the exploration are shown on the page.
  */
 import { isIP } from "node:net";
-import { EXIT } from "../../check/errors.ts";
+import { EXIT, wrongOption } from "../../check/errors.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
-import { checkOptions, wrongOption } from "../../check/options/options.ts";
+import { checkOptions } from "../../check/options/options.ts";
 import { interrupted, interruptible } from "../../check/system/interrupt.ts";
 import type { Arguments } from "../arguments.ts";
 import { rawOptions } from "../raw-options.ts";

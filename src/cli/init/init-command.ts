@@ -4,7 +4,7 @@
  */
 import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, relative, resolve } from "node:path";
-import { EXIT, UserError } from "../../check/errors.ts";
+import { EXIT, wrongOption } from "../../check/errors.ts";
 import { realPath, slashed } from "../../check/paths.ts";
 import { shellWord } from "../../check/system/shell.ts";
 import { columns } from "../../report/layout.ts";
@@ -22,7 +22,7 @@ export async function initCommand({ spec: given, values }: Arguments): Promise<n
   const pattern = values.get("pattern")?.[0];
   const start = (pattern === undefined ? tlaStart(named) : null) ?? (await startOf(pattern));
   if (existsSync(named) && !statSync(named).isDirectory())
-    throw new UserError(EXIT.option, `${given} is a file; give the directory of the project`);
+    throw wrongOption(`${given} is a file; give the directory of the project`);
   attempt(`cannot write ${given ?? "."}`, () => mkdirSync(named, { recursive: true }));
   const directory = realPath(named);
   const has = (path: string): boolean => existsSync(join(directory, path));

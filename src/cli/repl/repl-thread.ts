@@ -3,8 +3,8 @@
  * request carries its path, so that a new thread can continue the session if this one is terminated.
  */
 import { extname } from "node:path";
-import { EXIT, UserError } from "../../check/errors.ts";
-import { type CheckedOptions, wrongOption } from "../../check/options/options.ts";
+import { EXIT, UserError, wrongOption } from "../../check/errors.ts";
+import type { CheckedOptions } from "../../check/options/options.ts";
 import { checkNames, checkParameters, filesOf, stepError, takeSteps } from "../../check/replay/run-replay.ts";
 import { modelForScenario } from "../../check/replay/scenario-model.ts";
 import { toItf } from "../../engine/itf.ts";

@@ -1,6 +1,6 @@
 /** The thread program of `dscheck replay`: reads a scenario or a recorded trace, and replays it. */
 import { readFileSync } from "node:fs";
-import { EXIT, orElse, UserError } from "../../check/errors.ts";
+import { orElse, wrongOption } from "../../check/errors.ts";
 import type { RawOptions } from "../../check/options/options.ts";
 import { type ReplayRun, runReplay } from "../../check/replay/run-replay.ts";
 import { decoded } from "../../report/decoded.ts";
@@ -24,8 +24,7 @@ export async function replayFile(
   const request = await requestIn(file, violation);
   // Only a recorded trace sets `mayDiffer`, so undefined means a scenario.
   if (stepsOnly && request.mayDiffer === undefined)
-    throw new UserError(
-      EXIT.option,
+    throw wrongOption(
       `--steps-only has no effect on the scenario ${file}, which has no recorded values to ignore; remove the option`,
     );
   return runReplay({ ...request, ...(stepsOnly && { mayDiffer: true }), fullStates }, overrides, "command");
@@ -41,8 +40,7 @@ export async function requestIn(file: string, violation: string | null): Promise
     if (isTrace(document)) return readTrace(file, document, violation);
   }
   if (violation !== null)
-    throw new UserError(
-      EXIT.option,
+    throw wrongOption(
       `--violation has no effect on the scenario ${file}; it applies only to the JSON report of a check`,
     );
   const { readScenario } = await import("./scenario-file.ts");
@@ -50,7 +48,7 @@ export async function requestIn(file: string, violation: string | null): Promise
     return readScenario(file, text);
   } catch (error) {
     const mistake = /\.json$/i.test(file) ? jsonMistake(text) : null;
-    throw mistake === null ? error : new UserError(EXIT.option, `${file}: invalid JSON: ${mistake}`);
+    throw mistake === null ? error : wrongOption(`${file}: invalid JSON: ${mistake}`);
   }
 }
 
@@ -65,6 +63,6 @@ function readText(file: string): string {
         : code === "EISDIR"
           ? "is a directory; expected a scenario file or a trace file"
           : (error as Error).message;
-    throw new UserError(EXIT.option, `${file}: ${what}`);
+    throw wrongOption(`${file}: ${what}`);
   }
 }

@@ -12,7 +12,7 @@ import {
   parseDocument,
   type YAMLMap,
 } from "yaml";
-import { EXIT, UserError } from "../../check/errors.ts";
+import { type UserError, wrongOption } from "../../check/errors.ts";
 import { CLAIM_FORMS, type Part, parseClaim, type ReplayRequest } from "../../check/replay/run-replay.ts";
 import { FORMATS } from "../../formats.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
@@ -36,7 +36,7 @@ export function readScenario(file: string, text: string): FileRequest {
     // A no-break space looks like a blank, but YAML treats it as a letter.
     const hint =
       text.split("\n")[line - 1]?.includes("\u00a0") === true ? "; replace the line's no-break space" : "";
-    throw new UserError(EXIT.option, `${file}:${line}: invalid YAML: ${error.message}${hint}`);
+    throw wrongOption(`${file}:${line}: invalid YAML: ${error.message}${hint}`);
   }
   return new Reader(file, document, lines).scenario();
 }
@@ -250,6 +250,6 @@ class Reader {
   }
 
   #wrong(node: Node | null, message: string): UserError {
-    return new UserError(EXIT.option, `${this.#place(node)}${message}`);
+    return wrongOption(`${this.#place(node)}${message}`);
   }
 }

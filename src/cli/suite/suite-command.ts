@@ -1,6 +1,6 @@
 /** `dscheck suite`: selects recorded checks of the packaged specs and published bugs, and runs them. */
-import { EXIT } from "../../check/errors.ts";
-import { checkOptions, wrongOption } from "../../check/options/options.ts";
+import { EXIT, wrongOption } from "../../check/errors.ts";
+import { checkOptions } from "../../check/options/options.ts";
 import { interrupted, interruptible } from "../../check/system/interrupt.ts";
 import { commitsAtOnce } from "../../check/system/memory.ts";
 import { processorCount } from "../../check/system/processors.ts";

@@ -1,6 +1,6 @@
 /** `dscheck tlc`: a check with TLC's command line, files and exit codes. */
 import { randomInt } from "node:crypto";
-import { EXIT, UserError } from "../../check/errors.ts";
+import { EXIT, UserError, wrongOption } from "../../check/errors.ts";
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import { shellCommand } from "../../check/system/shell.ts";
 import { SEED } from "../../spec/model/front-end.ts";
@@ -48,7 +48,7 @@ export async function tlcCommand(line: readonly string[]): Promise<number> {
       walks: walks && { ...walks, count: walks.count * options.search.workers },
     },
   })).catch((error: unknown) => {
-    throw error instanceof UserError && error.isOfConfig ? new UserError(EXIT.option, error.message) : error;
+    throw error instanceof UserError && error.isOfConfig ? wrongOption(error.message) : error;
   });
   if (!walks && seed !== undefined && !(SEED in checked.run.parameters))
     noteIgnored("-seed", "the spec makes no random choices");

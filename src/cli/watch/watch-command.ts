@@ -8,13 +8,13 @@
 
 import { existsSync } from "node:fs";
 import { errorData } from "../../check/error-data.ts";
-import { EXIT, writeInternalError } from "../../check/errors.ts";
+import { EXIT, writeInternalError, wrongOption } from "../../check/errors.ts";
 import { bundledFiles } from "../../check/load/bundle.ts";
 import type { VariablesRead } from "../../check/load/content-hash.ts";
 import { dataFiles } from "../../check/load/data-files.ts";
 import { specPath } from "../../check/load/spec-path.ts";
 import { OPTION_ROWS } from "../../check/options/option-table.ts";
-import { type CheckedOptions, checkOptions, wrongOption } from "../../check/options/options.ts";
+import { type CheckedOptions, checkOptions } from "../../check/options/options.ts";
 import { displayPath } from "../../check/paths.ts";
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import { CheckProcess } from "../../check/run/process.ts";
