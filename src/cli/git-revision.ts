@@ -12,7 +12,6 @@ import { git, repositoryRoot, whyNoGit } from "./git.ts";
 export interface FileAtRevision {
   /** The path of the checked-out copy of the file. */
   readonly path: string;
-  /** The root directory of the checkout. */
   readonly root: string;
   /** The abbreviated commit hash, for messages. */
   readonly commit: string;

@@ -30,7 +30,6 @@ export interface Difference {
 }
 
 export interface Inclusion {
-  /** The number of pairs that were explored. */
   readonly pairs: number;
   readonly difference: Difference | null;
   /** The limit that left the question open; null if a difference was found or inclusion holds. */

@@ -29,7 +29,6 @@ export interface Mutant extends Edit {
   readonly operator: Operator;
   /** An equivalent edit that reads better in the report, such as a removed statement instead of `if (false)`. */
   readonly shown?: Edit;
-  /** Whether the expression is a whole statement. */
   readonly isStatement: boolean;
 }
 

@@ -62,7 +62,6 @@ export interface CheckpointOptions {
   readonly directory: string;
   /** The minimum time between two checkpoints. */
   readonly everySeconds: number;
-  /** Whether the search resumes the checkpoint in the directory. */
   readonly resume: boolean;
   /** State files up to this number (default 0) belong to an older search. They stay until a new checkpoint exists. */
   readonly filesBefore?: number;
@@ -128,7 +127,6 @@ export interface SearchFailure {
   readonly kind: "action" | "property" | "assertion" | "condition" | "rule" | "spec" | "system" | "internal";
   readonly message: string;
   readonly action: string | null;
-  /** The place in the spec, if it is known. */
   readonly location: Place | null;
   /** Set if the checkpoint is damaged or incompatible, so that another attempt to resume it would fail too. */
   readonly isCheckpointUnusable?: true;

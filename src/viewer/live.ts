@@ -145,7 +145,6 @@ export class LiveSource implements TraceSource {
     );
   }
 
-  /** Reloads the spec from disk. */
   reload(): void {
     void this.#do(async () => {
       const { path, told } = (await this.#world.post(

@@ -5,7 +5,6 @@ import type { StepDifference, ValueDifference } from "./trace.ts";
 export class Recording {
   /** Whether values may differ from the recorded values. */
   readonly stepsOnly: boolean;
-  /** The names of the network variables. */
   readonly networks: readonly string[];
   readonly differences: StepDifference[] = [];
   /** The differences reported so far, so that one that persists is not reported again for every later state. */

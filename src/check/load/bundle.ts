@@ -44,7 +44,6 @@ export function placeInSpec(thrown: unknown): string | null {
   return null;
 }
 
-/** Bundles a TypeScript or TLA+ spec. */
 export async function bundleSpec(path: string, files: TlaFiles): Promise<Bundle> {
   if (isTla(path)) return (await import("./tla-bundle.ts")).bundleTla(path, files);
   const [option] = Object.keys(files);

@@ -26,7 +26,6 @@ export const COMMANDS = [
 export type Command = (typeof COMMANDS)[number];
 
 export interface Flag {
-  /** The commands that accept the flag. */
   readonly of: readonly Command[];
   /** The placeholder for the flag's value in the help. A flag without a value is a switch. */
   readonly value?: string;

@@ -51,7 +51,6 @@ export interface ReplayRequest {
   readonly spec: string | URL;
   /** TLA+ only. The paths are relative to the spec's directory. */
   readonly files?: TlaFiles;
-  /** Parameters that the scenario sets. */
   readonly parameters: Readonly<Record<string, ParameterValue>>;
   readonly scenario: Scenario;
   readonly claim: Claim | null;

@@ -51,7 +51,6 @@ function firstFailure(a: SearchFailure | null, b: SearchFailure | null): SearchF
 
 type Totals = Pick<Progress, "depth" | "generated" | "distinct" | "queued">;
 
-/** Returns the numbers for the progress line. */
 export function progressOf({ levels, stats }: Progressed): Totals {
   const distinct = levels.reduce((sum, width) => sum + width, 0);
   return {

@@ -27,7 +27,6 @@ export interface Found {
   readonly block: Uint8Array;
 }
 
-/** Reserves the engine's memory for a limit of `bytesMax`. */
 export function reserveTables(model: Model, bytesMax: number): SharedMemory {
   return reserve(bytesMax, 1, {
     statsPerWorker: 2 * model.actions.length,

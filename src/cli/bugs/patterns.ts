@@ -29,7 +29,6 @@ export async function readPatterns(): Promise<readonly Pattern[]> {
   return (await loadDefaultExport(fileURLToPath(CATALOGUE))) as readonly Pattern[];
 }
 
-/** Returns the pattern that `--pattern` names. */
 export async function findPattern(id: string): Promise<Pattern> {
   const patterns = await readPatterns();
   const found = patterns.find((pattern) => pattern.id === id.toLowerCase());

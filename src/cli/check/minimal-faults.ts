@@ -37,7 +37,6 @@ export interface MinimalFaults {
   readonly assumed: readonly string[];
   /** The names of the `m.reachable` goals. They are only listed, and never checked. */
   readonly goals: readonly string[];
-  /** The number of combinations that were checked. */
   readonly checked: number;
   /**
    * The first combination that left a property undecided; null if none did. This happens when a search stops at a

@@ -150,7 +150,6 @@ function warn(message: string): void {
   process.stderr.write(`${logLine(`dscheck: ${message}`)}\n`);
 }
 
-/** Returns the cache directory; null with --no-cache. */
 function cacheDirectory({ values, flags }: Arguments, { directory }: LoadedConfig): string | null {
   const named = values.get("cache")?.[0];
   if (!flags.has("no-cache")) return named ?? join(directory, "node_modules", ".cache", "dscheck");

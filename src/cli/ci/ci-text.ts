@@ -7,7 +7,6 @@ import { warningsOf, warningText } from "../../report/warnings.ts";
 import type { Verdict } from "../../search/result.ts";
 import type { CiCheck } from "./ci-check.ts";
 
-/** One check of the configuration with its result. */
 export interface CiRow extends Pick<CiCheck, "index" | "name" | "expect" | "place" | "at"> {
   /** The spec's path as shown to the user. */
   readonly file: string;

@@ -46,7 +46,6 @@ export function settingsOf({ given, observe }: DiffInput): string {
   return [...given, `observed: ${observe.join(", ")}`].join("  ");
 }
 
-/** Returns the verdict of the comparison in one sentence. */
 export function verdictOf(input: DiffInput, { same, changes, behaviours }: DiffReport): string {
   const { newNotOld, oldNotNew } = behaviours;
   const undecided = undecidedOf(input, { newNotOld, oldNotNew });

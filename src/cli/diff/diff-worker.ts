@@ -48,7 +48,6 @@ export async function load(file: string): Promise<LoadedVersion> {
 }
 
 export interface DeclaredVersion {
-  /** The values of all parameters. */
   readonly values: Readonly<Record<string, ParameterValue>>;
   readonly code: SpecCode;
 }

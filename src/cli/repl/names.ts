@@ -21,7 +21,6 @@ import type { StateVariable } from "../../spec/state/state-variable.ts";
 import type { Cell, Network, PerNode, PerPair } from "../../spec/state/variables.ts";
 import { type Id, isId, membersOf, nameOfId } from "../../spec/values/ids.ts";
 
-/** Returns the value of a name in a state. */
 export type Meaning = (asked: Asked) => unknown;
 
 /** Returns the names that expressions can use. If names clash, a variable wins over an id, and an id over the rest. */

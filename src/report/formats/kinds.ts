@@ -17,7 +17,6 @@ export interface ReportInput {
   readonly fullStates: boolean;
   /** Whether to include the counts for each action, in formats that omit them by default. */
   readonly coverage?: boolean;
-  /** Whether the text report has its verbose form. */
   readonly verbose?: boolean;
   /** The environment variables that the search read, with hashes of their values. */
   readonly variablesRead?: readonly (readonly [name: string, hash: string])[];

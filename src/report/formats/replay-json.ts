@@ -52,7 +52,6 @@ export interface ReplayReport extends TlaFiles {
   /** The scenario's path; null if the steps were passed to `replay()`. */
   readonly scenario: string | null;
   readonly command: string | null;
-  /** All parameter values. */
   readonly parameters: RunInfo["parameters"];
   readonly overridden: readonly Override[];
   readonly trace: readonly ReplayedStep[];

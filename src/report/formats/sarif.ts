@@ -163,7 +163,6 @@ export function categoryId(category: string): string {
   return category.endsWith("/") ? category : `${category}/`;
 }
 
-/** Returns a rule for each property that was checked. */
 function propertyRules({ run, result }: ReportInput): Rule[] {
   const checked = new Set(result.properties.map(({ name }) => name));
   const initial = new Set(result.properties.filter(({ isInitial }) => isInitial).map(({ name }) => name));

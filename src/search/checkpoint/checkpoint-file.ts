@@ -43,7 +43,6 @@ export interface StoredFile {
 /** The content of `checkpoint.json`. Older formats are converted to it. */
 export interface Manifest {
   readonly format: number;
-  /** The format of the state files. */
   readonly diskFormat: number;
   /** See src/formats.ts. */
   readonly engine: number;

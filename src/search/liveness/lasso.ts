@@ -26,7 +26,6 @@ const PLACES_MAX = 20_000;
 export interface Lasso extends Path {
   /** The number of steps before the loop; all steps if the behaviour ends. */
   readonly loopTo: number;
-  /** The instance of the property that is violated. */
   readonly instance: CheckInstance;
 }
 

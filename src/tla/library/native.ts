@@ -28,7 +28,6 @@ export interface DataFiles {
    * `DIRECTORIES` to create missing directories.
    */
   write(file: string, text: string, options: readonly string[]): string | null;
-  /** Adds a warning to the report. */
   warn(message: string): void;
   /** Describes the first syntax error in a JSON text, with its position. Returns null for valid JSON. */
   jsonMistake(text: string): string | null;
