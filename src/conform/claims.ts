@@ -1,4 +1,5 @@
 /** Validates a log map against a model, and turns events into claims about steps and states. Does not check types. */
+
 import { type Instance, instancesOf } from "../engine/evaluation/instances.ts";
 import { didYouMean } from "../spec/did-you-mean.ts";
 import { messageOf } from "../spec/errors.ts";
@@ -9,6 +10,7 @@ import { type Id, isId, membersOf, nameOfId } from "../spec/values/ids.ts";
 import { isPlainObject } from "../spec/values/value.ts";
 import type { LogMap } from "./map.ts";
 import { checkPattern, fits, MapError } from "./pattern.ts";
+import type { LogPlace } from "./result.ts";
 
 export type AnyMap = LogMap<unknown, unknown>;
 type Fields = Readonly<Record<string, unknown>>;
@@ -35,10 +37,7 @@ export interface Claim {
 }
 
 /** A log line, other than one that the log map says to ignore. */
-export interface Line {
-  readonly file: string;
-  /** The line number in the file, from 1. Empty and ignored lines count. */
-  readonly line: number;
+export interface Line extends LogPlace {
   readonly text: string;
   readonly kind: string;
   readonly time: number | null;
@@ -46,9 +45,7 @@ export interface Line {
   readonly claims: readonly Claim[];
 }
 
-interface Rule {
-  readonly action: ActionDefinition | null;
-  readonly instances: readonly Instance[];
+interface Rule extends Pick<Claim, "action" | "instances"> {
   readonly functions: Fields;
 }
 
@@ -234,7 +231,7 @@ function instancesFor(
   return left;
 }
 
-function namesOf(all: readonly { readonly name: string }[]): string[] {
+export function namesOf(all: readonly { readonly name: string }[]): string[] {
   return all.map(({ name }) => name);
 }
 

@@ -14,10 +14,12 @@
  * The reduction preserves the number of lines that can be explained. It does not preserve the intermediate states or
  * the number of unseen steps between two lines.
  */
+
 import { is } from "immutable";
 import { type Instance, messagesFor } from "../engine/evaluation/instances.ts";
 import type { Operation } from "../spec/state/state.ts";
 import { type Channel, SENDING } from "../spec/state/state-variable.ts";
+import { addTo } from "../walk/cached.ts";
 import type { Parts } from "../walk/stepper.ts";
 import type { Claim, Line } from "./claims.ts";
 import { fits } from "./pattern.ts";
@@ -112,9 +114,7 @@ export class Independence implements Watcher {
   operates(operation: Operation, isDelivery: boolean): void {
     const { slot, code, operand } = operation;
     this.#note(slot, accessOf(operation, isDelivery));
-    if (!SENDING.has(code)) return;
-    if (!this.#sent.has(slot)) this.#sent.set(slot, []);
-    this.#sent.get(slot)!.push(operand);
+    if (SENDING.has(code)) addTo(this.#sent, slot, operand);
   }
 
   #note(slot: number, access: Access): void {

@@ -3,6 +3,7 @@ import type { Itf, Place } from "../walk/trace.ts";
 
 export interface LogPlace {
   readonly file: string;
+  /** The line number in the file, from 1. Empty and ignored lines count. */
   readonly line: number;
 }
 

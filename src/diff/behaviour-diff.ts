@@ -8,6 +8,7 @@ import type { RunInfo } from "../report/run-info.ts";
 import type { BoundResult, PropertyVerdict, SearchResult, Verdict } from "../search/result.ts";
 import type { ParameterValue } from "../spec/parameters.ts";
 import type { TraceStep } from "../walk/trace.ts";
+import type { Inclusion } from "./inclusion.ts";
 
 export interface ParameterChange {
   readonly name: string;
@@ -17,10 +18,7 @@ export interface ParameterChange {
 }
 
 /** The result of one inclusion check: is every behaviour of one version also a behaviour of the other? */
-export interface DirectionInput {
-  /** The number of pairs (a state of one version, a set of states of the other) that were explored. */
-  readonly pairs: number;
-  readonly undecided: "pairs" | "states" | null;
+export interface DirectionInput extends Omit<Inclusion, "difference"> {
   readonly difference: {
     /** The observed steps. The other version cannot take the last step. */
     readonly word: readonly string[];
@@ -78,10 +76,7 @@ export interface PropertyChange {
   readonly newSteps: number | null;
 }
 
-interface ActionCounts {
-  readonly enabled: number;
-  readonly generated: number;
-}
+type ActionCounts = SearchResult["coverage"]["actions"][string];
 
 export interface ActionChange {
   readonly name: string;
@@ -103,14 +98,10 @@ export interface FailureChange {
   readonly change: "added" | "removed";
 }
 
-export interface ReportedVersion {
+export interface ReportedVersion
+  extends Pick<RunInfo, "spec" | "parameters">,
+    Pick<SearchResult, "verdict" | "stopped" | "symmetry" | "states"> {
   readonly file: string;
-  readonly spec: string;
-  readonly parameters: Readonly<Record<string, ParameterValue>>;
-  readonly verdict: Verdict;
-  readonly stopped: SearchResult["stopped"];
-  readonly symmetry: readonly string[];
-  readonly states: SearchResult["states"];
   readonly behaviours: VersionInput["behaviours"];
 }
 

@@ -30,6 +30,7 @@ export interface Difference {
 }
 
 export interface Inclusion {
+  /** The number of pairs (a state of A, a set of states of B) that were explored. */
   readonly pairs: number;
   readonly difference: Difference | null;
   /** The limit that left the question open; null if a difference was found or inclusion holds. */
@@ -227,10 +228,8 @@ class StateSets {
     targets = new Map();
     const { firstStep, label, target } = this.#system;
     for (const state of this.#members[set])
-      for (let step = firstStep[state]; step < firstStep[state + 1]; step++) {
-        if (label[step] === HIDDEN) continue;
-        addTo(targets, label[step], target[step]);
-      }
+      for (let step = firstStep[state]; step < firstStep[state + 1]; step++)
+        if (label[step] !== HIDDEN) addTo(targets, label[step], target[step]);
     this.#targets[set] = targets;
     return targets;
   }

@@ -5,9 +5,9 @@
  *
  * Assumes that all states of a trace have the same variables, and that each variable always has the same owners.
  */
-import { mapEntries } from "../report/itf.ts";
+import { type MESSAGE_WORDS, mapEntries } from "../report/itf.ts";
 import type { Itf, ItfState, TraceMessage, TraceStep } from "../walk/trace.ts";
-import type { Failure, ShownTrace, Snapshot, Subject } from "./source.ts";
+import type { ShownTrace, Snapshot, Subject } from "./source.ts";
 
 export interface PackedSnapshot {
   readonly format: 1;
@@ -27,17 +27,14 @@ const LIST = -1;
 
 type Slot = readonly [variable: string] | readonly [variable: string, owner: Itf];
 
-interface PackedTrace {
-  readonly title: string;
-  readonly failure: Failure | null;
-  readonly omitsEnabled?: true;
+interface PackedTrace extends Omit<ShownTrace, "steps"> {
   /** The slots that steps write to. A slot is a variable, or one owner's part of a variable. */
   readonly slots: readonly Slot[];
   readonly steps: readonly PackedStep[];
 }
 
 /** Fields that are false or empty are omitted. */
-interface PackedStep {
+interface PackedStep extends Partial<Record<(typeof MESSAGE_WORDS)[number], readonly PackedMessage[]>> {
   readonly step: number;
   readonly action?: string;
   readonly name?: string;
@@ -47,11 +44,6 @@ interface PackedStep {
   readonly fault?: NonNullable<TraceStep["faultKind"]> | true;
   readonly relevant?: true;
   readonly choice?: TraceStep["choice"];
-  readonly sent?: readonly PackedMessage[];
-  readonly received?: readonly PackedMessage[];
-  readonly discarded?: readonly PackedMessage[];
-  readonly lost?: readonly PackedMessage[];
-  readonly doubled?: readonly PackedMessage[];
   readonly enabled?: readonly number[];
   /** The changes, as pairs of indexes: slot, value, slot, value, ... */
   readonly set?: readonly number[];

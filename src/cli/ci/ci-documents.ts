@@ -30,10 +30,6 @@ function inputsOf(rows: readonly CiRow[]): ReportInput[] {
   return rows.flatMap(({ input }) => (input === null ? [] : [input]));
 }
 
-interface SarifRule {
-  readonly id: string;
-}
-
 interface SarifResult {
   readonly ruleId: string;
   readonly ruleIndex?: number;
@@ -43,14 +39,10 @@ interface SarifResult {
 }
 
 interface SarifRun {
-  readonly tool: { readonly driver: { readonly rules: readonly SarifRule[] } };
+  readonly tool: { readonly driver: { readonly rules: readonly { readonly id: string }[] } };
   readonly invocations: readonly object[];
   readonly results: readonly SarifResult[];
   readonly properties?: object;
-}
-
-interface SarifDocument {
-  readonly runs: readonly [SarifRun];
 }
 
 /**
@@ -62,7 +54,7 @@ interface SarifDocument {
  */
 export function ciSarif(rows: readonly CiRow[], config: string, category = ""): string | null {
   const inputs = inputsOf(rows);
-  const documents = inputs.map((input) => JSON.parse(sarifReport(input, "spec")) as SarifDocument);
+  const documents = inputs.map((input) => JSON.parse(sarifReport(input, "spec")) as { runs: [SarifRun] });
   const [first] = documents;
   if (first === undefined) return null;
   const runs = documents.map((document) => document.runs[0]);

@@ -6,7 +6,7 @@ import { declaredInSource, sourcePlace } from "../../check/load/source-map.ts";
 import type { CheckedOptions } from "../../check/options/options.ts";
 import { checkAgainstModel, givenParameters } from "../../check/options/options-for-spec.ts";
 import { runInfo } from "../../check/run/model-info.ts";
-import { type AnyMap, asMap, EventReader } from "../../conform/claims.ts";
+import { type AnyMap, asMap, EventReader, namesOf } from "../../conform/claims.ts";
 import type { Source } from "../../conform/explain.ts";
 import { liftLimits } from "../../conform/lift.ts";
 import { MapError } from "../../conform/pattern.ts";
@@ -138,8 +138,4 @@ async function importMap(bundle: Bundle): Promise<AnyMap> {
 export function placeOfError(error: unknown, bundles: readonly Bundle[]): string {
   const [place] = bundles.flatMap((bundle) => sourcePlace(bundle.locateError(error), bundle) ?? []);
   return place === undefined ? "" : ` (${place.file}:${place.line})`;
-}
-
-function namesOf(named: readonly { readonly name: string }[]): string[] {
-  return named.map(({ name }) => name);
 }

@@ -6,10 +6,9 @@ import { SpecThread } from "../../check/load/spec-thread.ts";
 import type { RawOptions } from "../../check/options/options.ts";
 import { displayPath } from "../../check/paths.ts";
 import { runCheck } from "../../check/run/check.ts";
+import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import { interrupted } from "../../check/system/interrupt.ts";
 import type { SpecCode } from "../../diff/declared-texts.ts";
-import type { RunInfo } from "../../report/run-info.ts";
-import type { SearchResult } from "../../search/result.ts";
 import type { TraceStep } from "../../walk/trace.ts";
 import type { ExploredVersion, ExploreRequest, GivenParameters, LoadedVersion } from "./diff-worker.ts";
 
@@ -30,9 +29,7 @@ export interface CheckRequest {
   readonly options: RawOptions;
 }
 
-export interface CheckedVersion {
-  readonly run: RunInfo;
-  readonly result: SearchResult;
+export interface CheckedVersion extends Pick<FinishedRun, "run" | "result"> {
   readonly code: SpecCode;
 }
 

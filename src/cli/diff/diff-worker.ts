@@ -21,7 +21,6 @@ import { traceStep } from "../../walk/trace-step.ts";
 export type GivenParameters = CheckedOptions["parameters"];
 
 export interface LoadedVersion {
-  readonly spec: string;
   readonly parameters: Readonly<Record<string, Parameter>>;
 }
 
@@ -44,7 +43,7 @@ let system: TransitionSystem;
 
 export async function load(file: string): Promise<LoadedVersion> {
   loaded = await loadSpec(file);
-  return { spec: loaded.spec.name, parameters: { ...loaded.spec.parameters } };
+  return { parameters: { ...loaded.spec.parameters } };
 }
 
 export interface DeclaredVersion {

@@ -5,6 +5,7 @@ import { hang, plural } from "../../report/layout.ts";
 import { logLine } from "../../report/printable.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import { type TextOptions, violationLines } from "../../report/text/trace-text.ts";
+import { addTo } from "../../walk/cached.ts";
 import type { Violation } from "../../walk/trace.ts";
 
 const DIFFERENCES_MAX = 5;
@@ -78,7 +79,7 @@ function otherFindings({ findings }: ReplayReport, ending: Violation, last: numb
         : kind === "invariant" || kind === "step"
           ? `${property}${instance} is violated`
           : `${property}${instance} ${kind === "assertion" ? "fails the assertion" : "throws"} ${JSON.stringify(message)}`;
-    stepsOf.set(what, [...(stepsOf.get(what) ?? []), step]);
+    addTo(stepsOf, what, step);
   }
   return [...stepsOf].map(([what, steps]) =>
     steps.length === 1 && steps[0] === 0

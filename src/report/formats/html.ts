@@ -74,25 +74,19 @@ const ICON =
   "data:image/svg+xml,%3Csvg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 16 16'%3E%3Cpath d='M3 1v14M13 1v14M3 4l10 5' stroke='%230a52c4' stroke-width='2' fill='none'/%3E%3C/svg%3E";
 
 function snapshotOf({ run, result }: ReportInput): Snapshot {
-  const traces = result.violations.map(
-    (violation): ShownTrace => ({
+  const traces = result.violations.map((violation): ShownTrace => {
+    const { kind, property, instance, message, reads, location, ending, causes } = violation;
+    return {
       title: inNotation(run, () => headline(violation)),
       steps: violation.trace,
       failure: {
-        kind: violation.kind,
-        property: violation.property,
-        instance: violation.instance,
-        message: violation.message,
-        reads: violation.reads,
-        location: violation.location,
+        ...{ kind, property, instance, message, reads, location },
         story: storyOf(violation, run),
-        ...(violation.ending === undefined ? {} : { ending: violation.ending }),
-        ...(violation.causes === undefined
-          ? {}
-          : { causes: violation.causes.map(({ step, what, by }) => ({ step, what, by })) }),
+        ...(ending && { ending }),
+        ...(causes && { causes: causes.map(({ step, what, by }) => ({ step, what, by })) }),
       },
-    }),
-  );
+    };
+  });
   const { states } = result;
   const symmetry = result.symmetry.length === 0 ? "none" : result.symmetry.join(", ");
   const { version, spec, file, parameters, command, declared, networks, budgets, meanings } = run;

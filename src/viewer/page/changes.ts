@@ -2,6 +2,7 @@
  * Compares two states as a tree. Each node holds a value before and after a step, and its children are computed on
  * demand. Lists are aligned, so that removing the first item does not mark all other items as changed.
  */
+import type { ValueChange } from "../../report/changes.ts";
 import {
   commonItems,
   fieldText,
@@ -19,15 +20,10 @@ import type { Itf, ItfState } from "../../walk/trace.ts";
 
 export type Mark = "same" | "changed" | "added" | "removed";
 
-export interface Difference {
+export interface Difference extends ValueChange {
   /** The last segment of the path, as it is displayed: `log`, `[2]`, `n1`. */
   readonly label: string;
-  /** The full path, such as `server[n1].log[2]`. */
-  readonly path: string;
   readonly mark: Mark;
-  /** `before` is undefined for an added value, and `after` for a removed value. */
-  readonly before: Itf | undefined;
-  readonly after: Itf | undefined;
 }
 
 export function difference(
