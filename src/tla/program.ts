@@ -24,7 +24,7 @@ import { useOf } from "./terms/effects.ts";
 import { factsOf, LEVEL, levelOf } from "./terms/level.ts";
 import { Modules, type Named } from "./terms/modules.ts";
 import { unfolded } from "./terms/substitute.ts";
-import { isOperation, type Local, operation, type Term, termsIn, type Variable } from "./terms/term.ts";
+import { isOperation, operation, type Term, termsIn, type Variable } from "./terms/term.ts";
 import { drawsIn } from "./uncovered.ts";
 import { Names } from "./values/names.ts";
 import { Symmetry } from "./values/symmetry.ts";
@@ -211,8 +211,8 @@ export class Program {
     }
   }
 
-  constant(term: Term, free: readonly Local[] = [], values: readonly Value[] = []): Value {
-    return this.compiler.value(term, free)(NO_STATE, values);
+  constant(term: Term): Value {
+    return this.compiler.value(term)(NO_STATE, []);
   }
 
   expression(source: SourceText): Term {
@@ -220,15 +220,12 @@ export class Program {
   }
 
   /** Compiles a term to a function whose states are arrays of variable values. */
-  evaluator(
-    term: Term,
-    free: readonly Local[] = [],
-  ): (state: readonly Value[], next: readonly Value[] | null, values?: readonly Value[]) => Value {
-    const compiled = this.compiler.value(term, free);
-    return (state, next, values = []) => {
+  evaluator(term: Term): (state: readonly Value[], next: readonly Value[] | null) => Value {
+    const compiled = this.compiler.value(term);
+    return (state, next) => {
       const frame = Frame.of(state);
       frame.next = next && Frame.of(next);
-      return compiled(frame, values);
+      return compiled(frame, []);
     };
   }
 

@@ -7,32 +7,22 @@ import { SEED } from "../spec/model/front-end.ts";
 import type { Model } from "../spec/model/model.ts";
 import type { ParameterValue } from "../spec/parameters.ts";
 import { BeyondLimits, isStackOverflow, TlaError } from "./errors.ts";
-import type { DataFiles } from "./library/native.ts";
 import { mistakesIn } from "./mistakes.ts";
 import { declareModel } from "./model/declare.ts";
 import { declareNotation } from "./notation.ts";
 import { fileName, parametersOf, valueText } from "./parameters.ts";
 import { pluscalRemark, UNTRANSLATED } from "./pluscal.ts";
-import { loadProgram, type Program } from "./program.ts";
+import { loadProgram, type Program, type ProgramInput } from "./program.ts";
 import { declareRun } from "./run/declare-run.ts";
 import { orderIn } from "./run/effects.ts";
-import type { SourceText } from "./sources.ts";
 import { tooDeep } from "./syntax/depth.ts";
 import { completeConstraints } from "./temporal/constraints.ts";
 import { declareProperties } from "./temporal/properties.ts";
 import { hiddenVariables, viewOf } from "./temporal/view.ts";
-import type { Environment } from "./terms/answers.ts";
 import { drawsIn, uncoveredBy } from "./uncovered.ts";
 import { isDeclared, unusedIn } from "./unused.ts";
 
-export interface TlaSources {
-  /** The root module comes first. */
-  readonly modules: readonly SourceText[];
-  readonly config: SourceText;
-  readonly environment?: Environment;
-  readonly files?: DataFiles;
-  readonly seed?: number | undefined;
-}
+export type TlaSources = Omit<ProgramInput, "constants" | "print">;
 
 export interface TlaOptions {
   readonly split?: boolean;

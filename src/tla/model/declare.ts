@@ -18,7 +18,7 @@ import { Layout, type Part } from "../split/layout.ts";
 import { distinct, WHOLE } from "../split/shape.ts";
 import { Store } from "../split/stored.ts";
 import { useOf } from "../terms/effects.ts";
-import type { Local, Term, Variable } from "../terms/term.ts";
+import type { Term, Variable } from "../terms/term.ts";
 import { codeOf } from "../values/code.ts";
 import { itemsOf } from "../values/functions.ts";
 import { collectingMisses } from "../values/misses.ts";
@@ -80,28 +80,19 @@ class Declaration implements TlaModel {
     if (program.next === null) model.final("Assumptions", () => true);
   }
 
-  stateFunction(
-    term: Term,
-    free: readonly Local[] = [],
-  ): (state: StateView, values?: readonly Value[]) => Value {
-    const compiled = this.program.compiler.value(term, free);
-    return (state, values = []) => this.#run(compiled, state, null, values);
+  stateFunction(term: Term): (state: StateView) => Value {
+    const compiled = this.program.compiler.value(term);
+    return (state) => this.#run(compiled, state, null, []);
   }
 
-  statePredicate(
-    term: Term,
-    free: readonly Local[] = [],
-  ): (state: StateView, values?: readonly Value[]) => boolean {
-    const compiled = this.program.compiler.predicate(term, free);
-    return (state, values = []) => this.#run(compiled, state, null, values);
+  statePredicate(term: Term): (state: StateView) => boolean {
+    const compiled = this.program.compiler.predicate(term);
+    return (state) => this.#run(compiled, state, null, []);
   }
 
-  stepPredicate(
-    term: Term,
-    free: readonly Local[] = [],
-  ): (before: StateView, after: StateView, values?: readonly Value[]) => boolean {
-    const compiled = this.program.compiler.predicate(term, free);
-    return (before, after, values = []) => this.#run(compiled, before, after, values);
+  stepPredicate(term: Term): (before: StateView, after: StateView) => boolean {
+    const compiled = this.program.compiler.predicate(term);
+    return (before, after) => this.#run(compiled, before, after, []);
   }
 
   invariant(name: string, term: Term, place: Place): void {

@@ -33,16 +33,10 @@ export interface TlaModel {
   readonly actions: readonly TlaAction[];
   readonly slips: SlipTable;
   readonly level: OfRun["level"];
-  /** Compiles a state function. The result takes the values of the locals in `free`, in the same order. */
-  stateFunction(term: Term, free?: readonly Local[]): (state: StateView, values?: readonly Value[]) => Value;
-  statePredicate(
-    term: Term,
-    free?: readonly Local[],
-  ): (state: StateView, values?: readonly Value[]) => boolean;
-  stepPredicate(
-    term: Term,
-    free?: readonly Local[],
-  ): (before: StateView, after: StateView, values?: readonly Value[]) => boolean;
+  /** These three compile a term that has no free locals. */
+  stateFunction(term: Term): (state: StateView) => Value;
+  statePredicate(term: Term): (state: StateView) => boolean;
+  stepPredicate(term: Term): (before: StateView, after: StateView) => boolean;
   invariant(name: string, term: Term, place: Place): void;
   /** Encodes a value in the form that the engine uses for parts and parameter ranges. */
   toStored(value: Value): unknown;
