@@ -9,6 +9,7 @@ import type { Itf, ItfState, TraceMessage, TraceStep } from "../walk/trace.ts";
 import {
   commonEnds,
   commonItems,
+  type Entries,
   fieldText,
   format,
   listItems,
@@ -201,10 +202,7 @@ function compare(
   }
   if (same(before, after)) return;
   const [oldMap, newMap] = [entriesBeside(before, after), entriesBeside(after, before)];
-  if (oldMap !== null && newMap !== null) {
-    compareMaps(path, oldMap, newMap, changes, lists);
-    return;
-  }
+  if (oldMap !== null && newMap !== null) return compareMaps(path, oldMap, newMap, changes, lists);
   const [oldSet, newSet] = [setMembers(before), setMembers(after)];
   if (oldSet !== null && newSet !== null) {
     const added = newSet.filter((member) => !oldSet.some((other) => same(member, other)));
@@ -225,8 +223,6 @@ function compare(
   }
   changes.push({ path, before, after });
 }
-
-type Entries = readonly (readonly [Itf, Itf])[];
 
 /** Returns a map's entries, or null. The TLA+ value `<<>>` is treated as an empty map if `other` is a map. */
 function entriesBeside(value: Itf, other: Itf): Entries | null {

@@ -3,9 +3,10 @@ import type { Itf } from "../walk/trace.ts";
 import { type Notation, notation } from "./notation.ts";
 
 export type ItfFields = { readonly [field: string]: Itf };
+export type Entries = readonly (readonly [Itf, Itf])[];
 
-export function mapEntries(value: Itf): readonly (readonly [Itf, Itf])[] | null {
-  return (special(value, "#map") as readonly (readonly [Itf, Itf])[] | undefined) ?? null;
+export function mapEntries(value: Itf): Entries | null {
+  return (special(value, "#map") as Entries | undefined) ?? null;
 }
 
 export function setMembers(value: Itf): readonly Itf[] | null {

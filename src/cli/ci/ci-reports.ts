@@ -20,7 +20,7 @@ import { GITHUB_SUMMARY_BYTES_MAX, SUMMARY_BYTES_MAX } from "../../report/format
 import { categoryOfEnvironment, specFrom } from "../check/report-files.ts";
 import { attempt } from "../files.ts";
 import { ciAnnotations, ciJunit, ciMarkdown, ciSarif } from "./ci-documents.ts";
-import { type CiRow, foremost, overallVerdict } from "./ci-text.ts";
+import { type CiRow, foremost, overallVerdict, type WrittenFile } from "./ci-text.ts";
 import type { CiReport } from "./config.ts";
 import type { LoadedConfig } from "./load-config.ts";
 import { isCacheable } from "./result-cache.ts";
@@ -33,14 +33,6 @@ const TRACE_FILES: readonly (readonly [kind: CiReport, ending: string])[] = [
   ["itf", ".itf.json"],
   ["scenario", ".yaml"],
 ];
-
-export interface WrittenFile {
-  /** The index of the check; null for a report that covers all checks. */
-  readonly index: number | null;
-  readonly kind: string;
-  /** The path as shown to the user. */
-  readonly file: string;
-}
 
 export class ReportDirectory {
   readonly #directory: string;

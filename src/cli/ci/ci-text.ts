@@ -126,13 +126,20 @@ export function overallVerdict(rows: readonly CiRow[]): Verdict | "as-expected" 
   return rows.every(({ input }) => input === null) ? "not-run" : "as-expected";
 }
 
+export interface WrittenFile {
+  /** The index of the check; null for a report that covers all checks. */
+  readonly index: number | null;
+  readonly kind: string;
+  /** The path as shown to the user. */
+  readonly file: string;
+}
+
 export interface CiDocument {
   readonly version: string;
   readonly config: string;
   readonly base: { readonly revision: string; readonly commit: string | null } | null;
   readonly rows: readonly CiRow[];
-  /** The files that were written. `index` is that of the check, or null for a report that covers all checks. */
-  readonly files: readonly { readonly index: number | null; readonly kind: string; readonly file: string }[];
+  readonly files: readonly WrittenFile[];
   readonly exitCode: number;
 }
 

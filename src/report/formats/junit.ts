@@ -50,7 +50,9 @@ export async function junitDocument(
 ): Promise<string> {
   const { create } = await import("xmlbuilder2");
   const suites = inputs.map((input) => ({ input, cases: casesOf(input) }));
-  const skipped = notRun.map(({ name, message }): readonly [string, Case] => [name, skippedCase(message)]);
+  const skipped = notRun.map(
+    ({ name, message }) => [name, runCase("check", "not-run", "skipped", message)] as const,
+  );
   const all = [...suites.flatMap(({ cases }) => cases), ...skipped.map(([, one]) => one)];
   const seconds = inputs.reduce((sum, { result }) => sum + result.seconds, 0);
   const root = create({ version: "1.0", encoding: "UTF-8" }).ele("testsuites", {
@@ -71,8 +73,9 @@ export async function junitDocument(
   return `${root.end({ prettyPrint: true })}\n`;
 }
 
-function skippedCase(message: string): Case {
-  return { name: "check", place: null, outcome: "skipped", message, type: "not-run", text: "" };
+/** Returns a case that is about the whole run, and so has no place in the spec. */
+function runCase(name: string, type: string, outcome: Case["outcome"], message: string, text = ""): Case {
+  return { name, place: null, outcome, message, type, text };
 }
 
 function totalsOf(cases: readonly Case[], seconds: number): Record<string, string> {
@@ -143,44 +146,28 @@ const PLAIN = { paint: paintFor(false), width: 100, fullStates: false, quiet: fa
 
 function casesOf(input: ReportInput): Case[] {
   const { run, result, expected } = input;
+  const { failure } = result;
+  const verdict = verdictInWords(run, result);
   const cases = result.properties.map((property) => propertyCase(property, input));
   const deadlock = result.violations.find(({ kind }) => kind === "deadlock");
   if (deadlock !== undefined) cases.push(violationCase("deadlock", deadlock, input));
   else if (run.deadlockChecked) {
-    const decided = sawAll(input.result);
-    cases.push({
-      name: "deadlock",
-      place: null,
-      outcome: decided ? "passed" : "skipped",
-      message: decided ? "" : undecided(input),
-      type: "deadlock",
-      text: "",
-    });
+    const decided = sawAll(result);
+    cases.push(
+      runCase("deadlock", "deadlock", decided ? "passed" : "skipped", decided ? "" : undecided(input)),
+    );
   }
   for (const violation of result.violations)
     if (violation.kind === "assertion" || violation.kind === "action-error")
       cases.push(violationCase(`action ${violation.property}`, violation, input));
-  if (result.failure !== null)
-    cases.push({
-      name: "check",
-      place: null,
-      outcome: "error",
-      message: result.failure.message,
-      type: result.failure.kind,
-      text: verdictInWords(run, result),
-    });
+  if (failure !== null) cases.push(runCase("check", failure.kind, "error", failure.message, verdict));
   // A "vacuous" warning gets no test case of its own, because its property's test case reports it.
   for (const warning of refusedWarnings(input))
     if (warning.kind !== "vacuous") cases.push(warningCase(`action ${warning.name}`, warning));
   if (expected !== null && !expected.met)
-    cases.push({
-      name: `expected ${expected.outcome}`,
-      place: null,
-      outcome: "failure",
-      message: "not the expected outcome",
-      type: "expected",
-      text: verdictInWords(run, result),
-    });
+    cases.push(
+      runCase(`expected ${expected.outcome}`, "expected", "failure", "not the expected outcome", verdict),
+    );
   return cases;
 }
 

@@ -5,7 +5,7 @@
 import type { Itf, ItfState, TraceStep, Violation } from "../../walk/trace.ts";
 import { changesBesideMessages, listChangesIn } from "../changes.ts";
 import { claimOf } from "../claim.ts";
-import { MESSAGE_WORDS, mapEntries, ownerText, same } from "../itf.ts";
+import { type Entries, MESSAGE_WORDS, mapEntries, ownerText, same } from "../itf.ts";
 import type { RunInfo } from "../run-info.ts";
 import { byPath } from "./json.ts";
 
@@ -73,8 +73,6 @@ function changedParts(before: ItfState, after: ItfState, { networks }: RunInfo):
   }
   return parts;
 }
-
-type Entries = readonly (readonly [Itf, Itf])[];
 
 function changedEntries(before: Entries, after: Entries): Itf {
   return Object.fromEntries(

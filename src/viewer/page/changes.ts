@@ -5,6 +5,7 @@
 import type { ValueChange } from "../../report/changes.ts";
 import {
   commonItems,
+  type Entries,
   fieldText,
   format,
   listItems,
@@ -120,8 +121,6 @@ function kindOf(value: Itf): Kind {
   if (listItems(value) !== null) return "list";
   return recordFields(value) === null ? "leaf" : "record";
 }
-
-type Entries = readonly (readonly [Itf, Itf])[];
 
 function keyed(
   path: string,
