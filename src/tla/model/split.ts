@@ -22,7 +22,7 @@ export const ONE_ROW: Table = { locals: [], rows: [[]] };
 /** Limits the instances of an action. The engine creates one for every combination of parameter values. */
 const INSTANCES_MAX = 1024;
 
-export function splitActions(program: Program, next: Term, table = ONE_ROW): TlaAction[] {
+export function splitActions(program: Program, next: Term): TlaAction[] {
   const actions: TlaAction[] = [];
   const visit = (term: Term, { locals, rows }: Table, above: readonly Term[]): void => {
     const path = [...above, term];
@@ -53,7 +53,7 @@ export function splitActions(program: Program, next: Term, table = ONE_ROW): Tla
       path,
     });
   };
-  visit(next, table, []);
+  visit(next, ONE_ROW, []);
   return actions;
 }
 
