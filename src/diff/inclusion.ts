@@ -15,6 +15,7 @@
  * from a pair (a, S) if a or a member of S is unexpanded. A difference that is found is then still real, but may not be
  * a shortest one. If none is found, the result is "undecided".
  */
+import { addTo } from "../walk/cached.ts";
 import { BEFORE, HIDDEN, type TransitionSystem } from "./behaviours.ts";
 
 export interface Difference {
@@ -29,7 +30,7 @@ export interface Difference {
 }
 
 export interface Inclusion {
-  /** The number of pairs that were explored. */
+  /** The number of pairs (a state of A, a set of states of B) that were explored. */
   readonly pairs: number;
   readonly difference: Difference | null;
   /** The limit that left the question open; null if a difference was found or inclusion holds. */
@@ -227,12 +228,8 @@ class StateSets {
     targets = new Map();
     const { firstStep, label, target } = this.#system;
     for (const state of this.#members[set])
-      for (let step = firstStep[state]; step < firstStep[state + 1]; step++) {
-        if (label[step] === HIDDEN) continue;
-        const known = targets.get(label[step]);
-        if (known === undefined) targets.set(label[step], [target[step]]);
-        else known.push(target[step]);
-      }
+      for (let step = firstStep[state]; step < firstStep[state + 1]; step++)
+        if (label[step] !== HIDDEN) addTo(targets, label[step], target[step]);
     this.#targets[set] = targets;
     return targets;
   }

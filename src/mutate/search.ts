@@ -20,6 +20,7 @@ import { EvaluationError, messageOf, RuleError, SpecError } from "../spec/errors
 import type { ParameterValue } from "../spec/parameters.ts";
 import type { IgnoreOff } from "../spec/state/ignoring.ts";
 import type { Violation } from "../walk/trace.ts";
+import type { Counts } from "./mutation-report.ts";
 import { SWITCH } from "./switched-source.ts";
 
 export interface MutantSpec {
@@ -32,12 +33,8 @@ export interface MutantSpec {
   readonly mutantCount: number;
 }
 
-export interface Searched {
-  readonly states: { readonly generated: number; readonly distinct: number; readonly depth: number };
-  readonly levels: readonly number[];
-  readonly actions: Outcomes["actions"];
-  readonly properties: Outcomes["properties"];
-  readonly reached: Outcomes["reached"];
+export interface Searched extends Pick<Outcomes, "levels" | "actions" | "properties" | "reached"> {
+  readonly states: Counts;
   /** The StepsHash of all steps. */
   readonly steps: string;
   /** The failure with the shortest trace: the name of a property or action, or "deadlock". Null if nothing failed. */
@@ -92,10 +89,7 @@ export async function load(given: MutantSpec, controlWords: SharedArrayBuffer): 
       return mutant === current && (isRule || kind === "ignore");
     },
   });
-  spec = await openSpec(
-    given.file,
-    openBundle(given.bundle, () => {}),
-  );
+  spec = await openSpec(given.file, openBundle(given.bundle));
 }
 
 /** Returns the EXECUTED flags of each mutant, accumulated over all searches so far. */

@@ -6,7 +6,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { join, sep } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Rule } from "../../guard/lint/rule.ts";
-import { EXIT, UserError } from "../errors.ts";
+import { EXIT, UserError, wrongOption } from "../errors.ts";
 import { displayPath } from "../paths.ts";
 import { removeDirectory, temporaryDirectory } from "../system/temporary-directory.ts";
 import { type BundledFiles, compile, compiledFiles, type Texts } from "./compile.ts";
@@ -44,12 +44,11 @@ export function placeInSpec(thrown: unknown): string | null {
   return null;
 }
 
-/** Bundles a TypeScript or TLA+ spec. */
 export async function bundleSpec(path: string, files: TlaFiles): Promise<Bundle> {
   if (isTla(path)) return (await import("./tla-bundle.ts")).bundleTla(path, files);
   const [option] = Object.keys(files);
   if (option === undefined) return bundle(path);
-  throw new UserError(EXIT.option, `--${option} has no effect: ${displayPath(path)} is not a TLA+ spec`);
+  throw wrongOption(`--${option} has no effect: ${displayPath(path)} is not a TLA+ spec`);
 }
 
 /** Returns the files that the bundle of a TypeScript or TLA+ spec depends on. */
@@ -101,7 +100,12 @@ export async function bundle(
   }
 }
 
+/** Returns only the plain data of a bundle, which can be sent to another thread. */
+export function bundleData({ file, inputs, readers, links }: BundleFile): BundleFile {
+  return { file, inputs, readers, links };
+}
+
 /** Opens a bundle that was made before, perhaps by another thread. */
-export function openBundle({ file, inputs, readers, links }: BundleFile, dispose: () => void): Bundle {
-  return { file, inputs, readers, links, url: pathToFileURL(file).href, dispose, ...locator(file) };
+export function openBundle(data: BundleFile, dispose: () => void = () => {}): Bundle {
+  return { ...bundleData(data), url: pathToFileURL(data.file).href, dispose, ...locator(data.file) };
 }

@@ -7,14 +7,14 @@
  * Deadlock freedom counts as a property unless the user selected specific properties. A failed assertion is reported
  * when it is found, but no combination is checked only for assertions.
  */
+
 import type { CheckReport } from "../../report/formats/json.ts";
+import type { PropertyResult } from "../../search/result.ts";
+import { addTo } from "../../walk/cached.ts";
 
 export type Budgets = Readonly<Record<string, number>>;
 
-export interface DeclaredProperty {
-  readonly name: string;
-  readonly kind: CheckReport["properties"][number]["kind"];
-}
+export type DeclaredProperty = Pick<PropertyResult, "name" | "kind">;
 
 /** A minimal combination of budgets that violates a property. */
 export interface Breaking {
@@ -37,7 +37,6 @@ export interface MinimalFaults {
   readonly assumed: readonly string[];
   /** The names of the `m.reachable` goals. They are only listed, and never checked. */
   readonly goals: readonly string[];
-  /** The number of combinations that were checked. */
   readonly checked: number;
   /**
    * The first combination that left a property undecided; null if none did. This happens when a search stops at a
@@ -91,8 +90,7 @@ export async function minimalFaults(
     for (const claim of report.assumed ?? []) assumed.add(claim);
     for (const { property, steps } of report.violations) {
       if (isBroken(property)) continue;
-      const known = breaking.get(property) ?? [];
-      breaking.set(property, [...known, { faults: budgets, steps }]);
+      addTo(breaking, property, { faults: budgets, steps });
     }
     const isOpen = report.properties.some(
       ({ kind, verdict }) => kind !== "reachable" && verdict === "undecided",

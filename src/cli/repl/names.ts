@@ -21,7 +21,6 @@ import type { StateVariable } from "../../spec/state/state-variable.ts";
 import type { Cell, Network, PerNode, PerPair } from "../../spec/state/variables.ts";
 import { type Id, isId, membersOf, nameOfId } from "../../spec/values/ids.ts";
 
-/** Returns the value of a name in a state. */
 export type Meaning = (asked: Asked) => unknown;
 
 /** Returns the names that expressions can use. If names clash, a variable wins over an id, and an id over the rest. */
@@ -59,13 +58,8 @@ function partsOf(kind: StateVariable, state: StateView): unknown {
       return state.get({ kind } as Cell<unknown>);
     case "budget":
       return state.left({ kind, limit: kind.limit });
-    case "perNode": {
-      const made = byOwner(kind, state, []);
-      variablesByValue.set(made, kind);
-      return made;
-    }
     default: {
-      const made = messagesOn(kind, state);
+      const made = kind.role === "perNode" ? byOwner(kind, state, []) : messagesOn(kind, state);
       variablesByValue.set(made, kind);
       return made;
     }

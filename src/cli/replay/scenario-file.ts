@@ -1,4 +1,5 @@
 /** Reads a scenario file in YAML or JSON. Every error names its line. No other file imports the yaml package. */
+
 import { dirname, resolve } from "node:path";
 import {
   type Document,
@@ -11,11 +12,12 @@ import {
   parseDocument,
   type YAMLMap,
 } from "yaml";
-import { EXIT, UserError } from "../../check/errors.ts";
+import { type UserError, wrongOption } from "../../check/errors.ts";
 import { CLAIM_FORMS, type Part, parseClaim, type ReplayRequest } from "../../check/replay/run-replay.ts";
 import { FORMATS } from "../../formats.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
+import { isFields } from "../../walk/pattern.ts";
 import type { ScenarioStep } from "../../walk/scenario.ts";
 import type { Itf, ItfState } from "../../walk/trace.ts";
 
@@ -34,7 +36,7 @@ export function readScenario(file: string, text: string): FileRequest {
     // A no-break space looks like a blank, but YAML treats it as a letter.
     const hasNoBreak = text.split("\n")[line - 1]?.includes("\u00a0") === true;
     const hint = hasNoBreak ? "; replace the no-break space (U+00A0) in this line with a normal space" : "";
-    throw new UserError(EXIT.option, `${file}:${line}: invalid YAML: ${error.message}${hint}`);
+    throw wrongOption(`${file}:${line}: invalid YAML: ${error.message}${hint}`);
   }
   return new Reader(file, document, lines).scenario();
 }
@@ -130,7 +132,7 @@ class Reader {
   #initial(node: Node | null): number | ItfState {
     const value = this.#value(node);
     if (typeof value === "number" && Number.isInteger(value) && value >= 1) return value;
-    if (isFields(value)) return value;
+    if (isFields<Itf>(value)) return value;
     throw this.#wrong(
       node,
       `initial: expected the number of an initial state (1, 2, ...) or a partial state such as { server: { n1: { role: leader } } }, got ${JSON.stringify(value)}`,
@@ -158,7 +160,7 @@ class Reader {
           ? null
           : this.#value(given)
         : { message: this.#value(message) };
-    if (pattern !== null && !isFields(pattern))
+    if (pattern !== null && !isFields<Itf>(pattern))
       throw this.#wrong(
         given ?? null,
         `arguments: expected a map from argument names to values, got ${JSON.stringify(pattern)}`,
@@ -248,10 +250,6 @@ class Reader {
   }
 
   #wrong(node: Node | null, message: string): UserError {
-    return new UserError(EXIT.option, `${this.#place(node)}${message}`);
+    return wrongOption(`${this.#place(node)}${message}`);
   }
-}
-
-function isFields(value: Itf): value is Readonly<Record<string, Itf>> {
-  return typeof value === "object" && value !== null && !Array.isArray(value);
 }

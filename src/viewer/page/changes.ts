@@ -2,12 +2,15 @@
  * Compares two states as a tree. Each node holds a value before and after a step, and its children are computed on
  * demand. Lists are aligned, so that removing the first item does not mark all other items as changed.
  */
+import type { ValueChange } from "../../report/changes.ts";
 import {
   commonItems,
+  type Entries,
   fieldText,
   format,
   listItems,
   mapEntries,
+  ownerText,
   recordFields,
   same,
   setMembers,
@@ -18,15 +21,10 @@ import type { Itf, ItfState } from "../../walk/trace.ts";
 
 export type Mark = "same" | "changed" | "added" | "removed";
 
-export interface Difference {
+export interface Difference extends ValueChange {
   /** The last segment of the path, as it is displayed: `log`, `[2]`, `n1`. */
   readonly label: string;
-  /** The full path, such as `server[n1].log[2]`. */
-  readonly path: string;
   readonly mark: Mark;
-  /** `before` is undefined for an added value, and `after` for a removed value. */
-  readonly before: Itf | undefined;
-  readonly after: Itf | undefined;
 }
 
 export function difference(
@@ -66,8 +64,8 @@ export function childrenOf({ path, before, after, mark }: Difference): Differenc
         path,
         mapEntries(old) ?? [],
         mapEntries(now) ?? [],
-        ownerLabel,
-        (key) => `[${ownerLabel(key)}]`,
+        ownerText,
+        (key) => `[${ownerText(key)}]`,
       );
     case "record":
       return keyed(
@@ -123,13 +121,6 @@ function kindOf(value: Itf): Kind {
   if (listItems(value) !== null) return "list";
   return recordFields(value) === null ? "leaf" : "record";
 }
-
-function ownerLabel(key: Itf): string {
-  const owners = tupleItems(key);
-  return owners === null ? format(key) : owners.map(format).join("->");
-}
-
-type Entries = readonly (readonly [Itf, Itf])[];
 
 function keyed(
   path: string,
