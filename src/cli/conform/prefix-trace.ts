@@ -12,7 +12,7 @@ import { messagesOf } from "../../walk/trace-step.ts";
 const STEPS_MAX = 200;
 
 export function stepLabel({ action, unseen, line }: Pick<StepAt, "action" | "unseen" | "line">): string {
-  return `${action}, ${unseen ? "unseen before " : ""}line ${line}`;
+  return `${action}, ${unseen ? "unlogged, before " : ""}line ${line}`;
 }
 
 export function prefixTrace(stepper: Stepper, source: Source, path: Path): TraceStep[] {
