@@ -9,9 +9,9 @@
  * `stepsDown`: a leader without a vote steps down.
  *
  * The voter times out only if it has heard nothing since the last clock tick, and the leader sends a heartbeat at each
- * tick. A timeout that may fire at any time would hide the bug, because every fair behaviour would contain that
- * timeout. With `slow`, timeouts occasionally fire despite the heartbeats (strong fairness), which also ends the
- * livelock.
+ * tick. If the voter could time out at any time, fairness would force it to do so. It would then become the leader,
+ * which would hide the bug. The parameter `slow` makes the timeout strongly fair: some heartbeat is eventually late,
+ * and the voter times out. Like `stepsDown`, that ends the livelock.
  */
 import { defineSpec, flag } from "dscheck";
 

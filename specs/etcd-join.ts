@@ -3,9 +3,9 @@
  *
  * Source: etcd-io/etcd issue #716 (2014). The issue reports only the symptom; the cause below is inferred from the code
  * of that time. A server asks the leader to add it, and starts to take part only when it has the response. The leader
- * counts it as a member as soon as the entry is applied. The first joiner thus counts towards the quorum before it can
- * acknowledge anything, and the next joiner must wait for its acknowledgement. A joiner that waits too long exits, even
- * if it is already a member.
+ * counts it as a member as soon as the entry that adds it is applied. The first joiner thus counts towards the quorum
+ * before it can acknowledge anything. The entry for the second joiner cannot commit until the first joiner acknowledges
+ * it. A joiner that waits too long for its response exits, even if it is already a member.
  *
  * `repair`: a joiner that times out asks again, and the leader confirms the request if the joiner is already a member.
  */

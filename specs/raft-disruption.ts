@@ -13,9 +13,9 @@
  * round would create a new state; it only matters whether the third server's term is later. An election is one step,
  * and clients retry lost requests.
  *
- * The leader and the follower always form a connected majority, and the model has no votes. `Availability` therefore
- * says only that a cluster without a leader can take the step Elect. It holds even where `Committed` fails, because an
- * invariant cannot detect a livelock.
+ * The invariant `Availability` is weak here. It says only that a cluster without a leader can take the step Elect. That
+ * is always true, because the leader and the follower stay connected and the model has no votes. So `Availability`
+ * holds even where the liveness property `Committed` fails: an invariant cannot detect a livelock.
  */
 import { defineSpec, flag, type StateView } from "dscheck";
 

@@ -110,8 +110,8 @@ export default defineSpec({
       { ...p, maxTerm: p.maxElections, powerLoss: 0, lemmas: false, guarantees: "alone" },
       { ...cluster, isQuorum: rules.isQuorum },
     );
-    // With effective=commit, Availability can fail, but existing checks with that setting expect to pass. In that case
-    // the spec declares the property only if askAvailability is set.
+    // With effective=commit, Availability can fail, but existing checks with that setting expect to pass. So with
+    // effective=commit the spec declares Availability only if askAvailability is set.
     if (p.effective === "append" || p.askAvailability) declareAvailability(m, cluster, environment, rules);
     if (p.started)
       m.startAfter([

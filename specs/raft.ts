@@ -25,10 +25,10 @@
  * Faults, each with a budget that is 0 by default: restart (keeps currentTerm, votedFor and log), powerLoss (keeps only
  * what was synced to disk), stepDown, retry, loss and duplication. Bounds: elections, requests, optionally the term.
  *
- * History variables record how often each term was won, each committed entry, and the first term that committed it.
- * The guarantees of figure 3 span a whole behaviour, so they read these variables. Without the variables, a commit is
- * visible only while some server knows of it, and a restart may hide the loss of a committed entry. The parameter
- * `ghosts` enables the variables. It is on by default, and adds 5 to 35 % more states.
+ * History variables record the number of winners of each term, and each committed entry with the first term in which
+ * it was committed. The guarantees of figure 3 read them, because they are about a whole behaviour. Without them, a
+ * commit is visible only while some server knows of it, so a restart may hide the loss of a committed entry. The
+ * parameter `ghosts` enables the history variables. It is on by default, and adds 5 to 35 % more states.
  *
  * States with symmetry (generated, distinct, depth in steps):
  *   nodes=3 (default)            9,972       3,449  23    nodes=3 requests=1              1,542        578  16
@@ -75,7 +75,7 @@ import { paperRules } from "./raft/protocol.ts";
 import { REDUCTIONS } from "./raft/reductions.ts";
 import type { Node } from "./raft/server.ts";
 
-/** `calm` assumes that faults eventually stop. The model cannot stop these faults, so they are invalid with `calm`. */
+/** The faults that the model cannot stop. They cannot be combined with `calm`, which assumes that faults stop. */
 const NEVER_CALM = [
   "powerLoss",
   "amnesia",

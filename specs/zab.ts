@@ -23,7 +23,7 @@
  *
  * Where versions of the protocol differ, a parameter selects the version, and the default matches ZooKeeper. These
  * parameters are `equalEpoch`, `lateJoin`, `giveUp`, `split` and `write`. The settings `lazy` and `election: "free"`
- * make the conditions harsher: they allow two leaders at a time.
+ * add behaviours in which two servers lead at the same time.
  *
  * With `split`, a leader appends a transaction in one step and proposes it in another. A server that joins between
  * these steps acknowledges a transaction that the leader has not proposed yet. NoSurprise then fails after 16 steps.

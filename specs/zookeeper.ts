@@ -116,7 +116,7 @@ export default defineSpec({
       const isDiff = position >= 0 && position <= committedCount;
       const before = position < 0 ? log.findLastIndex((zxid) => zxid < claimed) + 1 : position;
       const common = Math.min(before, committedCount);
-      // The in-memory log lacks the `untold` transactions. Those before its start are still sent; later ones are not.
+      // The leader does not send an `untold` transaction, unless it precedes `first`, the start of the in-memory log.
       const first = log.find((zxid) => !leader.untold.includes(zxid)) ?? Number.POSITIVE_INFINITY;
       const missing = log.skip(common).filter((zxid) => zxid < first || !leader.untold.includes(zxid));
       const isSnapshot = p.snapshots && common < committedCount;

@@ -19,7 +19,8 @@
  * committed entry on a majority that includes itself. This fails in larger models, as it does in the source: with two
  * nodes, two elections and one restart, after 21 steps. A leader receives the rejection of a request from an old term,
  * and mistakes it for the response to its current request. So it sends a second request while the first is in flight.
- * One request has an entry and the other is empty. If the empty request arrives last, it removes that entry.
+ * One request has an entry and the other is empty. If the empty request arrives last, the follower removes the entry
+ * again, because here a follower always drops its entries after prevLogIndex.
  */
 import { defineSpec, faultBudget, integer, type ModelValue, restarted, type Value, value } from "dscheck";
 import { List, Map, Record, type RecordOf, Set } from "immutable";

@@ -490,9 +490,10 @@ export default defineSpec({
       const txn = before.history.get(index - 1)!;
       const acks = txn.acks.add(j);
       const me = before.set("history", before.history.set(index - 1, value({ ...txn, acks })));
-      // Zab.tla has two disjuncts for each case in which an ACK commits nothing, and TLC counts a successor per true
-      // disjunct. If the transaction is already committed, they are "it is committed" and "nothing is pending". If not,
-      // they are "an earlier transaction is pending" and "there is no quorum".
+      // TLC counts one successor for each true disjunct of Zab.tla. `reasons` holds the two disjuncts under which this
+      // ACK commits nothing:
+      // - for a committed transaction: "it is committed" and "nothing is pending";
+      // - for an uncommitted one: "an earlier transaction is pending" and "there is no quorum".
       const reasons =
         index <= me.lastCommitted
           ? [true, me.lastCommitted === me.logged]

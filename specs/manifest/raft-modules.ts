@@ -380,7 +380,7 @@ export const moduleChecks: readonly RecordedCheck[] = [
     counts: { traceLength: 18 },
     ...MEASURED,
   },
-  // Without the bug, a leader must commit a request before it starts a change, so this check needs one request.
+  // A correct leader commits an entry of its own term before it starts a change. So this check needs one request.
   {
     spec: "raft-modules.ts",
     parameters: { singleChanges: true, nodes: 4, requests: 1, changes: 2, maxElections: 3 },

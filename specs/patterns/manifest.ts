@@ -10,8 +10,9 @@ const checks: readonly RecordedCheck[] = patterns.flatMap(({ id, spec, runs }) =
     // A nightly test repeats the "reference" rows with the reference search, which handles at most 10,000 states.
     origin: (check.counts?.distinct ?? 0) > 10_000 ? "recorded" : "reference",
     source: `pattern ${id}: ${shows}`,
-    // The default suite runs only the last variant of a pattern, which is the repaired one. It runs no variant of
-    // raft.ts, which has many small rows of its own. test/specs/patterns.test.ts checks the other variants.
+    // `small` rows are in the default suite. Only a pattern's last variant, the repaired one, is such a row. A pattern
+    // whose spec is raft.ts gets none, because raft.ts already has many small rows in the manifest.
+    // test/specs/patterns.test.ts checks the other variants.
     small: at === runs.length - 1 && spec !== "raft.ts",
   })),
 );

@@ -3,9 +3,11 @@
  * flight, some server would win if it started an election.
  *
  * The invariant simulates the election with the cluster's rules, including any replaced ones. It assumes that all
- * timers have expired, and that the server campaigns until its term exceeds all others. A message may never arrive, so
- * each state is evaluated as if its messages were lost. The verdict therefore needs no loss budget, and does not depend
- * on the messages that a reduction omits or sends early.
+ * timers have expired, and that the server campaigns until its term exceeds all others.
+ *
+ * The invariant also applies to states that have messages in flight. It treats those messages as lost, since a message
+ * may never arrive. The verdict therefore needs no loss budget, and does not depend on the messages that a reduction
+ * omits or sends early.
  */
 import type { Environment, Model, StateView, Unordered } from "dscheck";
 import type { Cluster } from "./cluster.ts";
@@ -48,8 +50,8 @@ export function declareAvailability(
   };
 
   /**
-   * Returns whether the group should be able to elect a leader. All its servers must reach each other. It must also be
-   * a quorum in each of their configurations, except stale configurations (see `supersedes`).
+   * Returns whether the servers in `group` should be able to elect a leader. They must all reach each other. The group
+   * must also be a quorum in the configuration of each of its servers. Stale configurations are exempt (`supersedes`).
    */
   const isEnough = (s: StateView, group: Unordered<Node>): boolean => {
     if (!group.every((i) => group.every((j) => reaches(s, i, j)))) return false;

@@ -16,7 +16,10 @@ export interface Cluster<Me = ServerRecord, Sent extends Header = Message, AllRu
   readonly waived?: readonly Lemma[];
   /** Whether every rule is the paper's, and no feature or option changes a step. */
   readonly isPapers?: boolean;
-  /** Actions that exist only because a reduction is off. With the reduction on, other steps do their work. */
+  /**
+   * The names of the actions that exist only because a reduction is off, such as SendHeartbeat. With the reduction on,
+   * such an action is merged into the step that enables it.
+   */
   readonly laterActions?: readonly string[];
   /** Returns whether server i can take an action in `laterActions`, other than sending a redundant heartbeat. */
   readonly hasWork?: (s: State, i: Node) => boolean;

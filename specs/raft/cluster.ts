@@ -115,7 +115,7 @@ export function hasFault(faults: object, ...names: readonly string[]): boolean {
   return names.some((name) => name in faults && Reflect.get(faults, name) !== 0);
 }
 
-/** Specs pass their parameters as options, so names can clash. A non-object value is such a parameter: ignore it. */
+/** Returns an option only if it is an object. Any other value is a spec's parameter that has the option's name. */
 const unlessParameter = <T extends object>(option: T | undefined): T | undefined =>
   typeof option === "object" ? option : undefined;
 
@@ -136,8 +136,8 @@ export function declareCluster(m: Model, nodes: IdSet<Node>, given: ClusterOptio
     (name) => !isOfPaper(options.rules, name),
   );
   const { replaced, undone } = combined(options.rules, features, [...changed, ...broken, ...options.broken]);
-  // The reduction `heartbeats` never tells a restarted server of a commit again. A repeat could have an effect if a
-  // feature derives a field from the commit index, and a changed restart rule keeps that field. Then it must be off.
+  // The reduction `heartbeats` never repeats a commit index to a restarted server. It is off if there are features and
+  // the restart rule is changed: the rule might keep a feature's field, and a repeat might then change that field.
   const restartsOddly =
     !isOfPaper(options.rules, "restarted") || [...broken, ...replaced].includes("restarted");
   const groundsWithout = (unsupported: readonly Reduction[]): Grounds =>
@@ -174,8 +174,8 @@ export function declareCluster(m: Model, nodes: IdSet<Node>, given: ClusterOptio
     const { entryFor } = options;
     if (entryFor !== undefined) return (s, me, request) => [s, entryFor(me, request)];
     if (reduces("entries") || options.clients === false) return termsAsEntries;
-    // Some specs read an entry as a term number, so for them entries stay plain terms as long as possible. These are
-    // specs without `faults` and features, and specs that only lack the properties that the reduction `entries` needs.
+  // `mayReadTerms`: the spec may compare entries with numbers, so keep entries as plain terms if possible. It is true
+  // if `entries` is off only because a property is missing, or if the spec passes neither `faults` nor features.
     const mayReadTerms =
       groundsWithout([]).reduces("entries") || (faults === undefined && features.length === 0);
     if (unreduced === "entries" || !mayReadTerms) return requestsAsEntries;
@@ -188,8 +188,8 @@ export function declareCluster(m: Model, nodes: IdSet<Node>, given: ClusterOptio
   const restarts = options.restarts === true || has("restart", "powerLoss", "amnesia", "corruption");
   declareIgnored(m, { server, net, rules, grounds, restarts, ofFeatures: added.ignores });
   declareGrounds(m, grounds);
-  // Even with the reduction `refusals` off, a voter sends a refusal only if it has a later term than the candidate. A
-  // feature's `settles` hook could react to the omitted refusals, so the verdict lists the omission as an assumption.
+  // A voter never sends a refusal in the candidate's own term, even with the reduction `refusals` off. A feature's
+  // `settles` hook might have reacted to such a refusal. The verdict then lists `refusals` as assumed to be sound.
   const hidesRefusals = !added.seesRefusals && features.some(({ settles }) => settles !== undefined);
   const hooks = (["led", "appended", "store"] as const).filter((name) => options[name] !== undefined);
   declareAssumed(
@@ -377,7 +377,7 @@ export function declareCluster(m: Model, nodes: IdSet<Node>, given: ClusterOptio
       if (rules.isOutdated(me, term)) return refuse(s, me, message);
       const after = followed(me, message, List(), rules) ?? rules.recognizing(me);
       const next = s.set(server, i, settled(before, after, message));
-      // Sync if the term changed. Also sync if there are features, which may have changed their persistent fields.
+      // Sync if the term changed. If the rule `syncsEntries` is true, also sync for the features' persistent fields.
       const isOnDisk = me === before && (features.length === 0 || !rules.syncsEntries);
       return isOnDisk ? next : next.sync(server, i);
     });

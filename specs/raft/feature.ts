@@ -180,8 +180,9 @@ export function combined(
     const grounds = keeps[reduction] ?? false;
     return grounds !== false && !grounds.some((rule) => replaced.includes(rule) || changed.includes(rule));
   };
-  // A replaced rule might observe the intermediate state that the reduction `steps` skips, so any replacement switches
-  // `steps` off. Replacing a rule that a feature added also switches `heartbeats` off.
+  // `replaced` has only the rules that a feature without `keeps` has replaced. Any such rule switches `steps` off,
+  // because the new rule might read the intermediate state that `steps` skips. If the replaced rule is not a core
+  // rule, but one that another feature added, it also switches `heartbeats` off.
   const isLost = (reduction: Reduction): boolean =>
     // The reduction `sending` bypasses the rule `sent`, so it must be off if that rule is replaced.
     (reduction === "sending" && rules.sent !== core.sent) ||

@@ -32,7 +32,8 @@ export function declareHistories(m: Model): Histories {
       const entry = entryOf(commit);
       const made = value({ index: commit.index, term: termOf(entry), entry, by: commit.by });
       const first = all.get(made.index);
-      // Never overwrite a committed entry with a different one: the properties need the first to see the violation.
+      // If two different entries are committed at one index, keep the first. The properties find the violation by
+      // comparing the servers' logs with that first entry.
       const isKnown = first !== undefined && (first.by <= made.by || !is(first.entry, made.entry));
       return isKnown ? all : all.set(made.index, made);
     }),

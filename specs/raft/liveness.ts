@@ -1,12 +1,15 @@
 /**
  * Raft: liveness, once the faults have stopped.
  *
- * Raft guarantees no progress while elections can collide forever: it needs "broadcastTime << electionTimeout << MTBF"
- * (Ongaro, Ousterhout 2014, section 5.6). The model therefore lets the cluster calm down at some point when no message
- * is in flight and no stale leader is left. From then on:
+ * Raft guarantees no progress if split votes can repeat forever. It needs "broadcastTime << electionTimeout << MTBF"
+ * (Ongaro, Ousterhout 2014, section 5.6). The action CalmDown starts a period in which this timing assumption holds.
+ * CalmDown is enabled when no message is in flight and no leader has a stale term. After CalmDown:
  * - the only faults are lost and duplicated messages;
- * - only one server times out, and that server can win an election;
- * - it times out only when no message is in flight. These timeouts need no budget, because the protocol ends them.
+ * - only one chosen server may time out, and its log is up to date enough to win an election;
+ * - the chosen server times out only when no message is in flight.
+ *
+ * The chosen server's timeouts need no budget, because there are only finitely many. Each timeout raises its term.
+ * Eventually that term is the highest and the server wins the election. A leader does not time out.
  */
 import type { Cell, Model, State, StateView } from "dscheck";
 import type { Cluster } from "./cluster.ts";
@@ -34,7 +37,8 @@ export function declareLiveness(
   losesMessages = m.hasFault("loss"),
 ): void {
   const { nodes, server, net, rules, become, campaign, laterActions = [], hasWork } = cluster;
-  // With the action SendHeartbeat, heartbeats may always be in flight, so `isQuiet` does not count them.
+  // `beats` is true if the action SendHeartbeat exists. A leader can then send heartbeats forever, and the network may
+  // never be empty. So in that case `isQuiet` ignores heartbeats.
   const beats = laterActions.includes("SendHeartbeat");
   const isQuiet = (s: State): boolean =>
     nodes.every((i) => {
@@ -54,8 +58,8 @@ export function declareLiveness(
     return rules.mayStand(me, i) && rules.isQuorum(me, wouldVote);
   };
 
-  // The actions below put their cluster-wide conditions into their parameter ranges. A range is evaluated once per
-  // state, whereas an action's body is evaluated once per server.
+  // The actions below test conditions on the whole cluster in the functions that list their arguments, such as this
+  // one. That is faster: such a function runs once per state, whereas an action's body runs once per server.
   const whoIsCalm = (s: State): Iterable<Node> => [s.get(calm)].filter((i) => i !== null);
 
   // "Repeat during idle periods" (figure 2): leader i sends a heartbeat, and server j rejects it with a later term.

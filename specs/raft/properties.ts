@@ -128,7 +128,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
     isLeader(before, i) && isLeader(after, i) && currentTerm(before, i) === currentTerm(after, i);
   /** Returns the 0-based position of the last entry with this term, or -1 if there is none. */
   const lastOf = (term: number, log: Log): number => log.findLastIndex((entry) => termOf(entry) === term);
-  /** Returns whether server j can no longer vote against i in `term`: it voted for i, or has a later term. */
+  /** Returns whether server j voted for i in `term`, or may have done so: once j has a later term, that is unknown. */
   const hasVoted = (s: StateView, j: Node, i: Node, term: number): boolean => {
     const theirs = currentTerm(s, j);
     return theirs > term || (theirs === term && voteOf(s, j) === i);
@@ -149,8 +149,8 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
 
   // --- guarantees (figure 3) -----------------------------------------------------------------------
 
-  // The guarantees span a whole behaviour. Each guarantee compares the servers with each other in the current state.
-  // If there are history variables, it also compares each server with the recorded history.
+  // A guarantee is about a whole behaviour, but an invariant sees one state. So the invariants compare the servers with
+  // each other and, if there are history variables, also with the recorded past.
   const histories = historiesOf(p, variables);
   const meaning = (text: string): { readonly meaning: string } => ({
     meaning:

@@ -33,7 +33,7 @@ export interface StatedRules<Me = ServerRecord> {
   readonly mayStand: (me: Me, i: Node) => boolean;
   /** The servers to which leader i sends entries. */
   readonly others: (me: Me, i: Node) => Unordered<Node>;
-  /** Returns all servers except i, even non-members. A candidate asks them all for votes. `others` is a subset. */
+  /** Returns the servers that candidate i asks for votes: all servers except i, even non-members. */
   readonly peers: (i: Node) => Unordered<Node>;
   /** Returns whether the servers that pass the test form a quorum, to elect `me` or to commit its entries. */
   readonly isQuorum: (me: Me, test: (j: Node) => boolean) => boolean;

@@ -10,21 +10,23 @@
  *             is fixed within its term. So these messages can never have an effect: a message with a stale term, a
  *             RequestVote to a server that voted for another candidate, and a response to a server that no longer waits
  *             for it. The checker tests this claim for every server state that it finds.
- * refusals    A server does not reply to a RequestVote that it refuses, or to any message with a stale term. In figure
- *             2 the reply would tell its receiver the server's term T. The receiver can learn T in another way: the
- *             candidate of term T sent a RequestVote to every server, and that request has arrived or can arrive now.
- *             The receiver may then also grant its vote to that candidate. This extra vote changes nothing if it never
- *             arrives, or if the receiver would have cast the same vote later in term T.
+ * refusals    A server does not reply to a RequestVote that it refuses, or to any message with a stale term. Suppose
+ *             that server A, in term T, omits such a reply to server B. In figure 2 the reply would tell B of term T.
+ *             But B can learn T without it. The candidate of term T sent a RequestVote to every server, and that
+ *             request has reached B or can reach it now.
+ *             When B handles that request it may also grant its vote, which A's reply would not have caused. This
+ *             extra vote changes nothing if it never arrives, or if B would have cast the same vote later in term T.
  *             The property SaidOnce sees only the messages that are sent. With a seeded bug, a reply that this
  *             reduction omits could be in flight twice. The spec therefore declares SaidOnce only without a bug.
  * sending     A leader sends a message in the same step in which it gets something to send. Without the reduction,
  *             sending is a later step. The message may then carry a newer commit index, or an entry where it would have
  *             been empty.
  * heartbeats  A leader sends a heartbeat only to announce a commit index, and only to a follower that is known to have
- *             the entries. It announces each index once. A follower may forget the index in a restart, but the model
- *             also has the behaviour in which the heartbeat arrives after the restart.
- *             A heartbeat that carries only a term is omitted for the same reason as a refusal. Such a heartbeat would
- *             also turn a candidate into a follower. But that candidate has lost, and can do all that a follower can.
+ *             the entries. It announces each index once, although a follower may forget the index in a restart. No
+ *             repeat is needed for that case, because the one heartbeat can also be delayed until after the restart.
+ *             A heartbeat that carries only a term is omitted, because its receiver can learn the term from a
+ *             RequestVote (see `refusals`). Such a heartbeat would also turn a candidate into a follower. But that
+ *             candidate has lost its election, and can do all that a follower can.
  *             The leader caps leaderCommit at the last entry that the message covers. In figure 2 the follower applies
  *             this cap.
  * steps       A server handles an event and its consequences in one step. It adopts a message's term when it handles
@@ -78,8 +80,10 @@ const GROUNDS = {
   // `ignored` needs no supporting property, because the checker verifies it for every server state that it finds.
   ignored: { rules: ["mayVoteFor", "following", "restarted", ...REWRITING], properties: [] },
   refusals: { rules: ["peers", "isOutdated", "restarted", "takes", ...REWRITING], properties: [] },
-  // `sending` and `steps` change only the moment at which a server sends or counts. So they depend on none of the rules
-  // in `StatedRules`. Tests confirm this by running the seeded bugs with and without these two reductions.
+  // `sending` and `steps` change only the moment at which a server sends a message, or counts votes and responses.
+  // What the server decides does not matter to them. So their lists have none of the rules that figure 2 states
+  // (`StatedRules` in protocol.ts). They have only rules that the figure leaves implicit, such as `maySend`.
+  // Tests confirm this by running the seeded bugs with and without these two reductions.
   sending: { rules: ["maySend", "sent", "offset", "compared"], properties: [] },
   heartbeats: {
     rules: [
@@ -244,8 +248,9 @@ export function declareIgnored(
   const ignoresOldVotes = isPapers("countsVoteOf");
   const ignoresOldAnswers = isPapers("countsAnswerOf");
   const ignoresOldAppends = isPapers("isOutdated");
-  // A heartbeat with a commit index that the follower already knows has no effect, unless the follower may forget the
-  // index in a restart, or a feature or changed rule does more with the heartbeat.
+  // A follower normally ignores a heartbeat whose commit index it already knows. There are two exceptions:
+  // - With restarts, the follower may forget the index before the heartbeat arrives.
+  // - A feature or a changed rule may give the heartbeat another effect.
   const ignoresKnownCommits = !restarts && ofFeatures === undefined && isPapers("appended", "laterCommit");
 
   m.ignore(net, server, (me, message) => {

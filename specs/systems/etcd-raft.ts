@@ -4,8 +4,8 @@
  * handles each message in one step, in memory. The application then takes a Ready, saves it and sends its messages, and
  * may crash in between.
  *
- * Left open: when a node campaigns, when a leader sends entries, and which unacknowledged entries it sends. This
- * nondeterminism covers timers, probing, flow control and rejection hints.
+ * Nondeterministic: when a node campaigns, when a leader sends entries, and which unacknowledged entries it sends. The
+ * spec therefore allows whatever etcd's timers, probing, flow control and rejection hints decide.
  * Left out: the content of entries, PreVote, CheckQuorum, learners, joint consensus, reads, asynchronous writes, and a
  * leader that sends while it saves.
  *

@@ -85,7 +85,8 @@ export interface EnsembleOptions {
 /** Returns whether a restart that turns `me` into `next` changes nothing. */
 function isUnchanged(me: ServerRecord, next: ServerRecord, reductions: Reductions): boolean {
   if (!reductions.has("forgetting")) return next.equals(me);
-  // With `forgetting`, all other fields of a looking server are empty. Not reading them keeps the cache key small.
+  // With `forgetting`, a looking server can have values only in the fields below. Comparing whole records would read
+  // all fields, and the checker could reuse the result less often.
   return (
     me.role === "looking" &&
     me.delivered === next.delivered &&
@@ -118,10 +119,10 @@ function reductionsOf(
 
 export function declareEnsemble(m: Model, nodes: IdSet<Node>, options: EnsembleOptions): Variables {
   const { rules } = options;
-  // A spec may ask for a reduction that is not allowed. Its properties still expect the state layout of that reduction.
-  // So the model keeps the layout, and disables only the part of the reduction that could hide a violation:
-  // - If `forgetting` is not allowed, the model omits no restart.
-  // - If `payload` is not allowed, a transaction that reuses a zxid also names the leader that created it.
+  // A spec may ask for a reduction that its rules or properties do not allow. The spec's properties still expect states
+  // in the form that the reduction gives them. So the model keeps that form, and drops only the unsound part:
+  // - `forgetting`: servers still clear their unused fields, but the model omits no restart.
+  // - `payload`: a transaction is still just its zxid. But if the zxid was used before, it also names its leader.
   const { asked, allowed: reductions } = reductionsOf(m, nodes, options);
   declareGrounds(m, reductions);
   const usedZxids =

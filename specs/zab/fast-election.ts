@@ -7,8 +7,9 @@
  * adopts and broadcasts that vote. It has found its leader once a quorum shares its vote. A server that has found a
  * leader reports that leader to the servers that are still looking.
  *
- * In this model, two votes agree if they name the same server. For votes of looking servers, ZooKeeper also compares
- * the last zxid. Within a round, that zxid differs only if the named server restarts.
+ * In this model, two votes agree if they name the same server. ZooKeeper is stricter for the votes of looking servers:
+ * it also compares the last zxid in the two votes. Within a round, two votes for one server have different zxids only
+ * if that server has restarted.
  */
 import { type Value, value } from "dscheck";
 import { Map, Record, type RecordOf, Set } from "immutable";

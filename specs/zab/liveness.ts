@@ -6,9 +6,10 @@
  * or any server if there is no such leader. ZooKeeper's own election needs no such help. All servers keep running,
  * messages arrive, and the budgets limit the remaining faults.
  *
- * A leader must also not wait forever for its quorum. Suppose that a follower promises the epoch, restarts, and
- * reconnects before the leader notices. The follower then no longer counts: its promise was lost, and it does not
- * promise the same epoch again.
+ * Progress also needs a leader to time out if it waits too long for promises (the action StopWaiting). For example, a
+ * follower promises the epoch and restarts, and its ACKEPOCH is lost. It reconnects before the leader notices, so the
+ * leader still has a quorum of connected followers. But a repeated promise of the same epoch does not count, so the
+ * leader never gets a quorum of promises.
  */
 import type { Cell, Model, State, StateView } from "dscheck";
 import type { Election, ElectionName } from "./elections.ts";

@@ -37,7 +37,10 @@ export interface Parameters {
   /** Whether a follower writes an epoch and its initial history in one step. */
   readonly atomicWrites: boolean;
   readonly equalEpoch: "uncounted" | "strict" | "counted";
-  /** `reductions` and `unreduced` say whether `forgetting` is on. `Variables.forgets` overrides them if given. */
+  /**
+   * The properties need to know whether the reduction `forgetting` is on. They use the first of these that is given:
+   * `Variables.forgets`, `reductions`, `unreduced`.
+   */
   readonly reductions?: Reductions;
   readonly unreduced?: Unreduced;
 }

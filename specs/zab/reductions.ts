@@ -15,8 +15,8 @@
  *
  * forgetting     A server that stops leading clears its data about followers, which nothing reads again. The model also
  *                omits the restart of a looking server that has no state to lose.
- * joining        A looking server becomes a follower and connects to its leader in one step. If these were two steps,
- *                the server could only wait between them, and look again if the leader never came.
+ * joining        A looking server becomes a follower and connects to its leader in one step. Between two separate steps
+ *                the server could do only two things: wait, or give up on that leader and look again.
  * payload        A transaction is represented by its zxid. Two leaders of one epoch could propose different
  *                transactions with the same zxid. The argument therefore depends on one leader per epoch, and on the
  *                rules for epochs that ensure it.

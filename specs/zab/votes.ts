@@ -1,13 +1,16 @@
 /**
  * Zab: repeated leader elections by votes, with the rules of fast-election.ts.
  *
- * Servers receive every vote, in order. ZooKeeper resends votes after a timeout, which the model replaces by two rules.
- * A server that starts looking receives the votes of all looking servers, and a server that finds a leader notifies all
- * looking servers. A server votes as soon as it starts looking, since voting later would only delay the vote. It keeps
- * looking if the leader that it found is not currently leading, because connecting would fail.
+ * Servers receive every vote, in order. ZooKeeper resends votes after a timeout. The model has two rules instead:
+ * - A server that starts looking receives the votes of all looking servers.
+ * - A server that finds a leader notifies all looking servers.
  *
- * No server gives up on a leader while an election is in progress: the model assumes that timeouts are long enough. A
- * premature timeout counts as a lost connection, which has a budget. Otherwise servers could start new rounds forever.
+ * A server votes as soon as it starts looking. Voting in a later step would be no different from a slow message. If a
+ * server finds a leader that is not currently leading, the server keeps looking, because connecting would fail.
+ *
+ * The model assumes that timeouts are long enough, so no server gives up on a leader while an election is in progress.
+ * Without this assumption, servers could start new rounds forever. A timeout that fires too early is modelled as a lost
+ * connection, and a budget limits those.
  */
 import { type IdSet, type Model, type PerNode, type State, value } from "dscheck";
 import { is } from "immutable";

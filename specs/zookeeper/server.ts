@@ -12,7 +12,7 @@ export interface ServerFields {
   readonly acceptedEpoch: number;
   readonly currentEpoch: number;
   readonly log: Log;
-  /** Null if `log` is on disk. While `log` holds a snapshot that is not written yet, this is the old log on disk. */
+  /** The log on disk, or null if it equals `log`. The two differ while a received snapshot is only in memory. */
   readonly disk: Log | null;
   /** Transactions that a restart does not replay, because the snapshot on disk wrongly claims to contain them. */
   readonly passedOver: Log;

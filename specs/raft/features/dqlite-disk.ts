@@ -12,8 +12,9 @@
  * Three defects, each fixed separately upstream:
  *   no-barrier         A snapshot closes no segment. After a crash, the server reads an open segment as if it began
  *                      right after the snapshot (fixed by pull request #264, 2022).
- *   truncation-lost    The barrier of a snapshot owns all open segments. A concurrent truncation finds no segment to
- *                      wait for, and never reaches the disk (issue #372, pull request #435, 2023).
+ *   truncation-lost    A truncation starts while the barrier of a snapshot is closing all open segments. The truncation
+ *                      finds no segment left for its own barrier to close, and is never carried out on disk (issue
+ *                      #372, pull request #435, 2023).
  *   failed-write-kept  A follower whose write fails keeps the entry in memory (issue #450, pull request #466, 2023).
  *
  * A truncation has two assertions (uv_truncate.c):
@@ -51,7 +52,7 @@ interface SegmentFields {
   readonly first: number;
   readonly log: Log;
   /**
-   * closing: the barrier of a snapshot owns the segment, and a restart reads it as an open segment.
+   * closing: the barrier of a snapshot has started to close the segment. A restart still reads it as an open segment.
    * unlinked: the segment is open and its file was deleted. Writes to it still succeed.
    * missing: the file was deleted, so a barrier fails to close the segment. The server continues without noticing.
    */
@@ -195,8 +196,8 @@ export function declareDisks(m: Model, nodes: IdSet<Node>, options: DiskOptions)
     defect === "failed-write-kept" ? Math.min(size, storedIn(mine)) : size;
 
   /**
-   * Writes the entry that has this `index` in memory. If an earlier write failed and its entry stayed in memory, the
-   * disk is behind, and the new entry is stored at a lower index.
+   * Writes an entry to disk. `index` is the entry's index in the in-memory log. Its index on disk is lower if an
+   * earlier write failed and that earlier entry stayed in memory.
    */
   const write = (mine: DiskRecord, index: number, entry: Entry): DiskRecord =>
     written(mine, storedOf(mine, index - 1) + 1, entry);

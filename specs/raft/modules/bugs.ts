@@ -105,8 +105,9 @@ export const MODULE_BUGS = {
   }),
   "change-before-own-entry": bug<Configurations>([CHANGING], {
     rules: () => ({ mayChange: isSettled }),
-    // The reduction `steps` merges a commit with the response that completes its quorum. That stays sound: a membership
-    // change between the response and the commit could equally happen before the response.
+    // With the reduction `steps`, a leader commits in the step in which it handles the deciding response. So no
+    // membership change can come between the response and the commit. That stays sound, because such a change could
+    // equally happen before the response.
     keeps: { ...allReductions(), entries: false },
   }),
   "concurrent-changes": bug<Configurations>([CHANGING], { rules: () => ({ mayChange: () => true }) }),

@@ -57,8 +57,8 @@ export const checkQuorum = feature<CheckQuorum>({
   // that term. Leader stickiness drops such requests, but both reductions stay sound:
   // - A follower can handle the request after the action MissLeader.
   // - A leader learns the term in the action RefuseHeartbeat instead.
-  // - A heartbeat that the reduction omits would only make a follower drop vote requests. That has the same effect as
-  //   leaving the requests in flight.
+  // - The reduction `heartbeats` omits some heartbeats. Receiving one would only make a follower drop vote requests.
+  //   The model gets the same effect by leaving those requests in flight.
   keeps: { ...allReductions(), refusals: ["mayStand"], heartbeats: ["mayStand"] },
   declare(m, { nodes, server, rules, become, marked }) {
     // Server i has not heard from its leader for the minimum election timeout.

@@ -118,9 +118,10 @@ export const configurations = (outsiders: number, areLearners: boolean): AnyFeat
       },
       isQuorum: (me, test) => isQuorumOf(rules.configuration(me), test),
     }),
-    // Candidates still ask every server for its vote, so every server learns every term, as the reductions require.
-    // A replacement for the rule `configuration` might read the commit index. So if a feature without `keeps` replaces
-    // that rule, only `ignored` and `refusals` stay on.
+    // The reductions need every server to be able to learn every term. That still holds, because a candidate sends
+    // RequestVote to all servers, even to non-members.
+    // `sending`, `heartbeats`, `steps` and `entries` also depend on the rule `configuration`, because a replacement for
+    // that rule might read the commit index. They are off if a feature without `keeps` replaces the rule.
     keeps: {
       ...allReductions("configuration"),
       ignored: [],

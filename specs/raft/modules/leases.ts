@@ -2,10 +2,10 @@
  * Lease reads (Ongaro's dissertation, section 6.4.1): a leader answers reads at once while a quorum has promised not to
  * elect another leader.
  *
- * `Renew` is a heartbeat that extends the lease. The lease ends one tick after the leader sent it, measured on the
- * leader's clock. A follower's promise ends 1 + `margin` ticks after the follower received it, measured on the
- * follower's clock. The promise survives a restart. This models a server that waits for a whole promise period when it
- * starts.
+ * `Renew` is a heartbeat that extends the lease. The lease ends one tick after the leader sent the `Renew`, measured on
+ * the leader's clock. A follower's promise ends 1 + `margin` ticks after the follower received the `Renew`, measured on
+ * the follower's clock. In the model the promise survives a restart. A real server gets the same effect by waiting for
+ * a whole promise period when it starts.
  *
  * A leader that has sent TimeoutNow has no lease for the rest of its term, because that message may arrive at any time.
  */
@@ -64,8 +64,9 @@ export const leases = (
     ignores: (me, { type, term }, isSilent) =>
       term < me.currentTerm && (type === "RenewResponse" || (type === "Renew" && isSilent)),
     // The reductions `refusals` and `heartbeats` assume that every server can learn a new term from the RequestVote of
-    // that term. Here a server can handle the request once its promise has expired. Until then the server neither
-    // campaigns nor votes, so learning the term sooner would only make it drop more messages.
+    // that term. A server that has made a promise drops vote requests, but both reductions stay sound. The request can
+    // stay in flight until the promise has expired. Until then the server neither campaigns nor votes. So learning the
+    // term sooner would have only one effect: the server would drop more messages as stale.
     keeps: { ...allReductions(), refusals: ["mayStand"], heartbeats: ["mayStand"] },
     declare(m, { nodes, server, net, rules, become, say, fromLeader }) {
       const budget = m.budget("renewals", renewals);

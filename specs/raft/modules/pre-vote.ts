@@ -98,8 +98,9 @@ export const preVote = (count: number): AnyFeature =>
     ignores: ({ currentTerm }, message) =>
       message.type === "PreVoteResponse" &&
       (message.grantedFor === null ? message.term <= currentTerm : message.grantedFor < currentTerm),
-    // The reductions stay sound. Every term still begins with a RequestVote to all servers. The reduction `heartbeats`
-    // omits heartbeats that would end a round of pre-votes, but losing the pre-vote responses has the same effect.
+    // The reductions stay sound, because every term still begins with a RequestVote to all servers.
+    // A heartbeat makes its receiver abandon a round of pre-votes, and the reduction `heartbeats` omits some
+    // heartbeats. That hides nothing: the round also fails if its responses never arrive.
     keeps: restingOn("polling"),
     declare(m, { nodes, server, net, rules, become, marked, stand }) {
       const polls = m.budget("polls", count);

@@ -62,8 +62,9 @@ export const readIndex = (readers: Readers): AnyFeature =>
     // The reductions stay sound, because reads use their own heartbeat message, `Confirm`, which is never omitted.
     keeps: allReductions(),
     declare(m, { nodes, server, net, rules, become, say, marked, fromLeader }) {
-      // Leader i gets a read from a client. If the leader may not serve reads yet, the model delays the start of the
-      // read instead of queueing it. A read that starts later must see more writes, so this hides no stale read.
+      // Leader i gets a read from a client. A real leader queues the read if it may not serve reads yet. In the model,
+      // the client starts the read later instead. This hides no stale read: a read that starts later must see at least
+      // the same writes, so it is checked at least as strictly.
       m.action("Read", { i: nodes }, (s, { i }) => {
         const before = s.get(server, i);
         if (before.role !== "leader" || !rules.mayRead(before)) return;

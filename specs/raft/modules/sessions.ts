@@ -3,9 +3,9 @@
  * machine executes it once, even if the log contains it several times. The session table is part of the state machine
  * and of its snapshots.
  *
- * Every client has a session from the start, and at most one outstanding command. A log entry expires a session, and
- * the state machine rejects that session's later commands. A server applies an entry in the step in which it learns of
- * the commit.
+ * Every client has a session from the start, and at most one outstanding command. A leader ends a session by appending
+ * a special log entry. After applying that entry, the state machine rejects the session's commands. A server applies an
+ * entry in the step in which it learns of the commit.
  */
 import { type Model, type ModelValue, type State, type Value, value } from "dscheck";
 import { List, Map, Record } from "immutable";

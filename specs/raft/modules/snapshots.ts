@@ -2,10 +2,11 @@
  * Snapshots and log compaction (Ongaro, Ousterhout 2014, section 7 and figure 13).
  *
  * The model does not remove compacted entries: the first `snapshotIndex` entries of `log` stand for the snapshot. Every
- * property of logs therefore also covers snapshots. A server neither sends these entries in an AppendEntries nor
- * compares them; it uses only the index and term of the last one. One exception: a heartbeat may refer to an earlier
- * entry, if the follower has acknowledged that entry. A snapshot travels in one message, and a follower installs it in
- * one step.
+ * property of logs therefore also covers snapshots. A server neither sends compacted entries in an AppendEntries nor
+ * compares them. It uses only the index and term of the last compacted entry. Heartbeats are the one exception: their
+ * prevIndex may name an earlier compacted entry, if the follower has acknowledged that entry.
+ *
+ * A snapshot travels in one message, and a follower installs it in one step.
  */
 import { type AnyFeature, feature, restingOn, type ServerWith } from "../feature.ts";
 import { type Header, type Log, lastTerm, termAt } from "../server.ts";

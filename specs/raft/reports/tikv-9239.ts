@@ -21,8 +21,9 @@ export default defineRaft<ReadIndex & { fields: { storedCommit: number } }>({
           ? one
           : changed(one, { index: me.storedCommit }),
       );
-      // The leader acknowledges a client's write only after it has stored the commit. So clients can notice an outdated
-      // `storedCommit` only if the last committed entry is the no-op. In all other cases the model updates it at once.
+      // The leader acknowledges a client's write only after it has stored the commit. Until then a read may miss that
+      // write without being stale. The commit of the no-op is different: it also covers writes that earlier leaders
+      // have acknowledged. So the model lets `storedCommit` lag only while the last committed entry is the no-op.
       const last = me.log.get(me.commitIndex - 1);
       const lags = me.role === "leader" && typeof last === "object" && "isNoOp" in last;
       return me.merge({ pendingReads, storedCommit: lags ? me.storedCommit : me.commitIndex });
