@@ -9,13 +9,13 @@ export default {
     "If a server truncates its log while it is taking a snapshot, it removes the entries from memory but never from disk.",
   repair: "The truncation must wait until the snapshot is finished, and then remove the entries from disk.",
   happened:
-    "In Jepsen tests a server refused to start, because there was a gap between its last snapshot and a closed log file. A snapshot and a truncation must each wait until the open log files are closed. The snapshot had already claimed all open files, so the truncation had no file to wait for. It was therefore never triggered, and the entries stayed on disk.",
+    "In Jepsen tests a server refused to start, because there was a gap between its last snapshot and a closed log file. In this library, both a snapshot and a log truncation must wait until the open log files are closed. A snapshot was already waiting for all the open files, so no file was left for the truncation to wait for. As a result, the truncation was never triggered, and the truncated entries stayed on disk.",
   inference:
     "In the model, the bug can also lose a committed entry; no such loss was reported in dqlite. The traces do not show the server's refusal to start.",
   sources: ["https://github.com/canonical/raft/issues/372", "https://github.com/canonical/raft/pull/435"],
   runs: [
     {
-      shows: "a snapshot makes a truncation fail, so the old entry stays on disk",
+      shows: "a server truncates its log while it takes a snapshot, and the truncated entry stays on disk",
       spec: "dqlite.ts",
       parameters: { requests: 3, restart: 0, defect: "truncation-lost" },
       expect: "violated:DiskIsMemory",
@@ -23,7 +23,7 @@ export default {
       seconds: 3,
     },
     {
-      shows: "a server reloads the old entry when it restarts, and a committed entry is lost",
+      shows: "a server restarts and reloads a truncated entry from disk, and a committed entry is lost",
       spec: "dqlite.ts",
       parameters: { maxElections: 3, requests: 3, defect: "truncation-lost" },
       properties: ["LeaderCompleteness"],

@@ -17,7 +17,7 @@ export default {
   runs: [
     {
       shows:
-        "the published assertion fails: a follower truncates its log at an entry that it never wrote to disk",
+        "a follower tries to remove an entry from disk although it never wrote that entry, so the assertion from the bug report fails",
       spec: "dqlite.ts",
       parameters: { nodes: 5, snapshots: 0, restart: 0, writeError: 1, defect: "failed-write-kept" },
       properties: [],

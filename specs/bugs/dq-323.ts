@@ -6,12 +6,12 @@ export default {
   system: "dqlite",
   symptom: "After some members are stopped, clients search for the leader forever",
   cause:
-    "A leader is demoted to a non-voter and keeps leading; clients are sent to this leader, but a non-voter always answers that it knows of no leader.",
+    "A leader is demoted to a non-voter but does not step down. The other servers redirect clients to this leader, but the leader tells the clients that it knows of no leader, as every non-voter in dqlite does.",
   repair: "A leader must step down when it commits a configuration in which it is not a voter.",
   happened:
     "A leader that was demoted to a spare (a non-voter) kept leading. In dqlite, only voters tell clients which server is the leader. So the other servers sent clients to the leader, and the leader answered that it knew of no leader.",
   inference:
-    "The model has two servers, and changes their roles in one step. The endless search starts after that step.",
+    "The model has two servers, and demotes the leader in a single step. The trace in which clients search for the leader forever starts after that demotion.",
   sources: [
     "https://github.com/canonical/dqlite/issues/323",
     "https://github.com/canonical/raft/issues/234",

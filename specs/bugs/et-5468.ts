@@ -8,7 +8,7 @@ export default {
   system: "etcd",
   symptom: "After a partition heals, the isolated server never rejoins the cluster",
   cause:
-    "The isolated server returns with a later term, so it ignores the leader; the other servers ignore its vote requests, because they still hear from the leader (etcd's check-quorum option).",
+    "A server returns from a partition with a later term than the leader's, so it ignores the leader. With etcd's check-quorum option, the other servers ignore that server's vote requests as long as they hear from the leader.",
   repair:
     "When a server receives a heartbeat from an earlier term, it must reply with its own term, so that the leader steps down and a new election starts.",
   happened:
@@ -17,7 +17,8 @@ export default {
   sources: ["https://github.com/etcd-io/etcd/pull/5451", "https://github.com/etcd-io/etcd/pull/5468"],
   runs: [
     {
-      shows: "the returned server ignores all heartbeats, and the other servers ignore all its vote requests",
+      shows:
+        "a server that returns from a partition ignores all heartbeats, and the other servers ignore all its vote requests",
       spec,
       parameters: { answers: false },
       expect: "violated:TakesPart",
@@ -25,7 +26,8 @@ export default {
       seconds: 1,
     },
     {
-      shows: "repaired: the returned server answers a heartbeat with its own term, and the leader steps down",
+      shows:
+        "repaired: a server that returns from a partition answers a heartbeat with its own later term, so the leader steps down",
       spec,
       parameters: {},
       expect: "holds",

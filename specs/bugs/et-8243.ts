@@ -8,7 +8,7 @@ export default {
   system: "etcd",
   symptom: "Two of three servers are up, but they never elect a leader",
   cause:
-    "One server is in an earlier term, so all pre-vote requests and responses that it sends are discarded as stale by the other server.",
+    "One of the two running servers has an earlier term than the other. Its pre-vote requests and responses carry that earlier term, so the other server discards them as stale.",
   repair: "A pre-vote response must carry the term of the request, not the term of the responding server.",
   happened:
     "A server returned from a partition with an earlier term, and the leader failed. The returned server's pre-vote requests and responses carried that earlier term, so the other remaining server ignored them.",

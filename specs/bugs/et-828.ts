@@ -6,17 +6,18 @@ export default {
   system: "etcd",
   symptom: "Writes succeed although half of the servers are down, and two groups of servers accept writes",
   cause:
-    "The leader automatically removes unresponsive servers, which shrinks the quorum; in the model, the cluster splits into two groups only if two removals are pending at once.",
+    "The leader automatically removes servers that do not respond, so the quorum shrinks. In the model, the cluster can also split into two groups, but only if two removals are uncommitted at the same time.",
   repair:
-    "etcd raised the removal delay to 30 minutes and later dropped automatic removal; the model instead allows only one membership change at a time.",
+    "etcd first made the leader wait 30 minutes before it removes a server, and later dropped automatic removal. The model uses a different repair, which only prevents the split into two groups: it allows one membership change at a time.",
   happened:
     "When a leader had not heard from a server for a few seconds, it removed that server through the log. So the quorum size depended on which servers were reachable. The delay was raised to 30 minutes, and the feature was dropped later.",
   inference:
-    "In the model, two groups accept different writes only if two membership changes are pending at once. With one change at a time, dscheck finds no such trace within these bounds. Run 3 ends in a cluster without a leader; the report does not mention this problem.",
+    "In the model, two groups of servers accept different writes only if two membership changes are uncommitted at the same time. With one change at a time, dscheck finds no such split within the checked bounds. However, the cluster can then be left without a leader (run 3 with --all); the bug report does not mention that problem.",
   sources: ["https://github.com/etcd-io/etcd/issues/828", "https://github.com/etcd-io/etcd/pull/835"],
   runs: [
     {
-      shows: "a write succeeds although half of the servers that the operator added are down",
+      shows:
+        "a leader commits a write although half of all current and former members of the cluster are down",
       spec: "raft-members.ts",
       parameters: {
         nodes: 4,
@@ -45,7 +46,7 @@ export default {
     },
     {
       shows:
-        "with one membership change at a time, the cluster can be left without a leader: a removed leader leaves before the only remaining member learns that the removal is committed",
+        "a removed leader leaves before the last remaining member learns that the removal is committed, so the cluster has no leader; this happens even with one membership change at a time",
       spec: "raft-members.ts",
       parameters: {
         pending: "one",
@@ -61,7 +62,8 @@ export default {
       seconds: 15,
     },
     {
-      shows: "repaired: with one membership change at a time, the safety properties hold",
+      shows:
+        "repaired: with one membership change at a time, servers never apply different entries at the same index (checked with smaller bounds: 3 servers, no crashes). This run does not check OperatorQuorum, the property that run 1 violates",
       spec: "raft-members.ts",
       parameters: { pending: "one", effective: "commit", requests: 2, entriesMax: 2, started: true },
       expect: "holds",

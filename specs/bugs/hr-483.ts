@@ -6,7 +6,7 @@ export default {
   system: "hashicorp/raft",
   symptom: "A non-voter can become leader during a membership change",
   cause:
-    "A non-voter that does not yet know whether its latest configuration is committed starts an election when it loses contact with the leader.",
+    "A non-voter starts an election if it loses contact with the leader before it learns that its latest configuration is committed.",
   repair: "A non-voter must not start an election.",
   happened:
     "A non-voter did not yet know that its latest configuration was committed. It then lost contact with the leader, and started an election. This was seen with Consul's read replicas.",

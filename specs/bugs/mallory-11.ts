@@ -6,12 +6,13 @@ export default {
   system: "dqlite",
   symptom: "A server aborts when it must truncate its log after a snapshot (the snapshot-truncation bug)",
   cause:
-    "The cause is unknown; the model tries two candidates: a snapshot that makes a truncation fail (defect #372), and a missing log segment file.",
-  repair: "No repair is known for the abort; to see the repair of defect #372, run dscheck reproduce cr-372.",
+    "The cause is unknown. The model tries two possible causes. One is defect #372 of dqlite's Raft library: a log truncation during a snapshot never reaches the disk. The other is a missing log segment file.",
+  repair:
+    "No repair is known for this abort. One possible cause, defect #372, has been repaired; to see that repair, run dscheck reproduce cr-372.",
   happened:
-    'The fuzzer MALLORY isolated two of five servers. These two had an entry that the other three lacked. One of the two was the leader, and MALLORY crashed it. After the partition healed, the second server had to remove that entry, and failed. The paper attributes the failure to a snapshot. The matching report, issue #291, shows that the assertion "i < n_segments" failed: the log is stored in segment files, and no closed segment contained the index at which the log had to be truncated. A maintainer found that the server\'s open segment file was missing, but did not find out why. The report was closed after a change to the test harness; the library still has the assertion.',
+    'The fuzzer MALLORY isolated the leader and one follower from the other three servers. Only the two isolated servers had the latest entry. MALLORY then crashed the leader. After the partition healed, the follower had to truncate its log to remove that entry, and aborted. The MALLORY paper attributes the abort to a snapshot. The bug report, issue #291, shows that the assertion "i < n_segments" failed. The log is stored in segment files, and this assertion requires that a closed segment file contains the first entry to remove. A maintainer found that the server\'s open segment file was missing, but did not find out why. The issue was closed after a change to the test harness; the library still has the assertion.',
   inference:
-    "The cause of the failure in MALLORY's test is unknown, so every cause shown here is inferred. Runs 1 and 2 show defect #372, in which a snapshot makes a truncation fail. This defect fits the paper's account, but no known source links #372 to MALLORY. In the model, #372 does not trigger the assertion. Run 3 triggers the assertion by deleting the open segment file; we assume this fault because of the maintainer's finding. We claim no repair for the assertion failure. For the repair of #372, see dscheck reproduce cr-372.",
+    "Nobody has published why the server aborted in the test by the fuzzer MALLORY, so both causes shown here are assumptions. Runs 1 and 2 assume defect #372: a log truncation during a snapshot never reaches the disk. This defect fits the description in the MALLORY paper, but no known source confirms it as the cause, and in the model it does not make the server abort. Run 3 assumes that the open segment file of the log is deleted, because a maintainer found that this file was missing. In run 3 the reported assertion fails, and no repair for that failure is known. To see the repair of defect #372, run dscheck reproduce cr-372.",
   sources: [
     "Meng, Pirlea, Roychoudhury, Sergey: Greybox fuzzing of distributed systems, CCS 2023, bug 11",
     "https://github.com/canonical/raft/issues/291",
@@ -21,7 +22,7 @@ export default {
   runs: [
     {
       shows:
-        "defect #372, from the initial state: a snapshot makes a truncation fail, so the old entry stays on disk",
+        "defect #372 leaves a truncated entry on disk when a server truncates its log during a snapshot; this run starts with empty logs",
       spec: "dqlite.ts",
       parameters: { requests: 3, restart: 0, defect: "truncation-lost" },
       expect: "violated:DiskIsMemory",
@@ -30,7 +31,7 @@ export default {
     },
     {
       shows:
-        "the published scenario, with defect #372 as the assumed cause: a partition isolates n1 and n2 from the other three servers",
+        "a partition isolates n1 and n2 from the other three servers, as in the bug report, and a truncated entry stays on disk; this run assumes that defect #372 is the cause",
       spec: "dqlite.ts",
       parameters: {
         nodes: 5,
@@ -47,7 +48,7 @@ export default {
     },
     {
       shows:
-        'the published assertion "i < n_segments" fails, with a deleted segment file as the assumed cause (defects #372 and #450 are repaired in this run)',
+        'a segment file of the log is deleted, and the assertion "i < n_segments" from the bug report fails; the deletion is an assumed cause, and this run enables no other defect',
       spec: "dqlite.ts",
       parameters: { snapshots: 0, restart: 0, lostSegment: 1 },
       properties: [],

@@ -12,7 +12,7 @@ export default {
   happened:
     "There may be two leaders, but only one of them is functional. The old leader never commits an operation that it accepts after the new leader was elected.",
   inference:
-    'We define "only one functional leader" as follows: if an old leader accepts an operation while a leader of a later term exists, the old leader never commits that operation in the old term.',
+    'MicroRaft promises "only one functional leader". The model checks this promise as follows: if an old leader accepts an operation while a leader of a later term exists, the old leader never commits that operation in its old term.',
   sources: ["https://github.com/MicroRaft/MicroRaft, its tutorial on fault tolerance"],
   runs: [
     {

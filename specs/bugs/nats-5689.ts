@@ -10,7 +10,7 @@ export default {
   happened:
     "A leader erased its log when an AppendEntries response had a later term. The former leader could then vote for a server whose log was out of date.",
   inference:
-    "The trace ends as soon as too few servers store a committed entry. It does not show the vote for an out-of-date server.",
+    "The trace ends as soon as too few servers store a committed entry. In the real bug, the former leader could then vote for a server with an out-of-date log; the trace does not show that vote.",
   sources: ["https://github.com/nats-io/nats-server/pull/5689"],
   runs: [
     {

@@ -6,10 +6,10 @@ export default {
   system: "openraft",
   symptom: "With pre-vote, a cluster stays without a leader forever",
   cause:
-    "One server has the longer log and another has the later term, so they refuse each other's pre-votes, and the server with the earlier term does not adopt the later term from the refusal.",
+    "One server has the longer log and another server has the later term, so each refuses the other's pre-vote request. The refusal carries the later term, but the server with the longer log does not adopt that term.",
   repair: "A server whose pre-vote is refused must adopt the later term in the refusal.",
   happened:
-    "The servers with the longest log and the servers with the latest term refused each other's pre-votes. A server did not adopt the later term in a refusal.",
+    "Some servers had the longest log, and other servers had the latest term, so each group refused the pre-vote requests of the other group. A refusal carried the latest term, but the server that received the refusal did not adopt that term.",
   inference:
     "The model has three servers, and one of them is down. The report has six servers in a membership change.",
   sources: [

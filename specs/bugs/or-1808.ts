@@ -7,12 +7,13 @@ export default {
   symptom:
     "After installing a snapshot, a server uses an outdated configuration, and committed entries can be lost",
   cause:
-    "A snapshot replaces a server's uncommitted configuration entry, but the server keeps using the replaced configuration, whose index is higher than that of the snapshot's configuration.",
+    "A server installs a snapshot that replaces an uncommitted configuration entry in its log. The server keeps using that entry's configuration, because the entry has a higher log index than the configuration in the snapshot.",
   repair:
     "When a snapshot replaces a server's configuration entry, the server must switch to the snapshot's configuration.",
   happened:
     "A server installed a snapshot that replaced its uncommitted configuration entry. The server kept using the replaced configuration, because the snapshot's configuration had a lower index. The server could then win an election with a quorum of the wrong members.",
-  inference: "The trace ends when the server uses the outdated configuration, before a second quorum forms.",
+  inference:
+    "The trace ends as soon as a server uses an outdated configuration. It does not show the later election with a quorum of the wrong members.",
   sources: [
     "https://github.com/databendlabs/openraft/issues/1808",
     "https://github.com/databendlabs/openraft/pull/1809",

@@ -6,7 +6,7 @@ export default {
   system: "openraft",
   symptom: "No leader is elected after a leader restarts during its own removal",
   cause:
-    "The old leader starts no election, because its log says that it was removed; the other server lacks that log entry, so the old leader refuses to vote for that server.",
+    "The old leader starts no election, because an entry in its log removes it from the cluster. The other server cannot win an election: it lacks that entry, so the old leader refuses to vote for it.",
   repair:
     "In the model, a removed server may start elections until its removal is committed, as in section 4.2.2 of Ongaro's dissertation.",
   happened:

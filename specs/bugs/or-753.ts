@@ -11,7 +11,7 @@ export default {
   happened:
     "A follower kept its own entries at the indexes that an installed snapshot covered. These entries could differ from the snapshot, and replicating them corrupted data.",
   inference:
-    "The trace ends when the follower treats a conflicting entry as committed, before it sends that entry to another server.",
+    "The trace ends as soon as a follower treats an entry as committed although the entry conflicts with its snapshot. The trace does not show how that entry reaches other servers.",
   sources: ["https://github.com/databendlabs/openraft/pull/753"],
   runs: [
     {

@@ -13,7 +13,7 @@ export default {
   happened:
     "A server that does not hear from the leader times out and increases its term. When the later term reaches the other servers, the leader must step down. Cloudflare's etcd cluster had no stable leader for hours when a switch partly failed.",
   inference:
-    "In the model, a server loses all its connections temporarily, instead of one connection permanently. Its later term has the same effect on the other servers.",
+    "In Cloudflare's outage, one connection stayed broken. In the model, one server repeatedly loses all its connections and then reconnects. In both cases, the server's later term forces the leader to step down.",
   sources: [
     "Ongaro: Consensus: bridging theory and practice, 2014, section 9.6",
     "https://blog.cloudflare.com/a-byzantine-failure-in-the-real-world/",

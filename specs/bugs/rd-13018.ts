@@ -6,12 +6,13 @@ export default {
   system: "Redis Cluster",
   symptom: "After a manual failover, some nodes see circular replication and hash slots without an owner",
   cause:
-    "The old and the new primary announce a failover on separate links, and if the old primary's announcement reaches a node first, that node applies only half of the change.",
+    "The old primary and the new primary each announce a failover to the other nodes. If a node receives the old primary's announcement first, that node records the old primary as a replica, but does not record the new primary as a primary.",
   repair:
-    "A node must move the slots to the new primary when the old primary announces the failover, and must ignore messages of an older epoch.",
+    "When the old primary announces a failover, a node must assign the old primary's hash slots to the new primary. A node must also ignore messages with an older epoch (an epoch is similar to a Raft term).",
   happened:
-    "The new primary and the old primary each announce a failover on their own link. If the old primary's announcement reaches a third node first, that node deletes the old primary's hash slots, and records each of the two primaries as a replica of the other. After the first repair, a message of an older epoch could still create the same cycle.",
-  inference: "In the model, a message has only three fields: master, epoch and slots.",
+    "The new primary and the old primary each announce a failover on their own link. If the old primary's announcement reaches a third node first, that node deletes the old primary's hash slots, and records each of the two primaries as a replica of the other (circular replication). Pull request #13055 repaired this case, but a delayed message with an older epoch could still create such a replication cycle.",
+  inference:
+    "In the model, a message contains only three facts about its sender: its master (the primary that it replicates), its epoch (similar to a Raft term), and whether it owns the hash slots.",
   sources: [
     "https://github.com/redis/redis/issues/13018",
     "https://github.com/redis/redis/pull/13055",
@@ -29,7 +30,7 @@ export default {
     },
     {
       shows:
-        "not enough: after the first published repair, a message of an older epoch still causes circular replication",
+        "incomplete repair: with pull request #13055, a delayed message can still make a node believe that two nodes are replicas of each other",
       spec: "redis-failover.ts",
       parameters: { repair: "takeover" },
       expect: "violated:AcyclicReplication",
@@ -37,7 +38,8 @@ export default {
       seconds: 1,
     },
     {
-      shows: "repaired: nodes also ignore messages of an older epoch (checked with three failovers)",
+      shows:
+        "repaired: nodes move the hash slots to the new primary, and also ignore outdated messages (checked with three failovers)",
       spec: "redis-failover.ts",
       parameters: { repair: "takeover-and-epoch", failovers: 3, gossips: 3 },
       expect: "holds",

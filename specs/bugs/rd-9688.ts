@@ -34,7 +34,7 @@ export default {
     },
     {
       shows:
-        "not enough: with the buffer limit, a node still does not detect that a link has failed in one direction",
+        "incomplete repair: a node limits the buffer of each link, but still does not detect that a link has failed in one direction",
       spec: "redis-link.ts",
       parameters: { frees: true },
       properties: ["DeadLinkNoticed"],

@@ -9,7 +9,7 @@ export default {
     "When a follower applies a committed command, RedisRaft intercepts the command and submits it to Raft again instead of executing it.",
   repair: "Every server must execute a committed command directly, without submitting it to Raft again.",
   happened:
-    "RedisRaft intercepted every command that reached Redis, and submitted it to Raft. When a server applied a committed command that had not come from one of its own clients, RedisRaft intercepted that command too, and did not execute it. So followers never changed their data.",
+    "RedisRaft intercepted every command that reached Redis, and submitted the command to Raft. By mistake, it also intercepted the committed commands that a server was applying, unless they came from that server's own clients. So followers never executed committed commands, and their data never changed.",
   inference: null,
   sources: [
     "https://github.com/RedisLabs/redisraft/issues/14",

@@ -10,7 +10,7 @@ export default {
   repair:
     "A leader must allow only one uncommitted membership change at a time, and must commit an entry of its own term before its first membership change.",
   happened:
-    "The limit of one membership change at a time applied to additions but not to removals, so a leader could remove any number of servers at once. A removal takes effect when it is appended. An isolated leader could therefore shrink its cluster to itself, and then commit any entry. The first repair changed one line; it was later replaced by a removal in two phases.",
+    "RedisRaft allowed only one uncommitted addition of a server at a time, but any number of uncommitted removals. A removal takes effect as soon as it is appended to the log. An isolated leader could therefore remove all other servers, and then commit any entry alone. The developers first repaired this with a one-line change, and later made removal a two-phase operation.",
   inference: "The model has three servers; the report has five.",
   sources: [
     "https://github.com/RedisLabs/redisraft/issues/17",
@@ -46,7 +46,7 @@ export default {
     },
     {
       shows:
-        "not enough: with four servers, one change at a time still allows two disjoint quorums (reported by Ongaro in 2015)",
+        "incomplete repair: the leader makes only one membership change at a time, but with four servers, two quorums can still have no server in common (reported by Ongaro in 2015)",
       spec: "raft-members.ts",
       parameters: { nodes: 4, founders: 4, pending: "one", maxElections: 3, requests: 0 },
       properties: ["NoDisjointQuorums"],

@@ -6,12 +6,12 @@ export default {
   system: "RedisRaft",
   symptom: "After crashes, committed writes are lost or duplicated",
   cause:
-    "The cause is unconfirmed; the model assumes a known defect: log compaction resets the stored term and vote, so a restarted server can vote twice.",
+    "The cause is unconfirmed. The model assumes that the cause is a known RedisRaft defect: log compaction resets the stored term and vote, so a restarted server can vote twice in one term.",
   repair: "Log compaction must copy the current term and vote into the new log file.",
   happened:
     "Log compaction wrote a new file whose header had term 1 and no vote. After a crash, the server could vote a second time in the same term. Two similar defects were repaired within days of this one.",
   inference:
-    "We infer that this defect explains issue #52. The repairs were committed two weeks after the report, and their commit messages describe a safety problem.",
+    "No source confirms that the defect in log compaction caused the lost writes in issue #52. We infer this because the defect was repaired two weeks after that issue was opened, and the commit messages describe a safety problem.",
   sources: [
     "https://github.com/RedisLabs/redisraft/issues/52",
     "https://github.com/RedisLabs/redisraft/commit/46a6ad0",

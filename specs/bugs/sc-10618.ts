@@ -6,7 +6,7 @@ export default {
   system: "ScyllaDB",
   symptom: "No leader is elected after the leader becomes a non-voter",
   cause:
-    "In a joint configuration, a candidate that is a voter only in the old configuration does not count its own vote, and no other server can win.",
+    "During a membership change by joint consensus, a candidate does not count its own vote if it is a voter only in the old configuration. So this candidate loses the election, and no other server can win.",
   repair:
     "A candidate that is a voter in the old configuration must count its own vote towards that configuration's quorum.",
   happened:

@@ -6,13 +6,13 @@ export default {
   system: "TiKV",
   symptom: "A follower read returns an old value after a leadership transfer",
   cause:
-    "A leader has two commit indexes, the latest one and a stored one that can be lower; a new leader checks the latest index before it allows a follower to serve a read, but sends the stored index to that follower.",
+    "A leader has two commit indexes: the latest index, and a stored index that can be lower. For a follower read, a new leader checks that the entry at the latest index is from its own term, but then sends the stored index to the follower as the read index.",
   repair:
-    "The leader must check the same commit index that it sends; the published repair uses the stored index, and the model uses the latest index.",
+    "For a follower read, the leader must send the same commit index that it has checked. TiKV's repair checks and sends the stored commit index; the model's repair checks and sends the latest commit index.",
   happened:
     "A new leader checked that the entry at its latest commit index was from its own term. But it answered the follower with its stored commit index, which could be lower.",
   inference:
-    "The model assumes that the stored index lags only after the leader commits its no-op entry. The model uses an election instead of a leadership transfer. The model's repair sends the latest index, while the published repair checks the stored index.",
+    "The model assumes that the leader's stored commit index is behind its latest commit index only while the last committed entry is the leader's no-op. In the model, the leader changes by an election instead of a leadership transfer. The model's repair uses the latest index for follower reads, while TiKV's repair uses the stored index.",
   sources: ["https://github.com/tikv/tikv/pull/9239"],
   runs: [
     {

@@ -10,9 +10,9 @@ export default {
   cause:
     "The Zab paper is ambiguous about followers that join late, so a leader may skip a proposal, repeat a proposal, or send the wrong commit.",
   repair:
-    "The leader must send a late follower every new proposal and the latest commit, and the follower must ignore duplicate proposals.",
+    "If a follower joins late, the leader must send it every new proposal, and must tell it the latest committed transaction. The follower must ignore duplicate proposals.",
   happened:
-    'The paper says that a leader proposes "to the quorum Q". Two details are easy to get wrong. First, Q must include every follower to which the leader has sent its initial history (its log at the start of the epoch). Second, when a follower acknowledges that history, the leader must reply with the id of the latest committed transaction, not with the id that the follower acknowledged. ZooKeeper\'s specification of the protocol had both mistakes, and they were repaired during its review.',
+    "The Zab paper says that a leader sends its proposals \"to the quorum Q\". Two details are easy to get wrong when a follower joins late. First, the follower must be in Q as soon as the leader has sent it the initial history (the leader's log at the start of the epoch). Second, when the follower acknowledges that history, the leader must tell it to commit up to the latest committed transaction, not just up to the transaction that it acknowledged. ZooKeeper's TLA+ spec of Zab had both mistakes; they were repaired during the review of that spec.",
   inference: null,
   sources: [
     "https://github.com/apache/zookeeper/tree/master/zookeeper-specifications",
@@ -21,7 +21,7 @@ export default {
   runs: [
     {
       shows:
-        "the leader does not send a proposal to a follower that has not yet acknowledged the initial history",
+        "the leader has sent its log to a joining follower, but sends that follower no new proposals until the follower acknowledges the log",
       spec,
       parameters: { requests: 2, bug: "proposals-to-synced" },
       expect: "violated:NoSurprise",
@@ -30,7 +30,7 @@ export default {
     },
     {
       shows:
-        "the leader tells a late follower to commit up to the transaction that the follower acknowledged, not up to the latest committed one",
+        "a follower joins late, and the leader tells it to commit only up to the transaction that it acknowledged, although later transactions are already committed",
       spec,
       parameters: { bug: "commit-as-acknowledged" },
       expect: "violated:NoSurprise",
@@ -39,7 +39,7 @@ export default {
     },
     {
       shows:
-        "the leader appends and proposes a transaction in separate steps, so a joining follower receives it twice",
+        "the leader appends a transaction to its log in one step and proposes it in a later step, so a follower that joins between these steps receives the transaction twice",
       spec,
       parameters: { split: true, bug: "repetition-refused" },
       expect: "violated:NoSurprise",

@@ -9,20 +9,21 @@ export default {
   system: "Zab",
   symptom: "One epoch has two leaders, and they commit different transactions with the same id",
   cause:
-    "In ZooKeeper's TLA+ spec, a follower can promise the same epoch to two leaders, like voting twice in one Raft term; if a leader notices a disconnect late, both leaders count the promise.",
+    "In ZooKeeper's TLA+ spec, a follower can promise to follow two leaders in the same epoch, which is like voting twice in one Raft term. If the first leader has not yet noticed that the follower disconnected, both leaders count the follower towards their quorums.",
   repair:
-    "A follower must promise each epoch only once (as in the Zab paper), or the leader must not count a repeated promise (as in ZooKeeper's code).",
+    "There are two repairs. In the Zab paper, a follower promises to follow at most one leader per epoch. In ZooKeeper's code, a follower may repeat its promise for an epoch, but the leader does not count a repeated promise towards its quorum.",
   happened:
-    "In ZooKeeper's specification of the protocol, a follower can promise an epoch that it has already promised. This is safe in that specification, because both ends of a connection notice a disconnect at the same moment. If each end notices it separately, a leader can count the promise of a follower that has already promised the same epoch to another leader.",
+    "In Zab, a follower's promise for an epoch is like a vote in a Raft term. ZooKeeper's TLA+ spec lets a follower make a second promise for the same epoch. That spec is safe only because both ends of a connection notice a disconnect at the same moment. If each end notices the disconnect separately, two leaders of the same epoch can both count the same follower.",
   inference:
-    "ZooKeeper itself is not affected: it lets such a follower join, but does not count its promise. In the paper, a follower promises only strictly later epochs.",
+    "ZooKeeper's code does not have this bug: a follower that has already promised to follow the proposed epoch may join the leader, but does not count towards the leader's quorum. The Zab paper does not have the bug either: there, each promise of a follower must be for a later epoch than its previous promise.",
   sources: [
     "https://github.com/apache/zookeeper/blob/master/zookeeper-specifications/protocol-spec/Zab.tla",
     "Junqueira, Reed, Serafini: Zab: high-performance broadcast for primary-backup systems, DSN 2011",
   ],
   runs: [
     {
-      shows: "a leader counts a repeated promise, and one epoch has two leaders",
+      shows:
+        "a follower promises to follow two leaders in the same epoch, and both leaders count it towards their quorums",
       spec,
       parameters: { ...unnoticed, disconnect: 2, equalEpoch: "counted" },
       expect: "violated:Leadership",
@@ -45,7 +46,8 @@ export default {
       seconds: 50,
     },
     {
-      shows: "repaired: a follower promises only strictly later epochs, as in the Zab paper",
+      shows:
+        "repaired: a follower promises to follow at most one leader per epoch, as the Zab paper requires",
       spec,
       parameters: { ...unnoticed, disconnect: 2, equalEpoch: "strict" },
       expect: "holds",
@@ -53,7 +55,8 @@ export default {
       seconds: 4,
     },
     {
-      shows: "repaired: the leader does not count a repeated promise, as in ZooKeeper's code",
+      shows:
+        "repaired: a follower's second promise for the same epoch does not count towards a quorum; ZooKeeper's code uses this rule",
       spec,
       parameters: { ...unnoticed, disconnect: 2 },
       expect: "holds",

@@ -8,11 +8,11 @@ export default {
   system: "Zab",
   symptom: "A new leader lacks a committed transaction, or restores a transaction that must stay discarded",
   cause:
-    "A new leader chooses the wrong history (log) to start from: it keeps its own, takes the longest, compares histories only by epoch, or compares them only by their last transaction.",
+    "A new leader must adopt the most recent history (log) in its quorum, but makes one of four mistakes. It keeps its own history, takes the longest history, compares histories only by epoch (term), or compares them only by their last transaction.",
   repair:
     "A new leader must choose the history with the latest epoch, and break ties by the latest transaction.",
   happened:
-    "A new leader takes the history of the server with the latest epoch. If several servers have that epoch, it takes the history with the latest transaction. Using only one half of this rule is wrong. It is also wrong to take the leader's own history or the longest history. If the leader ignores the epoch, it can commit an old transaction that the leader of a later epoch never had.",
+    "A new leader must adopt the history (log) of the server with the latest epoch (term). If several servers have that epoch, the leader must choose the one with the latest transaction. Comparing only the epochs, or only the transactions, is wrong. Always taking the leader's own history, or the longest history, is also wrong. For example, a leader that ignores epochs can commit an old transaction that was already discarded in a later epoch.",
   inference: null,
   sources: [
     "Junqueira, Reed, Serafini: Zab: high-performance broadcast for primary-backup systems, DSN 2011",

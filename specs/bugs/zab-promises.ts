@@ -8,9 +8,9 @@ export default {
   system: "Zab",
   symptom: "An epoch has two leaders, or a committed transaction is stored on too few servers",
   cause:
-    "There are three separate mistakes: a leader reuses an epoch; a follower does not record its promise to reject earlier epochs; or a leader commits a transaction without a quorum.",
+    "The model shows three separate mistakes. (1) A new leader reuses an epoch, which is Zab's name for a term. (2) A follower promises to reject leaders of earlier epochs, but does not record that promise. (3) A leader commits a transaction without a quorum.",
   repair:
-    "A new leader must choose an epoch later than any that the servers in its quorum have promised to follow; followers must record their promises; and a commit requires a quorum.",
+    "Each server in a new leader's quorum reports the latest epoch that it has promised to follow, and the leader must choose an epoch later than all of these. Followers must record their promises. A commit must require a quorum.",
   happened:
     "Zab depends on three rules. A new leader chooses an epoch later than any that the servers in its quorum have promised to follow. A follower keeps its promise to reject earlier epochs. A transaction is committed only when a quorum has it. If any one rule is dropped, an epoch can have two leaders, or a committed transaction can be lost.",
   inference: null,
@@ -19,7 +19,8 @@ export default {
   ],
   runs: [
     {
-      shows: "a leader reuses the latest promised epoch instead of choosing a later one",
+      shows:
+        "a new leader reuses an epoch that a server has already promised to follow, instead of choosing a later epoch",
       spec,
       parameters: { bug: "epoch-not-later" },
       expect: "violated:LeadershipEver",
@@ -27,7 +28,8 @@ export default {
       seconds: 1,
     },
     {
-      shows: "a follower does not record its promise, and one epoch has two leaders",
+      shows:
+        "a follower does not record which epoch it has promised to follow, so two leaders are elected in one epoch",
       spec,
       parameters: { bug: "promise-not-kept" },
       expect: "violated:LeadershipEver",

@@ -10,11 +10,11 @@ export default {
   system: "Zab",
   symptom: "Requests are accepted but never answered, although all servers are connected",
   cause:
-    "In ZooKeeper's TLA+ spec, the leader commits a transaction only on an acknowledgement of that very transaction, but a joining follower acknowledges only the leader's history as a whole.",
+    "In ZooKeeper's TLA+ spec, the leader commits a transaction only when a follower acknowledges that specific transaction. A joining follower sends one acknowledgement for the leader's whole log instead, so a transaction in that log can stay uncommitted forever.",
   repair:
     "After every acknowledgement, the leader must commit all transactions that a quorum stores; only the TLA+ spec needs this repair, not ZooKeeper's code.",
   happened:
-    "In ZooKeeper's specification of the protocol, a leader commits a transaction only when it receives an acknowledgement of that transaction. Suppose that one follower leaves before it acknowledges, and another follower receives the transaction with the initial history. A quorum then has the transaction, but no acknowledgement will arrive, so all later transactions are blocked. Checking the specification does not reveal this bug, because the safety properties still hold and deadlock detection is turned off. Also, a leader without a quorum cannot step down in that specification, so every server can end up as a leader without followers.",
+    "In ZooKeeper's TLA+ spec, a leader commits a transaction only when a follower acknowledges that specific transaction. Suppose that one follower leaves before it acknowledges a transaction, and another follower joins and receives the transaction as part of the leader's history (its log). A quorum then stores the transaction, but no follower will acknowledge it, so all later transactions are blocked. Model checking that spec does not reveal the bug, because the safety properties still hold and deadlock detection is turned off. The spec has a second problem: a leader without a quorum cannot step down, so every server can end up as a leader without followers.",
   inference:
     "ZooKeeper itself is not affected: its leader sends uncommitted proposals again to a new follower, and steps down when it has no quorum.",
   sources: ["https://github.com/apache/zookeeper/blob/master/zookeeper-specifications/protocol-spec/Zab.tla"],
@@ -28,7 +28,8 @@ export default {
       seconds: 1,
     },
     {
-      shows: "the blocked transaction is never delivered, even after all faults have stopped",
+      shows:
+        "a transaction that a quorum stores is never committed and applied, even after all faults have stopped",
       spec,
       parameters: { ...calm, bug: "commit-by-one-acknowledgement" },
       properties,

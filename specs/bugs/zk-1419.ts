@@ -6,13 +6,13 @@ export default {
   system: "ZooKeeper",
   symptom: "Leader election never ends",
   cause:
-    "If two votes have the same last transaction, the higher server id wins regardless of the epochs, so three votes can beat each other in a cycle.",
+    "In ZooKeeper's election, a server switches its vote when it hears of a better candidate. If two candidates have the same last transaction, the higher server id wins even if that candidate's epoch is earlier. So candidate A can beat B, B can beat C, and C can beat A.",
   repair:
     "The server id must break a tie only between votes with the same epoch and the same last transaction.",
   happened:
     "If two votes had the same last transaction, the vote for the higher server id won, regardless of their epochs. So three votes could beat each other in a cycle, and the servers kept changing their votes.",
   inference:
-    "In this model, each server can start the election in any epoch. The published trace has 41 steps; it needs a crash and most of those steps just to bring three servers into different epochs.",
+    "The model lets each server start the election in any epoch, so its trace is short. The published trace has 41 steps, because it first needs a crash and many other steps to bring the three servers into different epochs.",
   sources: [
     "https://issues.apache.org/jira/browse/ZOOKEEPER-1419",
     "Tang et al.: SandTable: scalable distributed system model checking with specification-level state exploration, EuroSys 2024",
@@ -20,7 +20,8 @@ export default {
   elsewhere: { steps: 41, seconds: 240 },
   runs: [
     {
-      shows: "a server returns to a vote that it had already replaced with a better vote",
+      shows:
+        "a server switches its vote to a better candidate, and later switches back to the earlier candidate",
       spec: "zookeeper-election.ts",
       parameters: { epochs: 2, comparesEpochs: false },
       expect: "violated:NoWayBack",

@@ -10,12 +10,12 @@ export default {
   system: "ZooKeeper",
   symptom: "A server repeatedly joins the leader and immediately leaves again",
   cause:
-    "The server has promised to follow an epoch later than the leader's epoch, so the server rejects the leader, but each new election finds the same leader.",
+    "A server has promised to reject all leaders before a certain epoch (Zab's name for a term), and the current leader's epoch is earlier. So the server rejects the leader and starts an election, but each election finds the same leader.",
   repair: "The Zab paper has no repair; in the model, a leader steps down when it learns of a later epoch.",
   happened:
-    "A server rejects a leader whose epoch is earlier than an epoch that the server has promised. The server then searches for a leader again, and finds the same one. In the report, the leader had lost its data, including its epoch.",
+    "A server rejects a leader if the server has already promised to follow a later epoch than the leader's. The server then searches for a leader again, and finds the same leader. In the bug report, the leader had an early epoch because it had lost its data.",
   inference:
-    "The model shows the bug without any data loss: a server can become leader twice, and lose its followers each time before they learn its epoch. The Zab paper has no repair, so the model borrows the repair of a similar Raft bug (etcd pull request #5468).",
+    "In the bug report, the leader had lost its data, but the model needs no data loss. Instead, one server becomes leader twice, and each time loses its followers before they learn its new epoch. That server then has a later epoch than all other servers. The Zab paper has no repair, so the model uses the repair of a similar Raft bug (etcd pull request #5468).",
   sources: [
     "https://issues.apache.org/jira/browse/ZOOKEEPER-2162",
     "Junqueira, Reed, Serafini: Zab: high-performance broadcast for primary-backup systems, DSN 2011",

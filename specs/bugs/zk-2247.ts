@@ -13,7 +13,7 @@ export default {
   happened:
     "A disk error ends the thread that writes the leader's log, and the server stops handling requests. The leader continues to ping its followers, so they do not start an election.",
   inference:
-    "The model shows a remaining problem: even with the repair, a server with a permanently failed disk can be elected repeatedly. Requests are then served only if a server with a working disk sometimes wins an election.",
+    "The model shows a problem that remains even if a leader steps down after a disk error: a server whose disk has failed permanently can be elected again every time. Requests are then served only if a server with a working disk sometimes wins an election.",
   sources: [
     "https://issues.apache.org/jira/browse/ZOOKEEPER-2247",
     "https://github.com/apache/zookeeper/pull/65",
@@ -29,7 +29,7 @@ export default {
     },
     {
       shows:
-        "the same bug in a model without pings: the failed leader never steps down, and the system deadlocks",
+        "in a model without pings, a leader with a disk error never steps down, and the system deadlocks",
       spec,
       parameters: { watches: false },
       expect: "deadlock",
@@ -38,7 +38,7 @@ export default {
     },
     {
       shows:
-        "not enough: the leader steps down, but its disk has failed permanently and it is elected again every time",
+        "incomplete repair: a leader steps down after a disk error, but a server whose disk has failed permanently wins every election",
       spec,
       parameters: { permanent: true },
       expect: "violated:RequestsServed",

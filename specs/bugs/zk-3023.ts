@@ -8,11 +8,11 @@ export default {
   cause:
     "A follower starts to serve clients while a separate thread is still applying the transactions from its new leader.",
   repair:
-    "A follower must apply the committed transactions from its new leader before it acknowledges that leader's NEWLEADER message.",
+    "A joining follower must first apply the committed transactions from its new leader. Only then may it acknowledge NEWLEADER, the message that the leader sends after those transactions.",
   happened:
     "A follower applies the transactions from its new leader in a separate thread. It accepts client requests before that thread has finished.",
   inference:
-    "The report describes a test that sometimes failed because the follower's last transaction differed from the leader's. The model instead checks that the follower has applied all transactions that the leader had at the start of the epoch.",
+    "The bug report describes a test that sometimes failed because a follower's last transaction differed from the leader's. The model checks a related property: a follower that serves clients must have applied all transactions that the leader had at the start of its epoch (Zab's name for a term).",
   sources: [
     "https://issues.apache.org/jira/browse/ZOOKEEPER-3023",
     "https://github.com/apache/zookeeper/pull/1848",

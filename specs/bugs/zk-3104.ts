@@ -6,10 +6,10 @@ export default {
   system: "ZooKeeper",
   symptom: "A server that received a snapshot lacks a transaction after it restarts",
   cause:
-    "The leader queues the NEWLEADER message, which tells a follower to save a snapshot, before it has created that snapshot; the saved snapshot then claims to contain transactions that are missing from it.",
+    "The leader queues its NEWLEADER message for a follower before it creates the snapshot for that follower. NEWLEADER tells the follower to save the snapshot. If transactions are committed in between, the saved snapshot is marked as containing them, although it does not.",
   repair: "A snapshot must not claim to contain a transaction that is missing from it.",
   happened:
-    "A leader queued NEWLEADER, which tells the follower to write the snapshot, before it had started to create that snapshot. Transactions that were committed in between reached the follower later, but the snapshot was marked as containing them. After a restart, the follower skipped these transactions.",
+    "The NEWLEADER message tells a follower to write the leader's snapshot to disk. A leader queued this message before it started to create the snapshot. Transactions that were committed between these two steps were missing from the follower's snapshot, but the snapshot was marked as containing them. After a restart, the follower therefore skipped these transactions.",
   inference: null,
   sources: [
     "https://issues.apache.org/jira/browse/ZOOKEEPER-3104",

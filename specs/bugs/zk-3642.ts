@@ -15,7 +15,7 @@ export default {
   sources: ["https://issues.apache.org/jira/browse/ZOOKEEPER-3642"],
   runs: [
     {
-      shows: "a follower has the second transaction, but not the first",
+      shows: "a follower has a later transaction, but lacks an earlier one",
       spec: "zookeeper.ts",
       parameters: { snapshots: true, requests: 2, version: "snapshot-in-memory" },
       expect: "violated:HistoryConsistency",

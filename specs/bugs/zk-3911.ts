@@ -6,7 +6,7 @@ export default {
   system: "ZooKeeper",
   symptom: "A committed transaction is lost when servers crash right after a leader change",
   cause:
-    "A follower acknowledges its new leader's NEWLEADER message before it has written that leader's transactions to disk, so a crash of the follower loses them.",
+    "A new leader sends its transactions to a follower, followed by a NEWLEADER message. The follower acknowledges NEWLEADER before it has written the transactions to disk, so it loses them if it crashes.",
   repair:
     "A follower must write the committed transactions from its new leader to disk before it acknowledges NEWLEADER.",
   happened:

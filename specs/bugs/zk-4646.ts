@@ -6,11 +6,11 @@ export default {
   system: "ZooKeeper",
   symptom: "Committed transactions are lost when servers crash right after a leader change",
   cause:
-    "A follower acknowledges its new leader's NEWLEADER message while a background thread (the log thread) is still writing that leader's transactions, so a crash of the follower loses them.",
+    "A new leader sends its transactions to a follower, followed by a NEWLEADER message. The follower acknowledges NEWLEADER while a background thread is still writing the transactions to disk, so the follower loses them if it crashes.",
   repair:
     "A follower must finish writing the committed transactions to disk before it acknowledges NEWLEADER.",
   happened:
-    "After the repair of ZOOKEEPER-3911, a follower handed the new leader's transactions to its log thread, and acknowledged NEWLEADER. It did not wait until the thread had written them.",
+    "This bug remained after the repair of a similar bug, ZOOKEEPER-3911. A follower passed the new leader's transactions to the thread that writes its log, and immediately acknowledged the leader's NEWLEADER message. The follower did not wait until the transactions were on disk.",
   inference: null,
   sources: [
     "https://issues.apache.org/jira/browse/ZOOKEEPER-4646",

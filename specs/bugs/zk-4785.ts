@@ -10,7 +10,7 @@ export default {
   repair:
     "A follower must write the new leader's history to disk before it writes the epoch and acknowledges NEWLEADER.",
   happened:
-    "When a follower joined a new leader, the order of its writes depended on thread timing. The new epoch could be on disk while the initial history of that epoch was not. The merged repair writes the history first.",
+    "A joining follower wrote the new leader's epoch (term) and history (log) in separate threads. Depending on thread timing, the epoch could reach the disk before the history. The repair in ZooKeeper writes the history first.",
   inference: null,
   sources: [
     "https://issues.apache.org/jira/browse/ZOOKEEPER-4785",

@@ -18,7 +18,7 @@ export default {
   runs: [
     {
       shows:
-        "a gap in one server's in-memory log is copied to another server, and the next leader lacks a committed transaction",
+        "a leader's in-memory log has a gap, so a follower that catches up from that log misses a committed transaction; the next leader lacks that transaction",
       spec: "zookeeper.ts",
       parameters: { requests: 2, disconnect: 3, restart: 0, version: "hole-in-memory" },
       properties: ["LeaderCompleteness"],
@@ -27,7 +27,8 @@ export default {
       seconds: 15,
     },
     {
-      shows: "repaired: a follower adds every applied transaction to its in-memory log",
+      shows:
+        "repaired: a follower adds every applied transaction to its in-memory log (checked with smaller bounds: 1 request, 1 disconnect)",
       spec: "zookeeper.ts",
       parameters: { restart: 0 },
       expect: "holds",

@@ -12,7 +12,7 @@ export default {
   happened:
     "Between 2022 and 2024, four pull requests changed how a follower joins a new leader. Each one repaired the bug that it targeted, but a model checker found a remaining bug in each.",
   inference:
-    "The model of pull request #1930 is inferred from the published violation that was found in that pull request.",
+    "For pull request #1930, the order of the follower's steps in the model is inferred from the violation that was published for that pull request.",
   sources: [
     "https://github.com/apache/zookeeper/pull/1848",
     "https://github.com/apache/zookeeper/pull/1930",

@@ -48,7 +48,7 @@ export default defineSpec({
   parameters: {
     merge: choice(["last-write-wins", "version-vectors", "crdt"], {
       default: "last-write-wins",
-      meaning: "how a site merges a version from the other site",
+      meaning: "how a site merges its own version of the shopping cart with a version from the other site",
     }),
     writes: integer({ default: 3, min: 2, max: 9, meaning: "number of items that are added to the cart" }),
     lag: flag({ default: false, meaning: "replication may lag behind writes even without a partition" }),

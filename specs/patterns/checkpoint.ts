@@ -27,7 +27,7 @@ export default defineSpec({
     idempotent: flag({ default: false, meaning: "the bank ignores an invoice that it has already paid" }),
     first: choice(["payment", "checkpoint"], {
       default: "payment",
-      meaning: "which step the worker does first",
+      meaning: "whether the worker first pays an invoice or first saves its checkpoint",
     }),
     invoices: integer({ default: 3, min: 1, max: 20, meaning: "number of invoices to pay" }),
     restart: faultBudget({ default: 2, meaning: "restarts of the worker" }),
@@ -86,7 +86,10 @@ export default defineSpec({
         const done = s.get(checkpoint, w);
         return done === 0 || s.get(payments).includes(done) || s.get(task, w).invoice === done;
       },
-      { meaning: "the invoice in the checkpoint is paid, or the worker is still processing it" },
+      {
+        meaning:
+          "the checkpoint never skips an unpaid invoice: the invoice that it names is either paid or still being processed",
+      },
     );
     // This must be true in some state.
     m.reachable("AllPaid", (s) => s.get(payments).toSet().size === p.invoices);

@@ -48,7 +48,7 @@ export default defineSpec({
   parameters: {
     ignoreErrors: choice(["never", "of-optional-services", "of-all-services"], {
       default: "never",
-      meaning: "the services whose errors a request ignores",
+      meaning: "which services may fail without making the whole request fail",
     }),
     outage: faultBudget({ default: 2, meaning: "services that go down" }),
   },

@@ -16,13 +16,15 @@ const patterns: readonly Pattern[] = [
     runs: [
       { shows: "split brain: both servers write", parameters: {}, expect: "violated:NoLostOrder", steps: 4 },
       {
-        shows: "not enough: the store refuses the old primary only after the new primary's first write",
+        shows:
+          "incomplete repair: the store keeps accepting writes from the old primary until the new primary first writes",
         parameters: { fencing: "at-first-write" },
         expect: "violated:NoLostOrder",
         steps: 4,
       },
       {
-        shows: "repaired: the new primary fences off the old primary before it reads",
+        shows:
+          "repaired: before the new primary reads any data, it makes the store refuse writes from the old primary",
         parameters: { fencing: "at-takeover" },
         expect: "holds",
         steps: null,
@@ -86,7 +88,8 @@ const patterns: readonly Pattern[] = [
         steps: 5,
       },
       {
-        shows: "not enough: the server keeps the request keys in memory, and loses them in a restart",
+        shows:
+          "incomplete repair: the server records the keys of executed requests only in memory, so after a restart it executes a retry again",
         parameters: { deduplication: "in-memory" },
         expect: "violated:ChargedOnce",
         steps: 6,
@@ -122,7 +125,8 @@ const patterns: readonly Pattern[] = [
         steps: 5,
       },
       {
-        shows: "not enough: if the worker saves the checkpoint before it pays, a restart skips the invoice",
+        shows:
+          "wrong repair: the worker saves the checkpoint before it pays, so a restart between these two steps leaves the invoice unpaid",
         parameters: { first: "checkpoint" },
         expect: "violated:NoneSkipped",
         steps: 3,
@@ -154,14 +158,15 @@ const patterns: readonly Pattern[] = [
         steps: 3,
       },
       {
-        shows: "not enough: tombstones expire after a grace period, but a partition lasts longer",
+        shows:
+          "incomplete repair: replicas keep a deletion marker (a tombstone) for a fixed grace period, but a partition lasts longer, and the deleted item comes back",
         parameters: { tombstones: "for-a-grace-period" },
         expect: "violated:StaysDeleted",
         steps: 6,
       },
       {
         shows:
-          "not enough: tombstones are kept until all replicas have deleted the item, but an old message is still in flight",
+          "incomplete repair: replicas keep a deletion marker (a tombstone) until all replicas have deleted the item, but an old message that is still in flight brings the item back",
         parameters: { tombstones: "until-all-have-deleted" },
         expect: "violated:StaysDeleted",
         steps: 8,
@@ -192,7 +197,8 @@ const patterns: readonly Pattern[] = [
         steps: 9,
       },
       {
-        shows: "not enough: the timeout is longer, but a pause can still exceed it",
+        shows:
+          "incomplete repair: the heartbeat timeout is longer, but a worker can still pause for longer than the timeout",
         parameters: { timeout: 4 },
         expect: "violated:CommittedOnce",
         steps: 11,
@@ -257,7 +263,8 @@ const patterns: readonly Pattern[] = [
         steps: 4,
       },
       {
-        shows: "not enough: the nodes send markers, but the links reorder messages",
+        shows:
+          "incomplete repair: the nodes send marker messages to coordinate the snapshot, but the links reorder messages, so a coin is still counted twice",
         parameters: { markers: true, ordered: false },
         expect: "violated:NoCoinTwice",
         steps: 4,
@@ -289,7 +296,7 @@ const patterns: readonly Pattern[] = [
       },
       {
         shows:
-          "the same bug, shown by a goal that is never reached: no purchase succeeds while the recommendations service is down",
+          "no purchase succeeds while the optional recommendations service is down, so the goal BuyWithoutRecommendations is never reached",
         parameters: {},
         properties: ["BuyWithoutRecommendations"],
         expect: "unreached:BuyWithoutRecommendations",
@@ -297,7 +304,8 @@ const patterns: readonly Pattern[] = [
         counts: { distinct: 271 },
       },
       {
-        shows: "a wrong repair: the shop ignores every error, so it also skips essential services",
+        shows:
+          "wrong repair: the shop ignores every error, so it serves a request even if an essential service is down",
         parameters: { ignoreErrors: "of-all-services" },
         expect: "violated:NothingEssentialSkipped",
         steps: 5,

@@ -38,7 +38,7 @@ export default defineSpec({
     restart: faultBudget({ default: 1, meaning: "restarts of the server" }),
     earlyTimeout: faultBudget({
       default: 0,
-      meaning: "retries that a client sends although no message was lost",
+      meaning: "how many times a client may time out and retry although no message was lost",
     }),
   },
   model(m, p) {
