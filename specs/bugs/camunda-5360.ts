@@ -6,7 +6,7 @@ export default {
   system: "Zeebe",
   symptom: "A former leader and the other servers commit different entries",
   cause:
-    "A leader that is stepping down appends one more entry, and gives that entry the new leader's term. The logs of the two leaders then seem to match, although they differ.",
+    "A leader that is stepping down appends one more entry with the new leader's term, so the logs of the two leaders seem to match although they differ.",
   repair: "A leader must stop appending entries before it adopts a later term.",
   happened:
     "A leader that was stepping down appended its own entry with the new term. Its log then seemed to match the new leader's log.",

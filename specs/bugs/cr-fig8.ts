@@ -8,7 +8,7 @@ export default {
   cause:
     "A leader commits an entry of an older term as soon as a majority stores it, which figure 8 of the Raft paper shows to be unsafe.",
   repair:
-    "A leader must count replicas only for entries of its own term; committing such an entry also commits all earlier entries.",
+    "A leader must count replicas only for entries of its own term, and commit older entries only together with such an entry.",
   happened:
     "Until pull request #336 (2022), a leader committed entries of older terms by counting their replicas. Figure 8 of the Raft paper shows that this is unsafe.",
   inference: null,

@@ -6,7 +6,7 @@ export default {
   system: "dqlite",
   symptom: "After some members are stopped, clients search for the leader forever",
   cause:
-    "A leader is demoted to a non-voter but does not step down. The other servers redirect clients to this leader, but the leader tells the clients that it knows of no leader, as every non-voter in dqlite does.",
+    "A leader that is demoted to a non-voter does not step down, so clients are redirected to a leader that, like every dqlite non-voter, answers that no leader is known.",
   repair: "A leader must step down when it commits a configuration in which it is not a voter.",
   happened:
     "A leader that was demoted to a spare (a non-voter) kept leading. In dqlite, only voters tell clients which server is the leader. So the other servers sent clients to the leader, and the leader answered that it knew of no leader.",

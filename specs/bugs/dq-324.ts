@@ -6,7 +6,7 @@ export default {
   system: "dqlite",
   symptom: "The leader aborts when it is removed from the cluster",
   cause:
-    "The code asserts that a leader's own removal is the last entry in its log. This assertion is wrong, because the leader may append more entries until the removal is committed.",
+    "The code wrongly asserts that a leader's own removal is the last entry in the log, so the leader aborts if it appends another entry before the removal is committed.",
   repair: "The assertion was deleted, because a leader may append entries until its removal is committed.",
   happened:
     "A leader that removes itself keeps leading until the removal is committed, and may append more entries in that time. When the write of such an entry finished, the code asserted that the last entry was the removal.",

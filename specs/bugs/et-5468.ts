@@ -8,7 +8,7 @@ export default {
   system: "etcd",
   symptom: "After a partition heals, the isolated server never rejoins the cluster",
   cause:
-    "A server returns from a partition with a later term than the leader's, so it ignores the leader. With etcd's check-quorum option, the other servers ignore that server's vote requests as long as they hear from the leader.",
+    "A server that returns with a later term ignores the leader, while etcd's check-quorum option makes the other servers ignore vote requests as long as they hear from the leader.",
   repair:
     "When a server receives a heartbeat from an earlier term, it must reply with its own term, so that the leader steps down and a new election starts.",
   happened:

@@ -6,7 +6,7 @@ export default {
   system: "etcd",
   symptom: "When several servers join a cluster at the same time, all but one of them exit",
   cause:
-    "The cause is unconfirmed. The model assumes that the leader needs an acknowledgement from the first new server before that server is able to respond, so the join requests of the other new servers time out.",
+    "The model assumes, without confirmation, that the leader needs an acknowledgement from the first new server before that server can respond, so the other join requests time out.",
   repair: "In the model, a server whose join request times out sends the request again instead of exiting.",
   happened:
     "When several new servers joined a running server at once, all but one of them exited with a timeout. A pause between the joins usually helped.",

@@ -8,7 +8,7 @@ export default {
   system: "etcd",
   symptom: "Two of three servers are up, but they never elect a leader",
   cause:
-    "One of the two running servers has an earlier term than the other. Its pre-vote requests and responses carry that earlier term, so the other server discards them as stale.",
+    "The server with the earlier term puts that term in its pre-vote requests and responses, so the other running server discards these messages as stale.",
   repair: "A pre-vote response must carry the term of the request, not the term of the responding server.",
   happened:
     "A server returned from a partition with an earlier term, and the leader failed. The returned server's pre-vote requests and responses carried that earlier term, so the other remaining server ignored them.",

@@ -5,10 +5,9 @@ export default {
   id: "et-828",
   system: "etcd",
   symptom: "Writes succeed although half of the servers are down, and two groups of servers accept writes",
-  cause:
-    "The leader automatically removes servers that do not respond, so the quorum shrinks. In the model, the cluster can also split into two groups, but only if two removals are uncommitted at the same time.",
+  cause: "The leader automatically removes servers that do not respond, so the quorum shrinks.",
   repair:
-    "etcd first made the leader wait 30 minutes before it removes a server, and later dropped automatic removal. The model uses a different repair, which only prevents the split into two groups: it allows one membership change at a time.",
+    "Automatic removal was delayed and later dropped in etcd, while the model only prevents the split into two groups, by allowing one membership change at a time.",
   happened:
     "When a leader had not heard from a server for a few seconds, it removed that server through the log. So the quorum size depended on which servers were reachable. The delay was raised to 30 minutes, and the feature was dropped later.",
   inference:

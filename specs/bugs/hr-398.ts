@@ -8,7 +8,7 @@ export default {
   cause:
     "The leader can choose a non-voter as the target of a leadership transfer, and the non-voter then starts an election.",
   repair:
-    "In the published repair, the leader chooses only among voters; in the model, a non-voter ignores the transfer request.",
+    "The leader must transfer leadership only to a voter (the published repair), or a non-voter must ignore the transfer request (the model's repair).",
   happened:
     "A leader could choose a non-voter as the target of a transfer, and that server started an election. The repair makes the leader choose among voters.",
   inference:

@@ -6,13 +6,12 @@ export default {
   system: "dqlite",
   symptom: "A server aborts when it must truncate its log after a snapshot (the snapshot-truncation bug)",
   cause:
-    "The cause is unknown. The model tries two possible causes. One is defect #372 of dqlite's Raft library: a log truncation during a snapshot never reaches the disk. The other is a missing log segment file.",
-  repair:
-    "No repair is known for this abort. One possible cause, defect #372, has been repaired; to see that repair, run dscheck reproduce cr-372.",
+    "The cause is unknown, so the model assumes either that a log truncation during a snapshot never reaches the disk, or that a log file is missing.",
+  repair: "No repair is known for this abort.",
   happened:
     'The fuzzer MALLORY isolated the leader and one follower from the other three servers. Only the two isolated servers had the latest entry. MALLORY then crashed the leader. After the partition healed, the follower had to truncate its log to remove that entry, and aborted. The MALLORY paper attributes the abort to a snapshot. The bug report, issue #291, shows that the assertion "i < n_segments" failed. The log is stored in segment files, and this assertion requires that a closed segment file contains the first entry to remove. A maintainer found that the server\'s open segment file was missing, but did not find out why. The issue was closed after a change to the test harness; the library still has the assertion.',
   inference:
-    "Nobody has published why the server aborted in the test by the fuzzer MALLORY, so both causes shown here are assumptions. Runs 1 and 2 assume defect #372: a log truncation during a snapshot never reaches the disk. This defect fits the description in the MALLORY paper, but no known source confirms it as the cause, and in the model it does not make the server abort. Run 3 assumes that the open segment file of the log is deleted, because a maintainer found that this file was missing. In run 3 the reported assertion fails, and no repair for that failure is known. To see the repair of defect #372, run dscheck reproduce cr-372.",
+    "Nobody has published why the server aborted in the test by the fuzzer MALLORY, so both causes shown here are assumptions. Runs 1 and 2 assume defect #372 of dqlite's Raft library: a log truncation during a snapshot never reaches the disk. This defect fits the description in the MALLORY paper, but no known source confirms it as the cause, and in the model it does not make the server abort. Run 3 assumes that the open segment file of the log is deleted, because a maintainer found that this file was missing. In run 3 the reported assertion fails, and no repair for that failure is known. To see the repair of defect #372, run dscheck reproduce cr-372.",
   sources: [
     "Meng, Pirlea, Roychoudhury, Sergey: Greybox fuzzing of distributed systems, CCS 2023, bug 11",
     "https://github.com/canonical/raft/issues/291",

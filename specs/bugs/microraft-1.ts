@@ -8,7 +8,7 @@ export default {
   cause:
     "Under high load, operations arrive faster than the leader can commit them, so uncommitted entries pile up.",
   repair:
-    "The leader must limit the number of its uncommitted entries. At the limit, it must refuse a new operation without appending it to the log, so that a refused operation is never executed.",
+    "A leader with too many uncommitted entries must refuse a new operation without appending it to the log, so that a refused operation is never executed.",
   happened:
     "A leader that has too many uncommitted entries refuses new operations. A client can be sure that a refused operation is never executed.",
   inference: null,

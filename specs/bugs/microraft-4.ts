@@ -7,7 +7,7 @@ export default {
   symptom: "A majority of the servers fail",
   cause: "Without a majority, the leader cannot commit any operation that it accepts.",
   repair:
-    "No safeguard keeps the cluster available; MicroRaft's leader steps down, and reports that the outcome of its pending operations is unknown.",
+    "No safeguard keeps the cluster available, so MicroRaft's leader steps down and reports that the outcome of its pending operations is unknown.",
   happened:
     "While a majority is down, the leader cannot commit the operations that it accepts. The leader steps down, and the outcome of its pending operations is unknown.",
   inference: null,

@@ -8,7 +8,7 @@ export default {
   cause:
     "During a leadership transfer, the old leader still serves reads under its lease, although the new leader can already commit writes.",
   repair:
-    "In the published repair, the leader refuses reads during a transfer; in the model, the leader gives up its lease when it starts a transfer.",
+    "The leader must refuse reads during a leadership transfer (the published repair), or give up its lease when the transfer starts (the model's repair).",
   happened:
     "A leader that had started a leadership transfer still served reads under its lease, while the new leader could already commit entries.",
   inference:

@@ -6,7 +6,7 @@ export default {
   system: "openraft",
   symptom: "With pre-vote, a cluster stays without a leader forever",
   cause:
-    "One server has the longer log and another server has the later term, so each refuses the other's pre-vote request. The refusal carries the later term, but the server with the longer log does not adopt that term.",
+    "The server with the longer log does not adopt the later term of the server that refuses its pre-vote request, so the two servers keep refusing each other.",
   repair: "A server whose pre-vote is refused must adopt the later term in the refusal.",
   happened:
     "Some servers had the longest log, and other servers had the latest term, so each group refused the pre-vote requests of the other group. A refusal carried the latest term, but the server that received the refusal did not adopt that term.",

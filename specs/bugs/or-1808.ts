@@ -7,7 +7,7 @@ export default {
   symptom:
     "After installing a snapshot, a server uses an outdated configuration, and committed entries can be lost",
   cause:
-    "A server installs a snapshot that replaces an uncommitted configuration entry in its log. The server keeps using that entry's configuration, because the entry has a higher log index than the configuration in the snapshot.",
+    "After a snapshot replaces an uncommitted configuration entry, a server keeps using the replaced configuration, because that entry has a higher index than the snapshot's configuration.",
   repair:
     "When a snapshot replaces a server's configuration entry, the server must switch to the snapshot's configuration.",
   happened:

@@ -6,7 +6,7 @@ export default {
   system: "openraft",
   symptom: "No leader is elected after a leader restarts during its own removal",
   cause:
-    "The old leader starts no election, because an entry in its log removes it from the cluster. The other server cannot win an election: it lacks that entry, so the old leader refuses to vote for it.",
+    "Only the old leader has the log entry for its own removal, so the old leader neither starts an election nor votes for the other server, whose log is shorter.",
   repair:
     "In the model, a removed server may start elections until its removal is committed, as in section 4.2.2 of Ongaro's dissertation.",
   happened:

@@ -6,9 +6,9 @@ export default {
   system: "Redis Cluster",
   symptom: "After a manual failover, some nodes see circular replication and hash slots without an owner",
   cause:
-    "The old primary and the new primary each announce a failover to the other nodes. If a node receives the old primary's announcement first, that node records the old primary as a replica, but does not record the new primary as a primary.",
+    "If the old primary's announcement of a failover reaches a node before the new primary's announcement, that node records both primaries as replicas.",
   repair:
-    "When the old primary announces a failover, a node must assign the old primary's hash slots to the new primary. A node must also ignore messages with an older epoch (an epoch is similar to a Raft term).",
+    "A node must give the old primary's hash slots to the new primary when the old primary announces the failover, and must ignore messages with an older epoch (similar to a Raft term).",
   happened:
     "The new primary and the old primary each announce a failover on their own link. If the old primary's announcement reaches a third node first, that node deletes the old primary's hash slots, and records each of the two primaries as a replica of the other (circular replication). Pull request #13055 repaired this case, but a delayed message with an older epoch could still create such a replication cycle.",
   inference:

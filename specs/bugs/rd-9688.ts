@@ -8,7 +8,7 @@ export default {
   cause:
     "A node's messages no longer reach a peer, but the peer's messages still arrive, so the node considers the link healthy and keeps buffering data for the peer.",
   repair:
-    "Redis now closes a link whose buffer exceeds a limit (off by default); this bounds the buffer, but does not detect that the link has failed.",
+    "Redis now closes a link whose buffer exceeds a limit (off by default), which bounds the buffer but does not detect that the link has failed.",
   happened:
     "No messages got through from one node to another, while the opposite direction worked. The sender kept the link open, because any data from the peer counted as a sign of life. The repair closes a link whose buffer exceeds a limit. The limit is off by default.",
   inference: "The model counts time in discrete ticks.",

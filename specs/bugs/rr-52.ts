@@ -6,7 +6,7 @@ export default {
   system: "RedisRaft",
   symptom: "After crashes, committed writes are lost or duplicated",
   cause:
-    "The cause is unconfirmed. The model assumes that the cause is a known RedisRaft defect: log compaction resets the stored term and vote, so a restarted server can vote twice in one term.",
+    "The model assumes, without confirmation, that the cause is a known defect in which log compaction resets the stored term and vote, so a restarted server can vote twice in one term.",
   repair: "Log compaction must copy the current term and vote into the new log file.",
   happened:
     "Log compaction wrote a new file whose header had term 1 and no vote. After a crash, the server could vote a second time in the same term. Two similar defects were repaired within days of this one.",

@@ -6,7 +6,7 @@ export default {
   system: "ScyllaDB",
   symptom: "No leader is elected after the leader becomes a non-voter",
   cause:
-    "During a membership change by joint consensus, a candidate does not count its own vote if it is a voter only in the old configuration. So this candidate loses the election, and no other server can win.",
+    "During joint consensus, the only server that could win the election does not count its own vote, because that server is a voter only in the old configuration.",
   repair:
     "A candidate that is a voter in the old configuration must count its own vote towards that configuration's quorum.",
   happened:

@@ -6,9 +6,8 @@ export default {
   system: "TiKV",
   symptom: "A follower read returns an old value after a leadership transfer",
   cause:
-    "A leader has two commit indexes: the latest index, and a stored index that can be lower. For a follower read, a new leader checks that the entry at the latest index is from its own term, but then sends the stored index to the follower as the read index.",
-  repair:
-    "For a follower read, the leader must send the same commit index that it has checked. TiKV's repair checks and sends the stored commit index; the model's repair checks and sends the latest commit index.",
+    "For a follower read, a new leader checks that the entry at its latest commit index is from its own term, but then sends the follower a stored commit index that can be lower.",
+  repair: "For a follower read, the leader must send the same commit index that it has checked.",
   happened:
     "A new leader checked that the entry at its latest commit index was from its own term. But it answered the follower with its stored commit index, which could be lower.",
   inference:

@@ -10,7 +10,7 @@ export default {
   cause:
     "The Zab paper is ambiguous about followers that join late, so a leader may skip a proposal, repeat a proposal, or send the wrong commit.",
   repair:
-    "If a follower joins late, the leader must send it every new proposal, and must tell it the latest committed transaction. The follower must ignore duplicate proposals.",
+    "The leader must send every new proposal and the latest commit to a follower that joins late, and the follower must ignore duplicate proposals.",
   happened:
     "The Zab paper says that a leader sends its proposals \"to the quorum Q\". Two details are easy to get wrong when a follower joins late. First, the follower must be in Q as soon as the leader has sent it the initial history (the leader's log at the start of the epoch). Second, when the follower acknowledges that history, the leader must tell it to commit up to the latest committed transaction, not just up to the transaction that it acknowledged. ZooKeeper's TLA+ spec of Zab had both mistakes; they were repaired during the review of that spec.",
   inference: null,

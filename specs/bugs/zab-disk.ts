@@ -9,9 +9,9 @@ export default {
   system: "Zab",
   symptom: "After a restart, a committed transaction is missing, or an epoch has two leaders",
   cause:
-    "A follower makes one of three mistakes. (1) It acknowledges data before writing the data to disk. (2) It writes the new leader's epoch before that leader's history. (3) It loses an epoch or a transaction in a restart. Zab's epoch and history correspond to Raft's term and log.",
+    "A follower acknowledges data before writing it to disk, writes a new leader's epoch (term) before that leader's history (log), or loses an epoch or a transaction in a restart.",
   repair:
-    "A follower must first write the new leader's history (log) to disk, then write the new epoch (term), and only then acknowledge that leader. The history and the epoch must both survive a restart.",
+    "A follower must durably write the new leader's history (log), then durably write the new epoch (term), and only then acknowledge that leader.",
   happened:
     "A follower must write the history and then the epoch to disk before it acknowledges its new leader. A committed transaction can be lost if a follower acknowledges data before writing it, or loses data that it has written.",
   inference: null,

@@ -9,9 +9,9 @@ export default {
   system: "Zab",
   symptom: "One epoch has two leaders, and they commit different transactions with the same id",
   cause:
-    "In ZooKeeper's TLA+ spec, a follower can promise to follow two leaders in the same epoch, which is like voting twice in one Raft term. If the first leader has not yet noticed that the follower disconnected, both leaders count the follower towards their quorums.",
+    "In ZooKeeper's TLA+ spec, a follower can promise to follow two leaders in one epoch (like voting twice in one Raft term), so both leaders can count that follower towards their quorums.",
   repair:
-    "There are two repairs. In the Zab paper, a follower promises to follow at most one leader per epoch. In ZooKeeper's code, a follower may repeat its promise for an epoch, but the leader does not count a repeated promise towards its quorum.",
+    "A follower must promise to follow at most one leader per epoch (as in the Zab paper), or a leader must not count a repeated promise towards its quorum (as in ZooKeeper's code).",
   happened:
     "In Zab, a follower's promise for an epoch is like a vote in a Raft term. ZooKeeper's TLA+ spec lets a follower make a second promise for the same epoch. That spec is safe only because both ends of a connection notice a disconnect at the same moment. If each end notices the disconnect separately, two leaders of the same epoch can both count the same follower.",
   inference:

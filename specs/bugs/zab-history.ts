@@ -8,7 +8,7 @@ export default {
   system: "Zab",
   symptom: "A new leader lacks a committed transaction, or restores a transaction that must stay discarded",
   cause:
-    "A new leader must adopt the most recent history (log) in its quorum, but makes one of four mistakes. It keeps its own history, takes the longest history, compares histories only by epoch (term), or compares them only by their last transaction.",
+    "A new leader misses the most recent history (log) in its quorum because it keeps its own history, takes the longest one, or compares only epochs (terms) or only last transactions.",
   repair:
     "A new leader must choose the history with the latest epoch, and break ties by the latest transaction.",
   happened:

@@ -8,11 +8,11 @@ export default {
   system: "Zab",
   symptom: "An epoch has two leaders, or a committed transaction is stored on too few servers",
   cause:
-    "The model shows three separate mistakes. (1) A new leader reuses an epoch, which is Zab's name for a term. (2) A follower promises to reject leaders of earlier epochs, but does not record that promise. (3) A leader commits a transaction without a quorum.",
+    "A new leader reuses an epoch (term), a follower does not record its promise to reject leaders of earlier epochs, or a leader commits a transaction without a quorum.",
   repair:
-    "Each server in a new leader's quorum reports the latest epoch that it has promised to follow, and the leader must choose an epoch later than all of these. Followers must record their promises. A commit must require a quorum.",
+    "A new leader must choose a later epoch than any that the servers in its quorum have promised to follow, followers must record their promises, and every commit must have a quorum.",
   happened:
-    "Zab depends on three rules. A new leader chooses an epoch later than any that the servers in its quorum have promised to follow. A follower keeps its promise to reject earlier epochs. A transaction is committed only when a quorum has it. If any one rule is dropped, an epoch can have two leaders, or a committed transaction can be lost.",
+    "Zab depends on three rules. A new leader chooses an epoch later than any that the servers in its quorum have promised to follow. A follower keeps its promise to reject earlier epochs. A transaction is committed only when a quorum has it. If any one rule is dropped, an epoch can have two leaders, or a committed transaction can be lost. The model shows each of the three mistakes separately.",
   inference: null,
   sources: [
     "Junqueira, Reed, Serafini: Zab: high-performance broadcast for primary-backup systems, DSN 2011",

@@ -10,9 +10,9 @@ export default {
   system: "Zab",
   symptom: "Requests are accepted but never answered, although all servers are connected",
   cause:
-    "In ZooKeeper's TLA+ spec, the leader commits a transaction only when a follower acknowledges that specific transaction. A joining follower sends one acknowledgement for the leader's whole log instead, so a transaction in that log can stay uncommitted forever.",
+    "In ZooKeeper's TLA+ spec, a transaction commits only when acknowledged individually, but a joining follower acknowledges the whole log at once, so a transaction can stay uncommitted forever.",
   repair:
-    "After every acknowledgement, the leader must commit all transactions that a quorum stores; only the TLA+ spec needs this repair, not ZooKeeper's code.",
+    "In the TLA+ spec, every acknowledgement must make the leader commit all transactions that a quorum stores.",
   happened:
     "In ZooKeeper's TLA+ spec, a leader commits a transaction only when a follower acknowledges that specific transaction. Suppose that one follower leaves before it acknowledges a transaction, and another follower joins and receives the transaction as part of the leader's history (its log). A quorum then stores the transaction, but no follower will acknowledge it, so all later transactions are blocked. Model checking that spec does not reveal the bug, because the safety properties still hold and deadlock detection is turned off. The spec has a second problem: a leader without a quorum cannot step down, so every server can end up as a leader without followers.",
   inference:

@@ -6,11 +6,11 @@ export default {
   system: "ZooKeeper",
   symptom: "Leader election never ends",
   cause:
-    "In ZooKeeper's election, a server switches its vote when it hears of a better candidate. If two candidates have the same last transaction, the higher server id wins even if that candidate's epoch is earlier. So candidate A can beat B, B can beat C, and C can beat A.",
+    "Between two candidates with the same last transaction, the higher server id wins even with an earlier epoch (term), so three candidates can beat each other in an endless cycle.",
   repair:
     "The server id must break a tie only between votes with the same epoch and the same last transaction.",
   happened:
-    "If two votes had the same last transaction, the vote for the higher server id won, regardless of their epochs. So three votes could beat each other in a cycle, and the servers kept changing their votes.",
+    "In ZooKeeper's election, a server switches its vote when it hears of a better candidate. If two votes had the same last transaction, the vote for the higher server id won, regardless of their epochs. So three votes could beat each other in a cycle, and the servers kept changing their votes.",
   inference:
     "The model lets each server start the election in any epoch, so its trace is short. The published trace has 41 steps, because it first needs a crash and many other steps to bring the three servers into different epochs.",
   sources: [

@@ -10,8 +10,9 @@ export default {
   system: "ZooKeeper",
   symptom: "A server repeatedly joins the leader and immediately leaves again",
   cause:
-    "A server has promised to reject all leaders before a certain epoch (Zab's name for a term), and the current leader's epoch is earlier. So the server rejects the leader and starts an election, but each election finds the same leader.",
-  repair: "The Zab paper has no repair; in the model, a leader steps down when it learns of a later epoch.",
+    "A server rejects the leader because the server has promised to follow a later epoch (term) than the leader's, but every new election finds the same leader.",
+  repair:
+    "The Zab paper has no repair, so the model makes a leader step down when it learns of a later epoch.",
   happened:
     "A server rejects a leader if the server has already promised to follow a later epoch than the leader's. The server then searches for a leader again, and finds the same leader. In the bug report, the leader had an early epoch because it had lost its data.",
   inference:

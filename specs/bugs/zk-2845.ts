@@ -6,7 +6,7 @@ export default {
   system: "ZooKeeper",
   symptom: "After a leader change without a restart, one server has data that no other server has",
   cause:
-    "In an election, a server reports the last transaction that it has applied, although its log also contains later, uncommitted transactions. The new leader does not know about these transactions, so it does not tell the server to remove them.",
+    "In an election, a server reports its last applied transaction instead of its last logged one, so the new leader never tells that server to remove its uncommitted transactions.",
   repair:
     "In an election, a server must report the last transaction in its log, not the last one that it has applied in memory.",
   happened:

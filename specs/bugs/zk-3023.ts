@@ -8,9 +8,9 @@ export default {
   cause:
     "A follower starts to serve clients while a separate thread is still applying the transactions from its new leader.",
   repair:
-    "A joining follower must first apply the committed transactions from its new leader. Only then may it acknowledge NEWLEADER, the message that the leader sends after those transactions.",
+    "A joining follower must apply the committed transactions from its new leader before it acknowledges them.",
   happened:
-    "A follower applies the transactions from its new leader in a separate thread. It accepts client requests before that thread has finished.",
+    "A follower applies the transactions from its new leader in a separate thread. It accepts client requests before that thread has finished. With the repair, the follower first applies the transactions, and only then acknowledges NEWLEADER, the message that the leader sends after them.",
   inference:
     "The bug report describes a test that sometimes failed because a follower's last transaction differed from the leader's. The model checks a related property: a follower that serves clients must have applied all transactions that the leader had at the start of its epoch (Zab's name for a term).",
   sources: [

@@ -6,7 +6,7 @@ export default {
   system: "ZooKeeper",
   symptom: "A server that received a snapshot lacks a transaction after it restarts",
   cause:
-    "The leader queues its NEWLEADER message for a follower before it creates the snapshot for that follower. NEWLEADER tells the follower to save the snapshot. If transactions are committed in between, the saved snapshot is marked as containing them, although it does not.",
+    "The leader queues the message that tells a follower to save a snapshot before creating the snapshot, so the saved snapshot lacks transactions committed in between but claims to have them.",
   repair: "A snapshot must not claim to contain a transaction that is missing from it.",
   happened:
     "The NEWLEADER message tells a follower to write the leader's snapshot to disk. A leader queued this message before it started to create the snapshot. Transactions that were committed between these two steps were missing from the follower's snapshot, but the snapshot was marked as containing them. After a restart, the follower therefore skipped these transactions.",

@@ -6,11 +6,11 @@ export default {
   system: "ZooKeeper",
   symptom: "A committed transaction is lost when servers crash right after a leader change",
   cause:
-    "A new leader sends its transactions to a follower, followed by a NEWLEADER message. The follower acknowledges NEWLEADER before it has written the transactions to disk, so it loses them if it crashes.",
+    "A follower acknowledges a new leader's transactions before writing them to disk, so a crash of the follower loses them.",
   repair:
-    "A follower must write the committed transactions from its new leader to disk before it acknowledges NEWLEADER.",
+    "A follower must write the committed transactions from its new leader to disk before it acknowledges them.",
   happened:
-    "A follower acknowledged NEWLEADER before it had written the new leader's transactions to disk. It wrote them only after the leader had a quorum. A follower that crashed in between lost a transaction that it had acknowledged.",
+    "A new leader sends its transactions to a follower, followed by a NEWLEADER message. A follower acknowledged NEWLEADER before it had written the new leader's transactions to disk. It wrote them only after the leader had a quorum. A follower that crashed in between lost a transaction that it had acknowledged.",
   inference: null,
   sources: [
     "https://issues.apache.org/jira/browse/ZOOKEEPER-3911",

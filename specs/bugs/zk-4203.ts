@@ -8,7 +8,7 @@ export default {
   cause:
     "On the leader, the thread that accepts connections from followers fails and sets the server's state to ERROR, but the main thread then overwrites that state with RUNNING.",
   repair:
-    "The main thread must not set the state to RUNNING after an error; the pull request for this repair was not merged.",
+    "The main thread must not set the state to RUNNING after an error, but the pull request for this repair was not merged.",
   happened:
     "On the leader, the thread that accepts connections from followers failed, and set the server's state to ERROR. The main thread, which had just reached a quorum, then overwrote the state with RUNNING.",
   inference: null,

@@ -6,7 +6,7 @@ export default {
   system: "ZooKeeper",
   symptom: "Committed transactions are truncated after a follower crashes while it is joining a leader",
   cause:
-    "A follower writes the new leader's epoch (term) to disk before it writes that leader's history (log). If the follower crashes between the two writes, its later epoch lets it win an election although its history is incomplete.",
+    "A follower writes a new leader's epoch (term) to disk before that leader's history (log), so after a crash between the two writes the follower can win an election with an incomplete log.",
   repair: "A follower must write the new leader's history to disk before it writes the new epoch.",
   happened:
     "A follower wrote the new epoch first, and the missing part of the history second. After a crash between the two writes, it restarted with the later epoch and the shorter history. It won the election, and the other servers truncated the transactions that it lacked.",

@@ -6,11 +6,11 @@ export default {
   system: "ZooKeeper",
   symptom: "Committed transactions are lost when servers crash right after a leader change",
   cause:
-    "A new leader sends its transactions to a follower, followed by a NEWLEADER message. The follower acknowledges NEWLEADER while a background thread is still writing the transactions to disk, so the follower loses them if it crashes.",
+    "A follower acknowledges a new leader's transactions while a background thread is still writing them to disk, so a crash of the follower loses them.",
   repair:
-    "A follower must finish writing the committed transactions to disk before it acknowledges NEWLEADER.",
+    "A follower must finish writing the committed transactions from its new leader to disk before it acknowledges them.",
   happened:
-    "This bug remained after the repair of a similar bug, ZOOKEEPER-3911. A follower passed the new leader's transactions to the thread that writes its log, and immediately acknowledged the leader's NEWLEADER message. The follower did not wait until the transactions were on disk.",
+    "This bug remained after the repair of a similar bug, ZOOKEEPER-3911. A follower passed the new leader's transactions to the thread that writes its log, and immediately acknowledged the leader's NEWLEADER message, which follows those transactions. The follower did not wait until the transactions were on disk.",
   inference: null,
   sources: [
     "https://issues.apache.org/jira/browse/ZOOKEEPER-4646",

@@ -6,7 +6,7 @@ export default {
   system: "ZooKeeper",
   symptom: "A new leader repeatedly steps down while its followers are joining",
   cause:
-    "The leader expects a joining follower to acknowledge the NEWLEADER message before any transaction. But the thread that writes the follower's log can acknowledge a transaction first. The leader treats that acknowledgement as an error, and steps down.",
+    "A joining follower can acknowledge a transaction before the leader's NEWLEADER message (the end of catch-up), and the leader treats this order as an error and steps down.",
   repair: "A follower must acknowledge NEWLEADER before it acknowledges any transaction.",
   happened:
     "A follower's log thread acknowledges a transaction before the follower has acknowledged NEWLEADER. The leader expects the acknowledgement of NEWLEADER first, treats any other acknowledgement as an error, and steps down.",

@@ -6,7 +6,7 @@ export default {
   system: "ZooKeeper",
   symptom: "Servers have different data after a leader change without a restart",
   cause:
-    "In an election, a server reports the last transaction in its log. A background thread then appends more transactions that were still in its queue, and the new leader does not know about them.",
+    "After a server has reported its last logged transaction in an election, a background thread appends more queued transactions, so the server's log has transactions unknown to the new leader.",
   repair: "A server must let its log thread write all queued transactions before it enters an election.",
   happened:
     "A follower that loses its leader enters an election while its log thread still has queued transactions. The thread writes them after the server has reported its last transaction.",

@@ -6,7 +6,7 @@ export default {
   system: "ZooKeeper",
   symptom: "Transactions are missing on several servers after several leaders fail in turn",
   cause:
-    "While a follower catches up, it omits transactions from its in-memory log; if it later becomes leader, it sends that incomplete log to other servers.",
+    "A follower omits transactions from its in-memory log while it catches up, and sends that incomplete log to other servers if it later becomes leader.",
   repair: "While a follower catches up, it must add every applied transaction to its in-memory log.",
   happened:
     "In ZooKeeper 3.9.3, the transactions that a follower applied while it was catching up were missing from its in-memory log. When that server became leader, it sent its followers only the transactions before and after the gap.",

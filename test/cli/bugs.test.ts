@@ -43,6 +43,14 @@ describe("the registry", () => {
     expect(bug.sources.length).toBeGreaterThan(0);
   });
 
+  test.each(bugs)("$id has a cause and a repair of one sentence each", ({ cause, repair }) => {
+    for (const text of [cause, repair]) {
+      expect(text).toMatch(/^[A-Z].*\.$/);
+      expect(text).not.toMatch(/[.!?;:]\s/);
+      expect(text?.length, text).toBeLessThanOrEqual(190);
+    }
+  });
+
   test("has runs that are small enough for every run of the suite, and others", () => {
     const small = bugs.flatMap((bug) => bug.runs.map((run) => recordedCheck(bug, run).small));
     expect(new Set(small)).toEqual(new Set([true, false]));
