@@ -19,7 +19,7 @@ export const OPTIONS: Readonly<Record<string, Flag>> = {
   all: {
     of: ["suite", "reproduce"],
     help: "also check the large models",
-    helpOf: { reproduce: "run every recorded check of the bug, not only one counterexample and its repair" },
+    helpOf: { reproduce: "run all checks of the bug (default: only the main counterexample and repair)" },
   },
   base: {
     of: ["diff", "ci"],
@@ -30,14 +30,14 @@ export const OPTIONS: Readonly<Record<string, Flag>> = {
     of: ["diff"],
     repeatable: true,
     value: "WHAT",
-    help: "compare only these parts of a behaviour: actions (default), action:NAME,..., variable:NAME[.FIELD],..., messages, sent[:TYPE,...], received[:TYPE,...] or ends (repeatable)",
+    help: "choose the part of each behaviour to compare (repeatable). WHAT is one of: actions (the default); action:NAME,...; variable:NAME[.FIELD],...; messages; sent[:TYPE,...]; received[:TYPE,...]; ends (how a behaviour terminates)",
   },
   "max-pairs": {
     of: ["diff"],
     value: "N",
-    help: "stop comparing behaviours after N pairs of states, without a result (default: 1,000,000)",
+    help: "stop without a verdict after comparing N pairs of old and new states (default: 1,000,000)",
   },
-  map: { of: ["conform"], value: "FILE", help: "map log events to spec steps with FILE (see CONFORM.md)" },
+  map: { of: ["conform"], value: "FILE", help: "FILE maps log events to spec steps (see CONFORM.md)" },
   unseen: {
     of: ["conform"],
     value: "N",
@@ -45,7 +45,7 @@ export const OPTIONS: Readonly<Record<string, Flag>> = {
   },
   merge: {
     of: ["conform"],
-    help: "treat all logs as one execution, in which lines are ordered only within each machine",
+    help: "treat all logs as one execution; the lines of each machine keep their order, and lines of different machines may interleave",
   },
   skew: {
     of: ["conform"],
@@ -60,13 +60,13 @@ export const OPTIONS: Readonly<Record<string, Flag>> = {
   "no-cache": { of: ["ci"], help: "do not read or write the cache" },
   "changed-only": {
     of: ["ci"],
-    help: "skip checks that are unchanged since the base revision, even if they have no cached result",
+    help: "run only the checks that have changed since the --base revision; unchanged checks are skipped even if no result is cached",
   },
   "fail-fast": { of: ["ci"], help: "stop after the first check that fails" },
   pattern: {
     of: ["init"],
     value: "ID",
-    help: "start from this fault-tolerance pattern; dscheck bugs lists the patterns",
+    help: "create the project from this example of a fault-tolerance pattern; to list the patterns, run dscheck bugs",
   },
   format: {
     of: COMMANDS.filter((command) => command !== "init" && command !== "repl"),
@@ -105,7 +105,7 @@ export const OPTIONS: Readonly<Record<string, Flag>> = {
   at: {
     of: ["explore", "repl"],
     value: "PATH",
-    help: "start after these steps, such as 0.2.1; PATH is the text after # in a dscheck explore link",
+    help: "start in the state that PATH leads to; copy PATH (such as 0.2.1) from after the # in a URL of dscheck explore",
   },
   port: { of: ["explore"], value: "N", help: "listen on this port (default: any free port)" },
   host: { of: ["explore"], value: "ADDRESS", help: "listen on this address (default: 127.0.0.1)" },
@@ -117,12 +117,12 @@ export const OPTIONS: Readonly<Record<string, Flag>> = {
   master: {
     of: ["spark"],
     value: "URL",
-    help: "the cluster URL, as for spark-submit --master; or session:SOCKET to use the Spark session of a notebook",
+    help: "the URL that you would give to spark-submit --master; to use a notebook's Spark session, give session:SOCKET",
   },
   storage: {
     of: ["spark"],
     value: "URL",
-    help: "store the search in this directory, which every machine must be able to write to; repeat the command to resume",
+    help: "save the search in this directory; every machine needs write access to it. To resume the search, run the same command again",
   },
   conf: {
     of: ["spark"],
@@ -138,7 +138,7 @@ export const OPTIONS: Readonly<Record<string, Flag>> = {
   node: {
     of: ["spark"],
     value: "FILE",
-    help: "the Node.js binary to send to the cluster, built for the cluster's machines (default: the binary that runs dscheck)",
+    help: "the Node.js binary to send to the cluster; it must be able to run on the cluster's machines (default: the binary that runs dscheck)",
   },
   help: { of: COMMANDS, help: "print this help" },
   version: { of: COMMANDS, help: "print the version" },
@@ -192,7 +192,7 @@ function refuseSingleDash(words: readonly string[]): void {
   const name = word === "-deadlock" ? "no-deadlock" : word.slice(1);
   const own = Object.hasOwn(OPTIONS, name) ? `use --${name}, or ` : "";
   throw wrongOption(
-    `unknown option ${word}; ${own}run dscheck tlc [options] Spec, which accepts TLC's options`,
+    `unknown option ${word}; ${own}run "dscheck tlc [options] Spec", which accepts TLC's options`,
   );
 }
 
@@ -231,9 +231,9 @@ function specOf(command: Command, rest: readonly string[], flags: ReadonlySet<st
       `unexpected argument ${rest[takes]}; ${command} takes ${takes === 0 ? "no arguments" : command === "replay" ? "one file" : command === "init" || command === "resume" ? "one directory" : command === "reproduce" ? "one bug" : "one spec file"}`,
     );
   if (rest.length < takes && command === "reproduce")
-    throw wrongOption("no bug given; run dscheck reproduce ID, or dscheck bugs to list the IDs");
+    throw wrongOption("no bug ID given; usage: dscheck reproduce ID (to list the IDs, run dscheck bugs)");
   if (rest.length < takes && command === "resume")
-    throw wrongOption("no directory given; run dscheck resume with the directory given to --checkpoint");
+    throw wrongOption("no directory given; run dscheck resume DIR, where DIR is the --checkpoint directory");
   if (rest.length < takes && command !== "init")
     throw wrongOption(
       `no ${command === "replay" ? "" : "spec "}file given; run dscheck ${command === "check" ? "" : `${command} `}FILE, or see dscheck --help`,

@@ -110,6 +110,6 @@ function watchProcess(words: readonly string[]): void {
   process.on("unhandledRejection", fatal);
   // The event loop is empty although the command has not finished, so some promise will never settle.
   process.once("beforeExit", () => {
-    if (!finished) fatal(new InternalError("the event loop is empty, but the command has not finished"));
+    if (!finished) fatal(new InternalError("bug in dscheck: the command waits forever on a promise"));
   });
 }

@@ -98,7 +98,7 @@ export class EventReader {
     const rules = this.#rules.get(kind);
     if (rules === undefined)
       throw new MapError(
-        `the map's "events" has no entry (a rule or "ignore") for the event ${JSON.stringify(kind)}${didYouMean(kind.slice(0, 100), [...this.#rules.keys()])}`,
+        `the map's "events" has no rule and no "ignore" entry for the event ${JSON.stringify(kind)}${didYouMean(kind.slice(0, 100), [...this.#rules.keys()])}`,
       );
     if (rules.length === 0) return null;
     const claims = rules.map((rule) => this.#claimOf(rule, event, `events.${kind}`));
@@ -127,7 +127,7 @@ export class EventReader {
     const action = actions.find((one) => one.name === name);
     if (action !== undefined) return action;
     const hint = didYouMean(String(name), namesOf(actions));
-    throw new MapError(`${where}: the spec, as configured, has no action ${String(name)}${hint}`);
+    throw new MapError(`${where}: with these options, the spec has no action ${String(name)}${hint}`);
   }
 
   #ruleOf(given: unknown, where: string): Rule {
@@ -178,7 +178,7 @@ export class EventReader {
           `${where}: the spec has no variable ${name}${didYouMean(name, namesOf(variables))}`,
         );
       if (variable.role === "budget")
-        throw new MapError(`${where}: ${name} is a budget, which cannot be compared with a log; remove it`);
+        throw new MapError(`${where}: ${name} is a budget; a log map cannot match budgets, so omit it`);
       return ownedParts(variable, [], pattern, `${where}.${name}`);
     });
   }
@@ -194,7 +194,7 @@ function ownedParts(
   if (set === undefined) return [{ kind, slot: kind.locate(owners), pattern }];
   const members = membersOf(set);
   if (!isPlainObject(pattern))
-    throw new MapError(`${where} needs a value per ${set.name}; write { ${nameOfId(members[0])}: value }`);
+    throw new MapError(`${where} needs one value per ${set.name}; write { ${nameOfId(members[0])}: value }`);
   return Object.entries(pattern).flatMap(([name, part]) => {
     const owner = members.find((id) => nameOfId(id) === name);
     if (owner === undefined) throw unknownId(name, members, where);
@@ -237,7 +237,7 @@ export function namesOf(all: readonly { readonly name: string }[]): string[] {
 
 function unknownId(name: unknown, ids: readonly Id[], where: string): MapError {
   return new MapError(
-    `${where}: unknown id ${JSON.stringify(name)}; use one of ${ids.map(nameOfId).join(", ")}, or give the spec more ids`,
+    `${where}: unknown id ${JSON.stringify(name)}; use one of ${ids.map(nameOfId).join(", ")}, or raise the parameter that sets the number of ids`,
   );
 }
 

@@ -225,21 +225,21 @@ function reasonOf({ cause, claim, call, refused, assertion, differences }: Attem
     case "state":
       return `the logged state differs from the spec's state${step === undefined ? "" : ` before ${step}`}`;
     case "argument":
-      return `the logged arguments are outside the parameter ranges of ${step}`;
+      return `the spec does not allow the logged argument values for ${step}`;
     case "message":
-      return `the network has no matching message for ${step}${differences.length === 0 ? "" : "; the closest message has different values"}`;
+      return `no message in flight matches the logged message for ${step}${differences.length === 0 ? "" : "; the closest message has different values"}`;
     case "guard":
       return `${step} is not enabled`;
     case "assertion":
       return `${step} fails an assertion: ${assertion!.message}`;
     case "result":
-      return `the result of ${step} in the spec differs from the log`;
+      return `the effect of ${step} in the spec differs from the logged effect`;
     case "refused": {
       const { code, kind } = refused!;
       if (code === "spend") return `${step} is disabled: the budget ${kind.name} is 0`;
       return code === "remove"
         ? `${step} discards a message that is not in the network ${kind.name}`
-        : `${step} is disabled: it uses sendOnce, and the message was already sent`;
+        : `${step} is disabled: it calls sendOnce with a message that was already sent`;
     }
   }
 }

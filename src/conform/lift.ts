@@ -20,7 +20,7 @@ export function liftLimits({ bounds, variables, constraints, givenSteps }: Model
     if (source !== asking.source) asking = { source, count: 0 };
     if (++asking.count > QUESTIONS_MAX)
       throw new Error(
-        `a loop in the spec seems to run forever, because it waits for the bound ${bound.name} and conform ignores bounds; give the loop another exit condition`,
+        `a loop in the spec seems to run forever: the loop ends only when the bound ${bound.name} is reached, but dscheck conform ignores bounds; add another exit condition to the loop`,
       );
     return within.call(this, bound, lifted.includes(bound) ? bound.limit : amount);
   };

@@ -36,11 +36,11 @@ const NESTING_MAX = 200;
 export function checkPattern(pattern: unknown, path: string, depth = 0): void {
   if (depth > NESTING_MAX)
     throw new MapError(
-      `${path.slice(0, 60)}... is nested more than ${NESTING_MAX} levels deep; return a less deeply nested value from the map`,
+      `${path.slice(0, 60)}... is nested more than ${NESTING_MAX} levels deep; make the function in the --map file return a flatter value`,
     );
   if (pattern === undefined || Number.isNaN(pattern))
     throw new MapError(
-      `${path} is ${pattern}; the log line may lack a field. In the map, omit the values that the line does not contain`,
+      `${path} is ${pattern}; the --map file may be reading a field that this log line does not have. Return only values that the line contains`,
     );
   if (Number.isInteger(pattern) && !Number.isSafeInteger(pattern))
     throw new MapError(`${path} is ${pattern}, which is too large to be read exactly; log it as a string`);
@@ -99,7 +99,7 @@ export function differences(pattern: unknown, value: unknown, path: readonly str
     const meant =
       isValueObject(value) && !(key in value) && Object.keys(value).find((one) => isNear(one, key));
     if (meant) {
-      const spec = word(`absent (does the map mean ${meant}?)`);
+      const spec = word(`no such field (did you mean ${meant}?)`);
       return [{ path: [...path, key], logged: patternToItf(shown), spec }];
     }
     if (key !== "has" || !hasItems(value)) return differences(shown, partOf(value, key), [...path, key]);
@@ -163,7 +163,7 @@ function partOf(value: object, key: string): unknown {
     return value.has(key) ? value.get(key) : value.find((_, one) => toItfName(one) === key, null, ABSENT);
   if (!hasItems(value)) return Object.hasOwn(value, key) ? (value as Record<string, unknown>)[key] : ABSENT;
   if (key === "size") return sizeOf(value);
-  throw new MapError(`a List or Set has no field ${key}; match it with an array, { size } or { has }`);
+  throw new MapError(`${key} is not a field of a List or Set; use an array, { size } or { has }`);
 }
 
 function passes(test: (value: unknown) => unknown, value: unknown): boolean {

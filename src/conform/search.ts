@@ -291,7 +291,7 @@ class Pass {
       return call();
     } catch (error) {
       if (!(error instanceof EvaluationError)) throw error;
-      if (unseenCount > 0) error.message += " (after unlogged steps, which may exceed the spec's budgets)";
+      if (unseenCount > 0) error.message += " (after unlogged steps; conform ignores the spec's budgets)";
       this.thrown ??= { error, line };
       this.#hasLostClean ||= broken === null;
       return undefined;

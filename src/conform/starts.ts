@@ -20,7 +20,7 @@ export function startsOf(stepper: Stepper): Parts[] {
         starts.set(stepper.keyOf(renamed), renamed);
         if (starts.size > countMax)
           throw new SpecError(
-            `permuting the ids of ${set.name} gives more than ${RENAMED_MAX} initial states; declare ${set.name} with m.orderedIds()`,
+            `conform must try every permutation of the ids of ${set.name}, which gives more than ${RENAMED_MAX} initial states; to avoid this, declare ${set.name} with m.orderedIds()`,
           );
       }
   return [...starts.values()];

@@ -294,5 +294,5 @@ function shortestPath({ firstStep, label, target }: TransitionSystem, word: read
       queue.push(to);
     }
   }
-  throw new Error("no path produces this sequence of observed steps");
+  throw new Error("bug in dscheck: cannot build the trace for a difference that diff found");
 }

@@ -109,7 +109,7 @@ export class MemoizedSteps {
     } catch (error) {
       if (!(error instanceof NotDeterministicError)) throw error;
       throw new RuleError(
-        `action ${instance.action.name} read different variables in two evaluations of the same state; actions must be pure`,
+        `action ${instance.action.name} was evaluated twice in the same state, and read different variables each time; actions must be pure`,
       );
     }
     return made;

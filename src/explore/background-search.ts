@@ -57,7 +57,7 @@ export class BackgroundSearch {
       const wanted = result.failure?.ignoreOff;
       if (wanted !== undefined) {
         this.ignoreOffWanted = [...(this.#options.ignoreOff ?? []), ...wanted];
-        const message = `${result.failure!.message}. Reload the spec, which switches m.ignore off, and then search again`;
+        const message = `${result.failure!.message}. Reload the spec and search again; after the reload, dscheck keeps the messages that m.ignore dropped`;
         this.#status = { state: "failed", message, needsReload: true };
         return;
       }

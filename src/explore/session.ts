@@ -212,7 +212,9 @@ export class Session {
         ({ text, parts }) => text === action && JSON.stringify(this.#stateOf(parts)) === wanted,
       );
       if (at < 0)
-        throw new Error(`cannot reproduce step ${step} of the trace (${action ?? "initial state"})`);
+        throw new Error(
+          `cannot replay step ${step} (${action ?? "initial state"}) of a trace that the search found; either the spec is not deterministic, or dscheck has a bug`,
+        );
       path.push(at);
       choices = this.#choicesAt(choices[at].parts);
     }
@@ -261,7 +263,7 @@ export class Session {
       carried.push(choices.indexOf(found));
       parts = found.parts;
     }
-    return { path: carried, told: isSame ? null : "the same steps now lead to different states" };
+    return { path: carried, told: isSame ? null : "after the reload, your steps lead to different states" };
   }
 
   #follow(path: Path): Followed {
@@ -279,7 +281,7 @@ export class Session {
       const choices = this.#choicesAt(states.at(-1)!);
       const next = choices[choice];
       if (next === undefined) {
-        const cutShort = `there is no choice ${choice} after step ${made.length}: that state has ${plural(choices.length, "choice")}, numbered from 0`;
+        const cutShort = `the path selects successor ${choice} of the state after step ${made.length}, but that state has ${plural(choices.length, "successor")} (numbered from 0)`;
         return { path: wanted.slice(0, states.length), states, made, cutShort };
       }
       made.push(next);

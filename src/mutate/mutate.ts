@@ -95,7 +95,7 @@ async function unchanged(thread: Searcher, { file, states }: FinishedRun["report
   const { generated, distinct, depth } = searched.states;
   if (generated !== states.generated || distinct !== states.distinct || depth !== states.depth)
     throw new InternalError(
-      `${file}: the state counts with no mutant active, ${JSON.stringify(searched.states)}, differ from those of the original spec, ${JSON.stringify(states)}`,
+      `bug in dscheck: preparing ${file} for mutation changed its state counts; expected ${JSON.stringify(states)}, got ${JSON.stringify(searched.states)}`,
     );
   return searched;
 }

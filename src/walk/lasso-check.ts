@@ -31,7 +31,7 @@ export function endingOf(
 ): Ending {
   const { states, loopTo } = lasso;
   const refuse = (why: string): never => {
-    throw new Error(`the counterexample to ${property.name} is invalid: it ${why}`);
+    throw new Error(`bug in dscheck: the counterexample that it found for ${property.name} ${why}`);
   };
   if (stepper.keyOf(states.at(-1)!) !== stepper.keyOf(states[loopTo])) refuse("does not end in a loop");
   const predicate = (kind: PropertyDefinition["kind"] | "premise") => (parts: Parts) =>

@@ -156,7 +156,7 @@ export function findingsAt(
   const findings = [...failed];
   // The search does not expand a state that violates a constraint.
   if (stepper.constraintsBroken(parts).length > 0) return findings;
-  const { successors, errors, cut } = evaluated("a history update", () => stepper.expand(parts));
+  const { successors, errors, cut } = evaluated("an m.history update", () => stepper.expand(parts));
   if (errors.length > 0) findings.push(...failedActions(stepper, path));
   else if (successors.length === 0 && !cut && !evaluated("m.final()", () => stepper.isFinal(parts)))
     findings.push(deadlock(path.states.length - 1));
@@ -208,7 +208,7 @@ function successorFor(
   step: number,
   recording: Recording,
 ): Successor {
-  const { successors, errors } = evaluated("a history update", () => stepper.expand(parts));
+  const { successors, errors } = evaluated("an m.history update", () => stepper.expand(parts));
   const named = successors.filter(
     ({ text, instance, argument }) =>
       (wanted.nameOnly === true ? actionName(instance, argument) : text) === wanted.action,
@@ -285,7 +285,8 @@ export function judge(run: ScenarioRun, claim: Claim): string | null {
       : `${claim.name} is false in the last state`;
   }
   const early = run.findings.find((finding) => finding.step < last && isClaimed(finding, claim));
-  if (early !== undefined) return `${findingText(early)} ${stepText(early.step)}, earlier than the last step`;
+  if (early !== undefined)
+    return `${findingText(early)} ${stepText(early.step)}, but this failure is expected only after the last step`;
   if (run.findings.some((finding) => isClaimed(finding, claim))) return null;
   const other = run.findings.find(({ step }) => step === last);
   if (other === undefined) return "the expected failure does not occur";

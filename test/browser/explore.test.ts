@@ -192,7 +192,7 @@ describe("a path to give away", () => {
   test("a link that does not fit says so and goes as far as it can", async () => {
     const page = await open(`${dieHard.url}#0.1.77`);
     await atStep(page, 1);
-    await page.getByText("there is no choice 77 after step 1").waitFor();
+    await page.getByText("the path selects successor 77 of the state after step 1").waitFor();
     const other = await open(`${dieHard.url}#0.1-00000000`);
     await other.getByText("This link was created with a different version of the spec").waitFor();
   });

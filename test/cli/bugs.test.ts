@@ -99,7 +99,7 @@ describe("dscheck reproduce", () => {
     });
     expect(dscheck(["reproduce"])).toMatchObject({
       code: 151,
-      stderr: "dscheck: no bug given; run dscheck reproduce ID, or dscheck bugs to list the IDs\n",
+      stderr: "dscheck: no bug ID given; usage: dscheck reproduce ID (to list the IDs, run dscheck bugs)\n",
     });
   });
 });

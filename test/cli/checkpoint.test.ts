@@ -344,7 +344,7 @@ describe("the command", () => {
   test("says where there is nothing to go on with", () => {
     expect(run("resume", "kept").stderr).toContain("kept: there is no checkpoint");
     expect(run("resume").stderr).toContain(
-      "no directory given; run dscheck resume with the directory given to --checkpoint",
+      "no directory given; run dscheck resume DIR, where DIR is the --checkpoint directory",
     );
   });
 });

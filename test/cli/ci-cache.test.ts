@@ -257,9 +257,7 @@ describe("with a base", () => {
   test("--changed-only leaves it out, which is said and no pass", () => {
     const ran = repository.ci(["--base", "main", "--changed-only", "--no-cache"]);
     expect(ran.code).toBe(0);
-    expect(ran.stdout).toContain(
-      "not run specs/light.ts\n          --changed-only: unchanged since the base revision",
-    );
+    expect(ran.stdout).toContain("not run specs/light.ts\n          --changed-only: this check is unchanged");
     expect(ran.stdout).toContain("1 of 2 checks as expected, 1 not run\n");
     expect(repository.read("dscheck-report/junit.xml")).toContain(
       '<skipped message="--changed-only: unchanged',
@@ -297,7 +295,7 @@ describe("with a base", () => {
     });
     expect(repository.ci([], { ...environment, GITHUB_BASE_REF: "main" })).toMatchObject({
       code: 0,
-      stderr: `dscheck: the base revision main cannot be read: ${remedy}; every check counts as changed\n`,
+      stderr: `dscheck: the base revision main cannot be read: ${remedy}; dscheck therefore treats every check as changed\n`,
     });
   });
 
@@ -308,7 +306,7 @@ describe("with a base", () => {
     });
     const ran = repository.ci([], { GITHUB_BASE_REF: "nowhere" });
     expect(ran.stderr).toContain(
-      "the base revision nowhere is not in this clone (on GitHub, check out with fetch-depth: 0)",
+      "the base revision nowhere is not in this clone (in GitHub Actions, set fetch-depth: 0 for actions/checkout)",
     );
     expect(ran.stdout.match(/ {10}changed since the base revision\n/g)).toHaveLength(2);
     expect(repository.ci(["--changed-only"])).toMatchObject({ code: 151 });

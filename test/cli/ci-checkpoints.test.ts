@@ -154,7 +154,7 @@ describe("a check that its budget ends", { timeout: 300_000 }, () => {
     writeFileSync(manifest, ofOtherBuild(readFileSync(manifest, "utf8"), { engine: ENGINE - 1 }));
     expect(ci()).toMatchObject({
       stderr: expect.stringMatching(
-        /^dscheck: .*: the search starts over, .* was written by dscheck .*, and may be affected by later corrections to .*; the checkpoint stays in .*\n$/,
+        /^dscheck: .*: the search starts over, .* was written by dscheck .*, and may be affected by later corrections to .*; the checkpoint remains in .*\n$/,
       ),
       check: { statesBefore: 0 },
     });
@@ -186,7 +186,7 @@ describe("a check that its budget ends", { timeout: 300_000 }, () => {
     write("dscheck.config.ts", config("parameters: { limit: 3 }"));
     const other = ci();
     expect(other.stderr).toMatch(
-      /^dscheck: dscheck\.config\.ts no longer has the check slow\.ts --no-audit --expect holds; removing the checkpoint of that check \([\d,]+ states\)\n$/,
+      /^dscheck: removing a checkpoint \([\d,]+ states\), because dscheck\.config\.ts no longer lists its check: slow\.ts --no-audit --expect holds\n$/,
     );
     expect(other.check).toMatchObject({ verdict: "holds", states: { distinct: 4 } });
     expect(kept()).toEqual([]);

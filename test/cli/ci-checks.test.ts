@@ -126,10 +126,10 @@ describe("a check that holds must have covered its spec", () => {
     expect(ran.stdout).toContain("1 of 2 checks as expected, 1 failed\n");
     const text = ran.stdout.replaceAll(/\s+/g, " ");
     expect(text).toContain(
-      `Action Jump is never enabled: its guard is false in every reachable state (specs/light.ts:${jump}); if this is intended, add it to allow.neverEnabled`,
+      `Action Jump is never enabled: its guard is false in every reachable state (specs/light.ts:${jump}); if this is intended, add the name to this check's allow.neverEnabled list`,
     );
     expect(text).toContain(
-      `its premise is never true (specs/light.ts:${lost}); if this is intended, add it to allow.vacuous`,
+      `its premise is never true (specs/light.ts:${lost}); if this is intended, add the name to this check's allow.vacuous list`,
     );
     expect(ran.stdout.match(/^::error file=specs\/light.ts,line=\d+/gm)).toEqual([
       `::error file=specs/light.ts,line=${jump}`,
@@ -160,19 +160,19 @@ describe("a check that holds must have covered its spec", () => {
     const ran = ci(`properties: ["On"], allow: { neverEnabled: ["Jump", "Switch"] }`);
     expect(ran.code).toBe(0);
     expect(ran.stdout).toContain(
-      "allow.neverEnabled: Switch no longer needs this exception; remove it from the list",
+      "allow.neverEnabled: Switch no longer causes a warning; remove it from this list",
     );
     expect(ran.stdout).toMatch(
-      /^::warning file=dscheck\.config\.ts,line=5,[^\n]+Switch no longer needs this exception/m,
+      /^::warning file=dscheck\.config\.ts,line=5,[^\n]+Switch no longer causes a warning/m,
     );
-    expect(repository.read("dscheck-report/summary.md")).toContain("Switch no longer needs this exception");
+    expect(repository.read("dscheck-report/summary.md")).toContain("Switch no longer causes a warning");
   });
 
   test("where a violation is expected, coverage is not judged, and nothing can be allowed", () => {
     expect(ci('expect: "violated:Off"').code).toBe(0);
     expect(ci('expect: "violated:Off", allow: { neverEnabled: ["Jump"] }')).toMatchObject({
       code: 151,
-      stderr: expect.stringContaining('checks[0]: allow has no effect with expect: "violated:Off"'),
+      stderr: expect.stringContaining('checks[0]: "allow" has no effect if "expect" is "violated:Off"'),
     });
   });
 
@@ -210,7 +210,7 @@ describe("a configuration that is wrong is said in one line with its place", () 
     [config(", parameters: { least: 1 }"), "151 dscheck: dscheck.config.ts:6: specs/counter.ts least=1"],
     [config(", parameters: { most: 10 }"), "151 dscheck: dscheck.config.ts:6: specs/counter.ts most=10"],
     ["export default 1;\n", "150 dscheck: dscheck.config.ts:1: the default export must be a configuration"],
-    ["throw new Error('no');\n", "150 dscheck: dscheck.config.ts:1: threw while loading: Error: no"],
+    ["throw new Error('no');\n", "150 dscheck: dscheck.config.ts:1: cannot load this file: Error: no"],
   ])("%#", (text, expected) => {
     expect(said(text)).toContain(expected);
   });

@@ -31,7 +31,7 @@ Next
   npx dscheck specs/lock-service.ts  find a counterexample
   npx dscheck ci                     run all checks in dscheck.config.ts
 
-Commit package-lock.json too: CI installs the versions that it lists.
+Commit package-lock.json too: CI installs the package versions listed in that file.
 For TLA+ specs, see node_modules/dscheck/docs/TLA.md.
 `);
   expect(WRITTEN.filter((path) => !existsSync(at("new project", path)))).toEqual([]);

@@ -178,7 +178,7 @@ describe("many logs in one command", () => {
     [
       "a misspelt field of a message has a hint",
       logText('pass n1; take n2 {"countt":1}'),
-      mismatch({ differences: [{ spec: { "#unserializable": "absent (does the map mean count?)" } }] }),
+      mismatch({ differences: [{ spec: { "#unserializable": "no such field (did you mean count?)" } }] }),
     ],
     ["data that looks like ITF stays data", logText('state {"clock":{"#map":[1]}}'), mismatch({ line: 1 })],
     [
@@ -339,7 +339,12 @@ test("--merge trusts no clock, unless --skew says how far", () => {
     { ...conforms(4), notes: ["c.log has no line to check"] },
   ]);
   expect(reportOf("a.log b.log --map map.ts --merge --skew 98").logs).toMatchObject([
-    { ...mismatch({ file: "a.log", line: 1 }), notes: ["b.log:1 is too late to come next with --skew 98"] },
+    {
+      ...mismatch({ file: "a.log", line: 1 }),
+      notes: [
+        "b.log:1 cannot be the next line: its timestamp is more than --skew 98 later than that of another machine's next line",
+      ],
+    },
   ]);
 });
 

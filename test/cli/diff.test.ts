@@ -352,7 +352,7 @@ describe("limits are no answers", () => {
     const { code, stdout } = diff([COUNTERS, COUNTERS, "--max-pairs", "5"]);
     expect(code).toBe(152);
     expect(stdout.replaceAll("\n", " ")).toContain(
-      "UNDECIDED: no difference was found before a limit was reached. Undecided: " +
+      "UNDECIDED: the comparison stopped at a limit, with no difference so far. Undecided: " +
         "whether the new version has behaviours that the old version lacks (stopped at --max-pairs 5); " +
         "whether the old version has behaviours that the new version lacks (stopped at --max-pairs 5).",
     );
@@ -474,7 +474,7 @@ describe("against a git revision", () => {
     [
       "one file and no base",
       ["specs/door.ts"],
-      "diff needs two spec files, or one and --base REVISION",
+      "diff needs two specs, or one spec and --base REVISION",
       repository,
     ],
   ])("%s is said in one line", (_, words, message, cwd) => {
@@ -512,7 +512,10 @@ describe("wrong observations", () => {
       [["action:Opne"], "--observe action:Opne: neither version has this action; did you mean Open?"],
       [["variable:stat"], "has no such variable; did you mean state?"],
       [["variable:state.depth"], "--observe variable:state.depth: no reachable state of"],
-      [["messages", "sent"], "--observe sent overlaps with another --observe of the same messages"],
+      [
+        ["messages", "sent"],
+        "--observe sent overlaps with another --observe option that selects the same messages",
+      ],
       [["ends", "ends"], "--observe ends is given twice"],
     ]),
   )("%s", (items, message) => {

@@ -174,7 +174,7 @@ test("a project that asks a registry for what none ever gave it is told the comm
   scratch.write("package.json", '{ "devDependencies": { "dscheck": "0.1.0" } }');
   const { stdout } = init();
   expect(stdout.replaceAll(/\s+/g, " ")).toContain(
-    "requires dscheck 0.1.0 from a package registry, but the project has never installed dscheck from one, so the install may fail; the npm command below fixes this",
+    "requires dscheck 0.1.0 from a package registry; installing may fail, because this project has never installed dscheck from a registry; the npm command below fixes this",
   );
   expect(stdout).toContain(`\n  npm install --save-dev dscheck@file:${PACKED}\n`);
   expect(existsSync(at(PACKED))).toBe(true);
@@ -184,7 +184,7 @@ test("a copy of another dscheck is told, and a lost one is written again", () =>
   init();
   scratch.write(PACKED, "another");
   expect(init().stdout.replaceAll(/\s+/g, " ")).toContain(
-    `${PACKED} differs from the dscheck that you are running; to update it, delete this file and run dscheck init again`,
+    `${PACKED} is not a copy of the dscheck that you are running; to update the file, delete it and run dscheck init again`,
   );
   expect(read(PACKED)).toBe("another");
   rmSync(at(PACKED));
@@ -200,7 +200,7 @@ test("without npm, which packs, nothing is written", () => {
   expect(dscheck(["init", "project"], scratch.directory, { PATH: scratch.directory })).toEqual({
     code: 153,
     stdout: "",
-    stderr: "dscheck: cannot pack dscheck for the project: npm was not found in PATH\n",
+    stderr: "dscheck: cannot copy dscheck into the project: npm was not found in PATH\n",
   });
   expect(readdirSync(at("project"))).toEqual([]);
 });

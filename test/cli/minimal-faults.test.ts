@@ -60,7 +60,7 @@ test("of a seeded bug of Raft", () => {
     "--minimal-faults",
   ]);
   expect(code).toBe(1);
-  expect(stdout).toContain("Faults up to loss=1 restart=1: 3 combinations checked");
+  expect(stdout).toContain("Checked 3 combinations of faults, smallest first, up to loss=1 restart=1");
   expect(stdout).toContain("  ElectionSafety  restart=1, after 7 steps\n");
   expect(stdout).toMatch(/\nnpx dscheck specs\/raft\.ts .* --faults restart=1 --property ElectionSafety\n$/);
 });

@@ -57,14 +57,14 @@ test("the changes that no property notices come first, with their lines; then th
 
         13 - return s.set(held, more(s.get(held))).set(waiting, false);
            + return s.set(held, more(s.get(held)));
-             the counts are unchanged, but some states or steps differ from the original; 1 more change like this one
+             as many states and steps as in the original spec, but some of them are different; 1 more change like this one
 
         16 - if (s.get(held) < 1 && s.get(held) !== 7) return;
              11 steps instead of 9
 
         17 - return s.set(held, 0);
            + return s;
-             the counts are unchanged, but some states or steps differ from the original; 1 more change like this one
+             as many states and steps as in the original spec, but some of them are different; 1 more change like this one
 
     14 changes tried: 6 noticed, 7 not noticed, 1 with no effect. Skipped 1 change
     in code that is never executed with these parameters.
@@ -153,11 +153,11 @@ export default defineSpec({
 
         11 - return s.set(done, true).update(money, from, (has) => has - 1).update(money, to, (has) => has + 1);
            + return s.set(done, true).update(money, from, (has) => has - 1);
-             the counts are unchanged, but some states or steps differ from the original; 1 more change like this one
+             as many states and steps as in the original spec, but some of them are different; 1 more change like this one
 
         11 - return s.set(done, true).update(money, from, (has) => has - 1).update(money, to, (has) => has + 1);
            + return s.set(done, true).update(money, to, (has) => has + 1);
-             the counts are unchanged, but some states or steps differ from the original; 1 more change like this one
+             as many states and steps as in the original spec, but some of them are different; 1 more change like this one
 
     9 changes tried: 4 noticed, 5 not noticed.
     "
@@ -198,7 +198,7 @@ export default defineSpec({
 
         11 - m.action("Reset", {}, (s) => s.set(count, 0));
            + m.action("Reset", {}, (s) => s);
-             the counts are unchanged, but some states or steps differ from the original; 1 more change like this one
+             as many states and steps as in the original spec, but some of them are different; 1 more change like this one
 
     6 changes tried: 5 not noticed, 1 undecided.
     "
@@ -259,7 +259,7 @@ describe("wrong inputs", () => {
     fails(
       ["fails.ts"],
       1,
-      "mutate requires a spec that holds, but the verdict for fails.ts is violated; for details, run npx dscheck fails.ts",
+      "mutate requires that all properties hold before it changes the spec, but the verdict for fails.ts is violated; for details, run npx dscheck fails.ts",
     );
   });
 

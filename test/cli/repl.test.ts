@@ -143,7 +143,7 @@ describe("steps", () => {
       'Try is not enabled in this state; type "steps" to list the enabled steps',
     );
     expect(failure([DIE_HARD], ["7"])).toBe("there is no step 7; choose 1 to 6");
-    expect(failure([DIE_HARD], ["back"])).toBe("the path has no steps yet; you are already at its start");
+    expect(failure([DIE_HARD], ["back"])).toBe("cannot go back: no step has been taken yet");
     expect(failure([DIE_HARD], ["1", "goto 2"])).toBe("the path has 1 step; there is no step 2");
   });
 
@@ -200,7 +200,7 @@ describe("expressions", () => {
     sampleOf(2, [
       [
         "value = 3",
-        "cannot assign to value, because the spec defines this name; take a step to change the state, or use another name",
+        "cannot assign to value, because the spec defines this name; to store a value, use another name; to change the state, take a step",
       ],
       ["s.set(value, 3)", "an expression cannot change the state; take a step instead"],
       ["vaule", "vaule is not defined; did you mean value?"],
@@ -290,7 +290,8 @@ test("a script ends at the first command that fails, and may have comments and a
 });
 
 describe("what never returns", () => {
-  const isEnded = /^interrupted.*; the path is kept, but any values that you stored under a name are lost$/;
+  const isEnded =
+    /^interrupted.*; your steps are kept, but the values that you stored with NAME = EXPRESSION are lost$/;
 
   test.each([
     ["a function of the spec", "hanging.ts", ["Add", "Add"], "Add", isEnded, "value", "2"],

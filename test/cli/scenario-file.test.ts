@@ -96,7 +96,7 @@ describe("a scenario is refused with its line", () => {
     [
       "an unknown claim",
       "steps: []\nexpect: fails",
-      's.yaml:4: expect: invalid claim "fails"; write holds, violated[:NAME], reached:NAME, deadlock or throws[:NAME]',
+      's.yaml:4: expect: invalid value "fails"; write holds, violated[:NAME], reached:NAME, deadlock or throws[:NAME]',
     ],
     [
       "a claim of nothing known",
@@ -242,7 +242,7 @@ describe("claims", () => {
     [
       "violated:AtMostLimit",
       `${TAKEN}  - Take(n1->n2)\nparameters: { limit: 0 }\n`,
-      "AtMostLimit(n2) is violated after step 3, earlier than the last step",
+      "AtMostLimit(n2) is violated after step 3, but this failure is expected only after the last step",
     ],
     ["deadlock", TAKEN, "the expected failure does not occur"],
   ])("%s", async (claim, rest, why) => {
@@ -302,7 +302,7 @@ describe("a recorded trace is refused when", () => {
       "it is ITF of others",
       { "#meta": {}, states: [] },
       null,
-      't.json: #meta lacks "source" or "parameters"; only ITF traces from dscheck can be replayed',
+      't.json: #meta lacks "source" or "parameters"; replay needs an ITF file from dscheck',
     ],
   ])("%s", (_, document, wanted, message) => {
     expect(() => readTrace("t.json", { ...document }, wanted)).toThrow(message);

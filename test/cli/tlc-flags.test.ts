@@ -72,6 +72,6 @@ test.each([
   ["-gzip", ""],
 ])("a check that is given %s names the right spelling", (flag, own) => {
   expect(() => parseArguments(["Raft.tla", flag])).toThrow(
-    `unknown option ${flag}; ${own}run dscheck tlc [options] Spec, which accepts TLC's options`,
+    `unknown option ${flag}; ${own}run "dscheck tlc [options] Spec", which accepts TLC's options`,
   );
 });

@@ -46,7 +46,7 @@ test("a search ends with TLC's lines, and options of the JVM get one line", () =
 The depth of the complete state graph search is 4.
 `);
   expect(ran.stderr).toBe(
-    "dscheck: ignoring -Xmx1g, -fp 2: such options only tune the JVM, or how TLC stores fingerprints and states\n",
+    "dscheck: ignoring -Xmx1g, -fp 2: options of this kind affect only the JVM or TLC's storage of fingerprints and states\n",
   );
   expect(ran.code).toBe(0);
 });

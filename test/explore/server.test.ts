@@ -299,11 +299,15 @@ describe("the command", () => {
         151,
         '--port: expected a number from 1 to 65535, or 0 for any free port, got "70000"',
       ],
-      [["--at", "zero"], 151, '--at: "zero" is not a path; copy the part after # from a link, such as 0.2.1'],
+      [
+        ["--at", "zero"],
+        151,
+        '--at: "zero" is not a path of steps, such as 0.2.1; copy the text after the # in a URL of dscheck explore',
+      ],
       [
         ["--at", "0.9"],
         151,
-        "--at 0.9: there is no choice 9 after step 0: that state has 6 choices, numbered from 0",
+        "--at 0.9: the path selects successor 9 of the state after step 0, but that state has 6 successors (numbered from 0)",
       ],
       [
         ["--at", "0.1-00000000"],

@@ -56,7 +56,7 @@ describe("a path", () => {
     const told = dieHardSession().describe([0, 1, 99, 0]);
     expect(told.path).toEqual([0, 1]);
     expect(told.cutShort).toBe(
-      "there is no choice 99 after step 1: that state has 6 choices, numbered from 0",
+      "the path selects successor 99 of the state after step 1, but that state has 6 successors (numbered from 0)",
     );
     expect(dieHardSession().describe([7]).cutShort).toBe("there is no initial state 8: the spec has only 1");
   });
@@ -248,7 +248,7 @@ describe("other traces and other specs", () => {
       "Invariant BigIsNot4 is violated after 6 steps",
     );
     const wrong = steps.map((step) => (step.step === 3 ? { ...step, action: "FillSmall" } : step));
-    expect(() => again.pathOf(wrong)).toThrow("cannot reproduce step 3 of the trace (FillSmall)");
+    expect(() => again.pathOf(wrong)).toThrow("cannot replay step 3 (FillSmall)");
   });
 
   const counter = (limit: number, by = 1): Session => {
@@ -272,7 +272,7 @@ describe("other traces and other specs", () => {
     });
     expect(counter(9).carriedOver([0, 1], counter(9, 2))).toEqual({
       path: [0, 1],
-      told: "the same steps now lead to different states",
+      told: "after the reload, your steps lead to different states",
     });
   });
 });

@@ -59,5 +59,5 @@ export function runResult(
   paint: Paint,
 ): string {
   if (differences.length === 0) return `${paint.good("As recorded")}: ${verdict}\n`;
-  return `${paint.bad("Not as recorded")}: ${differences.join("; ")}\n${command}\n`;
+  return `${paint.bad("Differs from the recorded result")}: ${differences.join("; ")}\n${command}\n`;
 }

@@ -47,12 +47,12 @@ function listing(bugs: readonly BugRow[], patterns: readonly Pattern[], nearest:
   const none = "No pattern or published bug matches all these words";
   const shown = [...patterns, ...nearest];
   if (bugs.length + shown.length === 0) return `${none}; dscheck bugs lists them all.\n`;
-  const reproduce = "npx dscheck reproduce ID shows a shortest trace, and checks the repair.\n";
+  const reproduce = "To see a shortest trace and check the repair: npx dscheck reproduce ID\n";
   if (shown.length === 0) return `${bugTable(bugs, paint(), width())}\n${reproduce}`;
   return [
     nearest.length > 0 ? `${none}. The closest patterns are:\n` : "Patterns of fault tolerance\n",
     patternTable(shown, paint(), width()),
     ...(bugs.length === 0 ? [] : ["Published bugs\n", bugTable(bugs, paint(), width())]),
-    `${reproduce}npx dscheck init DIRECTORY --pattern ID starts a project from a pattern.\n`,
+    `${reproduce}To start a project from a pattern: npx dscheck init DIRECTORY --pattern ID\n`,
   ].join("\n");
 }

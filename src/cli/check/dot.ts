@@ -25,8 +25,8 @@ export function dotGraph(run: DotRun, graph: StateGraph): string {
     "of interchangeable ids is a separate state, as with --no-symmetry.",
     ...(outside === 0
       ? []
-      : [`Dotted, not explored: ${plural(outside, "more state")} outside a constraint.`]),
-    ...(unexpanded === 0 ? [] : [`Dotted, not explored: ${plural(unexpanded, "state")} at --max-depth.`]),
+      : [`Dotted (not explored): ${plural(outside, "more state")} that a constraint excludes.`]),
+    ...(unexpanded === 0 ? [] : [`Dotted (not explored): ${plural(unexpanded, "state")} at --max-depth.`]),
   ];
   return [
     ...comment.map((line) => `// ${printable(line).replaceAll(/\s+/g, " ")}`),

@@ -51,7 +51,7 @@ export async function minimalFaultsCommand(given: Arguments, json: boolean): Pro
   const showProgress = (text: string): void => {
     if (!json && process.stderr.isTTY) process.stderr.write(`\r\x1b[K${text}`);
   };
-  refuseTla(given.spec!, "--minimal-faults", "use --set to vary the bounds of the spec's fault actions");
+  refuseTla(given.spec!, "--minimal-faults", "instead, use --set to try different numbers of faults");
   const path = specPath(given.spec!);
   const { secondsMax } = checkOptions(raw, "command").search;
   const started = performance.now();
@@ -153,7 +153,7 @@ async function declaredProperties(
       const { properties: _, ...unselected } = raw;
       const names = (await declaredWith(limits, unselected)).map(({ name }) => name);
       throw wrongOption(
-        `--property: no combination of the given faults makes the spec declare a property named ${unknown}${didYouMean(unknown, names)}`,
+        `--property: for every combination of the faults in --faults, the spec has no property named ${unknown}${didYouMean(unknown, names)}`,
       );
     }
   } finally {

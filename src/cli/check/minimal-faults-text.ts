@@ -22,7 +22,7 @@ export function minimalFaultsText(report: MinimalFaultsReport, paint: Paint, wid
   const wrapped = (text: string): string[] => hang("", text, width);
   const lines = [
     ...wrapped(
-      `Faults up to ${inWords(limits)}: ${plural(checked, "combination")} checked, fewest faults first.`,
+      `Checked ${plural(checked, "combination")} of faults, smallest first, up to ${inWords(limits)}.`,
     ),
     ...(Object.keys(fixed).length === 0
       ? []
@@ -54,7 +54,7 @@ export function minimalFaultsText(report: MinimalFaultsReport, paint: Paint, wid
   if (partlyDeclared.length > 0)
     lines.push(
       ...wrapped(
-        `These properties were checked only for the combinations in which the spec declares them: ${partlyDeclared.join(", ")}.`,
+        `The spec declares these properties only for some combinations of faults, so only those combinations were checked against them: ${partlyDeclared.join(", ")}.`,
       ),
       "",
     );
@@ -63,7 +63,7 @@ export function minimalFaultsText(report: MinimalFaultsReport, paint: Paint, wid
       paint.unsure("Warning"),
       ...hang(
         "  ",
-        `With ${inWords(waiting)}, the system can get stuck in a state where only one more fault would let it continue. This may be a deadlock. If the protocol is meant to stop in such a state, declare the state with m.final().`,
+        `With ${inWords(waiting)}, the system can get stuck in a state where no step is possible until another fault occurs. This may be a deadlock. If the protocol is meant to stop in such a state, declare the state with m.final().`,
         width,
       ),
       "",
@@ -73,7 +73,7 @@ export function minimalFaultsText(report: MinimalFaultsReport, paint: Paint, wid
   lines.push(
     ...wrapped(
       undecided === null
-        ? "With fewer faults than listed above, each property holds within the other bounds of the model."
+        ? "Each property holds, within the model's bounds, when there are fewer faults than listed above."
         : `The search with ${inWords(undecided)} did not decide every property, so there may be more violations.`,
     ),
   );

@@ -39,7 +39,7 @@ export async function readBase(
   warn: (message: string) => void,
 ): Promise<Base> {
   const unknown = (why: string): Base => {
-    warn(`${why}; every check counts as changed`);
+    warn(`${why}; dscheck therefore treats every check as changed`);
     return { revision, commit: null, checks: [], isUnchanged: async () => false, dispose() {} };
   };
   // For a name from the CI environment, try the remote branch first, as a local branch may be outdated or missing.
@@ -53,7 +53,7 @@ export async function readBase(
       );
     return unknown(
       why === null
-        ? `the base revision ${revision} is not in this clone (on GitHub, check out with fetch-depth: 0)`
+        ? `the base revision ${revision} is not in this clone (in GitHub Actions, set fetch-depth: 0 for actions/checkout)`
         : `the base revision ${revision} cannot be read: ${why}`,
     );
   }

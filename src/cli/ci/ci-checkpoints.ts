@@ -79,7 +79,7 @@ export class CiCheckpoints {
       const config = displayPath(this.#config.file);
       this.#remove(
         name,
-        `${config} no longer has the check ${what}; removing the checkpoint of that check (${statesOf(manifest)})`,
+        `removing a checkpoint (${statesOf(manifest)}), because ${config} no longer lists its check: ${what}`,
       );
     }
   }
@@ -131,9 +131,9 @@ export class CiCheckpoints {
     let line: string | null = null;
     for (const name of this.#names(this.#startOf(check)))
       for (const { directory, version, states, isLater } of otherSearches(join(this.#directory, name))) {
-        const why = isLater ? `is from the newer dscheck ${version}` : takeOver(directory, own, now);
+        const why = isLater ? `is from a newer dscheck (${version})` : takeOver(directory, own, now);
         if (why === null) return;
-        line ??= `${check.name}: the search starts over, because its checkpoint (${plural(states, "state")}) ${why}; the checkpoint stays in ${displayPath(directory)} for dscheck ${version}`;
+        line ??= `${check.name}: the search starts over, because its checkpoint (${plural(states, "state")}) ${why}; the checkpoint remains in ${displayPath(directory)}, so that dscheck ${version} can still resume it`;
       }
     if (line !== null) this.#warn(line);
   }

@@ -98,7 +98,7 @@ async function rowOf(looked: LookedUp, options: CiOptions, secondsLeft: number):
   if (known !== null) return { ...rowFrom(check, known), ...more, cached: true };
   if (!runs)
     return {
-      ...notRun(check, "--changed-only: unchanged since the base revision, and no result is cached"),
+      ...notRun(check, "--changed-only: this check is unchanged and has no cached result"),
       ...more,
     };
   // A check that gets no time has no result, so it must not count as a pass.
@@ -194,7 +194,7 @@ function unfinished(
   const next =
     statesKept > statesBefore
       ? "the next run resumes the search"
-      : "the search got no further than in the previous run; raise the limit";
+      : "this run saved no new states for the next run to resume from; raise the limit";
   const { stopped } = result;
   if (stopped?.by !== "seconds")
     return [`unfinished: ${next}`, report.error?.message ?? verdictInWords(run, result)];

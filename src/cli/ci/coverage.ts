@@ -65,12 +65,12 @@ export function coverageOf({ expect, allow = {} }: CiCheck, { run, result }: Rep
       .filter((warning) => levelOf(warning, allowed) === "error")
       .map((warning) => {
         const field = ALLOWANCES.find((one) => KINDS[one] === warning.kind);
-        return `${warningText(warning)}; if this is intended, add it to allow.${field}`;
+        return `${warningText(warning)}; if this is intended, add the name to this check's allow.${field} list`;
       }),
     unused: ALLOWANCES.flatMap((field) =>
       (allow[field] ?? [])
         .filter((name) => !warnings.some((one) => one.kind === KINDS[field] && one.name === name))
-        .map((name) => `allow.${field}: ${name} no longer needs this exception; remove it from the list`),
+        .map((name) => `allow.${field}: ${name} no longer causes a warning; remove it from this list`),
     ),
     allowed,
   };

@@ -70,7 +70,7 @@ export async function loadConfig(file: string): Promise<LoadedConfig> {
       const at = bundled.locateError(error);
       const place = at === null ? null : { ...at, file: displayPath(at.file) };
       const where = place === null ? displayPath(file) : `${place.file}:${place.line}`;
-      throw new UserError(EXIT.spec, `${where}: threw while loading: ${describeThrown(error)}`, place);
+      throw new UserError(EXIT.spec, `${where}: cannot load this file: ${describeThrown(error)}`, place);
     })) as { readonly default?: unknown };
     const config = module.default;
     if (!(config instanceof Config))
@@ -145,7 +145,7 @@ class Reader {
       if (!Array.isArray(names) || !names.every((one) => typeof one === "string"))
         throw this.#wrong(what, `allow.${name} must be a list of names, got ${show(names)}`, spec);
     if (check.allow !== undefined && expect !== "holds")
-      throw this.#wrong(what, `allow has no effect with expect: ${show(expect)}; remove allow`, spec);
+      throw this.#wrong(what, `"allow" has no effect if "expect" is ${show(expect)}; remove "allow"`, spec);
     try {
       checkOptions(optionsOf({ ...check, parameters, expect }), "program");
     } catch (error) {

@@ -79,7 +79,7 @@ function logFiles({ specs }: Arguments): readonly string[] {
     const stat = statOf(file);
     if (stat === undefined) throw wrongOption(`${file}: there is no such log file`);
     if (stat.isDirectory()) throw wrongOption(`${file}: is a directory; pass the log files in it instead`);
-    if (/\.m?[tj]s$/.test(file)) throw wrongOption(`${file} is not a log; put the spec last; ${USAGE}`);
+    if (/\.m?[tj]s$/.test(file)) throw wrongOption(`${file} is not a log; the spec goes last; ${USAGE}`);
   }
   return files;
 }
@@ -107,7 +107,7 @@ async function setupOf(given: Arguments, map: string, targets: readonly Target[]
     "a number >= 0, in the unit that the map's time() function returns",
   );
   if (skew !== null && !isMerged) throw wrongOption("--skew has no effect without --merge");
-  refuseTla(given.specs.at(-1)!, "conform", "a log map requires a TypeScript spec");
+  refuseTla(given.specs.at(-1)!, "conform", "logs can be checked only against a TypeScript spec");
   const [specFile, mapFile] = [specPath(given.specs.at(-1)!), specPath(map)];
   const specBundle = await bundle(specFile, new Map(), [reportConditions]);
   return {
@@ -172,7 +172,7 @@ function inTime(
   secondsMax: number | null,
 ): Promise<Judged> {
   if (secondsMax === null) return answer;
-  const message = `${files[0]}: no verdict: the check was still running long after --max-seconds; look for an infinite loop in the spec or the map`;
+  const message = `${files[0]}: no verdict: the check did not stop at the --max-seconds limit; look for an infinite loop in the spec or in the --map file`;
   return new Promise((done, failed) => {
     const timer = setTimeout(
       () => failed(new UserError(EXIT.stopped, message)),

@@ -9,7 +9,7 @@ import { findingsOf } from "./findings.ts";
 const WORDS: Readonly<Record<LogResult["verdict"], readonly [headline: string, ofLogs: string]>> = {
   conforms: ["CONFORMS", "explained by the spec"],
   mismatch: ["DOES NOT CONFORM", "with a line that the spec does not explain"],
-  violated: ["VIOLATED", "explained only by behaviours that violate a property"],
+  violated: ["VIOLATED", "explained by the spec, but with a property violation"],
   stopped: ["NO VERDICT", "stopped at a limit"],
   failed: ["NO VERDICT", "not checked because of an error"],
 };
@@ -56,7 +56,7 @@ export function summaryOf(report: ConformReport): (readonly [label: string, text
     ["Verdict", `${WORDS[verdict][0]}: ${counts.join("; ")}.`],
     [
       "Lines",
-      `${grouped(lines)} explained; at most ${plural(states, "possible state")} at a time${at === null ? "" : ` (${at.file}:${at.line})`}`,
+      `${grouped(lines)} explained; the spec had at most ${plural(states, "possible state")} after any line${at === null ? "" : ` (${at.file}:${at.line})`}`,
     ],
     [
       "Unseen",
@@ -65,7 +65,7 @@ export function summaryOf(report: ConformReport): (readonly [label: string, text
         : `up to ${plural(unseen.max, "unlogged step")} between two log lines; actions: ${unseen.actions.join(", ")}`,
     ],
     ["Checked", properties.join(", ") || "no property"],
-    ...(lifted.length === 0 ? [] : [["Lifted", `limits not applied: ${lifted.join(", ")}`] as const]),
+    ...(lifted.length === 0 ? [] : [["Lifted", `spec limits ignored: ${lifted.join(", ")}`] as const]),
     ["Actions", gaps.join("; ") || "all were taken"],
     ["Time", duration(report.seconds)],
   ];

@@ -71,7 +71,7 @@ class Judge {
     const answer = this.#answer();
     const { error } = answer.result;
     if (error === null || this.#violated === null) return answer;
-    this.#notes.push(`the log was not checked to its end: ${error.file}:${error.line}: ${error.message}`);
+    this.#notes.push(`part of the log was not checked: ${error.file}:${error.line}: ${error.message}`);
     return this.#judged(this.#violated, null);
   }
 
@@ -87,7 +87,7 @@ class Judge {
       if (log.heads(Array(log.machineCount).fill(0)).length === 0)
         throw new LogError(
           this.#at,
-          "the log is empty, or the map ignores all its lines; there is nothing to check",
+          "the log is empty, or the --map file ignores every line of the log; there is nothing to check",
         );
       for (const at of log.emptySources) this.#notes.push(`${this.#files[at]} has no line to check`);
       return this.#judged(this.#search(log), log);
@@ -176,7 +176,7 @@ class Judge {
       ...(isCut && stoppedBy === null ? [unseen] : []),
       ...spent.map(
         ({ name }) =>
-          `the budget ${name} is used up, which may affect the result because the spec reads the remaining amount with s.left(); raise the parameter that sets this budget`,
+          `the budget ${name} is used up. The spec reads this budget with s.left(), so a larger budget may change the verdict; raise the parameter that sets the budget`,
       ),
     ];
   }
@@ -186,7 +186,7 @@ class Judge {
       "raise that limit",
       ...(subject.reader.unseen.length > 0 ? ["lower --unseen"] : []),
       ...(subject.setup.isMerged ? ["limit the clock difference between machines with --skew"] : []),
-      ...(by === "states" ? ["make the map extract more values from each log line"] : []),
+      ...(by === "states" ? ["extract more values from each log line in the --map file"] : []),
     ];
     const { file, line } = this.#at;
     const message = `the search stopped at --max-${by}; ${remedies.join(", or ")}`;
@@ -219,7 +219,7 @@ class Judge {
 
 function suspicionOf({ property, instance, step }: BrokenProperty): string {
   const where = step === null ? "the initial state" : `${step.file}:${step.line}`;
-  return `${where} violates ${property}${instance} in the interleavings of log lines that were tried; another interleaving may avoid the violation`;
+  return `${where} violates ${property}${instance} in the orderings of the log lines that dscheck tried; an ordering that was not tried may avoid the violation`;
 }
 
 function takenBy(path: Path): LogResult["taken"] {

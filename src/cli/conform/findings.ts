@@ -85,7 +85,7 @@ function mismatchFinding({ mismatches, lines, frontier }: LogResult): Finding {
     ),
     [
       "so far",
-      `the spec explains ${plural(lines, "log line")}, and can then be in ${plural(frontier, "possible state")}`,
+      `the spec explains ${plural(lines, "log line")}; at that point, the spec has ${plural(frontier, "possible state")}`,
     ],
   ];
   return {

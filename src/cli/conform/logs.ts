@@ -88,14 +88,10 @@ export function mergedLog(
       const ended = [...byMachine.keys()].filter((_, at) => positions[at] === machines[at].length);
       const free = this.heads(positions).map(({ machine }) => machine);
       const held = machines.flatMap((lines, at) => (free.includes(at) ? [] : (lines[positions[at]] ?? [])));
-      return [
-        ...held.map(({ file, line }) => `${file}:${line} is too late to come next with --skew ${skew}`),
-        ...(ended.length === 0
-          ? []
-          : [
-              `the log has no more lines from ${ended.join(", ")}; if the log was truncated, dscheck does not know about the messages that were sent in the lost lines`,
-            ]),
-      ];
+      const tooLate = ({ file, line }: Line): string =>
+        `${file}:${line} cannot be the next line: its timestamp is more than --skew ${skew} later than that of another machine's next line`;
+      const truncated = `the log has no more lines from ${ended.join(", ")}; if the log was truncated, the missing lines may record messages that are needed to explain this event`;
+      return [...held.map(tooLate), ...(ended.length === 0 ? [] : [truncated])];
     },
   };
 }

@@ -113,7 +113,7 @@ const ROLES: Readonly<Record<Description["variables"][number]["role"], string>> 
   cell: "one value",
   perNode: "one value per id",
   budget: "budget",
-  history: "history, for properties only",
+  history: "history variable, read only by properties",
   mailbox: "mailboxes of a network",
   channel: "channels of a network",
 };

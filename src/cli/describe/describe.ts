@@ -105,7 +105,7 @@ function inOwnTerms(described: Description, model: Model): Description {
     properties: byName(model.properties).map(({ ordinal, refusal }) => ({
       ...described.properties[ordinal],
       parameters: [],
-      ...(refusal && { meaning: `cannot be decided: ${refusal.message}` }),
+      ...(refusal && { meaning: `dscheck cannot check this property: ${refusal.message}` }),
     })),
   };
 }

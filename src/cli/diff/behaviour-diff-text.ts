@@ -54,7 +54,7 @@ export function verdictOf(input: DiffInput, { same, changes, behaviours }: DiffR
     return `SAME: the same verdicts, and the same behaviours within these bounds (${pairs} state pairs explored).`;
   }
   const open = undecided.length === 0 ? "" : ` Undecided: ${undecided.join("; ")}.`;
-  if (same === null) return `UNDECIDED: no difference was found before a limit was reached.${open}`;
+  if (same === null) return `UNDECIDED: the comparison stopped at a limit, with no difference so far.${open}`;
   const parts: string[] = [];
   if (newNotOld.outcome === "found") parts.push("the new version has behaviours that the old version lacks");
   if (oldNotNew.outcome === "found") parts.push("the old version has behaviours that the new version lacks");
@@ -125,7 +125,7 @@ const FUNCTIONS_MAX = 20;
 
 /** Lists the functions whose source differs. The verdicts alone would not show that a property was weakened. */
 function codeText({ functions }: CodeChanges): string {
-  if (functions.length === 0) return "differs outside of actions, properties and helpers";
+  if (functions.length === 0) return "changed, but not in any action, property or helper function";
   const listed = functions.slice(0, FUNCTIONS_MAX).map(({ kind, name, change }) => {
     const what = kind === name ? kind : `${kind} ${name}`;
     return change === "text" ? what : `${what} (${change === "added" ? "added" : "removed"})`;
@@ -186,7 +186,7 @@ function propertyVerdict(verdict: PropertyVerdict, steps: number | null): string
 
 function actionRow({ name, change, ...of }: ActionChange): [string, string] {
   const alone = of.old ?? of.new!;
-  const counts = `enabled in ${plural(alone.enabled, "state")}, ${grouped(alone.generated)} generated`;
+  const counts = `enabled in ${plural(alone.enabled, "state")}, ${plural(alone.generated, "step")} generated`;
   if (change === "added") return [signed(change, name), alone.enabled === 0 ? "NEVER ENABLED" : counts];
   if (change === "removed")
     return [signed(change, name), `was: ${alone.enabled === 0 ? "never enabled" : counts}`];
@@ -227,10 +227,10 @@ export function behaviourLines(input: DiffInput, side: "old" | "new", options: T
   if (difference === null) {
     const both = input.gained.difference === null && input.lost.difference === null;
     if (both || undecided !== null) return [];
-    return hang("", `Within the bounds, the ${other} version has all behaviours of the ${side} one.`, width);
+    return hang("", `Within the bounds, every ${side} behaviour is also in the ${other} version.`, width);
   }
   const { word, instead, isShortest, trace } = difference;
-  const caveat = ` (--max-states ${grouped(input.limits.states)} was reached, so there may be a shorter one)`;
+  const caveat = ` (--max-states ${grouped(input.limits.states)} was reached, so a shorter behaviour may exist)`;
   const which = `behaviour that only the ${side} version has`;
   const title = isShortest ? `A shortest ${which}:` : `A ${which}${caveat}:`;
   const lines = hang("", title, width).map(paint.strong);
@@ -246,7 +246,7 @@ export function behaviourLines(input: DiffInput, side: "old" | "new", options: T
     ...hang(
       "",
       instead.length === 0
-        ? `The ${other} version cannot take this step, or any other observed step.`
+        ? `The ${other} version cannot take this step; it has no observed step at this point.`
         : `The ${other} version cannot take this step; it can continue with: ${listed}${more > 0 ? ` | and ${more} more` : ""}`,
       width,
     ),
@@ -266,7 +266,7 @@ function traceLines(trace: readonly TraceStep[], { run }: VersionInput, options:
   // Drop the headline and the legend, which are written for a counterexample.
   const steps = lines.slice(lines.indexOf("", 2) + 1);
   const isMarked = isHidden && trace.slice(1).some((step) => step.relevant);
-  const legend = isMarked ? [options.paint.faint("Only the steps marked * are observed."), ""] : [];
+  const legend = isMarked ? [options.paint.faint("Only the steps marked * are compared."), ""] : [];
   return [...legend, ...steps];
 }
 
@@ -294,7 +294,7 @@ function lastLines(input: DiffInput, { changes }: DiffReport, width: number): st
   const pairs = grouped(input.gained.pairs + input.lost.pairs);
   const groups: [string, string][] = [
     ["Unchanged", same.length === 0 ? "nothing" : same.join(", ")],
-    ["Explored", `${explored.join("; ")}; ${pairs} state pairs; without symmetry, in ${duration(seconds)}`],
+    ["Explored", `${explored.join("; ")}; ${pairs} state pairs; symmetry not used; ${duration(seconds)}`],
   ];
   if (!observe.includes("ends")) groups.push(["Ignored", "termination (to compare it, add --observe ends)"]);
   return groups.flatMap(([label, how]) => groupLines({ label, rows: [["", how]] }, width));

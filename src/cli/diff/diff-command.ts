@@ -66,7 +66,7 @@ function versionSources(
   const [first = "", second] = specs;
   if (base === undefined) {
     if (second === undefined)
-      throw wrongOption("diff needs two spec files, or one and --base REVISION; see dscheck diff --help");
+      throw wrongOption("diff needs two specs, or one spec and --base REVISION; see dscheck diff --help");
     return [fileSource("old", first), fileSource("new", second)];
   }
   if (second !== undefined)
@@ -80,7 +80,7 @@ function versionSources(
 }
 
 function fileSource(side: "old" | "new", given: string): VersionSource {
-  refuseTla(given, "diff", "to compare behaviours, check one spec as a PROPERTY of the other");
+  refuseTla(given, "diff", "to compare behaviours, check one spec with the other as its PROPERTY");
   const path = specPath(given);
   return { side, path, name: displayPath(path), root: null };
 }

@@ -80,7 +80,7 @@ function withTypes(
   item: string,
 ): "all" | readonly string[] {
   if (observed === "all" || (types === null && observed.length > 0))
-    throw redundant(item, "another --observe of the same messages");
+    throw redundant(item, "another --observe option that selects the same messages");
   return types === null ? "all" : [...observed, ...types];
 }
 

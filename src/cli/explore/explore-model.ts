@@ -104,7 +104,7 @@ export function linkedPath(text: string, { run, session }: Pick<LiveModel, "run"
   const link = parseLink(text.replace(/^#/, ""));
   if (link === null)
     throw wrongOption(
-      `--at: ${JSON.stringify(text)} is not a path; copy the part after # from a link, such as 0.2.1`,
+      `--at: ${JSON.stringify(text)} is not a path of steps, such as 0.2.1; copy the text after the # in a URL of dscheck explore`,
     );
   const { path, digest, cutShort } = session.describe(link.path, link.path.length);
   if (cutShort !== null) throw wrongOption(`--at ${text}: ${cutShort}`);
@@ -124,7 +124,7 @@ function commandFor(command: string, { file }: LoadedFile, { parameters, files }
 async function scenario(run: RunInfo, session: Session, path: Path, spec: string): Promise<string> {
   const { path: found, cutShort, steps, failures } = session.describe(path);
   if (cutShort !== null) throw wrongOption(cutShort);
-  if (steps.length === 0) throw wrongOption("a scenario must start with an initial state; pick one first");
+  if (steps.length === 0) throw wrongOption("no initial state is selected; select one before you save");
   const before = new Set(found.slice(1).flatMap((_, at) => session.failing(found.slice(0, at + 1))));
   const claimed = failures.find(({ property }) => !before.has(property));
   const violation = { ...scenarioOf(steps), ...claimed };

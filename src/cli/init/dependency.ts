@@ -65,7 +65,7 @@ export function packed(): Buffer {
     const why = isMissing
       ? "npm was not found in PATH"
       : `npm pack failed: ${error?.message ?? oneLine(stderr)}`;
-    throw new UserError(EXIT.system, `cannot pack dscheck for the project: ${why}`);
+    throw new UserError(EXIT.system, `cannot copy dscheck into the project: ${why}`);
   } finally {
     removeDirectory(directory);
   }
@@ -91,7 +91,7 @@ export function wrongDependency(
   const path = /^(?:file|link):(.*)$/.exec(range)?.[1];
   if (path === undefined)
     return dscheck.file !== null && VERSIONS.test(range) && !isFromRegistry(project, lockFile)
-      ? `requires dscheck ${range} from a package registry, but the project has never installed dscheck from one, so the install may fail`
+      ? `requires dscheck ${range} from a package registry; installing may fail, because this project has never installed dscheck from a registry`
       : null;
   const file = resolve(project, path);
   if (!existsSync(file)) return `installs dscheck from ${path}, but that path was not found`;

@@ -53,7 +53,7 @@ export async function initCommand({ spec: given, values }: Arguments): Promise<n
   steps.push([`${run} dscheck ci`, "run all checks in dscheck.config.ts"]);
   const end = [
     "",
-    `Commit ${lockFile} too: CI installs the versions that it lists.`,
+    `Commit ${lockFile} too: CI installs the package versions listed in that file.`,
     "For TLA+ specs, see node_modules/dscheck/docs/TLA.md.",
   ];
   await print(`${[...fileLines(written, left), "Next", ...table(steps), ...end].join("\n")}\n`);

@@ -61,7 +61,7 @@ const MANAGERS: readonly PackageManager[] = [
     run: "pnpm exec",
     setting: {
       command: `pnpm approve-builds ${shellWord("!esbuild")}`,
-      why: "pnpm 11 fails until you allow or deny esbuild's install script; dscheck does not need the script",
+      why: "denies esbuild's install script, which dscheck does not need; pnpm 11 fails without this setting",
       isMade: (textOf) => /\besbuild\b/.test(textOf("pnpm-workspace.yaml")),
     },
   },
@@ -126,7 +126,7 @@ export function initFiles(
             lacks: (present: Buffer) =>
               present.equals(packed())
                 ? null
-                : "differs from the dscheck that you are running; to update it, delete this file and run dscheck init again",
+                : "is not a copy of the dscheck that you are running; to update the file, delete it and run dscheck init again",
           },
         ]),
     ...start.files.map(({ path, text, what }) => ({ path, content: () => text, what, lacks: nothing })),

@@ -62,7 +62,7 @@ function mustHold({ run, report }: FinishedRun): void {
   if (report.verdict === "holds" || report.verdict === "holds-within") return;
   throw new UserError(
     EXIT.different,
-    `mutate requires a spec that holds, but the verdict for ${run.file} is ${report.verdict}; for details, run ${run.command}`,
+    `mutate requires that all properties hold before it changes the spec, but the verdict for ${run.file} is ${report.verdict}; for details, run ${run.command}`,
   );
 }
 

@@ -39,7 +39,7 @@ function difference({ outcome, states }: TriedChange, original: Counts): string 
   if (states.distinct !== original.distinct) return ofStates;
   if (states.generated !== original.generated)
     return `${plural(states.generated, "step")} instead of ${grouped(original.generated)}`;
-  return "the counts are unchanged, but some states or steps differ from the original";
+  return "as many states and steps as in the original spec, but some of them are different";
 }
 
 function totals(report: MutationReport): string {

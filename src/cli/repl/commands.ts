@@ -14,10 +14,10 @@ const COMMANDS = {
   until: { takes: "EXPRESSION", help: "take a shortest path to a state where EXPRESSION is true" },
   state: { help: "print the whole state" },
   steps: { takes: "[TEXT]", help: "list the enabled steps and their effects; TEXT filters the list" },
-  trace: { help: "print the path, and explain any failure in its last state" },
+  trace: { help: "print the steps taken so far, and explain any failure in the current state" },
   save: { takes: "FILE", help: "save the path as a scenario for dscheck replay and dscheck repl" },
   link: { help: "print the commands that reopen this path in the repl and in the browser" },
-  reload: { help: "reload the spec, and keep the path as far as its steps are still enabled" },
+  reload: { help: "reload the spec and replay the path; stop at the first step that is no longer enabled" },
   help: { short: "?", help: "print this help" },
   quit: { short: "q", help: "exit (or press Ctrl-D)" },
 } as const satisfies Readonly<Record<string, CommandHelp>>;
@@ -53,7 +53,7 @@ function helpOf(name: CommandName): CommandHelp {
 const TLA_EXPRESSIONS = [
   ["Len(log[n1])", "any TLA+ expression without primes"],
   ["TypeOK", "a definition of the module"],
-  ["(state)", "the variable named state, not the command"],
+  ["(state)", "a variable named state; without parentheses, state is a command"],
 ];
 
 export function helpLines(width: number, isTla = false): string[] {
@@ -69,7 +69,7 @@ export function helpLines(width: number, isTla = false): string[] {
     ...columns(
       [
         ["N", "take step N of the list"],
-        ["Timeout(n1)", "take this step; the action name alone is enough if only one step matches"],
+        ["Timeout(n1)", "take this step; you can omit the arguments if the action has only one enabled step"],
         ...rows,
       ],
       "  ",
@@ -81,14 +81,14 @@ export function helpLines(width: number, isTla = false): string[] {
       isTla
         ? TLA_EXPRESSIONS
         : [
-            ["server[n1].role", "a variable, in the notation of traces"],
-            ["s.get(server, n1)", "a variable, in the notation of the spec"],
+            ["server[n1].role", "a variable, written as in a trace"],
+            ["s.get(server, n1)", "a variable, written as in the spec's code"],
             ["net.filter((m) => m.to === n2)", "messages in flight; net[n2] lists the messages to n2"],
-            ["nodes.every((i) => ...)", "a set of ids; write node or nodes"],
+            ["nodes.every((i) => ...)", "a set of ids, by its singular or plural name (node or nodes)"],
             ["p", "the parameters of the spec"],
             ["ElectionSafety", "whether an invariant holds, or a goal is reached"],
             ["old = server[n1]", "store a value under a name"],
-            ["(state)", "the variable named state, not the command"],
+            ["(state)", "a variable named state; without parentheses, state is a command"],
           ],
       "  ",
       width,

@@ -87,7 +87,7 @@ export class Expressions {
   #bind(name: string, value: unknown): true {
     if (this.#names.has(name))
       throw new Error(
-        `cannot assign to ${name}, because the spec defines this name; take a step to change the state, or use another name`,
+        `cannot assign to ${name}, because the spec defines this name; to store a value, use another name; to change the state, take a step`,
       );
     this.#bindings.set(name, value);
     return true;

@@ -68,7 +68,7 @@ export class ReplText {
       ...now.outside.map(
         (name) =>
           [
-            `The constraint ${name} excludes this state; a check does not explore its successors.`,
+            `The constraint ${name} excludes this state; dscheck check does not explore the successors of this state.`,
             paint.unsure,
           ] as const,
       ),

@@ -198,7 +198,7 @@ export class Session {
         EXIT.different,
         found.ended === "all"
           ? `the expression is false in every state that is reachable from here${found.isCut ? " within the bounds" : ""} (${plural(found.states, "state")})`
-          : `no matching state was found in ${looked}; ${found.ended === "limit" ? `the state limit was reached. Restart with a higher --max-states, or, for a faster search, run dscheck check with ${this.#isTla ? "the negated expression as an INVARIANT" : "the expression in m.reachable()"}` : "the search was interrupted"}`,
+          : `no matching state was found in ${looked}; ${found.ended === "limit" ? `the state limit was reached. Restart the repl with a higher --max-states. For a faster search, run dscheck check with ${this.#isTla ? "the negated expression as an INVARIANT" : "the expression in m.reachable()"}` : "the search was interrupted"}`,
       );
     if (found.path.length === path.length) await this.#say(["The expression is already true in this state."]);
     else await this.#advance(found.path);
@@ -246,7 +246,7 @@ export class Session {
       throw new UserError(
         EXIT.different,
         last <= 0
-          ? "the path has no steps yet; you are already at its start"
+          ? "cannot go back: no step has been taken yet"
           : `the path has ${plural(last, "step")}; ${step < 0 ? "cannot go back past the initial state" : `there is no step ${step}`}`,
       );
     this.#now = await this.#describe(this.#here.path.slice(0, step + 1));
@@ -273,7 +273,7 @@ export class Session {
     if (!isSame) this.#now = await this.#describe([]);
     throw new UserError(
       error instanceof UserError ? error.code : EXIT.system,
-      `${error.message}; ${isSame ? "the path is kept, but any values that you stored under a name are lost" : "the spec has changed since it was loaded, so the path was reset to its start"}`,
+      `${error.message}; ${isSame ? "your steps are kept, but the values that you stored with NAME = EXPRESSION are lost" : "the spec has changed since it was loaded, so all your steps were undone"}`,
     );
   }
 

@@ -45,7 +45,7 @@ function lastLines(report: ReplayReport, ending: Violation, { paint, width }: Te
   const how =
     differences === undefined
       ? ""
-      : " with --steps-only: the values above come from the current spec, and the claim is checked against these values";
+      : " with --steps-only. The trace and the outcome come from the current spec, not from the recorded values";
   say("Replayed", `${plural(steps, "step")}${source}${how}`);
   for (const difference of differences?.slice(0, DIFFERENCES_MAX) ?? []) {
     const where = difference.step === 0 ? "initial state" : `step ${difference.step}`;
@@ -57,7 +57,7 @@ function lastLines(report: ReplayReport, ending: Violation, { paint, width }: Te
   for (const { step, constraint } of report.outside)
     say(
       "Outside",
-      `the constraint ${constraint} excludes the state after step ${step}; a check does not explore its successors`,
+      `the constraint ${constraint} excludes the state after step ${step}; dscheck check does not explore the successors of that state`,
       paint.unsure,
     );
   if (report.reached.length > 0) say("Reached", report.reached.join(", "));

@@ -147,7 +147,7 @@ class Reader {
         `a step must be an action such as Timeout(n1), or a map { action: ..., message: ... }; got ${JSON.stringify(this.#value(node))}`,
       );
     const fields = this.#fieldsOf(node, STEP_FIELDS, "a step");
-    const action = this.#text(fields, "action", node, "an action as traces print it, such as Timeout(n1)");
+    const action = this.#text(fields, "action", node, "an action with its arguments, such as Timeout(n1)");
     const [message, given, choice] = [fields.get("message"), fields.get("arguments"), fields.get("choice")];
     if (message !== undefined && given !== undefined)
       throw this.#wrong(
@@ -182,7 +182,7 @@ class Reader {
     const value = this.#value(node);
     const claim = typeof value === "string" ? parseClaim(value) : null;
     if (claim === null)
-      throw this.#wrong(node, `expect: invalid claim ${JSON.stringify(value)}; write ${CLAIM_FORMS}`);
+      throw this.#wrong(node, `expect: invalid value ${JSON.stringify(value)}; write ${CLAIM_FORMS}`);
     return claim;
   }
 

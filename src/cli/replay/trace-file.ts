@@ -59,7 +59,7 @@ class Reader {
     if (replayed !== undefined) {
       const outcome = isFields(expected) ? expected.outcome : null;
       if (outcome !== null && (typeof outcome !== "string" || parseClaim(outcome) === null))
-        throw this.wrong(`expected.outcome: invalid claim ${JSON.stringify(outcome)}; write ${CLAIM_FORMS}`);
+        throw this.wrong(`expected.outcome: invalid value ${JSON.stringify(outcome)}; write ${CLAIM_FORMS}`);
       return this.#request(document, "trace", replayed, outcome);
     }
     const violations = this.#list(document.violations, "violations");
@@ -85,7 +85,7 @@ class Reader {
         `#meta.dscheck-format ${JSON.stringify(format)} is not supported; this version of dscheck reads format ${FORMATS.trace}`,
       );
     if (typeof source !== "string" || typeof parameters !== "string")
-      throw this.wrong('#meta lacks "source" or "parameters"; only ITF traces from dscheck can be replayed');
+      throw this.wrong('#meta lacks "source" or "parameters"; replay needs an ITF file from dscheck');
     const states = this.#list(document.states, "states").map((state, at) => {
       if (isFields(state)) return state;
       throw this.wrong(`states[${at}] must be an object`);

@@ -31,7 +31,7 @@ export async function sparkCommand(given: Arguments, json: boolean): Promise<num
   const options: CheckedOptions = { ...checked, search: { ...checked.search, memoryBytesMax, audit: false } };
   const targets = await reportTargets(given);
   expectEffect(given, json, targets);
-  refuseTla(given.spec!, "spark", "check the spec on one machine, with --disk if memory is too small");
+  refuseTla(given.spec!, "spark", "use dscheck check, and add --disk if the states do not fit in memory");
   const path = specPath(given.spec!);
   const { report } = await runAndReport(given, { json, targets, estimate: false }, (hooks) =>
     checkHere(path, options, hooks, sparkSearch(spark, storage)),

@@ -45,7 +45,7 @@ export function traceWriter(run: TlcRun): (checked: FinishedRun) => void {
 /** Checks an output path and creates its directory, as TLC does. */
 function prepared(file: string, { words: [spec] }: TlcRun): string {
   if (isSameFile(file, spec) || statOf(file)?.isDirectory() === true)
-    throw wrongFlag(`cannot write ${file}: it is the spec or a directory; choose another file`);
+    throw wrongFlag(`cannot write ${file}: this path is the spec file or a directory; choose another path`);
   attempt(`cannot write ${file}`, () => mkdirSync(dirname(file), { recursive: true }));
   return file;
 }

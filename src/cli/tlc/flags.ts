@@ -26,7 +26,7 @@ const VALUE_COUNTS = new Map(
   ].flatMap((names, count) => names.split(" ").map((name) => [name.toLowerCase(), count] as const)),
 );
 
-const OF_JVM = "such options only tune the JVM, or how TLC stores fingerprints and states";
+const OF_JVM = "options of this kind affect only the JVM or TLC's storage of fingerprints and states";
 
 /** Options that cannot change a verdict, with the reason why they have no effect. */
 const IGNORED: readonly (readonly [RegExp, string])[] = [
@@ -131,9 +131,9 @@ function searchWords(run: TlcRun): string[] {
   if (!/final$/i.test(strategy))
     ignored.set(`-lncheck ${strategy}`, "dscheck checks liveness only after the search");
   if (given.has("-simulate") && workers !== "1")
-    ignored.set("-workers as a thread count", "with -simulate, one thread runs the walks of all workers");
+    ignored.set("-workers as a thread count", "-simulate runs all workers' random walks in a single thread");
   if (given.has("-depth") && !given.has("-simulate"))
-    ignored.set("-depth", "this option applies only to -simulate, as in TLC");
+    ignored.set("-depth", "as in TLC, this option has an effect only with -simulate");
   return [
     ...(workers.toLowerCase() === "auto" || words.includes("--workers") ? [] : ["--workers", workers]),
     ...(given.has("-deadlock") ? ["--no-deadlock"] : []),
@@ -155,7 +155,7 @@ function checkpointWords(spec: string, run: TlcRun): string[] {
   if (metadir !== undefined && (!writesCheckpoints || recovered !== undefined))
     ignored.set(
       "-metadir",
-      "dscheck uses this directory only for the checkpoints of a new search (-checkpoint MINUTES)",
+      "this directory is used only when a new search writes checkpoints (-checkpoint MINUTES)",
     );
   if (!writesCheckpoints && recovered === undefined) return [];
   const started = new Date().toISOString().slice(2, -1).replaceAll(/[T:]/g, "-");

@@ -223,7 +223,7 @@ test.each(["1ed564e", "dd74878"])("an unfinished check of dscheck ci begins anew
   // A fast machine comes to the end within the two seconds of this check.
   expect([0, 1]).toContain(code);
   expect(stderr).toMatch(
-    /^dscheck: votes\.ts elections=3 restarts=2: the search starts over, because its checkpoint \([\d,]+ states?\) was written by dscheck 0\.[12]\.0, and may be affected by later corrections to .*; the checkpoint stays in cache.* for dscheck 0\.[12]\.0\n$/,
+    /^dscheck: votes\.ts elections=3 restarts=2: the search starts over, because its checkpoint \([\d,]+ states?\) was written by dscheck 0\.[12]\.0, and may be affected by later corrections to .*; the checkpoint remains in cache.*, so that dscheck 0\.[12]\.0 can still resume it\n$/,
   );
   expect(filesIn("cache/checkpoints")).toMatchObject(before);
 });
