@@ -43,23 +43,23 @@ export default defineSpec({
     restart: faultBudget({ default: 1, meaning: "crashes, each followed by a restart from disk" }),
     powerLoss: faultBudget({
       default: 0,
-      meaning: "power losses; each acts as a restart, because every completed write is already on disk",
+      meaning: "number of power losses; here they equal restarts, because all completed writes are on disk",
     }),
     writeError: faultBudget({ default: 0, meaning: "number of failed disk writes on followers" }),
     lostSegment: faultBudget({
       default: 0,
-      meaning: "how often the open segment files of a running server may be deleted",
+      meaning: "number of times that a running server loses its newest log files (the open segments)",
     }),
     crash: faultBudget({ default: 0, meaning: "servers that crash permanently" }),
     partition: faultBudget({ default: 0, meaning: "network partitions into two groups" }),
     start: choice(["empty", "partition"], {
       default: "empty",
       meaning:
-        "the initial state. empty: all logs are empty; partition: n1 and n2 have one extra entry and are cut off from the other servers, as in the bug report of the fuzzer MALLORY",
+        "the initial state. With start=empty, all logs are empty. With start=partition, n1 and n2 have one extra log entry and are cut off from the other servers; the fuzzer MALLORY reported this scenario",
     }),
     defect: choice(["none", ...DEFECTS], {
       default: "none",
-      meaning: "a defect of the disk code to enable; see raft/features/dqlite-disk.ts",
+      meaning: "which defect to enable in dqlite's disk code; see raft/features/dqlite-disk.ts",
     }),
   },
   assumptions: [

@@ -63,7 +63,7 @@ export default defineSpec({
     ]);
     m.final("Elected", (s) => s.get(leader) === "returned");
     m.eventually("TakesPart", (s) => s.get(leader) === "returned", {
-      meaning: "eventually the server that returned from the partition has the same leader as the others",
+      meaning: "after a partition heals, the server that was cut off eventually joins the other servers",
     });
   },
 });

@@ -35,7 +35,7 @@ export default defineSpec({
   source: "etcd-io/etcd issue #716",
   parameters: {
     joiners: integer({ default: 2, min: 1, max: 4, meaning: "servers that join a one-server cluster" }),
-    repair: flag({ default: false, meaning: "a joiner that times out retries instead of exiting" }),
+    repair: flag({ default: false, meaning: "a server whose join times out retries instead of exiting" }),
   },
   model(m, p) {
     const joiners = m.scalarset("joiner", p.joiners);
@@ -92,7 +92,7 @@ export default defineSpec({
         const live = 1 + members.count((j) => s.get(joiner, j).stage !== "exited");
         return 2 * live > 1 + members.size;
       },
-      { meaning: "a majority of the members have not exited" },
+      { meaning: "a majority of the cluster's members are still running" },
     );
     m.invariant("NobodyExits", { j: joiners }, (s, { j }) => s.get(joiner, j).stage !== "exited", {
       meaning: "no joining server exits",

@@ -34,12 +34,12 @@ export default defineSpec({
   parameters: {
     answers: choice(["own-term", "asked-term"], {
       default: "asked-term",
-      meaning: "the term in a pre-vote response: the responder's term, or the request's term (the repair)",
+      meaning: "which term a pre-vote response carries: the responder's (bug) or the request's (repair)",
     }),
     refuses: flag({
       default: true,
       meaning:
-        "a server rejects a pre-vote request with a stale term instead of ignoring the request (a later repair)",
+        "if a pre-vote request has a stale term, the receiver replies with a rejection; with false, the receiver sends no reply",
     }),
   },
   model(m, p) {

@@ -23,18 +23,18 @@ export default defineSpec({
     retries: integer({ default: 0, max: 5, meaning: "total number of retries by clients" }),
     repeats: choice(["applied", "ignored"], {
       default: "applied",
-      meaning: "whether a server applies or ignores an operation that it has already applied",
+      meaning: "whether a server executes a duplicate of a client operation again, or skips the duplicate",
     }),
-    waitingMax: integer({ default: 0, max: 9, meaning: "most uncommitted entries per leader; 0: no limit" }),
+    waitingMax: integer({ default: 0, max: 9, meaning: "limit on uncommitted entries; 0 means no limit" }),
     refuses: choice(["before", "after", "never"], {
       default: "before",
-      meaning: "when a leader enforces waitingMax: before appending an entry, after appending it, or never",
+      meaning: "when a leader checks its limit on uncommitted entries: before an append, after it, or never",
     }),
     applies: choice(["everywhere", "for-clients"], {
       default: "everywhere",
-      meaning: "which servers execute committed operations: all, or only the leader (for-clients)",
+      meaning: "which servers execute committed operations: all (everywhere) or the leader (for-clients)",
     }),
-    crash: faultBudget({ default: 0, meaning: "server crashes; permanent unless the server restarts" }),
+    crash: faultBudget({ default: 0, meaning: "number of crashes that leave a server down" }),
     restart: faultBudget({ default: 0, meaning: "crashes, each followed by a restart from disk" }),
     powerLoss: faultBudget({ default: 0, meaning: "power losses: restarts that lose unsynced data" }),
     partition: faultBudget({ default: 0, meaning: "network partitions into two groups" }),

@@ -25,7 +25,7 @@ export default defineSpec({
   source: "Ongaro: Consensus: bridging theory and practice, 2014, section 9.6",
   parameters: {
     preVote: flag({ default: true, meaning: "a server raises its term only if it could win an election" }),
-    steady: flag({ default: false, meaning: "connections sometimes last long enough to commit an entry" }),
+    steady: flag({ default: false, meaning: "assume that the network is sometimes stable for a commit" }),
   },
   model(m, p) {
     const hasLeader = m.cell("hasLeader", true);
@@ -68,7 +68,7 @@ export default defineSpec({
       meaning: "the client's entry is eventually committed",
     });
     m.invariant("Availability", (s) => s.get(hasLeader) || canElect(s), {
-      meaning: "one of the two connected servers is the leader, or would win an election",
+      meaning: "one of the two servers that never disconnect is the leader, or could win an election",
     });
   },
 });

@@ -22,7 +22,7 @@ export default defineSpec({
     founders: integer({ default: 3, min: 1, max: 6, meaning: "number of initial members" }),
     maxElections: integer({ default: 2, max: 9, meaning: "total number of elections that may start" }),
     requests: integer({ default: 1, max: 9, meaning: "client requests; each appends one log entry" }),
-    entriesMax: integer({ default: 1, min: 1, max: 9, meaning: "most entries in one AppendEntries" }),
+    entriesMax: integer({ default: 1, min: 1, max: 9, meaning: "maximum entries per AppendEntries" }),
     changes: integer({ default: 2, max: 9, meaning: "membership changes that may be requested" }),
     does: choice(["remove", "add", "add-and-remove", "remove-itself", "demote-itself"], {
       default: "remove",
@@ -31,7 +31,7 @@ export default defineSpec({
     pending: choice(["one-after-own-entry", "one", "unlimited"], {
       default: "one-after-own-entry",
       meaning:
-        "how many membership changes may be uncommitted at once. The only safe value is one-after-own-entry: it allows one change, and only after the leader has committed an entry of its own term",
+        "how many membership changes may be uncommitted at once. With one-after-own-entry, the limit is one, and a leader must first commit an entry of its own term. The other values are unsafe",
     }),
     effective: choice(["append", "commit"], {
       default: "append",
@@ -40,31 +40,31 @@ export default defineSpec({
     leaves: choice(["no-voter", "no-member"], {
       default: "no-voter",
       meaning:
-        "when a leader steps down. no-voter: after it commits its own removal or demotion; no-member: only after it commits its own removal",
+        "which membership change makes a leader step down. With no-voter, the leader steps down after it commits its own removal or its own demotion to a non-voter. With no-member, a demoted leader remains the leader",
     }),
     stands: choice(["removed-too", "voters"], {
       default: "removed-too",
       meaning:
-        "which servers may start elections. voters: only voters; removed-too: also a server that does not yet know that its removal or demotion is committed",
+        "which servers may start elections. Voters always may. With removed-too, a removed or demoted server may too, until it learns that its removal or demotion is committed",
     }),
     writes: choice(["at-once", "late", "late-asserting"], {
       default: "at-once",
-      meaning: "when a leader writes its log to disk; late-asserting is late plus an assertion from dqlite",
+      meaning: "when a leader writes its log to disk; late-asserting also checks an assertion from dqlite",
     }),
     operator: flag({
       default: false,
-      meaning: "check OperatorQuorum: a commit requires that most current and former members are up",
+      meaning: "check that writes commit only while a majority of all current and former members is up",
     }),
-    crash: faultBudget({ default: 0, meaning: "server crashes; permanent unless the server restarts" }),
+    crash: faultBudget({ default: 0, meaning: "number of crashes that leave a server down" }),
     restart: faultBudget({ default: 0, meaning: "crashes, each followed by a restart from disk" }),
     started: flag({ default: false, meaning: "start the search in a state where n1 is the leader" }),
     askAvailability: flag({
       default: false,
-      meaning: "check Availability even with effective=commit, which can leave a cluster without a leader",
+      meaning: "also check Availability when effective=commit; that setting can prevent every election",
     }),
   },
   assumptions: [
-    { holds: ({ nodes, founders }) => founders <= nodes, meaning: "founders must not exceed nodes" },
+    { holds: ({ nodes, founders }) => founders <= nodes, meaning: "founders must be at most nodes" },
   ],
   model(m, p) {
     const nodes = m.scalarset("node", p.nodes);

@@ -110,10 +110,10 @@ export default defineSpec({
     duplication: faultBudget({ default: 0, meaning: "messages that are delivered twice" }),
     unreduced: choice(["nothing", ...REDUCTIONS], {
       default: "nothing",
-      meaning: "a state-space reduction to switch off, for comparison; see raft/reductions.ts",
+      meaning: "which state-space reduction to switch off, to compare results; see raft/reductions.ts",
     }),
     lemmas: flag({ default: true, meaning: "check the supporting invariants as well" }),
-    ghosts: flag({ default: true, meaning: "record past elections and commits, and check them too" }),
+    ghosts: flag({ default: true, meaning: "also check invariants about past elections and commits" }),
     calm: flag({
       default: false,
       meaning: "assume that faults eventually stop, and check liveness; see raft/liveness.ts",
@@ -125,7 +125,7 @@ export default defineSpec({
   assumptions: [
     {
       holds: (p) => !p.calm || !hasFault(p, ...NEVER_CALM),
-      meaning: `calm=true assumes that faults eventually stop, so it cannot be combined with any of these faults: ${NEVER_CALM.join(", ")}; remove the fault, or set calm=false`,
+      meaning: `calm=true (the liveness check) cannot be combined with the following faults, because the model cannot make them stop: ${NEVER_CALM.join(", ")}; remove the fault, or set calm=false`,
     },
   ],
   model(m, p) {

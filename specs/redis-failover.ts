@@ -53,11 +53,11 @@ function heard(shard: Shard, from: Name, status: Status, repair: Repair): Shard 
 export default defineSpec({
   name: "redis-failover",
   summary:
-    "Redis Cluster: an observer gets failover messages out of order, and then sees two nodes as replicas of each other, or sees hash slots without an owner",
+    "Redis Cluster: a node receives the messages about a failover out of order. It then believes that two other nodes are replicas of each other, or that some keys have no owner",
   source: "redis/redis issue #13018, pull request #13055; valkey issue #1015",
   parameters: {
     failovers: integer({ default: 1, min: 1, max: 3, meaning: "number of manual failovers" }),
-    gossips: integer({ default: 1, max: 3, meaning: "extra status messages sent to the observer C" }),
+    gossips: integer({ default: 1, max: 3, meaning: "extra status messages to the observing node C" }),
     repair: choice(["none", "takeover", "takeover-and-epoch"], {
       default: "none",
       meaning: "how the observer C handles out-of-order messages; see the header of specs/redis-failover.ts",
@@ -116,10 +116,10 @@ export default defineSpec({
     m.final("Done", (s) => s.get(news) === null && names.every((name) => s.get(toC[name]).isEmpty()));
 
     m.invariant("AcyclicReplication", (s) => names.some((name) => s.get(seen[name]).master === null), {
-      meaning: "the observer C never sees P and R as replicas of each other",
+      meaning: "node C never believes that nodes P and R are replicas of each other",
     });
     m.invariant("NoSlotLoss", (s) => names.some((name) => s.get(seen[name]).hasSlots), {
-      meaning: "the observer C always sees P or R as the owner of the slots",
+      meaning: "node C always believes that node P or node R owns their shard's keys (the hash slots)",
     });
   },
 });

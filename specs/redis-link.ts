@@ -24,10 +24,10 @@ export default defineSpec({
       max: 5,
       meaning: "ticks without a response after which a link counts as failed",
     }),
-    limit: integer({ default: 3, min: 1, max: 9, meaning: "most messages allowed in a send buffer" }),
+    limit: integer({ default: 3, min: 1, max: 9, meaning: "maximum messages in a send buffer" }),
     cut: faultBudget({ default: 1, meaning: "whether the link from P1 to P2 may be cut (0 or 1)" }),
-    frees: flag({ default: false, meaning: "free a link whose buffer exceeds the limit (the repair)" }),
-    separate: flag({ default: false, meaning: "free a link when pongs stop, even if other data arrives" }),
+    frees: flag({ default: false, meaning: "the repair: close a link if its buffer exceeds the limit" }),
+    separate: flag({ default: false, meaning: "close a link on a ping timeout, even if other data arrives" }),
   },
   model(m, p) {
     const buffer = m.cell("buffer", 0);
@@ -66,7 +66,7 @@ export default defineSpec({
       meaning: "the number of messages in a link's send buffer never exceeds the limit",
     });
     m.invariant("DeadLinkNoticed", (s) => s.get(isFreed) || s.get(pingAge) <= p.timeout, {
-      meaning: "a link is freed if a ping on it is not answered within the timeout",
+      meaning: "a node closes a link if a ping on that link gets no reply within the timeout",
     });
   },
 });

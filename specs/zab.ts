@@ -98,31 +98,31 @@ export default defineSpec({
     election: choice(ELECTIONS, {
       default: "oracle",
       meaning:
-        "how the leader is chosen. oracle: an oracle names the leader; free: any server may lead; coarse: a quorum elects the leader in one step; fast: ZooKeeper's fast leader election",
+        "how the leader is chosen. With oracle, any server may be named as leader, and the others can join only the one named last. With free, any server may lead at any time. With coarse, a quorum elects the leader in one step. With fast, the servers run ZooKeeper's fast leader election",
     }),
     lateJoin: flag({ default: true, meaning: "servers may join a leader after its discovery phase" }),
     giveUp: flag({ default: true, meaning: "a leader without a quorum resigns" }),
     yields: flag({
       default: false,
-      meaning: "a leader resigns if a server cannot join because that server has promised a later epoch",
+      meaning: "a leader resigns when a server that tries to join has already accepted a later epoch",
     }),
-    split: flag({ default: false, meaning: "a leader appends and proposes a transaction in two steps" }),
+    split: flag({ default: false, meaning: "a leader appends a transaction, then sends it in a later step" }),
     write: choice(["one-step", "history-first"], {
       default: "one-step",
-      meaning: "whether a follower saves the leader's history together with the new epoch, or before it",
+      meaning: "whether a follower saves a new leader's log and epoch in one step, or saves the log first",
     }),
     equalEpoch: choice(["uncounted", "strict", "counted"], {
       default: "uncounted",
       meaning:
-        "what a follower does when a leader proposes an epoch that the follower has already promised. uncounted: it follows, but does not count towards the quorum; strict: it leaves; counted: it follows and counts",
+        "what a follower does when a leader proposes an epoch (Zab's term) that the follower has already accepted. With counted, it joins the leader and counts towards the quorum. With uncounted, it joins but does not count. With strict, it does not join",
     }),
     unreduced: choice(["nothing", ...REDUCTIONS], {
       default: "nothing",
-      meaning: "a state-space reduction to switch off, for comparison; see zab/reductions.ts",
+      meaning: "which state-space reduction to switch off, to compare results; see zab/reductions.ts",
     }),
     ghosts: flag({
       default: true,
-      meaning: "record past epochs and committed transactions, and check them too",
+      meaning: "also check invariants about past epochs and past commits",
     }),
     calm: flag({
       default: false,
@@ -139,22 +139,22 @@ export default defineSpec({
     {
       holds: ({ election, giveUp }) => giveUp || election !== "coarse",
       meaning:
-        "giveUp=false has no effect with election=coarse, where a leader has its quorum at once; set giveUp=true, or choose another election",
+        "giveUp=false has no effect with election=coarse, because that election gives every new leader a quorum; set giveUp=true, or choose another value for election",
     },
     {
       holds: ({ election, unreduced }) => unreduced !== "notifications" || election === "fast",
       meaning:
-        "unreduced=notifications requires election=fast, because no other election sends notifications; set election=fast, or remove unreduced",
+        "unreduced=notifications requires election=fast, because only that election algorithm sends notifications; set election=fast, or do not set unreduced",
     },
     {
       holds: ({ election, unreduced }) => unreduced !== "joining" || !isElected(election),
       meaning:
-        "unreduced=joining cannot be combined with election=coarse or election=fast; remove unreduced, or set election=oracle",
+        "unreduced=joining cannot be combined with election=coarse or election=fast; set election=oracle, or do not set unreduced",
     },
     {
       holds: ({ calm, unreduced }) => !calm || unreduced !== "joining",
       meaning:
-        "calm=true cannot be combined with unreduced=joining, where a server may wait for a leader forever; remove one of the two",
+        "calm=true (the liveness check) cannot be combined with unreduced=joining, because that setting lets a server wait for a leader forever; remove one of the two settings",
     },
     ...NEEDS.map(({ bugs, isMet, meaning }) => ({
       holds: (p: { bug: Bug; election: ElectionName; split: boolean }) =>

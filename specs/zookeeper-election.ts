@@ -44,10 +44,10 @@ export default defineSpec({
   parameters: {
     nodes: integer({ default: 3, min: 2, max: 3, meaning: "number of servers" }),
     epochs: integer({ default: 1, min: 1, max: 3, meaning: "number of possible initial epochs" }),
-    zxids: integer({ default: 1, min: 1, max: 3, meaning: "number of possible initial last zxids" }),
+    zxids: integer({ default: 1, min: 1, max: 3, meaning: "number of initial transaction ids" }),
     comparesEpochs: flag({
       default: true,
-      meaning: "server ids break ties only between votes of the same epoch (the repair of ZOOKEEPER-1419)",
+      meaning: "compare votes by server id only if their epochs are equal (the repair of ZOOKEEPER-1419)",
     }),
   },
   model(m, p) {
@@ -135,7 +135,7 @@ export default defineSpec({
         const { round, vote } = s.get(voter, i);
         return vote === null || !s.get(givenUp).has(value({ by: i, round, vote }));
       },
-      { meaning: "within a round, no server returns to a vote that it replaced with a better one" },
+      { meaning: "in one election round, a server that changes its vote never changes it back" },
     );
   },
 });

@@ -1,5 +1,5 @@
 /**
- * ZooKeeper: a race between a leader's startup and the report of its failure.
+ * ZooKeeper: a leader's startup code overwrites an error that another thread has reported.
  *
  * Source: ZOOKEEPER-4203; apache/zookeeper pull request #1596 (not merged). One thread of a new leader accepts
  * followers, and sets the server's state to ERROR if it fails. The main thread waits for a quorum, sets the state to
@@ -14,14 +14,14 @@ type Follower = ModelValue<"follower">;
 
 export default defineSpec({
   name: "zookeeper-startup",
-  summary: "ZooKeeper: a race between a leader's startup and the report of its failure",
+  summary: "ZooKeeper: a leader's startup code overwrites an error that another thread has reported",
   source: "ZOOKEEPER-4203; apache/zookeeper pull request #1596",
   parameters: {
     followers: integer({ default: 2, min: 1, max: 8, meaning: "number of followers" }),
     acceptError: faultBudget({ default: 1, meaning: "how often accepting a connection may fail" }),
     start: choice(["from-initial", "always"], {
       default: "from-initial",
-      meaning: "the main thread sets the state to RUNNING always, or only if it is INITIAL (the repair)",
+      meaning: "when a leader sets its state to RUNNING: always (the bug) or only from INITIAL (the repair)",
     }),
   },
   model(m, p) {

@@ -69,12 +69,12 @@ export default defineSpec({
     {
       holds: ({ version, snapshots }) => needsSnapshots(version) !== true || snapshots,
       meaning:
-        "the bug of this version occurs only with snapshots; set snapshots=true, or choose another version",
+        "the selected ZooKeeper version shows its bug only with snapshots; set snapshots=true, or choose another version",
     },
     {
       holds: ({ version, snapshots }) => needsSnapshots(version) !== false || !snapshots,
       meaning:
-        "this version's bug occurs only if a follower receives a committed transaction as a proposal, which never happens with snapshots; set snapshots=false, or choose another version",
+        "the selected ZooKeeper version does not show its bug with snapshots, because a leader then never sends a committed transaction as a proposal; set snapshots=false, or choose another version",
     },
   ],
   model(m, p) {
@@ -415,7 +415,7 @@ export default defineSpec({
     m.restsOn("payload", ["LeadershipEver"]);
 
     m.invariant("ExpectedAcks", (s) => !s.get(surprises).has("acknowledgement"), {
-      meaning: "a follower acknowledges NEWLEADER before it acknowledges any proposal",
+      meaning: "a follower acknowledges its leader's NEWLEADER message before it acknowledges any proposal",
     });
 
     m.invariant("ExpectedCommits", (s) => !s.get(surprises).has("commit"), {
@@ -467,7 +467,7 @@ export default defineSpec({
         const { phase, applied, currentEpoch } = s.get(server, i);
         return phase !== "broadcast" || applied >= (s.get(established).get(currentEpoch) ?? 0);
       },
-      { meaning: "an up-to-date server shows its clients every transaction committed before its epoch" },
+      { meaning: "a server that serves clients has applied every transaction committed in earlier epochs" },
     );
 
     m.reachable("Committed", (s) => nodes.every((i) => s.get(server, i).applied > 0), {

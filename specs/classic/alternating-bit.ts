@@ -56,7 +56,7 @@ export default defineSpec({
   source: "Lamport: Specifying Systems, 2002, chapter 14 (AlternatingBit)",
   parameters: {
     values: integer({ default: 2, min: 1, max: 5, meaning: "number of distinct values to send" }),
-    maxQueue: integer({ default: 2, min: 1, max: 10, meaning: "most messages in one channel" }),
+    maxQueue: integer({ default: 2, min: 1, max: 10, meaning: "maximum number of messages in one channel" }),
   },
   model(m, p) {
     const data = m.scalarset("data", p.values);
@@ -131,7 +131,7 @@ export default defineSpec({
         return acked === bit || s.get(receiver).bit !== bit || s.get(receiver).received === sent;
       },
       {
-        meaning: "if the sender awaits an ack and both sides have the same bit, the value has been received",
+        meaning: "if the sender awaits an ack but the receiver has the same bit, the receiver has the value",
         premise: (s) =>
           s.get(sender).acked !== s.get(sender).bit && s.get(receiver).bit === s.get(sender).bit,
       },

@@ -24,7 +24,7 @@ export default defineSpec({
   source: "tlaplus/Examples, specifications/ewd998/AsyncTerminationDetection.tla",
   parameters: {
     nodes: integer({ default: 4, min: 1, max: 7, meaning: "number of nodes" }),
-    maxPending: integer({ default: 3, min: 1, max: 10, meaning: "most messages in flight to one node" }),
+    maxPending: integer({ default: 3, min: 1, max: 10, meaning: "maximum messages in flight to one node" }),
   },
   model(m, p) {
     const nodes = m.scalarset("nodes", p.nodes);

@@ -94,7 +94,7 @@ export default defineSpec({
       },
       {
         meaning:
-          "Dijkstra's invariant: all nodes that the token has passed are passive, or the token is black, or some node that the token has not yet passed is black",
+          "Dijkstra's invariant for his token ring. At least one of these is true: (1) every node that the token has visited in this round is passive; (2) some node that the token has not yet visited is marked black; (3) the token is marked black",
       },
     );
     m.leadsTo("EndIsDetected", terminated, detected, { meaning: "termination is eventually detected" });

@@ -93,7 +93,7 @@ export default defineSpec({
         const { phase, request, result } = s.get(client, processor);
         return phase === "done" || is(payload, phase === "busy" ? request : result);
       },
-      { meaning: "the memory interface holds the most recent request or reply" },
+      { meaning: "the variable `interface` holds the most recent request or reply" },
     );
     m.stepProperty(
       "WritesAreRequested",
@@ -107,7 +107,7 @@ export default defineSpec({
           return asked && after.get(client, i).phase === "done";
         });
       },
-      { meaning: "a cell changes to a value only when the memory executes a request to write that value" },
+      { meaning: "a memory cell changes only when a requested write stores its value in that cell" },
     );
     m.reachable("ConcurrentRequests", (s) => processors.every((i) => s.get(client, i).phase === "busy"));
   },

@@ -132,7 +132,7 @@ export default defineSpec({
       { i: nodes, j: nodes },
       (s, { i, j }) => i === j || !isPast(s, i, j) || (!isPast(s, j, i) && s.get(raised, i)),
       {
-        meaning: "of two processes that are trying to enter, at most one has seen the other's bit lowered",
+        meaning: "two processes that compete for the critical section never both see the other's bit as off",
         premise: (s, { i, j }) => i !== j && isPast(s, i, j),
       },
     );

@@ -87,7 +87,7 @@ export default defineSpec({
           ballots.some((b) => acceptors.count((a) => s.get(sent2b, a).get(b) === v) >= acceptors.majority);
         return values.count(isChosen) <= 1;
       },
-      { meaning: "at most one value is chosen; chosen means that a majority voted for it in one ballot" },
+      { meaning: "at most one value is ever chosen, that is, gets a majority of the votes in one ballot" },
     );
 
     m.invariant(
@@ -96,7 +96,7 @@ export default defineSpec({
       (s, { a }) => s.get(sent2b, a).every((v, b) => s.get(sent2a).get(b) === v),
       {
         premise: (s, { a }) => s.get(sent2b, a).size > 0,
-        meaning: "an acceptor votes only for the value that was proposed in that ballot",
+        meaning: "in each ballot, an acceptor votes only for the value proposed in that ballot",
       },
     );
 

@@ -58,11 +58,11 @@ export default defineSpec({
   parameters: {
     nodes: integer({ default: 3, min: 1, max: 7, meaning: "number of nodes in the replica set" }),
     maxTerm: integer({ default: 3, min: 1, max: 10, meaning: "the highest term (one election per term)" }),
-    maxLog: integer({ default: 3, min: 1, max: 10, meaning: "most entries in one log" }),
+    maxLog: integer({ default: 3, min: 1, max: 10, meaning: "maximum length of a log" }),
     learning: choice(["heartbeat", "sync-source"], {
       default: "sync-source",
       meaning:
-        "how a node learns the commit point. heartbeat: from any node; sync-source: only from a node whose log extends the learner's log",
+        "how a node learns the commit point (MongoDB's commit index). With heartbeat, the node learns it from any other node. With sync-source, the node learns it only from a node whose log extends its own log",
     }),
     fair: flag({
       default: false,
@@ -170,7 +170,7 @@ export default defineSpec({
         (s, { i, j }) =>
           s.get(commitPoint, i).equals(s.get(commitPoint, j)) ||
           nodes.some((a) => nodes.some((b) => canRollBack(s.get(log, a), s.get(log, b)))),
-        { meaning: "eventually all nodes have the same commit point, unless some node can still roll back" },
+        { meaning: "eventually all nodes have the same commit point, or some node can roll back its log" },
       );
     }
 

@@ -125,7 +125,7 @@ export default defineSpec({
   source: "Vanlightly/raft-tlaplus, specifications/standard-raft/Raft.tla; Ongaro, Ousterhout: Raft, 2014",
   parameters: {
     nodes: integer({ default: 3, min: 1, max: 7, meaning: "servers" }),
-    values: integer({ default: 1, min: 1, max: 5, meaning: "client values, each submitted at most once" }),
+    values: integer({ default: 1, min: 1, max: 5, meaning: "number of client values; each is sent once" }),
     maxElections: integer({ default: 2, max: 10, meaning: "total number of elections that may start" }),
     maxRestarts: faultBudget({ default: 0, max: 10, meaning: "total number of server restarts" }),
   },
@@ -387,7 +387,7 @@ export default defineSpec({
         });
       },
       {
-        meaning: "among leaders with committed entries, at least one has its last such entry on a majority",
+        meaning: "if any leader has committed entries, a majority stores some leader's last committed entry",
         premise: (s) =>
           nodes.some((i) => s.get(server, i).role === "leader" && s.get(server, i).commitIndex > 0),
       },

@@ -97,7 +97,7 @@ export default defineSpec({
       (s, { a }) => s.get(sentP2b, a).every((v, b) => s.get(sentP2a).get(b) === v),
       {
         premise: (s, { a }) => s.get(sentP2b, a).size > 0,
-        meaning: "a replica accepts only the value that was proposed in that ballot",
+        meaning: "in each ballot, a replica accepts only the value proposed in that ballot",
       },
     );
 

@@ -138,7 +138,7 @@ export default defineSpec({
   parameters: {
     nodes: integer({ default: 3, min: 1, max: 5, meaning: "number of servers" }),
     maxTimeouts: faultBudget({ default: 1, meaning: "number of lost connections" }),
-    maxTransactions: integer({ default: 1, max: 9, meaning: "most transactions in one history" }),
+    maxTransactions: integer({ default: 1, max: 9, meaning: "maximum transactions per server" }),
     maxEpoch: integer({ default: 1, min: 1, max: 9, meaning: "the highest epoch that may be proposed" }),
     maxRestarts: faultBudget({ default: 0, meaning: "number of server restarts" }),
   },
@@ -527,7 +527,7 @@ export default defineSpec({
     const delivered = ({ history, lastCommitted }: ServerRecord): History => history.take(lastCommitted);
 
     m.invariant("ShouldNotBeTriggered", (s) => s.get(exceptions).isEmpty(), {
-      meaning: "no server reaches a case that Zab.tla treats as an exception",
+      meaning: "no server reaches a case that the original spec, Zab.tla, marks as an error",
     });
     m.invariant(
       "Leadership1",
@@ -553,7 +553,7 @@ export default defineSpec({
         const [one, other] = [delivered(s.get(server, i)), delivered(s.get(server, j))];
         return one.take(other.size).every((txn, at) => isSameTxn(txn, other.get(at)!));
       },
-      { meaning: "for any two servers, the transactions delivered by one are a prefix of the other's" },
+      { meaning: "one server's delivered transactions are a prefix of another server's, or vice versa" },
     );
     m.invariant(
       "Integrity",
@@ -623,7 +623,7 @@ export default defineSpec({
           (txn) => txn.epoch >= leader.currentEpoch || known.some((one) => isSameTxn(one, txn)),
         );
       },
-      { meaning: "if a follower has delivered a transaction of an earlier epoch, so has its leader" },
+      { meaning: "no follower delivers a transaction of an earlier epoch before its leader does" },
     );
   },
 });

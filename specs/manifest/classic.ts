@@ -30,7 +30,7 @@ export const classicChecks: readonly RecordedCheck[] = [
     parameters: { nodes: 5 },
     counts: { distinct: 314, generated: 2048, depth: 16 },
     origin: "tlc",
-    source: "TwoPhase, run with TLC with symmetry; Stateright's 665 comes from an inexact symmetry reduction",
+    source: "TwoPhase, run with TLC with symmetry; Stateright finds 665 states, as its symmetry is inexact",
   },
   {
     spec: "classic/two-phase-commit.ts",
@@ -364,7 +364,7 @@ export const classicChecks: readonly RecordedCheck[] = [
     counts: { distinct: 302, generated: 1817, depth: 8 },
     origin: "published",
     source:
-      "tlaplus/Examples, ewd840 (TLC); TLC generates 2,001 states, because it counts each true disjunct of a guard",
+      "tlaplus/Examples, ewd840 (TLC); TLC reports more generated states (2,001) than dscheck, because TLC counts a successor once for each true disjunct of a guard",
   },
   {
     spec: "classic/ewd840.ts",
@@ -372,7 +372,7 @@ export const classicChecks: readonly RecordedCheck[] = [
     counts: { distinct: 1566, generated: 14962, depth: 11 },
     origin: "published",
     source:
-      "tlaplus/Examples, ewd840 (TLC); TLC generates 15,986 states, because it counts each true disjunct of a guard",
+      "tlaplus/Examples, ewd840 (TLC); TLC reports more generated states (15,986) than dscheck, because TLC counts a successor once for each true disjunct of a guard",
   },
   {
     spec: "classic/ewd840.ts",

@@ -23,14 +23,14 @@ export const raftChecks: readonly RecordedCheck[] = [
     symmetry: false,
     counts: { distinct: 58285, generated: 224599, depth: 19 },
     origin: "recorded",
-    source: "a simple search without caches; the state-space reduction 'ignored' is off, for comparison",
+    source: "a simple search without caches; for comparison, messages that have no effect stay in flight",
   },
   {
     spec: "raft.ts",
     parameters: { nodes: 3, requests: 1, unreduced: "ignored" },
     counts: { distinct: 9740, generated: 37497, depth: 19 },
     origin: "reference",
-    source: "dscheck 0.1.0; the state-space reduction 'ignored' is off, for comparison with the default",
+    source: "dscheck 0.1.0; for comparison with the default, messages that have no effect stay in flight",
   },
   {
     spec: "raft.ts",
@@ -73,7 +73,7 @@ export const raftChecks: readonly RecordedCheck[] = [
     expect: "violated:LeaderCompleteness",
     counts: { traceLength: 9 },
     origin: "reference",
-    source: "the result is the same with and without the state-space reduction 'ignored'",
+    source: "dscheck; the result is the same whether or not messages that have no effect stay in flight",
   },
   {
     spec: "raft.ts",
@@ -81,7 +81,7 @@ export const raftChecks: readonly RecordedCheck[] = [
     expect: "violated:MatchSound",
     counts: { traceLength: 10 },
     origin: "reference",
-    source: "the result is the same with and without the state-space reduction 'ignored'",
+    source: "dscheck; the result is the same whether or not messages that have no effect stay in flight",
   },
   {
     spec: "raft.ts",
@@ -89,7 +89,7 @@ export const raftChecks: readonly RecordedCheck[] = [
     expect: "violated:CommittedOnMajority",
     counts: { traceLength: 11 },
     origin: "recorded",
-    source: "the result is the same with and without the state-space reduction 'ignored'",
+    source: "dscheck; the result is the same whether or not messages that have no effect stay in flight",
   },
   {
     spec: "raft.ts",
@@ -132,14 +132,14 @@ export const raftChecks: readonly RecordedCheck[] = [
     parameters: { nodes: 2, requests: 0, calm: true, loss: 1 },
     counts: { distinct: 95, generated: 142, depth: 10 },
     origin: "reference",
-    source: "dscheck; to check liveness, the search keeps even the messages that their receiver ignores",
+    source: "dscheck; because liveness is checked, even messages that have no effect stay in flight",
   },
   {
     spec: "raft.ts",
     parameters: { nodes: 2, requests: 1, calm: true, loss: 1, retry: 1 },
     counts: { distinct: 934, generated: 1770, depth: 19 },
     origin: "reference",
-    source: "dscheck; to check liveness, the search keeps even the messages that their receiver ignores",
+    source: "dscheck; because liveness is checked, even messages that have no effect stay in flight",
   },
   {
     spec: "raft.ts",
@@ -413,7 +413,7 @@ export const raftChecks: readonly RecordedCheck[] = [
     properties: [],
     counts: { distinct: 530244, generated: 1821207, depth: 33 },
     origin: "recorded",
-    source: "dscheck 0.3.0; on its own, the defect of canonical/raft#372 violates no assertion",
+    source: "dscheck 0.3.0; no assertion fails if only the defect from canonical/raft#372 is enabled",
     small: false,
   },
   {
@@ -433,6 +433,6 @@ export const raftChecks: readonly RecordedCheck[] = [
     counts: { distinct: 22979, generated: 106370, depth: 17 },
     origin: "recorded",
     source:
-      "dscheck 0.2.0; cross-checked on smaller models by a simple search without caches. In this model, a term change ends a pre-vote round, and servers send refusals",
+      "dscheck 0.2.0; cross-checked on smaller models by a simple search without caches. In this model, a server ends its pre-vote round when its term changes, and replies to the requests that it rejects",
   },
 ];

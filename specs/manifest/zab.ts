@@ -9,7 +9,7 @@ export const zabChecks: readonly RecordedCheck[] = [
     deadlock: false,
     counts: { distinct: 574, generated: 709, depth: 18 },
     origin: "tlc",
-    source: "Zab.tla of apache/zookeeper, run with TLC after removing its record of the last action",
+    source: "Zab.tla of apache/zookeeper, edited so that states omit the last action's name; run with TLC",
   },
   {
     spec: "classic/zab-protocol.ts",

@@ -138,7 +138,7 @@ export function declareAvailability(
       !nodes.subsets().some((group) => isEnough(s, group)),
     {
       meaning:
-        "while a majority is up and connected, some server is the leader or could win an election, even if all messages in flight are lost",
+        "whenever a majority of the servers is up and connected, there is a leader, or some server could win a new election without any of the messages now in flight",
     },
   );
 }

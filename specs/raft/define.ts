@@ -21,14 +21,14 @@ const PARAMETERS = {
   requests: integer({ default: 1, max: 20, meaning: "client requests; each appends one log entry" }),
   ...SWITCHES,
   ...BOUNDS,
-  crash: faultBudget({ default: 0, meaning: "server crashes; permanent unless the server restarts" }),
+  crash: faultBudget({ default: 0, meaning: "number of crashes that leave a server down" }),
   restart: faultBudget({ default: 0, meaning: "crashes, each followed by a restart from disk" }),
   powerLoss: faultBudget({ default: 0, meaning: "power losses: restarts that lose unsynced data" }),
   stepDown: faultBudget({ default: 0, meaning: "times that a candidate or leader steps down" }),
   retry: faultBudget({ default: 0, meaning: "times that a leader resends an AppendEntries" }),
   unreduced: choice(["nothing", ...REDUCTIONS], {
     default: "nothing",
-    meaning: "a state-space reduction to switch off, for comparison; see raft/reductions.ts",
+    meaning: "which state-space reduction to switch off, to compare results; see raft/reductions.ts",
   }),
   lemmas: flag({ default: true, meaning: "check the supporting invariants as well" }),
   bug: choice([...BUG_NAMES, ...namesOf(MODULE_BUGS)], {
@@ -43,20 +43,20 @@ const either = (names: readonly string[]): string => names.map((name) => `${name
 const ASSUMPTIONS: readonly { readonly holds: (p: Values) => boolean; readonly meaning: string }[] = [
   ...namesOf(USERS).map((bound) => ({
     holds: (p: Values) => p[bound] === BOUNDS[bound].default || hasAny(p, USERS[bound]),
-    meaning: `${bound} has no effect, because the module that uses it is off; set ${either(USERS[bound])}`,
+    meaning: `the parameter ${bound} has no effect, because its Raft module is off; set ${either(USERS[bound])}`,
   })),
   ...namesOf(MODULE_BUGS).flatMap((bug) =>
     MODULE_BUGS[bug].needs.map((some) => ({
       holds: (p: Values) => p.bug !== bug || hasAny(p, some),
-      meaning: `bug=${bug} requires a module that is off; set ${either(some)}`,
+      meaning: `bug=${bug} requires an optional Raft module, which is off; set ${either(some)}`,
     })),
   ),
   {
     holds: (p) => p.bug !== "quorum-off-by-one" || !hasAny(p, CHANGING),
     meaning:
-      "bug=quorum-off-by-one cannot be combined with membership changes, which replace the quorum rule; set singleChanges, joint and learners to false",
+      "bug=quorum-off-by-one cannot be combined with membership changes, because they replace the quorum rule that contains this bug; set singleChanges=false, joint=false and learners=false",
   },
-  { holds: (p) => p.outsiders < p.nodes, meaning: "outsiders must be less than nodes" },
+  { holds: (p) => p.outsiders < p.nodes, meaning: "the parameter outsiders must be less than nodes" },
 ];
 
 export interface Variant<A> {
@@ -97,7 +97,7 @@ export function defineRaft<A = unknown>({
   for (const name of namesOf(defaults)) {
     if (!(name in PARAMETERS))
       throw new Error(
-        `${about.name}: unknown parameter ${name} in defaults; to list the parameters, run dscheck describe on raft-modules.ts`,
+        `${about.name}: \`defaults\` sets the unknown parameter ${name}; to list the parameters, run \`dscheck describe\` on raft-modules.ts`,
       );
     Object.assign(parameters, { [name]: { ...PARAMETERS[name], default: defaults[name] } });
   }
@@ -112,7 +112,7 @@ export function defineRaft<A = unknown>({
     ...shared,
     parameters: {
       ...parameters,
-      changed: flag({ default: true, meaning: "apply this variant's change; false gives standard Raft" }),
+      changed: flag({ default: true, meaning: "true checks the modified Raft; false checks standard Raft" }),
     },
     model: (m, p) => model(m, p, p.changed ? [own] : []),
   });

@@ -126,8 +126,8 @@ export function feature<A = unknown>(definition: Feature<NoInfer<A>>): AnyFeatur
 function expectNames(one: AnyFeature): void {
   expectKnown(one, "has the key", Object.keys(one), PARTS);
   expectKnown(one, "has the persistent field", one.persistent ?? [], Object.keys(one.fields ?? {}));
-  expectKnown(one, "keeps the reduction", Object.keys(one.keeps ?? {}), REDUCTIONS);
-  expectKnown(one, "waives the lemma", one.waives ?? [], LEMMAS);
+  expectKnown(one, "lists in `keeps` the state-space reduction", Object.keys(one.keeps ?? {}), REDUCTIONS);
+  expectKnown(one, "lists in `waives` the invariant", one.waives ?? [], LEMMAS);
 }
 
 /** Returns a value for `keeps` that keeps every reduction, as long as the given rules are not replaced. */
@@ -274,7 +274,7 @@ function rulesWith(core: Rules, features: readonly AnyFeature[]): Pick<Combined,
     Object.assign(rules, changed);
     expectKnown(
       one,
-      "has a keeps entry that names the rule",
+      "lists in `keeps` the rule",
       Object.values(one.keeps ?? {}).flatMap((names) => names || []),
       Object.keys(rules),
     );

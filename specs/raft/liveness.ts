@@ -110,7 +110,7 @@ export function declareLiveness(
   m.fair("strong", "CalmDown", { per: "group" });
 
   m.eventuallyAlways("LeaderStays", (s) => nodes.some((i) => isInCharge(s, i)), {
-    meaning: "eventually there is always a leader of the latest term",
+    meaning: "from some point on, the latest term always has a leader",
   });
   m.eventuallyAlways(
     "LogsAgree",

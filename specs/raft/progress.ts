@@ -22,7 +22,7 @@ export function declareProgress(
       );
       return !isStored || committable(me, i, rules) === me.log.size;
     },
-    { meaning: "if a leader's last entry is from the current term and on a quorum, the leader commits it" },
+    { meaning: "a leader commits its last entry if the entry is from the current term and on a quorum" },
   );
 
   m.invariant(

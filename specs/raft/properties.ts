@@ -154,7 +154,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
   const histories = historiesOf(p, variables);
   const meaning = (text: string): { readonly meaning: string } => ({
     meaning:
-      histories === null ? `${text}; checked in each state separately, as history variables are off` : text,
+      histories === null ? `${text}; past states are not compared, as this model records no history` : text,
   });
 
   m.invariant(
@@ -196,7 +196,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
       return currentTerm(s, j) > currentTerm(s, i) || isPrefix(known(s, j), logOf(s, i));
     },
     meaning(
-      "a leader has every entry that was committed in an earlier term. It also has the committed entries of every server whose term is not later than the leader's (Raft paper, 5.4)",
+      "a leader of term T has every entry that was committed before term T, and every entry that a server with currentTerm <= T knows to be committed (Raft paper, 5.4)",
     ),
   );
 
@@ -297,7 +297,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
       if (old === "follower") return now !== "leader" || currentTerm(before, i) < currentTerm(after, i);
       return old !== "leader" || now !== "candidate";
     },
-    { meaning: "a follower must start a new term to become leader; a leader never becomes a candidate" },
+    { meaning: "no follower becomes leader without a new term, and no leader becomes a candidate directly" },
   );
 
   if (applies("PermittedLogChange"))
@@ -347,7 +347,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
           const entries = known(s, i);
           return entries.isEmpty() || !isQuorum(s, i, (j) => !isPrefix(entries, logOf(s, j)));
         },
-        { meaning: "in every quorum, some member stores all entries up to the commitIndex of server i" },
+        { meaning: "in every quorum, some member stores all entries that a given server has committed" },
       );
 
     if (applies("CommittedOnMajority"))
@@ -380,7 +380,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
         },
         {
           meaning:
-            "while a candidate can still win its term, no log has an entry of that term; and a leader has all entries of its own term",
+            "if a candidate can still win term T, then no log has an entry of term T. If a server is the leader of term T, then it has all entries of term T",
         },
       );
 
@@ -404,7 +404,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
           const term = currentTerm(s, i);
           return isQuorum(s, i, (j) => hasVoted(s, j, i, term));
         },
-        { meaning: "for every leader, a majority of servers voted for it or have moved to a later term" },
+        { meaning: "each leader has a majority in which every server voted for it or is in a later term" },
       );
 
     if (applies("VotesSound"))
@@ -419,7 +419,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
         },
         {
           meaning:
-            "if server i has counted a vote from server j, then j voted for i in i's current term, or j has moved to a later term",
+            "every vote that a candidate has counted is real: the voter voted for this candidate in the candidate's term, or the voter is now in a later term",
         },
       );
 
@@ -433,7 +433,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
         },
         {
           meaning:
-            "a server whose log could win an election has every entry that any server knows to be committed (Raft paper, 5.4.1)",
+            "if a server's log is up to date enough to win an election, that log contains every entry that is known to be committed (Raft paper, 5.4.1)",
         },
       );
 
@@ -446,7 +446,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
         const log = logOf(s, i);
         return match <= log.size && isPrefix(log.take(match), logOf(s, j));
       },
-      { meaning: "a follower j in the leader's term has the leader's entries up to matchIndex[j]" },
+      { meaning: "a follower in the same term as a leader has that leader's entries up to its matchIndex" },
     );
 
     m.invariant(
@@ -464,7 +464,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
       two,
       (s, { i, j }) =>
         s.unignored(net, i, j).every((_, message) => message.term <= currentTerm(s, message.from)),
-      { meaning: "a message's term never exceeds its sender's term; ignored messages are not checked" },
+      { meaning: "every message that can still have an effect has a term <= its sender's currentTerm" },
     );
 
     m.invariant(
@@ -479,7 +479,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
           return termAt(log, prevIndex) === prevTerm && isPrefix(entries, log.skip(prevIndex));
         }),
       {
-        meaning: "a current leader's AppendEntries match the leader's log; ignored messages are not checked",
+        meaning: "if a current leader's AppendEntries can still have an effect, it matches the leader's log",
       },
     );
 
@@ -493,7 +493,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
           role === "leader" || [nextIndex, matchIndex, awaiting, commitSent].every((all) => all.isEmpty())
         );
       },
-      { meaning: "only candidates have votesGranted, and only leaders have fields such as nextIndex" },
+      { meaning: "only candidates store votesGranted; only leaders store nextIndex and similar fields" },
     );
 
     if (p.once !== true) return;
@@ -505,7 +505,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
         (s, { i, j }) => s.unignored(net, i, j).every((count, message) => count === 1 || isRefusal(message)),
         {
           meaning:
-            "the network holds at most one copy of each message. Refusals are not checked, and neither are messages that the receiver would ignore",
+            "no message is in flight twice. This check skips replies that reject a request, and messages that can no longer affect their receiver",
         },
       );
 
@@ -531,7 +531,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
       },
       {
         meaning:
-          "while a leader waits for a follower's response, at most one AppendEntries or response is in flight between them; at other times, none is. Messages that the receiver would ignore are not counted",
+          "a leader has at most one AppendEntries exchange with each follower: the request or the response may be in flight, but only while the leader waits for that follower. This check skips messages that can no longer affect their receiver",
       },
     );
   }
@@ -557,7 +557,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
         }),
       {
         meaning:
-          "if an AppendEntries of term T is in flight, then some server won term T, and the sender voted for itself in T. Messages that the receiver would ignore are not checked",
+          "if an AppendEntries of term T is in flight, then some server won term T, and the sender voted for itself in term T. This check skips messages that can no longer affect their receiver",
       },
     );
 
@@ -579,7 +579,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
       },
       {
         meaning:
-          "every entry that a server considers committed is the entry that a leader first committed at that index",
+          "if a server considers an entry committed, that entry equals the first entry ever committed at its index",
       },
     );
 
@@ -593,7 +593,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
 
     if (applies("ElectableIsCompleteEver"))
       m.invariant("ElectableIsCompleteEver", one, (s, { i }) => !lacksCommitted(s, i) || !isElectable(s, i), {
-        meaning: "a server whose log could win an election has every entry that was ever committed",
+        meaning: "a log that is up to date enough to win an election has every entry ever committed",
       });
   }
 
@@ -687,7 +687,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
           );
         }),
       {
-        meaning: "a leader got the vote of a server whose last log term is lower than the leader's",
+        meaning: "a candidate wins with the vote of a server whose log ends in an older term than its own",
         expected: nodes.size >= 3 && secondElection && p.requests >= 1,
       },
     );
@@ -720,7 +720,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
           return isLeader(s, i) && nodes.every((j) => currentTerm(s, j) === term && voteOf(s, j) === i);
         }),
       {
-        meaning: "all servers vote for the same leader, after an earlier term already had a leader",
+        meaning: "a second or later election is won with the votes of all servers",
         expected: nodes.size >= 3 && secondElection,
       },
     );

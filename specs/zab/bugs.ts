@@ -50,7 +50,7 @@ export const NEEDS: readonly {
     bugs: ["own-history", "history-by-epoch-alone"],
     isMet: ({ isElected }) => !isElected,
     meaning:
-      "this bug has no effect with election=coarse or election=fast, where the elected leader already has every committed transaction; set election=oracle, or choose another bug",
+      "the selected bug has no effect with election=coarse or election=fast, because these elections pick a leader that already has every committed transaction; set election=oracle, or choose another bug",
   },
   {
     bugs: ["repetition-refused"],

@@ -98,7 +98,7 @@ export function declareLiveness(
     rules.isQuorum(1 + nodes.count((j) => s.get(server, j).leader === i && inBroadcast(s, j)));
 
   m.eventuallyAlways("LeaderStays", (s) => nodes.some((i) => isInCharge(s, i)), {
-    meaning: "eventually there is always a leader that is in the broadcast phase with a quorum",
+    meaning: "from some point on, there is always a leader that has a quorum and broadcasts transactions",
   });
   m.eventuallyAlways("AllTakePart", { j: nodes }, (s, { j }) => inBroadcast(s, j), {
     meaning: "eventually every server enters the broadcast phase and stays in it",

@@ -68,7 +68,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
     "Leadership",
     two,
     (s, { i, j }) => i === j || !isPrimary(s, i) || !isPrimary(s, j) || epochAt(s, i) !== epochAt(s, j),
-    { meaning: "no two servers are leaders of the same epoch at the same time (after the discovery phase)" },
+    { meaning: "two leaders that have both finished Zab's discovery phase never have the same epoch" },
   );
 
   m.invariant(
@@ -109,7 +109,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
       if (!rules.isQuorum(acked.count((position) => position >= waiting) + 1)) return true;
       return nodes.some((j) => !s.channel(net, i, j).isEmpty() || !s.channel(net, j, i).isEmpty());
     },
-    { meaning: "a leader with no messages in flight has committed every transaction acked by a quorum" },
+    { meaning: "once its links are idle, a leader has committed every transaction that a quorum acked" },
   );
 
   m.invariant("NoSurprise", (s) => s.get(surprises).isEmpty(), {
@@ -149,7 +149,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
     one,
     (before, after, { i }) =>
       !isPrimary(before, i) || !isPrimary(after, i) || isPrefix(historyOf(before, i), historyOf(after, i)),
-    { meaning: "after a leader has chosen its initial history, it only appends to that history" },
+    { meaning: "after a leader has chosen the log that its epoch starts with, it only appends to that log" },
   );
 
   m.stepProperty(
@@ -173,7 +173,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
       const txns = historyOf(s, i).map(zxidOf);
       return txns.every((zxid, at) => at === 0 || txns.get(at - 1)! < zxid);
     },
-    { meaning: "zxids increase along every history" },
+    { meaning: "transaction ids (zxids) increase along every server's log" },
   );
 
   m.invariant(
@@ -184,7 +184,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
       // Without atomic writes, a follower may have written the new epoch's history, but not yet its currentEpoch.
       return epochOf(lastZxid(historyOf(s, i))) <= (p.atomicWrites ? me.currentEpoch : me.acceptedEpoch);
     },
-    { meaning: "no transaction in a server's history has a later epoch than the server" },
+    { meaning: "the epoch of a transaction in a server's log never exceeds that server's epoch" },
   );
 
   if (p.atomicWrites)
@@ -196,7 +196,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
         epochAt(s, i) === 0 ||
         epochAt(s, i) !== epochAt(s, j) ||
         isComparable(historyOf(s, i), historyOf(s, j)),
-      { meaning: "if two servers have the same currentEpoch, one's history is a prefix of the other's" },
+      { meaning: "if two servers have the same currentEpoch, one log is a prefix of the other log" },
     );
 
   m.invariant(
@@ -226,7 +226,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
     {
       meaning: forgets
         ? "a server's fields are empty unless its current role and phase use them"
-        : "only a follower has a leader or an unfinished write. Other fields are not checked, because the state-space reduction 'forgetting', which clears them, is off",
+        : "only a follower records a leader or an unfinished disk write. A server's other fields are not checked, because unreduced=forgetting lets them keep outdated values",
     },
   );
 
@@ -272,7 +272,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
         const commits = s.get(committed);
         return delivered(s, i).every((txn, at) => is(commits.get(at + 1)?.txn, txn));
       },
-      { meaning: "every delivered transaction is the one that a leader first committed at that position" },
+      { meaning: "a delivered transaction equals the first transaction ever committed at its log position" },
     );
 
     m.invariant(
@@ -318,7 +318,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
           initial.every((later, at) => at <= epoch || isPrefix(history, later)),
         );
       },
-      { meaning: "among established epochs, each initial history is a prefix of every later one" },
+      { meaning: "the log at the start of an epoch is a prefix of the log at the start of any later epoch" },
     );
 
     m.invariant(
@@ -329,7 +329,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
         const initial = s.get(established).get(epochAt(s, i));
         return initial !== undefined && isPrefix(initial, delivered(s, i));
       },
-      { meaning: "a server in the broadcast phase has delivered the initial history of its epoch" },
+      { meaning: "a server in the broadcast phase has delivered the whole log that its epoch started with" },
     );
 
     m.invariant(
@@ -345,7 +345,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
           );
       },
       {
-        meaning: "a delivered transaction is in the initial history of every later established epoch",
+        meaning: "once a transaction is delivered, every later epoch starts with a log that contains it",
       },
     );
   }
@@ -429,7 +429,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
           });
         }),
       {
-        meaning: "a follower rejoins its leader in the same epoch, and promises that epoch a second time",
+        meaning: "a follower rejoins its leader in the same epoch, and accepts that epoch a second time",
         expected: leaves && p.lateJoin && p.equalEpoch !== "strict",
       },
     );

@@ -28,7 +28,7 @@ export function mistakesIn(program: Program, modules: readonly SourceText[]): Re
   const twice = conflicts.map(({ name, place }) => ({
     name,
     location: place,
-    message: `${name} is defined twice, and this definition is ignored; rename one of them`,
+    message: `${name} is defined twice, and dscheck ignores this definition; rename one of the two`,
   }));
   const pluscal = modules.flatMap((module) => pluscalRemark(module) ?? []);
   return [...pluscal, ...twice, ...constant, ...initial, ...smallSymmetrySets(program)];
@@ -38,14 +38,14 @@ function smallSymmetrySets(program: Program): Remark[] {
   if (program.permutations === null) return [];
   const { name, term } = program.permutations;
   if (program.drawsInSearch) {
-    const message = `SYMMETRY ${name} is not applied, because the spec uses random values, which would differ between symmetric states. The search may count more states than TLC`;
+    const message = `SYMMETRY ${name} is not applied, because the spec draws random values, and two symmetric states could get different draws. dscheck may therefore report more states than TLC`;
     return [{ name: "SYMMETRY", message, location: term.place }];
   }
   return operandsOf(term).flatMap((operand) => {
     if (operand.kind !== "native" || operand.native.name !== "Permutations") return [];
     const set = program.constant(operand.args[0]);
     if (!(set instanceof FiniteSet) || set.members.length > 1) return [];
-    const message = `SYMMETRY ${name} permutes ${textOf(set)}, which has fewer than two members, so permuting this set does not reduce the number of states`;
+    const message = `SYMMETRY ${name} saves no states for the set ${textOf(set)}, because this set has fewer than two members`;
     return [{ name, message, location: term.place }];
   });
 }

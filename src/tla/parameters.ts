@@ -60,7 +60,7 @@ export function fileName(path: string): string {
 export function valueText(name: string, value: ParameterValue): string {
   const text = String(value);
   const wrong = (why: string): Error => new ParameterError(`constant ${name}: ${text} ${why}`);
-  if (text === "true" || text === "false") throw wrong(`would be a model value; write ${text.toUpperCase()}`);
+  if (text === "true" || text === "false") throw wrong(`is not a TLA+ Boolean; write ${text.toUpperCase()}`);
   try {
     parseConfigValue({ file: name, text });
   } catch (error) {

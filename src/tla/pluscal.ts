@@ -24,7 +24,7 @@ export function pluscalRemark({ file, text: given }: SourceText): Remark | null 
   const remark = (problem: string): Remark => ({
     name: "PlusCal",
     location,
-    message: `${problem}; dscheck checks only the translation, so run the PlusCal translator`,
+    message: `${problem}; dscheck checks only the TLA+ translation, so run the PlusCal translator`,
   });
   const [, marker = "", translation = ""] = TRANSLATION.exec(whole) ?? [];
   if (translation.trim() === "") return remark(UNTRANSLATED);

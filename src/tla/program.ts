@@ -296,7 +296,7 @@ function behaviourOf({ name, place, term: whole }: Named): Behaviour {
   if (initial.length === 0 || steps.length !== 1)
     throw unsupported(
       place,
-      `the form of the SPECIFICATION ${name}`,
+      `the way in which SPECIFICATION ${name} is written`,
       "write it as Init /\\ [][Next]_v, with optional fairness conjuncts",
     );
   const [next, subscript] = steps[0] as [Term, Term];

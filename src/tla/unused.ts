@@ -21,7 +21,7 @@ export function unusedIn(program: Program, config: SourceText): Remark[] {
     say(
       free.name,
       subscript!.place,
-      `The subscript v of [][Next]_v omits ${free.name}, so the spec allows ${free.name} to change at any time. Like TLC, dscheck does not explore those changes; add ${free.name} to the subscript`,
+      `The subscript v of [][Next]_v omits ${free.name}, so the spec allows ${free.name} to change at any time. Neither TLC nor dscheck explores those changes; add ${free.name} to the subscript`,
     );
   for (const { name, text, module, place } of parseConfig(config).constants)
     if (module === null && text !== name && !isDeclared(program, name))

@@ -32,7 +32,7 @@ const world: LiveWorld = {
 
 async function open(): Promise<void> {
   const root = document.getElementById("app");
-  if (root === null) throw new Error("the page has no #app element");
+  if (root === null) throw new Error("bug in dscheck: the page has no #app element");
   const bar = document.createElement("div");
   bar.id = "explore-bar";
   root.before(bar);

@@ -73,7 +73,7 @@ export class LiveSource implements TraceSource {
     const answer = (await world.get(`api/state?path=${pathText(link?.path ?? [])}`)) as StateAnswer;
     const source = new LiveSource(world, model, answer);
     if (link === null && world.fragment() !== "")
-      source.#notice = `the URL has an invalid path after the #: ${JSON.stringify(world.fragment())}`;
+      source.#notice = `the URL's part after # is not a list of steps: ${JSON.stringify(world.fragment())}`;
     else if (link !== null) source.#notice = noticeOf(link, answer);
     world.setFragment(source.#fragment(), "replace");
     source.#notify();
@@ -123,7 +123,7 @@ export class LiveSource implements TraceSource {
     if (fragment === this.#fragment()) return;
     const link = parseLink(fragment);
     if (link !== null) void this.#go(link, "replace");
-    else this.#reportError(`the URL has an invalid path after the #: ${JSON.stringify(fragment)}`);
+    else this.#reportError(`the URL's part after # is not a list of steps: ${JSON.stringify(fragment)}`);
   }
 
   openTrace({ path }: FoundTrace): void {
@@ -316,7 +316,7 @@ function withRelevance(steps: readonly TraceStep[], relevant: readonly number[])
 function noticeOf(link: Link, answer: StateAnswer): string | null {
   if (answer.cutShort !== null) return `This link does not match the spec: ${answer.cutShort}.`;
   if (link.digest !== null && link.digest !== answer.digest)
-    return "This link was created with a different version of the spec or different parameters, so it now leads to a different state.";
+    return "This link was created with a different version of the spec or different parameters, so the state shown here differs from the state that was shared.";
   return null;
 }
 

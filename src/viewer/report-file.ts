@@ -20,7 +20,7 @@ export function snapshotOfReport(text: string): Snapshot {
   if (report.error !== null && model === null)
     throw new ReportFileError(`the check in this report failed to start: ${report.error.message}`);
   if (model === undefined || model === null)
-    throw new ReportFileError("the report is from an older dscheck and lacks `model`; run the check again");
+    throw new ReportFileError("an older version of dscheck wrote this report; run the check again");
   const namesOf = (...roles: readonly string[]): string[] =>
     model.variables.filter(({ role }) => roles.includes(role)).map(({ name }) => name);
   const { states, violations } = report;
@@ -66,7 +66,7 @@ function parsed(text: string): CheckReport {
   if (typeof report?.dscheck !== "string" || !Array.isArray(report.violations))
     throw new ReportFileError("the file is not a report; create one with `dscheck SPEC --format json`");
   if (report.schemaVersion !== 1)
-    throw new ReportFileError(`schemaVersion ${report.schemaVersion} is not supported; expected 1`);
+    throw new ReportFileError(`the report has schemaVersion ${report.schemaVersion}; expected 1`);
   return report as CheckReport;
 }
 

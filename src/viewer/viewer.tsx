@@ -8,7 +8,7 @@ import { fromText, ReportSource } from "./report-source.ts";
 async function open(): Promise<void> {
   const data = document.getElementById("data");
   const root = document.getElementById("app");
-  if (data === null || root === null) throw new Error("the page has no #data or #app element");
+  if (data === null || root === null) throw new Error("bug in dscheck: #data or #app is missing");
   const own = JSON.parse(data.textContent ?? "") as string;
   const source = new ReportSource(unpackSnapshot(await fromText(own)));
   let carried = carriedIn(location.hash);

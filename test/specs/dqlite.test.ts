@@ -10,8 +10,8 @@ import { explore } from "../support/engine.ts";
 
 const RELEASED = new URL("../compat/r2/specs/dqlite.ts", import.meta.url);
 
-const NO_SEGMENT = "a closed segment must contain the entry to truncate";
-const NOT_WRITTEN = "the entry to truncate must already be written to disk";
+const NO_SEGMENT = "a log truncation must start in a closed segment (a finished log file)";
+const NOT_WRITTEN = "a log truncation must start at an entry that is on disk";
 
 type Steps = readonly (string | ScenarioStep)[];
 

@@ -58,7 +58,7 @@ test.each<[string, typeof zab | typeof zookeeper, Parameters, string]>([
     "a leader's own history, where it was elected for that",
     zab,
     { bug: "own-history", election: "fast" },
-    "zab: this bug has no effect with election=coarse or election=fast",
+    "zab: the selected bug has no effect with election=coarse or election=fast",
   ],
   [
     "repetitions, where there are none",
@@ -70,13 +70,13 @@ test.each<[string, typeof zab | typeof zookeeper, Parameters, string]>([
     "proposals that are not written, where a snapshot has all of them",
     zookeeper,
     { version: "unlogged-until-uptodate", snapshots: true },
-    "zookeeper: this version's bug occurs only if a follower receives a committed transaction as a proposal",
+    "zookeeper: the selected ZooKeeper version does not show its bug with snapshots",
   ],
   [
     "snapshots, where there are none",
     zookeeper,
     { version: "newleader-too-early" },
-    "zookeeper: the bug of this version occurs only with snapshots",
+    "zookeeper: the selected ZooKeeper version shows its bug only with snapshots",
   ],
 ])("a mistake that changes nothing is refused: %s", (_, spec, parameters, message) => {
   expect(() => spec.resolve(parameters)).toThrow(message);

@@ -14,7 +14,7 @@ test.each(Object.entries(CORNERS))("%s", (name, one) => {
   if (one.refused === undefined) return expect(value("E")).toBe(ofTlc);
   const [message, otherwise] = one.refused;
   const error = errorOf(() => value("E"));
-  expect(error).toMatch(/^2:\d+ .* is not supported; /);
+  expect(error).toMatch(/^2:\d+ .* is not supported( here)?[;,] /);
   expect(error).toContain(message);
   expect(value(otherwise)).not.toBe(ofTlc);
 });

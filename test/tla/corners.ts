@@ -18,7 +18,7 @@ ASSUME PrintT("<") /\ PrintT(E) /\ PrintT(">")
 }
 
 const RANGE = { above: "Seven(f) == {7} Nine(f, S, T) == 9", config: "CONSTANT Range <- Seven" };
-const COMPUTED = 'that may depend on the order of "n9" and "n10"';
+const COMPUTED = 'is not supported here, because its result may depend on the order of "n9" and "n10"';
 
 export const CORNERS: Readonly<Record<string, Corner>> = {
   "a replacement that a built-in operator uses": {
@@ -37,7 +37,7 @@ export const CORNERS: Readonly<Record<string, Corner>> = {
   },
   "a large fold that subtracts the result so far": {
     text: raw`FoldBag(LAMBDA acc, m : m - acc, 0, BagAdd(SetToBag(2..14), 1) (+) SetToBag({0}))`,
-    refused: ["the order of more than 12 distinct members", "FoldSet(LAMBDA m, acc : m - acc, 0, 0..14)"],
+    refused: ["with more than 12 distinct members", "FoldSet(LAMBDA m, acc : m - acc, 0, 0..14)"],
   },
   "a replacement that it uses through another": {
     above: "Same(s) == s",
@@ -107,11 +107,11 @@ export const CORNERS: Readonly<Record<string, Corner>> = {
   },
   "FoldBag on a literal": {
     text: "FoldBag(Append, <<>>, 6 :> 1 @@ 5 :> 2)",
-    refused: ["FoldBag whose result depends on the order", "<<5, 5, 6>>"],
+    refused: ["because its result depends on the order", "<<5, 5, 6>>"],
   },
   "FoldBag with a sum that uses its result twice": {
     text: "FoldBag(LAMBDA n, k : n + k + n, 0, 6 :> 1 @@ 5 :> 1)",
-    refused: ["FoldBag whose result depends on the order", "16"],
+    refused: ["because its result depends on the order", "16"],
   },
   "FoldBag where the order does not matter": {
     text: raw`<<FoldBag(LAMBDA n, k : Max({n, k}), 0, 6 :> 1 @@ 5 :> 2), FoldBag(+, 0, SetToBag(1..40)), FoldBag(LAMBDA S, k : S \cup {k % 2}, {}, SetToBag(1..40))>>`,

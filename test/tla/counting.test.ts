@@ -92,7 +92,7 @@ test("a sum that is too long for the stack is refused with its place, and holds 
   const model = (sum: string) =>
     modelOf(counters(`Next == Up /\\ y' = y\nInv == ${sum} >= 0`, "INVARIANT Inv"));
   expect(errorOf(() => model(sumOf("x", 5000)))).toBe(
-    "7:8 such a long chain of operators is not supported; use parentheses to split it into groups of about 100 operands",
+    "7:8 such a long chain of operators is not supported; use parentheses to split the chain into groups of about 100 operands",
   );
   expect(resultOf(model(sumOf(`(${sumOf("x", 100)})`, 50)))).toBe("4 generated, 3 distinct");
 });

@@ -146,9 +146,9 @@ describe("writing", () => {
       `<<ToJson(${VALUE}), ToJsonArray({1}), ToJsonObject(<<5>>)>>`,
       raw`<<${JSON.stringify(JSON_TEXT)}, "[1]", "{\"0\":5}">>`,
     ],
-    ["ToJson([b |-> 1, a |-> 2])", /^ToJson of .* is not supported; TLC's output depends/],
-    ['CSVWrite("%d", <<1>>, F)', /^%d in a template is not supported/],
-    ['CSVWrite("%2$s", <<1>>, F)', "no value is given for %2$s in the template"],
+    ["ToJson([b |-> 1, a |-> 2])", /^ToJson of .* is not supported; TLC can print this value/],
+    ['CSVWrite("%d", <<1>>, F)', /^the placeholder %d is not supported/],
+    ['CSVWrite("%2$s", <<1>>, F)', "no value is given for the placeholder %2$s"],
     [
       'CSVWrite("", <<>>, "absent/a")',
       "absent/a cannot be written (ENOENT); check its directory and permissions",

@@ -104,14 +104,14 @@ test.each([
   "~Shifted!Own",
 ])("%s is refused, because it depends on two next values of one variable", (formula) => {
   expect(answerTo(formula)).toMatch(
-    /: [xh]' occurs both inside .*, and TLA\+ treats the two occurrences as different variables/,
+    /: [xh]' occurs in the instantiated module, .* TLA\+ treats these two occurrences as different variables/,
   );
 });
 
 test.each([
-  ["ENABLED D!Twice", /the instance's variable b does not map to a separate variable/],
-  ["ENABLED D!RepeatApart", /the instance's variable b does not map to a separate variable/],
-  ["ENABLED D!ThenFlip(Next)", /the instance's variable x does not map to a separate variable/],
+  ["ENABLED D!Twice", /the INSTANCE does not map b to a variable of its own/],
+  ["ENABLED D!RepeatApart", /the INSTANCE does not map b to a variable of its own/],
+  ["ENABLED D!ThenFlip(Next)", /the INSTANCE does not map x to a variable of its own/],
   ["~D!Deep(x' = 1, 1)", /passing an action to a RECURSIVE operator/],
 ])("%s is refused", (formula, message) => {
   expect(answerTo(formula)).toMatch(message);

@@ -84,7 +84,7 @@ test.each([
 
 test("the level in a temporal property is refused if a state occurs at two levels", () => {
   expect(() => checked(ring(raw`Later == <>(TLCGet("level") > 9)`, "PROPERTY Later"))).toThrow(
-    "because some state is reachable at two different depths; count the steps in a variable",
+    "because one state is reachable at two different depths; count the steps in a variable",
   );
   const line = raw`Next == x < 2 /\ Right Later == <>(TLCGet("level") > 9)`;
   expect(checked(ring(line, "PROPERTY Later")).code).toBe(13);

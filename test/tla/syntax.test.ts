@@ -116,7 +116,7 @@ describe("a wrong configuration", () => {
     ["CONSTANT N = 1", "1:46 the configuration must have either SPECIFICATION, or both INIT and NEXT"],
     ["CONSTANT N <- Init", "2:10 the constant N is replaced by a definition that depends on a variable"],
     ["CONSTANT N = 0 INIT Init NEXT Next", "2:12 the assumption Some is false"],
-    ["CONSTANT N <- F", "1:15 F must have the same parameters as N, which takes 0 arguments"],
+    ["CONSTANT N <- F", "1:15 F cannot replace N, because their parameters differ; N takes 0 arguments"],
     [
       "CONSTANT N = 1 INIT Init",
       "1:21 the configuration must have either SPECIFICATION, or both INIT and NEXT",

@@ -70,13 +70,10 @@ describe("what is no report is refused in one line", () => {
     ["<html>", "the file is not valid JSON"],
     ["[]", "the file is not a report"],
     ["null", "the file is not a report"],
-    [
-      '{"dscheck": "1", "violations": [], "schemaVersion": 2}',
-      "schemaVersion 2 is not supported; expected 1",
-    ],
+    ['{"dscheck": "1", "violations": [], "schemaVersion": 2}', "the report has schemaVersion 2; expected 1"],
     [
       '{"dscheck": "1", "violations": [], "schemaVersion": 1, "error": null}',
-      "an older dscheck and lacks `model`",
+      "an older version of dscheck wrote this report",
     ],
   ])("%s", (text, said) => {
     expect(message(text)).toContain(said);

@@ -148,7 +148,7 @@ export function declareClients(
       const all = committed(s, i).take(applied).map(operationIn);
       return data.equals(options.repeats === "ignored" ? List(all.toOrderedSet()) : all);
     },
-    { meaning: "a server has executed exactly the operations in the log entries that it has applied" },
+    { meaning: "a server's state machine contains exactly the operations of its applied log entries" },
   );
   m.invariant(
     "AppliedOnce",
@@ -183,7 +183,7 @@ export function declareClients(
         const taken = s.get(stranded);
         return taken.isEmpty() || placesIn(committed(s, i)).every((place) => !taken.has(place));
       },
-      { meaning: "an entry that a leader accepts while no majority is up is never committed" },
+      { meaning: "if a leader appends an entry while no majority is up, that entry is never committed" },
     );
   m.reachable(
     "AbandonedCommitted",
@@ -205,6 +205,6 @@ export function declareClients(
       const taken = s.get(late);
       return placesIn(committed(s, i)).every((place) => place.term !== currentTerm || !taken.has(place));
     },
-    { meaning: "an entry that a stale leader accepts is never committed during the stale leader's term" },
+    { meaning: "a stale leader never commits an entry that it appended after it became stale" },
   );
 }

@@ -221,13 +221,13 @@ export function declareDisks(m: Model, nodes: IdSet<Node>, options: DiskOptions)
 
     let mine = s.get(disk, i);
     if (index <= log.size) {
-      assert(index <= storedOf(mine, log.size), "the entry to truncate must already be written to disk");
+      assert(index <= storedOf(mine, log.size), "a log truncation must start at an entry that is on disk");
       const isLost = defect === "truncation-lost" && !mine.segments.some(takesWrites);
       // A truncation must wait for the barrier of a snapshot in progress, so leave the message in flight.
       if (mine.taking > 0 && !isLost) return;
       if (mine.taking === 0) {
         const rest = truncated(mine, index);
-        assert(rest !== null, "a closed segment must contain the entry to truncate");
+        assert(rest !== null, "a log truncation must start in a closed segment (a finished log file)");
         mine = rest;
       }
     }

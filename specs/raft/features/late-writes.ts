@@ -30,7 +30,7 @@ export function declareLateWrites(
     if (asserts && !membersOf(me).has(i))
       assert(
         membersIn(entry) !== null,
-        "when a removed leader completes a write, the written entry must be the membership change that removed this leader",
+        "after a leader is removed from the cluster, every log entry that it finishes writing to disk must be a membership change",
       );
     return s.update(stored, i, (count) => count + 1);
   });

@@ -207,7 +207,7 @@ export function membership(nodes: IdSet<Node>, options: MembersOptions): Members
       },
       {
         meaning:
-          "every quorum that can still commit a leader's entry overlaps every quorum that can elect another leader (Ongaro's dissertation, 4.1)",
+          "if one quorum can still commit a leader's entry and a second quorum can elect another leader, the two quorums share a server (Ongaro's dissertation, 4.1)",
       },
     );
 
@@ -220,7 +220,7 @@ export function membership(nodes: IdSet<Node>, options: MembersOptions): Members
       },
       {
         meaning:
-          "a server remains leader after committing its latest configuration only if it is a voter in that configuration (Ongaro's dissertation, 4.2.2)",
+          "when a leader has committed a configuration in which it is not a voter, the leader steps down (Ongaro's dissertation, 4.2.2)",
       },
     );
   };

@@ -204,6 +204,6 @@ function declareProperties(m: Model, { nodes, server }: ClusterWith<Configuratio
       const me = s.get(server, i);
       return me.role !== "candidate" || isEligible(me, configurationAt(me));
     },
-    { meaning: "a candidate is a voter, or does not yet know that its removal or demotion is committed" },
+    { meaning: "a candidate is a voter, or a former voter that has not yet seen that change committed" },
   );
 }

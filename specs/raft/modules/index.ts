@@ -44,16 +44,16 @@ export const SWITCHES = {
 export type Switch = keyof typeof SWITCHES;
 
 export const BOUNDS = {
-  entriesMax: count(1, "most entries in one AppendEntries", 1),
+  entriesMax: count(1, "maximum number of entries in one AppendEntries", 1),
   writeError: faultBudget({ default: 0, meaning: "number of failed disk writes on leaders" }),
   maxSnapshots: count(1, "total number of snapshots that may be taken"),
   reads: count(1, "number of client reads"),
   renewals: count(1, "number of lease renewals (rounds of heartbeats)"),
   ticks: count(1, "number of clock ticks; a lease lasts one tick", 1),
-  margin: count(0, "extra ticks between the end of a lease and the time when a follower may vote again"),
+  margin: count(0, "extra clock ticks that a follower waits after a lease ends, before it may vote"),
   transfers: count(1, "number of leadership transfers that may start"),
   changes: count(1, "number of membership changes that may start"),
-  outsiders: count(0, "servers that start as non-voters: learners if learners=true, otherwise non-members"),
+  outsiders: count(0, "number of initial non-voters; they start outside the cluster unless learners=true"),
   extraPolls: count(0, "number of extra pre-vote rounds; each election already includes one round"),
   clients: count(1, "number of clients, each with a session", 1),
   resends: count(1, "total number of times that clients resend a command"),

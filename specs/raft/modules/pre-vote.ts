@@ -143,7 +143,7 @@ export const preVote = (count: number): AnyFeature =>
             other.role !== "leader" && isUpToDate(request.lastLogTerm, request.lastLogIndex, other.log);
           return isEarned || (answerTo(other, request, rules)?.grantedFor ?? null) === null;
         },
-        { meaning: "a server never grants a pre-vote if it is a leader or has a more up-to-date log" },
+        { meaning: "no leader grants a pre-vote, and no server grants one to a less up-to-date server" },
       );
     },
   });

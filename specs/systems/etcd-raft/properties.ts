@@ -48,7 +48,7 @@ export function declareProperties(m: Model, p: Parameters, { nodes, variables, h
       return all.every(({ entry }, at) => at >= commitIndex || is(log.get(at), entry));
     },
     {
-      meaning: "every entry that a node considers committed is the entry first committed at that index",
+      meaning: "if a node considers an entry committed, it equals the first entry committed at its index",
     },
   );
 

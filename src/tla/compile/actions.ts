@@ -40,7 +40,7 @@ export function expressionWriter(unit: Unit): ExpressionWriter {
     const refused = refusal(
       unit,
       term,
-      `ENABLED or fairness in an instance is not supported here: ${sharing.variable.name}' occurs both inside the instantiated module and in an expression from outside that module, and TLA+ treats the two occurrences as different variables; write the formula outside the instantiated module`,
+      `ENABLED or fairness in an instance is not supported here. ${sharing.variable.name}' occurs in the instantiated module, and also in an expression passed to that module. TLA+ treats these two occurrences as different variables; move the ENABLED, WF or SF out of the instantiated module`,
     );
     return `(${solved(unit, term)}||${expressionWriter(unit).truth(sharing.weaker)}&&${refused})`;
   });
@@ -330,7 +330,7 @@ if(forAll(${rows},(${row},${go})=>{const[${names}]=${row};${body}},()=>{${then}}
   #composition(composition: TermOf<"operator">, then: string): string {
     const lacking = unrepresentedIn(composition);
     if (lacking !== null) {
-      const message = `\\cdot in an instance is not supported here: the instance's variable ${lacking.name} does not map to a separate variable of the spec, so its value between the two steps cannot be stored; compose the actions outside the instantiated module`;
+      const message = `\\cdot in an instance is not supported here: dscheck must store the value of ${lacking.name} between the two composed actions, but the INSTANCE does not map ${lacking.name} to a variable of its own; move the \\cdot out of the instantiated module`;
       return `${refusal(this.#unit, composition, message)};`;
     }
     const [first, second] = composition.args as [Term, Term];

@@ -201,7 +201,7 @@ export class ExpressionWriter {
     if (set === null)
       return this.failure(
         term,
-        `an unbounded ${term.binder} ${name} cannot be evaluated; write ${name} \\in S, or replace the definition in the configuration`,
+        `an unbounded ${term.binder} ${name} cannot be evaluated; write ${name} \\in S, or override the enclosing definition in the .cfg file`,
       );
     const sieve = this.#sieve(term, bound);
     return sieve === null ? this.result(set) : `sift(${this.result(set)},${sieve})`;

@@ -98,10 +98,10 @@ function foldBag(this: Host, op: Callback, base: Result, given: Result, commutes
   if (commutes || agreesInAnyOrder(all, base, step)) return result;
   const which =
     all.length > TRIED_MAX
-      ? `whose result may depend on the order of more than ${TRIED_MAX} distinct members`
-      : "whose result depends on the order of the members";
+      ? `may depend on the order of the members (with more than ${TRIED_MAX} distinct members, dscheck does not try every order)`
+      : "depends on the order of the members";
   throw new BeyondLimits(
-    `a FoldBag ${which} is not supported; TLC's order depends on how the bag was built, so use FoldSet on the DOMAIN of the bag`,
+    `this FoldBag is not supported, because its result ${which}. dscheck cannot reproduce TLC's order for a bag; use FoldSet on the DOMAIN of the bag`,
   );
 }
 

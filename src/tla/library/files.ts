@@ -112,9 +112,9 @@ function formatted(template: string, texts: readonly string[]): string {
   let next = 0;
   return template.replace(/%(?:(\d+)\$)?(-?)(\d*)(.?)/g, (written, position, left, width, kind) => {
     if (kind === "%" || kind === "n") return kind === "%" ? "%" : "\n";
-    if (kind !== "s") throw new BeyondLimits(`${written} in a template is not supported; use %s or %1$s`);
+    if (kind !== "s") throw new BeyondLimits(`the placeholder ${written} is not supported; use %s or %1$s`);
     const text =
-      texts[position ? position - 1 : next++] ?? fail(`no value is given for ${written} in the template`);
+      texts[position ? position - 1 : next++] ?? fail(`no value is given for the placeholder ${written}`);
     return left ? text.padEnd(Number(width)) : text.padStart(Number(width));
   });
 }

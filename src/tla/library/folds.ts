@@ -69,7 +69,7 @@ function folding(
     expectOrder("a fold", this.names, set, isHarmless);
     if (UNSORTED.get(asSet(set)) !== "union" || isHarmless()) return result;
     throw new BeyondLimits(
-      "this fold is not supported, because its result may depend on the order of the set's members. The set is a union of intervals or Cartesian products, which TLC does not sort; replace the set S with {x : x \\in S}",
+      "this fold is not supported, because its result may depend on the order of the set's members. The set is a union of intervals or Cartesian products, and TLC does not sort such a union; to sort a set S, write {x : x \\in S}",
     );
   }
   return { arities: [2, ...Array<number>(count).fill(0)], totalAt: 1, run };
@@ -100,7 +100,7 @@ export const Folds: LibraryModule = {
       const chosen: Value[] = [];
       for (let left: Result = force(set); sizeOf(left) > 0; ) {
         if (chosen.push(force(choose(left))) > sizeOf(set))
-          fail("the choose argument of MapThenFoldSet must return a member of the set that it is given");
+          fail("in MapThenFoldSet(op, base, f, choose, S), the result of choose(T) must be a member of T");
         left = difference(left, new FiniteSet(chosen.slice(-1)));
       }
       return chosen.reduceRight<Result>((total, one) => op(f(one), total), base);

@@ -17,15 +17,15 @@ import { Randomization } from "./random.ts";
 import { Sequences, SequencesExt } from "./sequences.ts";
 import { TLC, TLCExt, Toolbox } from "./tlc.ts";
 
-const OUTPUT = "remove the operator from the checked formulas, because dscheck writes its own traces";
-const FOR_PROOFS = "use it only in proofs, or replace it in the configuration";
+const OUTPUT = "this operator only visualizes traces, so remove it from the checked formulas";
+const FOR_PROOFS = "use this operator only in proofs, or override it in the .cfg file";
 
 export const LIBRARY: ReadonlyMap<string, ModuleWithForms> = new Map(
   Object.entries<ModuleWithForms>({
     ...{ Naturals, Integers, Reals, Sequences, FiniteSets, TLC, Bags, TLCExt, Toolbox },
     ...{ Folds, Functions, FiniteSetsExt, SequencesExt, BagsExt, Bitwise, Combinatorics, DyadicRationals },
     ...{ Relation, Graphs, UndirectedGraphs, Apalache, Variants, Json, CSV, IOUtils, Randomization },
-    Statistics: { overridden: "*", refused: { "replace it in the configuration": "ChiSquare/000" } },
+    Statistics: { overridden: "*", refused: { "override this operator in the .cfg file": "ChiSquare/000" } },
     SVG: {
       overridden: "SVGElemToString NodeOfRingNetwork NodesOfDirectedMultiGraph PointOnLine",
       refused: {
@@ -36,7 +36,7 @@ export const LIBRARY: ReadonlyMap<string, ModuleWithForms> = new Map(
     VectorClocks: {
       overridden: "CausalOrder",
       extended: ["Sequences", "Functions"],
-      refused: { "to check a log, use dscheck conform": "IsCausalOrder/01 CausalOrder/0111" },
+      refused: { "to validate a log file, run `dscheck conform`": "IsCausalOrder/01 CausalOrder/0111" },
     },
     ShiViz: { extended: ["Toolbox"], refused: { [OUTPUT]: "Host/ Clock/" } },
     GraphViz: { overridden: "*", refused: { [OUTPUT]: "DotDiGraph/011" } },

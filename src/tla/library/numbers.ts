@@ -55,7 +55,7 @@ export const Integers: LibraryModule = {
 export const Reals: LibraryModule = {
   isStandard: true,
   extended: ["Integers"],
-  refused: { "use integers, or replace it in the configuration": "Real/ Infinity/ //00" },
+  refused: { "use integers, or override this operator in the .cfg file": "Real/ Infinity/ //00" },
 };
 
 export const Bitwise: LibraryModule = {

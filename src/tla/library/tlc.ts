@@ -13,7 +13,7 @@ import { RandomElement } from "./random.ts";
 import { sorted } from "./sequences.ts";
 import { ToString } from "./to-string.ts";
 
-const OF_THE_RUN = "it depends on TLC's internals, so remove it or replace it in the configuration";
+const OF_THE_RUN = "this operator depends on TLC's internals, so remove it, or override it in the .cfg file";
 
 const ANY = new DescribedSet(() => true, "Any");
 

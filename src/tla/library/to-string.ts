@@ -31,7 +31,7 @@ export function texting(
     if (!(value instanceof FiniteSet || value instanceof Mapping)) return;
     if (isOpen(value))
       throw new BeyondLimits(
-        `${name} of ${brief(value)} is not supported; TLC's output depends on how the value was built, so pass a tuple of the value's parts instead`,
+        `${name} of ${brief(value)} is not supported; TLC can print this value in several ways, depending on how it was built. Pass a tuple of the value's parts instead`,
       );
     if (value instanceof FiniteSet) expectOrder(`a ${name}`, names, value);
     for (const one of value instanceof Mapping ? [...(value.keys ?? []), ...value.values] : value.members)

@@ -23,7 +23,7 @@ export function declareRun(tla: TlaModel): OfRun {
   const print = useOf(searchedIn(program), ["print"], true);
   if (print !== null && order === null) {
     const message =
-      "Print and PrintT printed nothing, because dscheck caches evaluations. To see the printed values, limit the search to at most 100,000 distinct states, for example with --max-depth";
+      "The output of Print and PrintT is not shown, because dscheck reuses cached results instead of evaluating each action again. To see the output, limit the search to at most 100,000 distinct states, for example with --max-depth";
     const slip = slips.add({ name: "Print", message, location: print.location });
     const others = run.onLostPrint;
     run.onLostPrint = () => {
@@ -47,7 +47,7 @@ export function declareRun(tla: TlaModel): OfRun {
             : error;
         throw new EvaluationError(
           "action",
-          `the initial predicate, VIEW or _PERIODIC threw: ${error.message}`,
+          `the evaluation of the initial predicate, the VIEW or the _PERIODIC formula failed: ${error.message}`,
           cause,
         );
       }

@@ -14,7 +14,7 @@ class OutsideSearch extends BeyondLimits {}
 function expectKnown({ run }: Host, what: string): void {
   if (!run.isKnown)
     throw new OutsideSearch(
-      `${what} cannot be evaluated here: it has a value only during a search by \`dscheck check\` that visits the states in the same order as TLC. To see the states of a counterexample, run \`dscheck check\` with --full-states`,
+      `${what} cannot be evaluated here. Its value depends on the order in which TLC visits states, and only a search by \`dscheck check\` can reproduce that order. To see the states of a counterexample, run \`dscheck check\` with --full-states`,
     );
 }
 
@@ -31,7 +31,7 @@ function keyOf(given: Result): Value {
     return given as Value;
   if (!isString(given)) return expected("a register number (0 or greater)", given);
   throw new BeyondLimits(
-    `the computed key ${textOf(given)} is not supported; pass the key to TLCGet or TLCSet as a string literal`,
+    `computing the key ${textOf(given)} of TLCGet or TLCSet is not supported; write the key as a string literal`,
   );
 }
 

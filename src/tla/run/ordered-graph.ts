@@ -29,7 +29,7 @@ interface Lasso {
 /** Labels an artificial edge between two vertices of one state. The target is the vertex of the state's expansion. */
 const WAITING = 1;
 
-const STOPPED = new Error("the search must end");
+const STOPPED = new Error("bug in dscheck: a request to stop the search was not handled");
 
 export class OrderedGraph {
   readonly #program: Program;
@@ -93,7 +93,7 @@ export class OrderedGraph {
     );
     if (level !== null && this.#hasTwoLevels)
       throw new UnsupportedError(
-        `${name} reads ${level.name}, which is not supported in a temporal property here, because some state is reachable at two different depths; count the steps in a variable instead`,
+        `${level.name} in the temporal property ${name} is not supported for this spec, because one state is reachable at two different depths; count the steps in a variable instead`,
         level.location,
       );
     const graph = this.#graph(mustStop);

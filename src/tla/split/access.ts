@@ -44,7 +44,7 @@ export interface Step {
   readonly fallbacks: readonly unknown[] | null;
 }
 
-const FALLBACK = new Error("a variable's value does not have the structure that dscheck inferred");
+const FALLBACK = new Error("bug in dscheck: a value of an unexpected shape was not handled");
 
 export class Access implements Parts {
   declare readonly frame: Frame;
@@ -77,7 +77,7 @@ export class Access implements Parts {
   load(index: number): Result {
     if (index === LEVEL_INDEX) {
       if (this.layout.level !== null) return this.state.read(this.layout.level.kind.firstSlot) as number;
-      throw new BeyondLimits('TLCGet("level") is unavailable here, because no checked formula uses it');
+      throw new BeyondLimits('TLCGet("level") is unavailable: dscheck records it only if the spec uses it');
     }
     const fallback = this.fallbacks?.get(index) ?? null;
     if (fallback !== null) return this.layout.store.decode(fallback);

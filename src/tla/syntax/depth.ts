@@ -22,11 +22,11 @@ export function tooDeep(modules: readonly SourceText[]): TlaError {
     ? unsupported(
         place,
         "such a long chain of operators",
-        "use parentheses to split it into groups of about 100 operands",
+        "use parentheses to split the chain into groups of about 100 operands",
       )
     : unsupported(
         place,
         "such deep nesting of definitions",
-        "shorten the longest chain of definitions that use each other",
+        "shorten the longest chain in which each definition uses the next one",
       );
 }

@@ -34,7 +34,7 @@ export function decider({ fairness, others }: Assumed, claims: readonly Claim[])
       if (lasso === null || (best !== null && best.loopTo <= lasso.loopTo)) continue;
       const run = new Run(graph, lasso);
       if (!run.satisfies(assumed) || run.satisfies(formula))
-        throw new Error("a counterexample is unfair or does not violate its temporal formula");
+        throw new Error("bug in dscheck: a counterexample is unfair or does not violate the property");
       best = { ...lasso, message, fair: run.whyFair(fairness) };
     }
     if (best !== null) return best;
@@ -77,7 +77,7 @@ class Run {
       state = graph.standsFor[graph.made[step]];
     }
     if (this.#stutters) this.#steps.push([state, state]);
-    if (state !== this.#steps[loopTo][0]) throw new Error("the loop of a counterexample does not close");
+    if (state !== this.#steps[loopTo][0]) throw new Error("bug in dscheck: a lasso does not close");
   }
 
   readonly #isTrue = ({ test }: Atom, at: number): boolean => this.#graph.ask(test, ...this.#steps[at]);

@@ -202,6 +202,6 @@ class CycleSearch {
         cameBy[target] = edge;
         queue.push(target);
       }
-    throw new Error("the loop of a counterexample does not close");
+    throw new Error("bug in dscheck: the loop of a counterexample does not return to its first state");
   }
 }

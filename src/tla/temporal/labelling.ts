@@ -37,7 +37,7 @@ export class Labelling {
   }
 
   #ofFormula(formula: Formula): Truth {
-    if ("body" in formula) throw new Error("a temporal formula cannot be evaluated on a single step");
+    if ("body" in formula) throw new Error("bug in dscheck: a temporal formula was applied to one step");
     if (formula.op === "atom") {
       const truth = this.of(formula.atom);
       return formula.is ? truth : (state, step) => !truth(state, step);
@@ -83,7 +83,7 @@ export class Labelling {
       for (let other = first[state] + 1; other < first[state + 1] && !answer; other++)
         answer = isOwn[by[other]] && (!isStep || made[other] === made[step]) && isChange(state, other);
       if (compared[Number(answer)]++ < COMPARED && ask(test, state, made[step]) !== answer)
-        throw new Error("the steps recorded for a fair action do not match the action's definition");
+        throw new Error("bug in dscheck: the steps recorded for a fair action do not match its definition");
       return answer;
     };
   }
@@ -108,7 +108,7 @@ export class Labelling {
         }
         const next = edges.get(key)!;
         if (typeof next !== "object" || next.read !== read)
-          throw new Error("two evaluations of a formula on equal states read different variables or fields");
+          throw new Error("bug in dscheck: a formula read different variables in two equal states");
         [edges, key] = [next.next, found(read)];
       }
       edges.set(key, answer);

@@ -113,7 +113,7 @@ class Declaring {
       program.subscript === null
         ? "INIT and NEXT have no fairness; use a SPECIFICATION with WF or SF"
         : "the SPECIFICATION has no fairness; add WF or SF";
-    const message = `PROPERTY ${name} is violated by a behaviour that stutters forever, which is allowed because ${cause}`;
+    const message = `PROPERTY ${name} is violated by a behaviour that stutters forever. Infinite stuttering is allowed because ${cause}`;
     const slip = slips.add({ name, message, location: place });
     return (graph) => {
       const found = decide(graph);

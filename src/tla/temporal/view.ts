@@ -32,7 +32,7 @@ export function viewOf(tla: TlaModel): View | null {
   return {
     name: view.name,
     location: view.place,
-    doubt: showsAll ? null : hidden === null ? "the view is not a variable tuple" : doubtAbout(tla, hidden),
+    doubt: showsAll ? null : hidden === null ? "the VIEW is not a variable tuple" : doubtAbout(tla, hidden),
     isCounted: useOf([...invariants, ...properties, ...postconditions], ["count"]) !== null,
     hidden: hidden && slotsOf(tla, hidden),
     keyOf: (state) => textOf(valueIn(state)),
@@ -47,7 +47,7 @@ function itemsOf(given: Term): readonly Term[] {
 function doubtAbout({ program, actions }: TlaModel, hidden: readonly Variable[]): string | null {
   const { invariants, constraints, actionConstraints, properties, temporal } = program;
   const doubt = (reader: string, { name }: Variable): string =>
-    `${reader} depends on ${name}, which the view omits`;
+    `${reader} depends on ${name}, which the VIEW omits`;
   for (const { definitionName, term } of actions) {
     const reads: Variable[] = [];
     assignedBy(term, hidden, reads);

@@ -128,7 +128,7 @@ function replacing(
   )
     throw misconfigured(
       place,
-      `${constant.name} is replaced by ${name}, which is also replaced; replacements cannot be chained, so give ${constant.name} the same replacement as ${name}`,
+      `the configuration replaces ${constant.name} with ${name}, and also replaces ${name}; replacements cannot be chained, so give both names the same replacement`,
     );
   const [needed, found] = [old, definition].map(({ parameters }) =>
     parameters.map(({ arity }) => arity).join(),
@@ -136,7 +136,7 @@ function replacing(
   if (needed !== found)
     throw misconfigured(
       place,
-      `${name} must have the same parameters as ${constant.name}, which takes ${counted(old.parameters.length)}`,
+      `${name} cannot replace ${constant.name}, because their parameters differ; ${constant.name} takes ${counted(old.parameters.length)}`,
     );
   return (args) => ({ kind: "call", definition, args, place: definition.place });
 }

@@ -354,7 +354,7 @@ class Instance implements Environment {
     for (const one of unused)
       throw wrong(
         one.place,
-        `either WITH substitutes ${one.name} twice, or ${one.name} is not a constant or variable of ${module.name}`,
+        `invalid substitution for ${one.name} in the WITH clause: ${one.name} is listed twice, or is not a constant or variable of ${module.name}`,
       );
     const target = unit.name === null ? scope : new Scope();
     for (const [name, meaning] of exported)

@@ -120,7 +120,7 @@ export class Resolver {
       case "lambda":
         throw wrong(
           place,
-          "expected a value, found a LAMBDA; pass a LAMBDA only to a parameter that is an operator",
+          "expected a value, found a LAMBDA; a LAMBDA is allowed only where an operator argument is expected",
         );
     }
   }

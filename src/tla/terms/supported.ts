@@ -32,7 +32,7 @@ export function expectSupported(formula: Term): void {
     if (term.kind === "call" && hidesAction(term))
       throw unsupported(
         term.place,
-        "passing an action to a RECURSIVE operator that uses ENABLED or \\cdot in an instantiated module",
+        "in an instantiated module, passing an action to a RECURSIVE operator with ENABLED or \\cdot",
         "define the operator without recursion",
       );
     if (

@@ -34,7 +34,7 @@ export function unmapped(
     const inner = unfold(term);
     if (inner !== null) return visit(inner);
     const construct = "passing a RECURSIVE operator of an instantiated module to ENABLED, WF or SF";
-    return { kind: "unsupported", construct, remedy: "write the formula in that module", place: term.place };
+    return { kind: "unsupported", construct, remedy: "move the formula into that module", place: term.place };
   };
   return visit(argument);
 }

@@ -43,9 +43,9 @@ function refuseOrder(construct: string, [a, b]: Pair): never {
   const unplaced = [a, b].find(({ isUnplaced }) => isUnplaced);
   const remedy = unplaced
     ? `TLC's parser uses strings like ${brief(unplaced)} internally, so dscheck cannot predict how TLC sorts them; use a different string`
-    : "TLC orders computed strings by creation time. To give these strings a known order, write them as literals somewhere in the module";
+    : "TLC sorts computed strings by the time at which it creates them, and dscheck cannot predict that time. Write both strings as literals somewhere in the module";
   throw new BeyondLimits(
-    `${construct} that may depend on the order of ${brief(a)} and ${brief(b)} is not supported; ${remedy}`,
+    `${construct} is not supported here, because its result may depend on the order of ${brief(a)} and ${brief(b)}. ${remedy}`,
   );
 }
 
@@ -60,7 +60,7 @@ function areExchanged(earlier: Value, later: Value): boolean {
 
 function refuseKSubset(construct: string): never {
   throw new BeyondLimits(
-    `${construct} that may depend on the order of a kSubset is not supported; TLC does not sort such a set, so replace the set S with {x : x \\in S}`,
+    `${construct} is not supported here, because its result may depend on the order of the members of a kSubset. TLC does not sort a kSubset; to sort a set S, write {x : x \\in S}`,
   );
 }
 

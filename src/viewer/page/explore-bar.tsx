@@ -14,14 +14,14 @@ export function ExploreBar({ source, now, file }: BarProps) {
     <>
       {!now.isThere && (
         <div class="explore-line gone" role="alert">
-          dscheck explore is not responding. To return to this path, run the command under “Run details” below
-          and open the link that it prints.
+          dscheck explore is not responding. To return to these steps, run the command under “Run details”
+          below and open the link that it prints.
         </div>
       )}
       {now.isThere && now.status.isOutdated && (
         <div class="explore-line warn" role="status">
           {now.status.search.state === "failed" && now.status.search.needsReload === true
-            ? "The spec's m.ignore rule drops messages that the search needs. Reloading turns the rule off."
+            ? "The spec's m.ignore rule discards messages that the search needs. Reload the spec to search without that rule."
             : `${file}, or a file that it imports, has changed since it was loaded.`}
           <button type="button" onClick={() => source.reload()}>
             Reload the spec
@@ -108,7 +108,7 @@ function Here({ now: { reached, outside, isCut } }: { readonly now: ExploreSnaps
       ))}
       {outside.map((name) => (
         <span key={name} class="badge note">
-          the constraint {name} excludes this state: a search does not explore its successors
+          the constraint {name} excludes this state, so a search would not explore its successors
         </span>
       ))}
       {isCut && <span class="badge note">a bound or budget disables some actions in this state</span>}

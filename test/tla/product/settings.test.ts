@@ -56,6 +56,6 @@ test("a choice among computed strings in a late step ends the search without a v
   const { code, stdout } = run(late, JSON_FORMAT);
   expect(code).toBe(150);
   expect(JSON.parse(stdout).error.message).toMatch(
-    /M.tla:6.*a CHOOSE that may depend on the order of "n0" and "n1"/,
+    /M.tla:6.*a CHOOSE is not supported here, because its result may depend on the order of "n0" and "n1"/,
   );
 });

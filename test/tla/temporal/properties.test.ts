@@ -99,7 +99,7 @@ describe("a view", () => {
     "LET Small(k) == k < 3 IN Small(h) /\\ h' = h + 1",
     'h\' = IF Assert(h < 9, "large") THEN h + 1 ELSE 0',
   ])("is in doubt where an action has %s", (next) => {
-    expect(modelOf(viewed(next)).frontEnd!.view!.doubt).toBe("Next depends on h, which the view omits");
+    expect(modelOf(viewed(next)).frontEnd!.view!.doubt).toBe("Next depends on h, which the VIEW omits");
   });
 
   test("is in doubt where an invariant reads what it leaves out", () => {
