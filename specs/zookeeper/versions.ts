@@ -34,7 +34,7 @@ export interface Version {
   readonly needsSnapshots?: boolean;
 }
 
-/** Returns to leader election. The log thread first writes its whole queue, and the server reports the last zxid. */
+/** Returns to leader election. The log thread first writes its queue, so the server reports its log's last zxid. */
 const lookingAgain = (me: ServerRecord): ServerRecord => {
   const { acceptedEpoch, currentEpoch, applied, disk, passedOver } = me;
   const log = disk ?? accepted(me);

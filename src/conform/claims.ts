@@ -221,7 +221,8 @@ function instancesFor(
     if (!Object.hasOwn(argument, name)) continue;
     const pattern = argument[name];
     const fitting = values.filter((value) => fits(pattern, value));
-    // A sender need not be a node of the network. So keep all links if `from` is a predicate or matches no node.
+    // A receive has one instance for each link, but a message's `from` need not be a node of the network. So do not
+    // filter the instances by `from` if its pattern is a predicate or matches no node.
     if (receive !== null && name === "from" && (fitting.length === 0 || typeof pattern === "function"))
       continue;
     if (fitting.length === 0 && typeof pattern !== "function" && values.length > 0 && values.every(isId))

@@ -200,7 +200,7 @@ export class Explainer {
 function waits({ cause, claim, differences }: Attempt): number {
   if (cause !== "message") return Number(cause === "guard");
   if (differences.length === 0) return Number.MAX_SAFE_INTEGER;
-  // On a FIFO channel the machine is not just waiting, because no later message can replace the wrong head.
+  // The link has messages, but none matches. On a FIFO channel, waiting cannot help: the wrong head stays in front.
   return claim.action!.receive!.network.role === "channel" ? 0 : 1 + differences.length;
 }
 
@@ -213,7 +213,7 @@ function valueAt(parts: Parts, { slot, field, path = [] }: SlotField): unknown {
   return field !== null && isFielded(part) ? fieldOf(part, field) : valueAtPath(part, path);
 }
 
-/** Returns the slots that block a step without being read: the slot of a failed operation, or a message's link. */
+/** Returns the slots that block a step but are not among its reads: a failed operation's slot, or its input links. */
 function slotsBehind({ cause, claim, refused }: Attempt): SlotField[] {
   if (refused !== undefined) return [{ slot: refused.slot, field: null }];
   return cause === "message" ? claim.instances.map(({ slot }) => ({ slot, field: null })) : [];

@@ -1,7 +1,7 @@
 /**
  * Handles the messages that `m.ignore` matches. Model checking drops them, but the real system still delivers them, and
- * a log may show that it mishandles one. So here they stay in the network. Actions can receive them and properties see
- * them, but they are hidden from all other reads and block no operation.
+ * a log may show that it mishandles one. So here they stay in the network. An action can receive such a message, and
+ * properties see it. Any other read of the network omits it, and its presence never makes an operation impossible.
  */
 
 import { ignores } from "../engine/evaluation/evaluate-spec.ts";

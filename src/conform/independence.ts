@@ -1,15 +1,20 @@
 /**
  * Partial-order reduction: finds log lines whose order across machines cannot matter, so that one order stands for all.
  *
- * A matching line may go first if no step of another machine interferes with it. A step interferes if it accesses the
- * same slot in a way that does not commute, or sends another message that the line could receive instead. Unseen steps
- * count as one more machine. The user declares nothing: a pass assumes only the interference seen so far, and records
- * the accesses of every step that it tries, even of a step that fails. If it sees new interference, it is repeated.
+ * Suppose that a machine's next line matches a step of the spec. That line may "go first": the search takes it now, and
+ * tries no order in which another machine moves before it. This is allowed if no step of another machine interferes
+ * with the line. A step interferes if it accesses one of the line's slots in a way that does not commute, or if it
+ * sends another message that the line could receive instead. Unseen (unlogged) steps count as one more machine.
  *
- * A pass that sees no new interference has missed no behaviour. Proof: take a behaviour in which steps of other
- * machines precede such a line, and let S be the first of these steps that interferes. The steps before S commute with
- * the line. The pass continues until all machines are stuck, so it has tried S after the line. There S accesses the
- * same slots, at least until it reads a slot that the line changed. In both cases the pass has seen the interference.
+ * Interference is observed, not declared. A pass (one search of the whole log) assumes that there is no interference
+ * except what has been seen so far. It records the accesses of every step that it tries, even of a step that fails. If
+ * they show new interference, the pass is repeated.
+ *
+ * A pass that sees no new interference has missed no behaviour. Proof: suppose that line L went first, but in a missed
+ * behaviour, steps of other machines precede L. Let S be the first of these steps that interferes with L. The steps
+ * before S commute with L. The pass continues until all machines are stuck, so it has tried S after L. There, either S
+ * accesses the same slots as it does before L, or it reads a slot that L changed. Either way, the pass has seen the
+ * interference.
  *
  * The reduction preserves the number of lines that can be explained. It does not preserve the intermediate states or
  * the number of unseen steps between two lines.
@@ -44,7 +49,7 @@ const COMMUTES_WITH: Readonly<Record<Access, Access | null>> = {
  */
 const COUNTING_NETWORKS: readonly unknown[] = ["bag", "fifo", "sent-bag", "sent-set"];
 
-/** A log line that was ordered before other machines' lines. `offered`: the messages that matched it at that time. */
+/** A log line that went first (see the file header). `offered`: the messages that matched the line at that time. */
 interface Choice {
   readonly line: Line;
   readonly claim: Claim;

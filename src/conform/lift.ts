@@ -1,4 +1,4 @@
-/** Lifts the limits that exist only to keep a search finite, since a real system can hold any number of elections. */
+/** Lifts the limits that only keep a search finite, such as a maximum term. A real system does not obey them. */
 import type { Model } from "../spec/model/model.ts";
 import { State } from "../spec/state/state.ts";
 

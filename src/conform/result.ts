@@ -52,7 +52,10 @@ export interface Mismatch extends LogPlace {
   readonly reads: readonly SpecValue[];
   /** The steps without a log line that were assumed to happen just before this line. */
   readonly assumed: readonly string[];
-  /** The enabled steps. Steps of the nodes that the line names come first. A computed range contributes one value. */
+  /**
+   * The enabled steps. Steps of the nodes that the line names come first. If an action's argument ranges over values
+   * that are computed from the state, the step is listed with only one of these values.
+   */
   readonly enabled: readonly string[];
 }
 

@@ -2,11 +2,12 @@
  * Searches for a behaviour of a spec that explains a log, one line at a time.
  *
  * The frontier holds all states that agree with the lines so far. The next frontier is reached by up to `unseenMax`
- * unseen steps followed by one line. If the machines have no common order, the next line may come from any machine, so
- * each state also counts the lines taken from each machine.
+ * unseen steps (steps that write no log line), followed by the step of one line. If the machines have no common order,
+ * the next line may come from any machine, so each state also counts the lines taken from each machine.
  *
- * One behaviour without a violation proves that the log conforms, so cheap, incomplete passes look for one first. Every
- * other verdict comes from an exhaustive pass.
+ * A pass is one search of the log from its start. To prove that the log conforms, it is enough to find one behaviour
+ * that explains it without a violation. So cheap, incomplete passes look for such a behaviour first. Every other
+ * verdict comes from an exhaustive pass.
  */
 
 import type { Instance } from "../engine/evaluation/instances.ts";
@@ -74,9 +75,9 @@ export interface Ending {
 interface Effort {
   /** The maximum number of behaviours in the frontier. */
   readonly width: number;
-  /** Once the line is explained, the pass stops trying unseen steps when they have reached this many states. */
+  /** If some behaviour already explains the next line: how many states to reach by unseen steps before moving on. */
   readonly enough: number;
-  /** The limit that replaces `enough` while the line is still unexplained. */
+  /** If no behaviour explains the next line yet: how many states to reach by unseen steps before giving up. */
   readonly hopeless: number;
   /** Which interleavings of the machines' lines to try: the first that matches, the non-equivalent ones, or all. */
   readonly orders: "one" | "different" | "all";
@@ -107,7 +108,10 @@ export function search(problem: Problem): Ending {
   return farthest!;
 }
 
-/** Repeats a pass until it finds no new interference and no newly read budget. `isProof`: the verdict is final. */
+/**
+ * Runs a pass, and repeats it while it relied on a wrong assumption: that two machines do not interfere
+ * (independence.ts), or that the spec does not read a budget (`missesBudget`). `isProof`: the verdict is final.
+ */
 function settledPass(problem: Problem, effort: Effort): { ending: Ending; isProof: boolean } {
   const independence = effort.orders === "different" ? new Independence() : null;
   for (;;) {
@@ -125,7 +129,7 @@ function settledPass(problem: Problem, effort: Effort): { ending: Ending; isProo
     if (independence === null) return { ending, isProof: true };
     if (pass.hasEnded) return { ending, isProof: false };
     if (independence.hasLearned()) continue;
-    // Another order of the same lines may avoid the violation, so it is only suspected.
+    // The log has a mismatch. A violation on the way to it is only suspected: a skipped interleaving may avoid it.
     const frontier = ending.frontier.map((behaviour) => ({ ...behaviour, broken: null }));
     return { ending: { ...ending, frontier, suspected: ending.frontier[0].broken }, isProof: true };
   }
@@ -211,7 +215,8 @@ class Pass {
       this.hasEnded = log.heads(best.positions).length === 0;
       if (this.hasEnded) return [];
       const { tried, next } = this.#advance();
-      // The pass is inexact: a skipped interleaving might need fewer unseen steps in a row, and so fit `unseenMax`.
+      // `#isCut`: some behaviour has reached the limit of `unseenMax` unseen steps in a row. An interleaving that the
+      // partial-order reduction skipped might stay within that limit, so this pass is not exhaustive.
       if (this.#isCut && this.#independence !== null) {
         this.isExact = false;
         return [];

@@ -37,7 +37,7 @@ export interface TransitionSystem {
   readonly expandedCount: number;
   /** The steps of state s have the indexes [firstStep[s], firstStep[s + 1]). */
   readonly firstStep: Int32Array;
-  /** Three arrays indexed by step. `choice` is the step's index in the Stepper's successors or initial states. */
+  /** `label`, `target` and `choice` are indexed by step. `choice` selects a Stepper's successor or initial state. */
   readonly label: Int32Array;
   readonly target: Int32Array;
   readonly choice: Int32Array;

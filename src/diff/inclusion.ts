@@ -8,8 +8,9 @@
  * sequence that A has and B lacks. Hidden steps have length 0, so they stay within a level. The sets are built
  * on demand. This subset construction can be exponential in the size of B, hence `pairsMax`.
  *
- * A pair (a, S) is skipped if (a, T) with a subset T of S was already explored: every difference that is reachable from
- * (a, S) is reachable from (a, T), and no later (antichains: De Wulf, Doyen, Henzinger, Raskin, CAV 2006).
+ * A pair (a, S) is skipped if a pair (a, T) was already explored, where T is a subset of S. B can do no more from T
+ * than from S. So every difference that is reachable from (a, S) is reachable from (a, T), in at most as many steps
+ * (antichains: De Wulf, Doyen, Henzinger, Raskin, CAV 2006).
  *
  * A limit may have left states unexpanded, and an unexpanded state might take any step. So the search does not continue
  * from a pair (a, S) if a or a member of S is unexpanded. A difference that is found is then still real, but may not be

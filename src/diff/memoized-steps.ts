@@ -184,7 +184,7 @@ export class MemoizedSteps {
     if (number === undefined) {
       number = this.#values.length;
       this.#numbers.set(key, number);
-      // Store a decoded copy, so that the spec cannot observe how the first equal value happened to be built.
+      // Store a decoded copy. Equal values can iterate in different orders, but a decoded value has a canonical order.
       this.#values.push(this.#stepper.codec.decode(encoded));
     }
     return number;

@@ -131,8 +131,8 @@ export class Engine {
   }
 
   /**
-   * Clears the transition caches if a property read new slots: cached lists of properties to recheck are then stale.
-   * Runs in the serial section.
+   * Clears the transition caches if a property has read new slots. Cached transitions list the properties that they
+   * affect, and these lists may now be incomplete. Runs in the serial section.
    */
   forgetOutdated(): void {
     const { control } = this.memory;
@@ -155,8 +155,8 @@ export class Engine {
     const { length } = this.model.actions;
     this.transitions.onSpecError = (action, error) => specErrors.note(2 * action, error);
     this.checks.onSpecError = ({ ordinal }, error) => specErrors.note(2 * (length + ordinal), error);
-    // IgnoreWatch overwrites the `onReads` hooks. That is safe: only models with split variables also use these hooks,
-    // and a model with `m.ignore` is never split.
+    // IgnoreWatch overwrites the `onReads` hooks. The only other user of these hooks is the code for split variables.
+    // The two never conflict, because a model with `m.ignore` is never split.
     if (this.model.ignores.length > 0) this.#ignoreWatch = new IgnoreWatch(this, specErrors, this.#selected);
   }
 

@@ -56,8 +56,8 @@ export function checkpointIn(directory: string): FoundCheckpoint {
 
 /**
  * Prepares the directory for a new search. Throws a UserError if the directory holds a checkpoint or is not writable.
- * Also throws if the spec may read files, because such a search cannot be resumed. `--disk` is exempt from this rule,
- * since it also uses the directory to store states.
+ * Also throws if the spec may read files, because such a search cannot be resumed. With `--disk`, a spec that reads
+ * files is accepted, because the search still needs the directory to store its states.
  */
 export function expectNoCheckpoint(directory: string, now: CheckpointAbout): void {
   const reader = now.isDisk ? null : readerOf(now);

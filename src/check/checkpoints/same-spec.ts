@@ -118,7 +118,7 @@ function compilerSettings({ inputs }: BundleFile): string[] {
   return [...found.values()].sort();
 }
 
-/** Returns null if a checkpoint can be resumed. Otherwise returns a phrase to follow "the checkpoint", and a remedy. */
+/** Returns null if a checkpoint can be resumed. Otherwise `what` completes the sentence "the checkpoint ...". */
 export function differenceFrom(
   about: SearchedSpec,
   now: SearchedSpec,

@@ -27,7 +27,7 @@ const IMMUTABLE_URL = import.meta.resolve("immutable/dist/immutable.es.js");
 /** The URLs of dscheck and Immutable.js in a bundle. They depend on the machine, and do not affect results. */
 export const OWN_URLS: readonly string[] = [ENTRY_URL, WRAPPED_URL, IMMUTABLE_URL, RUNTIME_URL];
 
-/** A placeholder for the entry point. In a real path, esbuild would treat `*` as a glob. */
+/** Stands for the spec's path, which `entryIs` supplies. Given the path itself, esbuild would read `*` as a glob. */
 const ENTRY = "entry";
 
 const BUILD_OPTIONS = {
@@ -66,8 +66,8 @@ export async function compile(path: string, outfile: string, texts: Texts): Prom
   } catch (error) {
     throw describeFailure(path, error);
   }
-  // Leave esbuild's process running. It exits with this process and does not keep it alive, and a process that has
-  // reserved memory for a search may be unable to start a new one.
+  // Do not stop esbuild's process: once we have reserved memory for a search, we may be unable to start it again.
+  // That process exits when ours does, and does not delay our exit.
 }
 
 export interface BundledFiles {

@@ -20,8 +20,8 @@ export function hashOf(content: string | Uint8Array): string {
 }
 
 /**
- * Hashes a bundle without its comments and without the installation paths of dscheck and Immutable.js. All other text
- * is hashed unchanged, because a string in the spec may look like a URL or a comment.
+ * Hashes a bundle without its comments and without the installation paths of dscheck and Immutable.js. Only real
+ * comments and these exact paths are omitted. A string in the spec that looks like a comment or a path is still hashed.
  */
 export async function codeHash({ file }: Pick<BundleFile, "file">): Promise<string> {
   const code = await withoutBlanks(readPrinted(file).text);
@@ -33,8 +33,8 @@ export async function codeHash({ file }: Pick<BundleFile, "file">): Promise<stri
 
 /**
  * Guesses which environment variables a spec reads, and hashes their values. If the code mentions `process`, the guess
- * is every variable whose name occurs in the code. The guess only lets the cache keep separate results for different
- * values. It need not be complete, because `variablesRead` decides whether a cached result is valid.
+ * is every variable whose name occurs in the code. The guess is part of the cache key, so runs with different values
+ * get separate cache entries. It may miss a variable: a cached result is also validated against `variablesRead`.
  */
 export function environmentHashes({ file }: Pick<BundleFile, "file">): [name: string, hash: string][] {
   const words = new Set(readPrinted(file).text.match(/[A-Za-z_]\w*/g));

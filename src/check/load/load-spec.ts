@@ -119,7 +119,7 @@ function loadedFile(file: string, bundled: Bundle, spec: Spec): LoadedFile {
   };
 }
 
-/** Returns a one-line error with the spec location. `when` says what the spec was doing; a SpecError omits it. */
+/** Returns a one-line error with the spec location. `when` says what the spec was doing; not shown for a SpecError. */
 function failure(file: string, bundled: Bundle, error: unknown, when: string): Error {
   if (error instanceof UserError) return error;
   const placed = placedError(error);

@@ -118,7 +118,7 @@ function configIn(given: SourceText): SourceText {
   );
 }
 
-/** Returns the advice for a missing .cfg. Models often have their own module, such as MCRaft.tla for Raft.tla. */
+/** Returns the advice for a missing .cfg. Often the user should check MCRaft.tla, which has one, and not Raft.tla. */
 function remedyFor(path: string): string {
   const model = join(dirname(path), `MC${basename(path)}`);
   const check = statOf(model) === undefined ? "" : `check ${displayPath(model)} instead, `;

@@ -171,7 +171,7 @@ export function checkParameters(
   for (const [parameter, value] of Object.entries(parameters)) {
     const place = placeOf({ parameter });
     try {
-      // Skip a parameter that was removed from the spec. `withoutRemoved` throws if `value` is no longer supported.
+      // Skip a parameter that the spec lists as removed. `withoutRemoved` throws if `value` has no equivalent now.
       if (!Object.hasOwn(spec.withoutRemoved({ [parameter]: value }), parameter)) continue;
       const declared = parameterOf(spec, parameter);
       if (declared === null)

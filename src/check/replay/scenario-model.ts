@@ -55,7 +55,7 @@ export function modelForScenario(
   }
 }
 
-/** Whether a trace replays with exactly its recorded values. Also true if the spec throws, which is reported later. */
+/** Whether a trace replays with exactly its recorded values. True if the spec throws: the real replay reports that. */
 export function fitsExactly(model: Model, scenario: Scenario): boolean {
   mute(true);
   try {

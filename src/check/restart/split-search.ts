@@ -47,8 +47,8 @@ async function searchBy(
   const found = await orPlans(search(spec, { ...options, plans, splitFrom: VALUES_MIN }, hooks));
   if (found instanceof SplitWanted)
     return searchBy(found.plans, spec, await restartOptions(options, hooks), hooks);
-  // The split itself can cause a failure, because it makes the model larger and may take extra steps. So retry without
-  // splitting, unless the failure is a system failure.
+  // The failure may be due to the split: a split model is larger, and may take steps that the unsplit one does not.
+  // So search again without splitting, except after a failure of the kind "system".
   if (found.failure === null || found.failure.kind === "system") return found;
   return {
     ...(await search(spec, stayingWhole(await restartOptions(options, hooks)), hooks)),

@@ -15,7 +15,8 @@ const DEBUG_FLAGS = /--(inspect|cpu-prof|heap-prof)/;
 
 /**
  * Starts the child process for a check, before all options are known. Returns null if the check should run in this
- * process. With `isApart`, a child is started even without huge pages, so this process stays free to handle signals.
+ * process. Normally a child is started only if it would get huge pages. `isApart` asks for a child even if it would
+ * not, so that this process stays free to handle signals.
  */
 export function startCheck(isApart = false): CheckProcess | null {
   const isDebugged = DEBUG_FLAGS.test([...process.execArgv, process.env.NODE_OPTIONS ?? ""].join(" "));

@@ -103,8 +103,8 @@ function viewRemarks(view: View | null, isApplied: boolean): Remark[] {
 }
 
 /**
- * Keeps the last property of each name. One TLA+ formula may yield up to three kinds of properties with the same name.
- * They are in this order: invariant, step property, temporal property.
+ * Keeps only the last property of each name. Names repeat because one TLA+ formula may yield an invariant, a step
+ * property and a temporal property, which `properties` lists in that order.
  */
 export function byName(properties: readonly PropertyDefinition[]): PropertyDefinition[] {
   return [...new Map(properties.map((property) => [property.name, property])).values()];
@@ -127,7 +127,7 @@ function reductionsOn({ reductions }: Model, property: string): string[] {
   return [...new Set(reductions.filter(({ restsOn }) => restsOn.includes(property)).map(({ name }) => name))];
 }
 
-/** Returns the description of each property, extended by the reductions that depend on the property. */
+/** Returns the description of each property. If a reduction relies on the property, the description says so. */
 export function meaningsOf(model: Model): RunInfo["meanings"] {
   return Object.fromEntries(
     model.properties.map(({ name, meaning }) => {

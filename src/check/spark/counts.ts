@@ -8,7 +8,7 @@ export interface Counted {
   readonly stats: readonly number[];
   /** A bit for each bound that was hit. */
   readonly boundsHit: number;
-  /** Whether an action returned its input state. Stuttering steps are reported only in that case. */
+  /** Whether any action has returned its input state. If none has, the report gives 0 stuttering steps. */
   readonly returnedSame: boolean;
   /** For each possible finding, the depth at which it was found, or 0. Indexed like the findings in `memory.tables`. */
   readonly notes: readonly number[];

@@ -2,9 +2,9 @@
  * Expands blocks of states for a cluster, and partitions the successors by a hash of their content. The expander caches
  * transitions, but does not track which states it has emitted, so a retried task gets the same answer.
  *
- * The engine skips a property if a step changes nothing that the property has ever read (checks.ts). To do so, it must
- * know what the property read in the parent state. Another process may have checked that state, so this process checks
- * every incoming state again.
+ * The engine skips a property if a step changes nothing that the property has ever read (checks.ts). This is sound only
+ * if this process has recorded what the property reads in the parent state. But the parent may have been checked by
+ * another process. So this process checks every incoming state again before it expands that state.
  */
 import type { Finding } from "../../engine/properties/findings.ts";
 import type { Pass } from "../../engine/state-space.ts";
@@ -168,8 +168,8 @@ export class Expander {
     const finding = engine.findings.violations()[target];
     const isLast = finding.levelDepth === level.depth;
     control[TRACE.targetDepth] = finding.levelDepth;
-    // The state table will hold the deeper level first, and this level after it. Marking expects that order only in a
-    // search on disk, so set the disk flag.
+    // The state table will hold the states of `above` first, and this level's states after them. Marking assumes that
+    // order only for a search on disk. So set the disk flag, although this search is not on disk.
     control[DISK.onDisk] = 1;
     this.#marking.target = finding;
     const base = above.map(({ block, marks }) => ({ states: tables.read(block), marks }));

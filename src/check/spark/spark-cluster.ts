@@ -23,7 +23,7 @@ interface Committed {
   readonly progressed: Progressed;
 }
 
-/** Returns an error text if another build of dscheck wrote the stored search, whose format is not versioned. */
+/** Returns an error text if another build of dscheck wrote the stored search. Any build may change the file format. */
 function buildDifference({ tool, version }: SearchedSpec): readonly [what: string, remedy: string] | null {
   return tool === toolHash()
     ? null

@@ -19,10 +19,10 @@ const INTERRUPT = new AbortController();
 /** Aborted by the first interrupt. */
 export const interrupted: AbortSignal = INTERRUPT.signal;
 
-/** Signals within this many ms count as one interrupt. The `timeout` command signals a process, and then its group. */
+/** Signals within this many ms count as one interrupt, because the `timeout` command sends its signal twice. */
 const SAME_MS = 50;
 
-/** After an interrupt, the process is killed if its report exceeds both limits: elapsed time and processor time. */
+/** After an interrupt, the process is killed once both have passed: this much real time and this much CPU time. */
 const REPORT_MS = 1500;
 const REPORT_PROCESSOR_MS = 500;
 
@@ -49,7 +49,8 @@ export function interruptible(): void {
  * `interruptible` restores the signal handlers.
  */
 export async function stopHandlingInterrupts(): Promise<void> {
-  // Let pending signals reach the handlers first, or they would be lost. The event loop polls between two immediates.
+  // Let pending signals reach the handlers first, or they would be lost. One immediate is not enough: the event loop
+  // is only certain to have polled for signals by the time of the second.
   await immediate();
   await immediate();
   if (interrupted.aborted) await timeout(Math.max(0, interruptedAt + SAME_MS - performance.now()));

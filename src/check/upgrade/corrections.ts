@@ -3,7 +3,7 @@
  * that says whether the bug may have affected a checkpoint.
  *
  * A resumed search never re-evaluates the spec on expanded states. So `affects` may return false only if it is certain
- * that the corrected engine would have had the same result in all those states, and would have rejected none.
+ * that the corrected engine gives the same results in all those states, and raises no new error in any of them.
  */
 import { readFileSync } from "node:fs";
 import { ENGINE } from "../../formats.ts";
@@ -82,7 +82,7 @@ export function correctionsSince(engine: number, evidence: Evidence | null): str
   return [];
 }
 
-/** Returns null for a manifest of format 1. The result is valid only if the spec's files (`inputs`) are unchanged. */
+/** Returns the input of `affects`; null for a manifest of format 1. Valid only if the files `inputs` are unchanged. */
 export function evidenceOf(
   { search }: Manifest,
   { path, words }: SearchedSpec,

@@ -63,7 +63,7 @@ export function upgrade(
     );
   const own = ownDirectory(directory);
   const why = whyOutdated(found, now);
-  // If the checkpoint is outdated, the search restarts. The spec may then have changed, so compare only the options.
+  // An outdated checkpoint is not resumed, so it does not matter if the spec was edited. Compare only the options then.
   const before = why === null ? about : { ...now.about, words: about.words };
   expectSameSearch(directory, before, now.about);
   const damage = damageIn(place, manifest);

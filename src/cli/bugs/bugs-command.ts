@@ -10,7 +10,7 @@ import { type Pattern, readPatterns } from "./patterns.ts";
 import { type BugRun, mainRuns, matching, readBugs } from "./registry.ts";
 import { searchPatterns } from "./symptom-search.ts";
 
-/** Returns what a run violates, or null. If the run checks no property, `expect` names an action with an assertion. */
+/** Returns what a run violates, or null. A run with an empty `properties` can only violate an action's assertion. */
 function propertyOf({ expect, properties }: BugRun): string | null {
   const name = /^violated:(.+)$/.exec(expect)?.[1] ?? null;
   return properties?.length === 0 ? `an assertion in ${name}` : name;

@@ -75,7 +75,7 @@ export function mainRuns<T extends Pick<BugRun, "shows" | "steps">>(runs: readon
 
 /** `dscheck suite` without --all includes the runs that take at most this long. */
 const SMALL_SECONDS_MAX = 5;
-/** The limit for runs of a repaired spec. It is lower, as such a run cannot show that dscheck misses a violation. */
+/** The same limit for runs that find no violation. It is lower, because they cannot reveal that dscheck misses one. */
 const SMALL_REPAIR_SECONDS_MAX = 1;
 
 /** Converts a run of a bug into a check of the suite. */

@@ -43,7 +43,7 @@ export interface MinimalFaults {
    * limit, or when a reduction of the spec relies on a property that is violated.
    */
   readonly undecided: Budgets | null;
-  /** The first combination with a possible deadlock, in which only one more fault would allow a step; null if none. */
+  /** The first combination that reaches a state in which no step is possible without one more fault; else null. */
   readonly waiting: Budgets | null;
 }
 

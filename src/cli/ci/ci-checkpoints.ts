@@ -268,7 +268,7 @@ function takeOver(directory: string, own: string, now: PresentSpec): string | nu
   }
 }
 
-/** Whether to discard the checkpoint. This includes internal errors, which could otherwise recur on every resume. */
+/** Whether to discard the checkpoint. Also true after an internal error, which could recur on every resume. */
 function isOver(result: SearchResult): boolean {
   // Pass keepGoing = false: in `dscheck ci`, one violation decides the check, so there is no need to resume.
   const { failure } = result;

@@ -164,7 +164,7 @@ function rowFrom(
     resumed.statesKept === 0 ? differencesOf(check, input) : unfinished(check, input, resumed);
   const coverage = coverageOf(check, input);
   const counts = Object.entries(check.counts ?? {}).map(([name, count]) => `, ${name} ${count}`);
-  // Reports need not say that "holds" was expected if the only difference is a violation, which they show anyway.
+  // Omit the expectation from reports if it is "holds" and only a violation contradicts it. The violation says enough.
   const isShown = found.violations.length > 0 || found.verdict === "unreached";
   const expected =
     check.expect === "holds" && isShown && differences.length === 1

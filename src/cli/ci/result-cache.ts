@@ -79,7 +79,7 @@ function name(root: string, file: string): string {
   return inside.startsWith("../") ? file : inside;
 }
 
-/** Whether a result may be cached. The search must be complete (up to maxDepth), and must not be in TLC's order. */
+/** Whether a result may be cached. The search must be complete (up to maxDepth), and not an ordered search of TLA+. */
 export function isCacheable({ result }: ReportInput): boolean {
   return (
     result.failure === null &&

@@ -25,8 +25,8 @@ export function __listenToConditions(listener) { __conditionListener = listener;
 
 /** The bundler's lint rule that wraps each condition in a call of `__condition`. */
 export const reportConditions: Rule = (module) => {
-  // `refusal` is the truth value of `node` that disables the action. It is null if that value is unknown, and undefined
-  // if `node` is not a condition.
+  // `refusal` says which value of the condition `node` disables the action: true for `x` in `if (x) return;`, and false
+  // for `x` in `x && ...`. It is null if the syntax does not tell, and undefined if `node` is not a condition.
   const visit = (node: Node, refusal: boolean | null | undefined, next?: Node): void => {
     const isJoint = node.type === "LogicalExpression" && node.operator !== "??";
     if (refusal !== undefined && !isJoint && module.isOwn(node))

@@ -46,7 +46,7 @@ export async function conformCommand(typed: Arguments, json: boolean): Promise<n
   const files = logFiles(given);
   const targets = await targetsOf(given, map);
   const setup = await setupOf(given, map, targets);
-  // Touching `process.stdin` makes it non-blocking. This is needed because a blocked thread cannot be terminated.
+  // Accessing `process.stdin` makes standard input non-blocking. A thread in a blocking read could not be terminated.
   if (files.includes(STANDARD_INPUT)) process.stdin.pause();
   interruptible();
   const { info, judged } = await judgeAll(setup, setup.isMerged ? [files] : files.map((file) => [file]));

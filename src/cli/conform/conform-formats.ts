@@ -72,7 +72,7 @@ function sarif({ report, sourceRoot, category }: FormatInput): string {
   return jsonText({ $schema: SARIF_SCHEMA, version: "2.1.0", runs: [run] });
 }
 
-/** Returns the values that explain a failure. `writtenAt` is the step that wrote a value, or 0 if `steps` lacks it. */
+/** Returns the values that explain a failure. `writtenAt` is the step that wrote a value; 0 if not among `steps`. */
 function readsOf({ mismatches: [first], violation }: LogResult, steps: readonly TraceStep[]): ReadValue[] {
   const values = first?.cause === "state" ? first.differences : (first ?? violation)?.reads;
   return (values ?? []).map(({ what, spec: value, written }) => {

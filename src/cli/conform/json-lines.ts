@@ -126,7 +126,7 @@ function* split(chunks: Iterable<Buffer>): Generator<Buffer> {
   yield Buffer.concat(pieces);
 }
 
-/** Decompresses gzip and rejects UTF-16. Both are detected by a first byte that cannot begin JSON in UTF-8. */
+/** Decompresses gzip and rejects UTF-16. The first byte identifies both, as JSON in UTF-8 never starts with it. */
 function* unpacked(file: string, chunks: Iterable<Buffer>): Generator<Buffer> {
   const packed: Buffer[] = [];
   let first: number | undefined;

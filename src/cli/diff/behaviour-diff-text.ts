@@ -86,7 +86,7 @@ function undecidedOf(
   return texts;
 }
 
-/** The changes in one category. In a row, `what` names the changed item, or is empty if `label` names it. */
+/** The changes in one category, such as "Actions". `what` names the changed item; "" in a category like "Verdict". */
 export interface ChangeGroup {
   readonly label: string;
   readonly rows: readonly (readonly [what: string, how: string])[];

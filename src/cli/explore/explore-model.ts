@@ -35,11 +35,14 @@ export interface Loading {
   readonly check?: (spec: Spec) => void;
   /** Returns the model to explore in place of the given one. */
   readonly choose?: (model: Model, instantiate: () => Model) => Model;
-  /** The networks on which `m.ignore` must be off. The background search found them before the spec was reloaded. */
+  /** For a reload: the networks on which `m.ignore` must be off, as found by the previous background search. */
   readonly ignoreOff?: readonly IgnoreOff[];
 }
 
-/** The number of states in which loading tests whether `m.ignore` must be off. The background search tests the rest. */
+/**
+ * `m.ignore` must be turned off if it could change a verdict. Loading tests this in at most this many states. The
+ * background search tests the other states.
+ */
 const PROBED_STATES = 20;
 
 /** Loads a spec for `command`. Throws a UserError or a SpecError if the spec cannot be explored. */

@@ -1,7 +1,7 @@
 /**
  * Evaluates the TypeScript expressions that a user types in the repl. An expression can use the model's names
- * (names.ts), which are evaluated in the given state. It can also use the user's own bindings, as in `old =
- * server[n1]`.
+ * (names.ts), which are evaluated in the given state. It can also use names that the user has bound by an assignment,
+ * such as `old = server[n1]`.
  */
 import { Map as ImmutableMap, Set as ImmutableSet, List } from "immutable";
 import { describeThrown, EXIT, UserError } from "../../check/errors.ts";
@@ -53,8 +53,8 @@ export class Expressions {
   }
 
   /**
-   * Strips the types from an expression. Parentheses are added so that braces are an object literal and a statement is
-   * an error. A leading `const`, `let` or `var` is dropped, since a plain assignment already creates a binding.
+   * Strips the types from an expression. The text is put in parentheses, so `{ a: 1 }` is an object and not a block,
+   * and a statement is a syntax error. A leading `const`, `let` or `var` is dropped: `x = 1` already creates a binding.
    */
   async #codeOf(text: string): Promise<string> {
     const expression = text.replace(/^(?:const|let|var)\s+/, "").replace(/;\s*$/, "");

@@ -17,7 +17,10 @@ export interface TlcRun {
   readonly traces: [format: string, file: string][];
 }
 
-/** How many values each TLC option takes: 0, 1 or 2, by row below. `-simulate` and `-dump` may take one more. */
+/**
+ * How many values each TLC option takes. The options in the first string take none, those in the second take one, and
+ * those in the third take two. `-simulate` and `-dump` may take one more.
+ */
 const VALUE_COUNTS = new Map(
   [
     "-deadlock -continue -difftrace -tool -simulate -modelcheck -noGenerateSpecTE -noTE -noGenerateSpecTEBin -noTEBin -cleanup -gzip -nowarning -terse",

@@ -13,7 +13,7 @@ import { closingLines } from "./closing-lines.ts";
 import { dumpOf, traceWriter } from "./dumps.ts";
 import { numberOf, type TlcRun, translate, wrongFlag } from "./flags.ts";
 
-/** Maps an option to a pattern for the options that cannot be used with it. The `tlc` pattern applies to all runs. */
+/** Maps an option to a regex of the options that cannot be used with it. Those under `tlc` can never be used. */
 const EXCLUDED: Readonly<Record<string, RegExp>> = {
   tlc: /^--(watch|minimal-faults|simulate|seed)$/,
   "-simulate":

@@ -2,8 +2,8 @@ import { CapacityError } from "../parts/capacity-error.ts";
 import { supposing } from "./evaluate-spec.ts";
 
 /**
- * Evaluates a spec's function on a state that may be unreachable, like `supposing`. Rethrows a CapacityError, because a
- * full table says nothing about the spec and must end the search.
+ * Evaluates a spec's function on a state that may be unreachable. Returns null if it throws, as `supposing` does. But a
+ * CapacityError is rethrown: it means that a table is full, which must end the search.
  */
 export function attempted<T>(evaluate: () => T): T | null {
   let full: CapacityError | null = null;

@@ -1,10 +1,11 @@
 /**
  * Decision trees that memoize spec functions by their reads, for actions and for checks. All workers share them.
  *
- * A function's next read depends on its earlier reads, so there is no flat key. A node holds 0 if it is unknown, a
- * positive number for the next read, or a negative number for a result; the caller defines their meaning. An edge is
- * labelled with the id that the read found. A node's first edge is stored in the node, which saves a cache miss. Its
- * other edges are in a shared memo. The trees are sound because a function depends only on its reads (observe.ts).
+ * A function's next read depends on its earlier reads, so there is no flat key. A node holds a positive number for the
+ * next read, a negative number for a result, or 0 if neither is known yet. The caller decides how reads and results are
+ * numbered. An edge is labelled with the id that the read found. A node's first edge is stored in the node, which saves
+ * a processor cache miss. Its other edges are in a shared hash table (a Memo). The trees are sound because a function
+ * depends only on its reads (observe.ts).
  *
  * Threads: a worker writes a node or result completely before it stores a reference to it. If two workers create a node
  * for the same path, one node is lost and its result is computed again. A barrier may clear all trees.
@@ -13,9 +14,9 @@ import { Memo } from "../store/memo.ts";
 import { headerOf, type SharedMemory } from "../store/memory.ts";
 
 /**
- * Marks a read that the audit made for its symmetry proof, but the function itself did not make. The constant is added
- * to the read's number. The memoized result does not depend on such a read. But if the read finds a new id, the audit
- * must run again; see guard/audit/audit.ts.
+ * Added to the number of a read that only the audit made. The audit repeats an evaluation under renamings, and may then
+ * read slots that the original evaluation did not. The memoized result does not depend on these slots, but the audit's
+ * verdict does. So the audit runs again when such a slot holds a new id; see guard/audit/audit.ts.
  */
 export const BEYOND = 2 ** 30;
 
@@ -57,7 +58,7 @@ export class DecisionTree {
     this.#header[HEADER.top] = DecisionTree.rootWords(this.#rootCount);
     this.#header[HEADER.version]++;
     this.#edges.reset(2 ** 14);
-    // The reset invalidated this worker's chunk, and the worker may allocate again before the serial section ends.
+    // Give up this worker's chunk now, not after the barrier: the worker may allocate again in this serial section.
     this.refresh();
   }
 

@@ -1,6 +1,6 @@
 /**
- * Finds the line of a spec that made a wrong state. Stack traces are slow, so a function first runs without them. If
- * its result is wrong or suspicious, it is evaluated again with a stack trace for each change.
+ * Finds the line of a spec that made a wrong state. Capturing stack traces is slow, so a spec function first runs
+ * without them. If its result looks wrong, it runs again, and each call such as `s.set()` captures a stack trace.
  */
 
 import { callSite, type SourceLocation } from "../../spec/call-site.ts";
