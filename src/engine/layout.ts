@@ -112,7 +112,7 @@ export function layoutFor(model: Model, bits: Int32Array): Layout {
   const place = (unit: readonly number[], firstWord = 0): void => {
     const size = unit.reduce((sum, slot) => sum + widths[slot], 0);
     if (size > WORD_BITS) {
-      // The unit needs several words. Share none with earlier units, so that their changes do not affect these words.
+      // These slots need several words. Start a new word, so that changes of other nodes do not affect these words.
       const own = used.length;
       for (const slot of unit) place([slot], own);
       return;

@@ -25,10 +25,10 @@ const NONE = -(2 ** 31);
 
 /** A pass consumes the states of a range and their successors. */
 export interface Pass extends LoopEvents {
-  /** Set if the pass only stores successors. Recently stored successors then get no representative. */
+  /** Set if the pass only stores successors. The loop then skips successors that it has stored recently. */
   readonly skipsKnown?: true;
   /**
-   * Whether to expand a state; the default is true. If so, the state gets index `parentCount` in the batch.
+   * Returns whether to expand a state. If absent, all are expanded. An accepted state gets batch index `parentCount`.
    * `isKnown` is true if the pass has accepted the state before: either the state's batch was deferred, or `next`
    * returned the state.
    */

@@ -313,7 +313,7 @@ function throwInitial(error: Error): never {
   throw new EvaluationError("action", `initial state: ${error.message}`, error);
 }
 
-/** Returns the error for an operation that is disabled in an initial state. In an action it would be a guard. */
+/** Returns the error for an impossible operation in `m.initial`. In an action, it would only disable the step. */
 export function refusedInitially({ kind, slot, code }: Operation): RuleError {
   return new RuleError(
     `initial state: ${code === "remove" ? "discard" : code}() cannot be applied to the current value of ${kind.describe(slot)}; change or remove the call in m.initial()`,

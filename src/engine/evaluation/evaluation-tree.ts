@@ -9,8 +9,8 @@ import type { DecisionTree } from "./decision-tree.ts";
 /**
  * Word offsets in the row of a memoized evaluation. `outcomes` is a count, and `error` is 1 if the action threw.
  * The outcomes follow the reads. Each outcome is a fault flag, a count, and that many (slot, code) pairs.
- * `knownAt` caches the test whether the action group's key covers all reads of the row. It is 1 + the version of the
- * action groups in which that test last passed.
+ * `knownAt` is 1 + the last version of the action groups in which the key of the instance's group was found to cover
+ * all reads of the row. The test is not repeated while that version is current.
  */
 export const ROW = { outcomes: 0, boundsHit: 1, error: 2, knownAt: 3, readCount: 4, reads: 5 } as const;
 

@@ -17,7 +17,7 @@ import type { Read } from "./observe.ts";
 /** Size limit of a worker's cache from values to ids. `#idOf` estimates the size of each value. */
 const CACHED_SIZE_MAX = 2 ** 24;
 
-/** Gives a compiled function access to one state. Records each slot's first read as `first + step * slot`. */
+/** Gives a compiled function access to one state. Lists each slot read once, as the number `first + step * slot`. */
 class PlainSource implements Source {
   isProperty = false;
   discarded = null;

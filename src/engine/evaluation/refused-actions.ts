@@ -58,7 +58,7 @@ export class RefusedActions {
     return (this.#tables[this.#at + WORDS * ordinal] & KNOWN.wrote) !== 0;
   }
 
-  /** Whether an action ever acted differently because its own message had left the mailbox. */
+  /** Whether `missesMessage` (see evaluate-spec.ts) was true for any evaluation of an action. */
   everMissedMessage({ ordinal }: ActionDefinition): boolean {
     return (this.#tables[this.#at + WORDS * ordinal] & KNOWN.missed) !== 0;
   }

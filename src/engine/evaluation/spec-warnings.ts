@@ -93,7 +93,10 @@ function missedFields(
 /** A set of field names that value objects were seen with, at one path such as `server.log[]`. */
 interface Shape {
   readonly fields: readonly string[];
-  /** By field: the strings and booleans seen in it. Two shapes with disjoint tags are assumed to differ on purpose. */
+  /**
+   * By field: the strings and booleans seen in it. If two shapes have disjoint values in a common field, such as
+   * `type`, they are assumed to differ on purpose.
+   */
   readonly tags: ReadonlyMap<string, Set<unknown>>;
 }
 

@@ -81,7 +81,7 @@ function requireCopies(): void {
   if (current !== null && current.copies === null) current.cause ??= new Error();
 }
 
-// Immutable's `update` compares by identity to decide whether to add a key, so it needs copies too.
+// Immutable's `update` adds no key if its callback returns the very default object. That also compares identities.
 watchEqualDefaults(requireCopies);
 
 /** Whether an object is an immutable value without identity. A collection inside `withMutations` is not. */

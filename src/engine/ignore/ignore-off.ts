@@ -56,7 +56,10 @@ export function offForAction(model: Model, { name }: ActionDefinition, reads: re
   return offForBudgets(model, `action ${name}`, reads);
 }
 
-/** Fault budgets must not be read: dropped messages are never lost or duplicated, so `m.ignore` changes the budgets. */
+/**
+ * Switches `m.ignore` off if `reads` include a fault budget of the network. A message that `m.ignore` has removed
+ * cannot be lost or duplicated, so the reduced search may miss some values of that budget.
+ */
 function offForBudgets(model: Model, reader: string, reads: readonly Read[]): IgnoreOff[] {
   for (const network of reducedNetworks(model))
     for (const budget of network.faultBudgets)
@@ -65,7 +68,7 @@ function offForBudgets(model: Model, reader: string, reads: readonly Read[]): Ig
   return [];
 }
 
-/** Switches `m.ignore` off for each network that is among the observed `variables`, or whose fault budget is. */
+/** Switches `m.ignore` off for a network if `variables` names the network or one of its fault budgets. */
 export function offForObserved(model: Model, variables: readonly string[]): IgnoreOff[] {
   const networks = reducedNetworks(model).filter((network) =>
     [network, ...network.faultBudgets].some(({ name }) => variables.includes(name)),
@@ -79,7 +82,10 @@ export function handlesMessages(action: ActionDefinition, network: StateVariable
   return action.receive?.network === network || action.transport?.network === network;
 }
 
-/** Switches `m.ignore` off because `property` fails on stuttering, and `action` may touch only ignored messages. */
+/**
+ * Switches `m.ignore` off because `property` fails on a stuttering step. It may then also fail on a step of `action`
+ * that changes nothing but ignored messages, and the reduced search omits such steps.
+ */
 export function offForStep(network: StateVariable, property: string, action: string): IgnoreOff[] {
   return off(
     [network],

@@ -43,15 +43,15 @@ interface Rule {
 /** One evaluation of an `m.ignore` predicate, for one message and one receiver. */
 export interface Asked {
   /**
-   * The slot of the message's link. The audit needs it to compute the message's symmetry signatures, because the
-   * search reuses the cached signatures.
+   * The slot of the message's link. The audit must compute the message's symmetry signatures for this slot and no
+   * other, because they are cached and the search reuses them.
    */
   readonly link: number;
   readonly message: number;
   /** The id of the receiver's value. */
   readonly receiver: number;
   readonly isIgnored: boolean;
-  /** Reads are recorded at the variable's first slot, whichever node the receiver is. */
+  /** The reads of the receiver's variable. They all name its first slot, even if another node is the receiver. */
   readonly reads: readonly Read[];
 }
 

@@ -52,7 +52,7 @@ export function createRepresentatives(
     waiting: fixedWords(batch.capacity),
     /**
      * For each successor in `fresh`: the offset of its slot in `recent`.
-     * The word after them receives the prefetched data, so that V8 does not eliminate the loads.
+     * The last word receives the prefetched data. If that data were not stored, V8 would eliminate the loads.
      */
     places: fixedWords(batch.capacity + 1),
     unpacked: fixedWords(slotCount),

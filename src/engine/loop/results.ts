@@ -41,8 +41,8 @@ export function createResults(transitions: Transitions, ignored: IgnoredMessages
   }
 
   /**
-   * Puts a new result into a cache slot, only so that the caller can read it there.
-   * The key stays empty, because the memo may have stored the result under another operation id.
+   * Puts a new result into a cache slot, only so that the caller can read it there. The slot gets no key, because
+   * computing a result of `dropIgnored` may read new fields, and that changes the operation's id.
    */
   function lend(slot: number, values: Int32Array): void {
     words[slot] = 0;

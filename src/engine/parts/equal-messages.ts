@@ -20,7 +20,7 @@ export function mistakenMessage(network: StateVariable): RuleError {
   );
 }
 
-/** Returns which queued messages an operation looks for: any equal to its operand, only the first such, or none. */
+/** Returns which queued messages an operation can match: any that equals its operand, the first equal one, or none. */
 export function looksFor(network: StateVariable, code: OperationCode): "any" | "first" | "nothing" {
   if (code !== "remove" && !SENDING.has(code)) return "nothing";
   if (network.role === "mailbox") return "any";

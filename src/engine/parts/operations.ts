@@ -231,7 +231,7 @@ export class Operations {
     if (code === "clear") words.length = 0;
     else if (code === "remove") {
       const at = words.indexOf(message);
-      // Immutable.js removes the first message that it considers equal, so no earlier message may be equal.
+      // Immutable.js removes the first message that it considers equal. Throw if that would be a different message.
       if (at !== 0) this.#refuseMistakes(stored, at === -1 ? words : words.slice(0, at), 1, code, message);
       if (at === -1) return NOT_POSSIBLE;
       words.splice(at, 1);

@@ -110,7 +110,7 @@ export class PartTable {
 
   /**
    * Forgets the ids that this worker allocated but did not use. Called before a barrier that may take a savepoint.
-   * If such an id were reused later, the saved id would refer to a different part.
+   * Otherwise a part made after the savepoint could get such an id, and would then be written to the checkpoint.
    */
   release(): void {
     for (const { freeIds } of this.kinds) freeIds.length = 0;
@@ -193,7 +193,10 @@ export class PartTable {
     return this.kinds[this.kinds[buckets].members].members;
   }
 
-  /** Returns a bucket's size, or the entry id + 1 of a key (0 if the key is absent); see split/key-reads.ts. */
+  /**
+   * Reads the pseudo-field at `position` of a bucket (split/key-reads.ts). For the size, returns the number of entries.
+   * For a key, returns 1 + the id of its entry, or 0 if the key is absent.
+   */
   #inBucket(stored: StoredKind, start: number, position: number): number {
     const { arena } = this.memory;
     const length = arena[start - this.contentOffset(stored) + ROW.length];
@@ -238,7 +241,7 @@ export class PartTable {
       words[2 * n + 1] = positions === null ? WHOLE_PART : positions[n];
       words[2 * n + 2] = positions === null ? id : this.member(kind, id, positions[n]);
     }
-    // Field changes are stored in the same part kind. They have even lengths, so this odd length cannot collide.
+    // Lists of field changes share this part kind. Their lengths are even, so none equals a projection of odd length.
     return this.#internContent(this.kinds[this.changesKind], 2 * count + 1);
   }
 

@@ -262,7 +262,8 @@ export class Checks {
     const beyond = this.onEvaluation?.({ check, instance, before, after, answer, reads }) ?? [];
     const numberOf = (read: Read): number => this.#whatOf(read, read.side === 0 ? before : after);
     const audited = mapped(beyond, (read) => BEYOND + numberOf(read));
-    // If the fast path was abandoned, its reads still come first: their values determine that it is abandoned.
+    // `path` holds the reads of an abandoned plain evaluation, if any. They come first, because every evaluation of
+    // this instance begins with them.
     return [answer, [...path, ...mapped(reads, numberOf), ...audited]];
   }
 

@@ -17,7 +17,7 @@ import type { NamedWords } from "../store/savepoint.ts";
 import { type Renaming, swapsOf } from "../symmetry/renamings.ts";
 import type { Check, CheckInstance, CheckMember } from "./check.ts";
 
-/** The low bits of the stamp count the workers that are recording a read. The high bits count the recorded reads. */
+/** Mask of the low bits of `readsStamp`, which count the workers now recording a read. Higher bits count the reads. */
 const NOTING_MAX = 2 ** 11 - 1;
 
 /** The read at a node of a decision tree: a part or one of its fields, before (0) or after (1) a step. */

@@ -30,7 +30,10 @@ export interface Buckets {
    * contains an id from every owner set. The last variable has no owners, so it accepts any member.
    */
   readonly variables: readonly StateVariable[];
-  /** `named` has a bucket variable for each (receiver, sender) pair of `names`. It is tried before `variables`. */
+  /**
+   * `names` lists the numbers or strings that stand for nodes. `named` has a bucket variable for each pair (receiver,
+   * sender) of them. A member goes to one of `variables` only if no variable in `named` fits it.
+   */
   readonly names: readonly Name[];
   readonly named: readonly StateVariable[];
 }
@@ -50,7 +53,7 @@ export function idsIn(key: unknown): Id[] {
   return values.flatMap((value) => fieldsOf(value).map(([, inner]) => inner)).filter(isId);
 }
 
-/** Returns the names of a message's receiver and sender, or null. A single name is used for both. */
+/** Returns the names of a message's receiver and sender; null if it has neither. If it has one, returns that twice. */
 export function namesIn(key: unknown): readonly [Name, Name] | null {
   const [first, second] = fieldsOf(key)
     .filter(([field]) => rankOf(field) < OTHER_RANK)

@@ -98,8 +98,8 @@ const areObjects = (given: readonly unknown[]): boolean =>
   given.every((one) => typeof one === "object" && one !== null);
 
 /**
- * Whether subtracting `given` equals removing its listed members. Not so for an iterator, which Immutable's `subtract`
- * uses up by querying it repeatedly, nor for a Range, which treats "1" as 1.
+ * Whether `subtract(given)` has the same effect as removing each member of `given`. That is false for an iterator:
+ * Immutable's `subtract` searches it repeatedly, and so uses it up. It is false for a Range, which treats "1" as 1.
  */
 const isListed = (given: unknown): boolean =>
   Array.isArray(given) ||

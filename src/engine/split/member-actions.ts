@@ -19,7 +19,7 @@ const INSTANCES_MAX = 20_000;
 
 /**
  * If an action's only state-dependent range is a whole split collection, returns a copy that is evaluated per member.
- * Otherwise returns the action. A filtered range is excluded, as the filter could keep state between members.
+ * Otherwise returns the action. A filtered range does not qualify, because the filter might remember earlier members.
  */
 export function forEachMember(
   action: ActionDefinition,

@@ -82,8 +82,8 @@ function planForSets(all: readonly ImmutableSet<unknown>[], sets: readonly IdSet
 }
 
 /**
- * Returns the bucket variables to create, each as the list of id sets that index it. Each key asks for a variable that
- * is indexed by the sets of its first two ids. The last list is empty: that variable takes all other keys.
+ * Returns the bucket variables to create, each as the list of id sets that index it. For each key, there is a variable
+ * indexed by the sets of the key's first two ids. The last list is empty: that variable takes all other keys.
  */
 function bucketsFor(keys: readonly unknown[], sets: readonly IdSet[]): number[][] {
   const found = new Map<string, number[]>([["", []]]);

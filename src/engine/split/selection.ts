@@ -1,6 +1,7 @@
 /**
- * Lets the range `s.get(bag).keySeq()` be evaluated for one key, without reading the others. During `selecting`,
- * `keySeq` of a proxy returns a placeholder. The range may only return it; any other use throws a RuleError.
+ * Recognizes a parameter range such as `s.get(bag).keySeq()` without reading the collection, so that the action can be
+ * evaluated for one key at a time. While `selecting` calls the range function, `keySeq` of a proxy returns a
+ * placeholder. The function must return that placeholder as it is. Any other use of it throws a RuleError.
  */
 import { RuleError } from "../../spec/errors.ts";
 

@@ -40,7 +40,10 @@ export const CONTROL = {
   returnedSame: 71,
   /** The table that is full, if that ends the search; see FULL in engine/stop.ts. */
   full: 59,
-  /** `explored` is 1 once exploration is over. `stoppedBy` keeps its stop reason, so `interrupt` can be reused. */
+  /**
+   * `explored` is 1 once the breadth-first search is over. Its value of `interrupt` is then kept in `stoppedBy`, so
+   * that `interrupt` can stop the later phases.
+   */
   explored: 60,
   stoppedBy: 61,
   /** 1 while tables grow or state files are in use. Both can be slow, so the watchdog allows more time. */
@@ -225,7 +228,8 @@ export function reserveMemory(
     partChunks: words(stateVariables * PART_CHUNKS_MAX * 4),
     effects: words(part(shares.effects, 4 * GIB) + workers * SCRATCH_WORDS * 4),
     effectIndex: words(powerOfTwoBelow(part(shares.others, 1 * GIB))),
-    // DecisionTree clears the region when it is 90 % full. Double the roots' room, so that they alone never fill it.
+    // DecisionTree clears this region when it is 90 % full. Add twice the size of the tree roots, so that the roots
+    // alone stay below that limit.
     tree: words(part(shares.others, 2 * GIB) + 2 * rootWords * 4),
     treeEdges: words(powerOfTwoBelow(part(shares.others, 1 * GIB))),
     operations: words(powerOfTwoBelow(part(shares.results, 2 * GIB))),

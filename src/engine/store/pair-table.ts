@@ -253,7 +253,7 @@ export class PairTable {
 
   /**
    * Like `grow(0)`, but leaves the rebuild of the index to all workers. Each calls `clearShare`, waits at a barrier,
-   * calls `indexShare`, and waits at a second barrier. No pair can be looked up until then.
+   * calls `indexShare`, and waits at a second barrier. No pair can be looked up before that second barrier.
    */
   planGrowth(): { readonly fits: boolean; readonly mustReindex: boolean } {
     const slots = this.#slotsFor(0);

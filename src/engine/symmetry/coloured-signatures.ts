@@ -1,6 +1,6 @@
 /**
- * A worker's cache of the signatures of parts, which tie breaking needs again and again. Signatures depend on the
- * colouring, which gives each scalarset member the number of its class of tied members. So it is part of the cache key.
+ * A worker's cache of the signatures of parts, which tie breaking needs again and again. A colouring gives each
+ * scalarset member the number of its class of tied members. Signatures depend on the colouring, so the key includes it.
  */
 import type { PartStore } from "../parts/part-store.ts";
 

@@ -1,10 +1,11 @@
 /**
- * Weights the signatures by which scalarset members are sorted. Every weighting gives the same orbits. A good one makes
- * representatives similar, so that they share cached results and stored pairs.
+ * Decides how much each part of a state counts in the signatures by which scalarset members are sorted. Any weights are
+ * correct. Good weights make representatives similar, so that they share cached results and pairs in the state table.
  *
- * The heaviest part is the one that best tells members apart, such as a leader's record about its followers. Members
- * are then sorted by that record, so it is stored in one arrangement only (5 members have 120). Other variables weigh
- * less, and messages least. Lighter parts cannot overturn the order, unless a state has very many parts.
+ * The part that best tells members apart gets the most weight, such as a leader's record about its followers. That
+ * record then decides the order of the members. So representatives hold only one renaming of it, instead of up to 120
+ * for 5 members. Other variables get less weight, and messages the least. They cannot change the order that the record
+ * gives, unless a state has very many parts.
  */
 import type { ScalarsetMembers } from "./permutation.ts";
 
@@ -12,7 +13,7 @@ import type { ScalarsetMembers } from "./permutation.ts";
 export const VARIABLE_MASK = 2 ** 19 - 1;
 export const LINK_MASK = 2 ** 11 - 1;
 
-/** A member's rank is shifted left by SHIFTS[n] bits in its signature, where n fields tell members apart. */
+/** If n fields of a record tell members apart, a member's rank in it adds `rank << SHIFTS[n]` to its signature. */
 const SHIFTS = [0, 21, 23, 25, 27];
 
 /** Orders the scalarset members in one record, by the fields that contain several members and tell them apart. */

@@ -97,7 +97,8 @@ export class RenamedInstances<Instance extends Bound> {
     }
     let renamed = known.get(instance.ordinal);
     if (renamed === undefined) {
-      // An array may stand for a subset, whose order changes under renaming. So compare as lists first, then as sets.
+      // An array parameter may stand for a subset, and renaming may reorder a subset. So if no instance matches with
+      // arrays compared as lists, compare them as sets.
       renamed =
         this.#boundTo(instance, permutation, List) ??
         this.#boundTo(instance, permutation, ImmutableSet) ??

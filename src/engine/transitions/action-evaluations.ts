@@ -370,8 +370,8 @@ export class ActionEvaluations {
 }
 
 /**
- * Drops the operations that a later assignment to the same slot overwrites. This is needed for correctness: assigning a
- * record stores only its changes relative to the original state, so earlier operations would show through.
+ * Drops the operations that a later assignment to the same slot overwrites. This is needed for correctness. Assigning a
+ * record writes only the fields that differ from the original state, so it would not undo an earlier operation.
  */
 function withoutOverwritten(operations: readonly Operation[]): readonly Operation[] {
   const assigned = new Set<number>();

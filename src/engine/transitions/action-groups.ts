@@ -33,13 +33,16 @@ const MISS_RATE_MAX = 0.05;
 const MISS_RATE_TOGETHER_MAX = 0.2;
 
 /**
- * For each variable, an instance has 4 masks of the fields that it has read. The node that owns the slot selects the
- * mask: that node is the instance's first parameter, its second, a later one, or not a parameter. They are separate
- * because, for example, Restart(i) reads much of server i but only the role of the other servers.
+ * For each variable, an instance has 4 masks of the fields that it has read. A read goes into mask 0 if the node that
+ * owns the slot is the instance's first parameter. The other masks are for the second parameter, for later ones, and
+ * for all other nodes. For example, Restart(i) reads many fields of server i, but only the role of the other servers.
  */
 const PLACES = 4;
 
-/** How an instance is cached: in a group keyed by whole parts or by fields, alone, or in a group with equal reads. */
+/**
+ * How an instance is cached. `byParts`, `byFields`: in its group, keyed by whole parts or by the fields read.
+ * `alone`: in a group of its own. `byReads`: in a group of instances that all read the same slots.
+ */
 const KEYED = { byParts: 0, byFields: 1, alone: 2, byReads: 3 } as const;
 
 export interface ActionGroup {
@@ -276,7 +279,7 @@ export class ActionGroups {
     this.#memory.control[CONTROL.groupsGrew] = 1;
   }
 
-  /** Converts an encoded read to an element of a group's key: a field read becomes its slot, and others stay as is. */
+  /** Converts an encoded read to an element of a group's key: the slot read, plus slotCount for a channel's head. */
   #partRead(at: number): number {
     if (at >= BEYOND) return this.#partRead(at - BEYOND);
     return at < 2 * this.#slotCount ? at : at % this.#slotCount;
@@ -320,7 +323,7 @@ export class ActionGroups {
     const hasFields = key.some((at) => this.#fieldsReadBy(instances, at, this.#readsAt) >= 0);
     if (!hasFields && (link >= 0 || instances.every((one) => this.#readsOf(one).length >= key.length)))
       return false;
-    // Workers may race to write different values. That is safe: any value is correct, and all use the same snapshot.
+    // Workers may race to write different values. Any of them is correct, and all workers regroup from one snapshot.
     for (const { ordinal } of instances)
       tables[this.#readsAt + (ordinal + 1) * this.#noteWords - 1] = hasFields ? keying + 1 : KEYED.byReads;
     control[CONTROL.groupsGrew] = 1;

@@ -232,8 +232,8 @@ export class Audit {
   }
 
   /**
-   * Returns whether the evaluation, under some renaming, is already in `#verified` with the same result. Collects the
-   * renamed evaluations in `renamed`; after a result of false, that array has one entry for every renaming.
+   * Returns whether the evaluation, under some renaming, is already in `#verified` with the same result. Appends each
+   * renamed evaluation to `renamed`. If this returns false, `renamed` has one entry for every renaming.
    */
   #isVerified<Made>(
     evaluation: AuditedEvaluation<Made>,
@@ -324,8 +324,8 @@ export class Audit {
       ownWhole ??= same.whole();
       const whole = other.whole();
       if (whole !== null && ownWhole !== null && whole.text === ownWhole.text) {
-        // The results differ per instance but agree over all instances together. That holds only for the values that
-        // all instances read, so add their reads to the cache key.
+        // This instance is not symmetric by itself, but all instances together are. That may change with any value that
+        // one of the instances reads, so add the reads of all instances to the cache key.
         noteUnread(ownWhole.reads, renamings[0]);
         noteUnread(whole.reads, inverse);
         continue;

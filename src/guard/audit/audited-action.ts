@@ -161,8 +161,9 @@ export class AuditedAction implements AuditedEvaluation<ActionEvaluation> {
   }
 
   /**
-   * Describes the memoized result of an evaluation in the state `ids`, renamed unless `renaming` is null. It lists the
-   * write operations, not the successors, because the cache applies the operations in other states too.
+   * Describes the result of an evaluation that was made in the state `ids`. If `renaming` is not null, it is applied to
+   * the result first. The text lists the write operations, not the successors, because the cache applies the same
+   * operations in other states too.
    */
   #describe(evaluation: ActionEvaluation, ids: Int32Array, renaming: Renaming | null): string {
     const { boundsHit, error, bounded } = evaluation;
@@ -207,7 +208,7 @@ export class AuditedAction implements AuditedEvaluation<ActionEvaluation> {
       const to = renaming === null ? slot : renaming.slots[slot];
       const part = (id: number): number =>
         renaming === null ? id : parts.rename(parts.kindAt[slot], id, renaming);
-      // The cache key includes this slot's old value, so it suffices to compare new values instead of operations.
+      // This slot is a history whose old value is in the cache key. So it suffices to compare its new value.
       if (recorded?.has(slot) === true) return [to, this.#madeOf(ids[slot], codes, part)];
       const renamed = mapped(codes, (code) => {
         if (code < 0) return -1 - part(-1 - code);

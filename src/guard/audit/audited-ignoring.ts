@@ -64,8 +64,8 @@ export class AuditedIgnoring implements AuditedEvaluation<boolean> {
       make: () => {
         const recorder = new Recorder();
         const made = this.#ignored.askOther(this.#link, message, receiver, recorder);
-        // The reads must end up at the first slot of the receiver's variable, where they were recorded. The audit will
-        // apply the inverse renaming to them, so rename them here to cancel that out.
+        // An `m.ignore` test records all reads at the first slot of the receiver's variable, and they must stay there.
+        // The audit will apply the inverse renaming to these reads, so apply the renaming here to cancel that out.
         const at = (slot: number): number => renaming.slots[slot];
         return { made, reads: recorder.reads.map((one) => ({ ...one, slot: at(one.slot) })) };
       },

@@ -1,10 +1,10 @@
 /**
  * Evaluates a function of the spec for all values of the fields that it reads, in states that need not be reachable.
  *
- * A field is "chosen" once it has been given a value. If an evaluation reads an unchosen field, it is repeated with
- * every value that the variable ever had (at any owner, under any renaming) and that agrees with the chosen fields.
- * Values that agree on the fields read are tried once. So an evaluation that reads only chosen fields covers all states
- * that agree on those fields.
+ * A field is "chosen" once its value is fixed. If an evaluation reads an unchosen field, it is repeated with other
+ * values of that field's variable. The candidates are all values that the variable ever had, at any owner and under any
+ * renaming. A candidate must agree with the chosen fields. Of candidates that agree on the fields read, one is tried.
+ * An evaluation that reads only chosen fields has the same result in all states that agree on those fields.
  */
 import type { Read } from "../../engine/evaluation/observe.ts";
 import type { PartStore } from "../../engine/parts/part-store.ts";

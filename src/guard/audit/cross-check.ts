@@ -30,7 +30,7 @@ const STATES_PER_CALL = 15;
 const CHOSEN = 300;
 const STORED_PER_CHOSEN = 50_000;
 
-/** Each state evaluates a random 1 / PROPERTIES_PER_ASKED of the properties. That leaves time to test more states. */
+/** In each state, one in this many properties is evaluated, chosen at random. That leaves time to test more states. */
 const PROPERTIES_PER_ASKED = 4;
 
 /**
@@ -272,8 +272,8 @@ export class CrossCheck {
   }
 
   /**
-   * Replaces the steps of standard faults in `successors` by those from `settled`, the state without ignored messages.
-   * An ignored message must not enable a fault, such as the loss of that message.
+   * Replaces the steps of standard faults in `successors` by those from `settled`, which is `from` without its ignored
+   * messages. The search has removed these messages, so it never takes a fault step such as losing one of them.
    */
   #withFaultsOf(settled: Parts, from: Parts, successors: readonly Successor[]): readonly Successor[] {
     const isFault = ({ instance }: Successor): boolean => isOfFaults(instance);

@@ -6,8 +6,9 @@
  * `m.ignore` that is right only in reachable states may be refused. A delivery that reads the network is refused too,
  * because the stored network lacks the ignored messages.
  *
- * A node that is down or cut off receives nothing, so the effect of a delivery is tested without these faults. Whether
- * some action consumes the message is also tested with the faults, because other actions may wait until it is gone.
+ * A node that is down or cut off receives nothing, so the effect of a delivery is tested without these faults. A second
+ * question is whether some action consumes the message, because other actions may wait until the message is gone. That
+ * is tested both with and without the faults.
  */
 
 import { attempted } from "../../engine/evaluation/attempted.ts";

@@ -2,10 +2,12 @@
  * Tests that no action gains a successor from messages that their receiver ignores (`m.ignore`). These messages have
  * left the network, so the search would miss such a successor, and any violation after it.
  *
- * An action that reads such a network is first evaluated with arbitrary extra messages. It passes if they only remove
- * outcomes, as for an action that waits for an empty network. An evaluation that fails is tried again at the end of the
- * search, with only the messages that a receiver may ignore. Also tried at the end is an evaluation that discards a
- * message without receiving it and has another effect too.
+ * An evaluation that reads a network with `m.ignore` is first repeated with arbitrary extra messages in that network.
+ * It passes if the extra messages add no outcome. They may remove one, as when the action waits for an empty network.
+ *
+ * Two kinds of evaluation are tested again at the end of the search, with only the messages that a receiver may ignore:
+ * - one that failed the first test;
+ * - one with an outcome that discards a message other than the received one, and also changes something else.
  */
 
 import { attempted } from "../../engine/evaluation/attempted.ts";
@@ -105,7 +107,7 @@ export class IgnoredLooks {
     return { instance, message, ids: ids.slice(), chosen, evaluation, others, count: 0 };
   }
 
-  /** Returns the messages that the action discards, not receives, in outcomes that also have another effect. */
+  /** Returns the messages other than `received` that outcomes discard. Skips outcomes that do nothing else. */
   #takenBy(
     { outcomes }: ActionEvaluation,
     received: number,

@@ -59,8 +59,8 @@ export function sentOn(
     // Faults are irrelevant here: a fault that blocks this message also blocks the later ones on its channel.
     if (network.role === "channel")
       waiting.push({ text: "so the message blocks the later messages on its FIFO link", withFaults: false });
-    // While a fault blocks the delivery, the message stays in the network and blocks `sendOnce`. That matters only if
-    // the sending outcome has another effect too, because merely sending the message again would give no new state.
+    // While a fault blocks its delivery, the message stays in the network, and disables any step that sends it with
+    // `sendOnce`. That matters only if the step also changes something else. If not, it would give no new state.
     if (sentOnce.has(message))
       waiting.push({
         text: "so sendOnce() cannot send the same message again",

@@ -1,4 +1,4 @@
-/** Refuses callbacks that give `every`, `some` and similar methods a constant result, such as one without `return`. */
+/** Refuses a callback that makes `every`, `some` or a similar method constant, such as a callback without `return`. */
 import { keyName, type ParsedModule, propertyName } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";
 import { type FunctionNode, isFunction, type Node, partsOf } from "./syntax.ts";

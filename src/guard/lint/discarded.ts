@@ -86,8 +86,9 @@ export const discarded: Rule = (module) => {
       const { object } = call.callee as NodeOf<"MemberExpression">;
       if (object.type !== "Identifier" && lastOptionalLink(object) === null)
         return pass(check, whole, [object]);
-      // The object cannot be wrapped here. A wrapper would end an optional chain, or hide an identifier's name in a
-      // TypeError. So an identifier is evaluated a second time, which is safe. For a chain, pass the method's name.
+      // `object` is an identifier or an optional chain, and neither can be wrapped. A wrapper would hide the
+      // identifier's name in a TypeError, so pass the identifier as a separate argument; reading it twice is safe.
+      // A wrapper would also end the chain, so in that case pass only the method's name.
       const operand = object.type === "Identifier" ? object.name : `"${propertyName(call.callee)}"`;
       edits.wrap(whole, `${RUNTIME}.${check}(${RUNTIME}.box(${whole.end}, ${operand}), `, ")");
     },

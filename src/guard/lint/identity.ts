@@ -92,8 +92,8 @@ export const identity: Rule = (module) => {
       if (wanted !== undefined && isPrimitive(module, wanted)) return;
       const dot = tokenAfter(module, node.object.end);
       const link = node.optional ? null : lastOptionalLink(node.object);
-      // The wrapper call ends the optional chain, so make the next `.` optional. That `?.` could hide a TypeError of
-      // the original code, so `linked` throws the error instead.
+      // Wrapping `a?.b` in `a?.b.includes(x)` ends the optional chain, so `.includes` must become `?.includes`.
+      // The original throws a TypeError if `a` exists but `a.b` does not. `linked` still throws that error.
       if (link !== null) edits.replace({ start: dot, end: dot + 1 }, node.computed ? "?.[" : "?.");
       if (link?.type !== "MemberExpression")
         return edits.wrap({ start: node.start, end: dot }, `${RUNTIME}.${wrapper}(`, ")");
@@ -139,7 +139,7 @@ function returnedAfterFastPath(module: ParsedModule, statement: Node): Node | nu
   if (more !== undefined || exit?.type !== "ReturnStatement" || next?.type !== "ReturnStatement") return null;
   const isTrue = exit.argument?.type === "Literal" && exit.argument.value === true;
   const rest = next.argument;
-  // Require `rest` to follow `return` directly, because the edit would unbalance any parentheses around it.
+  // Require that no parenthesis stands between `return` and `rest`, because the rewrite would unbalance it.
   return isTrue && rest?.start === next.start + "return ".length && hasNoEffects(module, rest) ? rest : null;
 }
 
