@@ -55,7 +55,7 @@ function created(object: object): void {
   if (depth === 0) outer.set(object, null);
 }
 
-/** Watches the local variables of a package function if the spec called it. A package's own caches are not watched. */
+/** Watches the local variables of a package's function, if the spec's own code led to the call while loading. */
 function entered(scope: object, url: string): void {
   if (depth > 0) return;
   const file = bundlePath(url);

@@ -66,7 +66,7 @@ class Finder {
     this.#source = source;
   }
 
-  /** Finds the mutants in `node`. `isCovered`: the parent's mutants already have the effect of forcing its value. */
+  /** Finds the mutants in `node`. `isCovered`: the parent's mutants have the same effect as making `node` constant. */
   visit(node: Node, isCovered = false): void {
     switch (node.type) {
       case "IfStatement": {
@@ -154,8 +154,8 @@ class Finder {
 
   #add(operator: Operator, { start, end }: Node, text: string, shown?: Edit): void {
     const isStatement = start === this.#statement?.start;
-    // Skip an expression that begins a longer statement. The switch around the mutant would start the line with a
-    // parenthesis, which could continue the previous line.
+    // Skip an expression that is only the first part of a statement, such as `a` in `a && f();`. switched-source.ts
+    // would put it in parentheses, and a line that starts with `(` could continue the previous line.
     if (isStatement && end !== this.#statement!.end) return;
     this.found.push({ operator, start, end, text, isStatement, ...(shown === undefined ? {} : { shown }) });
   }

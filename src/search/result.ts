@@ -176,7 +176,7 @@ export interface SearchResult {
   readonly secondOpinion?: { readonly states: number } | null;
   /** Variables that have so many values that memoized evaluations are seldom reused. */
   readonly slowVariables?: readonly string[];
-  /** Variables that are split by node, but whose elements that mention no node still form very many distinct values. */
+  /** Variables that are split by node, but are still slow: the part for elements without a node has too many values. */
   readonly crowdedVariables?: readonly string[];
   /** Functions that read a whole split variable in many states; absent if none. */
   readonly wholeReaders?: readonly WholeReader[];

@@ -32,7 +32,7 @@ import type { FirstLoaded, WorkerData, WorkerMessage } from "./worker-thread.ts"
 /** How long to wait for terminated threads to exit. */
 const END_MS = 1000;
 
-/** The advice works because --max-old-space-size overrides `resourceLimits` (Node.js worker_threads docs). */
+/** This advice works although we set `resourceLimits`: --max-old-space-size overrides it (see worker_threads docs). */
 const NO_HEAP =
   "a worker thread exceeded the Node.js heap limit; set NODE_OPTIONS=--max-old-space-size=8000 (in MiB) or higher, or lower the bounds";
 

@@ -92,7 +92,7 @@ export function resultOf(
   };
 }
 
-/** Adds causes to a violation. The step of a cause is marked relevant if it decided the violation or is a fault. */
+/** Adds causes to a violation. A cause's step is `relevant` if the failure depends on it directly, or it is a fault. */
 export function withCauses(violation: Violation, causes: readonly Cause[]): Violation {
   const { trace } = violation;
   const decided = new Set(

@@ -79,7 +79,7 @@ export class Watch {
   #explainingSince: number | null = null;
   /** When the search was first asked to stop. */
   #askedAt: number | null = null;
-  /** The last limit that was reached. The control words may lack it, because limits do not interrupt trace building. */
+  /** The last limit that was reached. While traces are built, a limit is noted only here, not in CONTROL.interrupt. */
   #limit: number = STOP.none;
 
   constructor(watched: Watched, options: SearchOptions, hooks: SearchHooks) {
@@ -145,8 +145,9 @@ export class Watch {
   }
 
   /**
-   * Estimates the remaining processor time from the number of queued states. While levels are wide and growing, the
-   * estimate also includes the time spent so far. Unlike wall time, processor time ignores the load on the machine.
+   * Estimates the remaining processor time from the number of queued states. While levels are wide and growing, far
+   * more states will follow, so the time spent so far is added to the estimate. Processor time is used because, unlike
+   * wall time, it does not depend on the load on the machine.
    */
   #secondsLeft(memory: SharedMemory): number {
     const expanded = total(memory, STATS.expanded);

@@ -121,7 +121,7 @@ export class WorkerProgram {
     control[CONTROL.pause] = 0;
     barrier.admit();
     makeRoom(this.#context);
-    // If an index has grown, the workers must rebuild it first. `reindex` then calls `#advance` instead.
+    // If an index has grown, the workers must rebuild it first. In that case `reindex` calls `#advance` afterwards.
     if (control[CONTROL.reindex] === 0) this.#advance();
   }
 

@@ -116,7 +116,7 @@ class Flow {
     return parent.type === "VariableDeclarator" && this.#isPrintedVariable(parent.id);
   }
 
-  /** Whether an operand of an assignment is only printed. False for `a` in `a ||= f()`, as it decides if `f` runs. */
+  /** Whether an operand of an assignment is only printed. In `a ||= f()`, `a` is not: it decides whether `f` runs. */
   #isPrintedWrite(assignment: NodeOf<"AssignmentExpression">, node: Node): boolean {
     const decides = assignment.left === node && ["||=", "&&=", "??="].includes(assignment.operator);
     return !decides && this.isOnlyPrinted(assignment);

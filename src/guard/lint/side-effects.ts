@@ -32,8 +32,9 @@ export const sideEffects: Rule = (module) => ({
         module.isOwn(node) &&
         isInFunction(node, module),
     );
-    // Side effects can leak the order of interchangeable ids, or of the members of a split collection. `asMutable`
-    // counts as a side effect, because syntax does not show which later calls mutate that collection.
+    // Side effects can leak the order of interchangeable ids, or of the members of a split collection. A spec that uses
+    // `asMutable` is audited as if it had side effects, but only if it is split. Syntax does not show which later calls
+    // mutate the result of `asMutable`.
     if (hasEffects && isNamed("scalarset")) module.found.recordsCalls = "always";
     else if (hasEffects || isNamed("asMutable")) module.found.recordsCalls = "ifSplit";
   },
@@ -86,8 +87,8 @@ function isChangingCall(node: NodeOf<"CallExpression">, module: ParsedModule, pa
     isMadeInPlace(object, module) ||
     // An array's push() returns a number, so a member access on the result means that the object is immutable.
     (CHANGES_ITEMS.has(name) && parent?.type !== "MemberExpression");
-  // A parameter may come from outside, so a statement such as `list.push(x);` on it is a side effect. Methods such as
-  // set() and delete() are exempt, because the callback of withMutations() calls them on its parameter.
+  // A parameter may hold an outside object. So the statement `list.push(x);` is a side effect if `list` is a parameter.
+  // `map.set(k, v);` on a parameter does not count, because that is the normal use of withMutations().
   const isShared =
     parent?.type === "ExpressionStatement" && CHANGES_ITEMS.has(name) ? mayBeOutside : isOutside;
   return (CHANGES_ITEMS.has(name) || CHANGES_MEMBERS.has(name)) && isInPlace && isShared(object, module);

@@ -117,14 +117,15 @@ class Watcher {
     const member = this.#module.parentOf(object)!;
     const base = isPath(object) ? optionalBaseOf(object) : null;
     if (object.type === "Identifier" || object.type === "ThisExpression")
-      // Read the variable a second time, which is safe as it has no getter. A wrapper would hide its name in errors.
+      // Pass a second read of the variable to the hook; a variable has no getter, so this is safe. Wrapping the
+      // original read in the hook would hide the variable's name in error messages.
       edits.wrap(at, `(__changed(${this.#module.textOf(object)}, ${rest}, `, ")");
     else if (at.start >= object.end)
       // A logical assignment: the change is reported only if its right side is evaluated.
       edits.wrap(at, `(__changed(${this.#hold(object)}, ${rest}, `, ")");
     else if (base !== null && member.type === "MemberExpression" && !member.optional) {
-      // The wrapper call ends the optional chain, so make the next `.` optional. That `?.` could hide a TypeError of
-      // the original code, so `__linked` throws the error instead.
+      // In `a?.b.c`, wrapping `a?.b` in a call ends the optional chain, so `.c` becomes `?.c`. But the original throws
+      // a TypeError if `a` exists and `a.b` is nullish. `__linked` throws that error.
       const link = `${this.#hold(base)}, ${JSON.stringify(propertyName(member))})`;
       edits.wrap(object, "__linked(__changed(", `, ${rest}, ${link}${member.computed ? "?." : "?"}`);
     } else edits.wrap(object, "(__changed((", `), ${rest})`);

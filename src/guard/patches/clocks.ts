@@ -88,7 +88,8 @@ function refuse(call: string, trap: Method): void {
   // Skip the frames of built-in functions such as Array.from, which have no location.
   const frames = trace.stack!.split("\n").filter((frame) => /:\d+:\d+\)?$/.test(frame));
   const [caller = ""] = frames;
-  // Math.random() in a package counts as the spec's call, unless a `__require` frame shows the package is loading.
+  // While the spec loads, only a direct call counts as the spec's. Math.random() also counts if the spec calls it
+  // through a package, unless a `__require` frame shows that the package itself is loading.
   const isDrawn = call === "Math.random()" && !frames.some((frame) => frame.includes("__require"));
   const callers = isDrawn ? frames : [caller];
   if (isEvaluating && !/[( ]node:/.test(caller))

@@ -117,9 +117,10 @@ function noting(original: Method): Method {
 }
 
 /**
- * Wraps an order-independent method so that only its callbacks can record a read of order. In two cases the result does
- * depend on an argument's order, and the method is called unchanged: `this` is ordered, or `this` is a Map and the
- * argument is a collection without keys.
+ * Wraps an order-independent method, so that only its callbacks can note a read of order. In two cases the result does
+ * depend on an argument's order, so the wrapper lets the method note reads as usual:
+ * - `this` is an ordered collection.
+ * - `this` is a Map, and an argument is a collection without keys.
  */
 function ignoring(original: Method): Method {
   return function (...given) {

@@ -71,7 +71,7 @@ function checkState(given: readonly unknown[], result: unknown): void {
   if (result instanceof State && result !== lastKept && !given.includes(result)) State.noteDiscarded(result);
 }
 
-/** Checks the result of a method such as `push`. The operand is the method's object, or its name in a `?.` chain. */
+/** Checks the result of a method such as `push`. The operand is the receiver; in a `?.` chain, the method's name. */
 function checkChange([object]: readonly unknown[], result: unknown): void {
   if (Array.isArray(object)) return;
   if (typeof object === "string" && isCopyBy(object, result) && isValue(result) && result !== lastKept)
@@ -97,7 +97,10 @@ function checkDropped(given: readonly unknown[], result: unknown): void {
 /** Checks the discarded result of a method such as `push`. The operand is the method's object, if that is known. */
 export const droppedChange = closing(checkChange);
 
-/** Checks an updated copy in an unread constant. This is allowed outside evaluations, as other specs may use it. */
+/**
+ * Checks `const x = list.push(1)`, where `x` is never read. Outside evaluations an unused copy of a collection or
+ * record is allowed, because another spec may use the constant.
+ */
 export const unreadChange = closing((operands, result) =>
   currentAttempt() !== null && isValue(operands[0])
     ? checkChange(operands, result)

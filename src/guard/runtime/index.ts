@@ -100,7 +100,7 @@ export const objects: object = Object.create(Object, {
   entries: { value: listing("entries") },
 });
 
-/** Wraps the discriminant of a `switch`. Each case calls `matching`, which returns the wrapper only on a match. */
+/** Rewrites `switch (x) { case y: }` to compare by `strict`: `x` becomes a Switched, and `y` becomes `matching(y)`. */
 export class Switched {
   readonly #value: unknown;
 

@@ -1,7 +1,7 @@
 /**
- * Refuses two mistakes that TypeScript accepts and that make a test constant. One is comparing a stored value with an
- * object or array literal of equal content, which is never identical. The other is listing or spreading the properties
- * of an immutable collection or record.
+ * Refuses two mistakes that TypeScript accepts and that make a condition always true or always false:
+ * - Comparing a stored value with an object or array literal of equal content. The two are never identical.
+ * - Listing or spreading the properties of an immutable collection or record.
  */
 import {
   is as areEqual,
@@ -81,7 +81,7 @@ export function watchLiterals(): void {
   // Patching Map also covers Set, which stores its members in a Map.
   for (const name of ["get", "remove", "delete"])
     watch(ImmutableMap.prototype, name, (map: ImmutableMap<unknown, unknown>, literal) => {
-      // The error is thrown after the iteration, whose frames would push the spec's line out of the stack trace.
+      // Throw only after `findKey` returns. Inside it, its frames would push the spec's line out of the stack trace.
       const key = currentAttempt() && map.findKey((_, one) => isLiteralOf(one, literal));
       if (key) refuseLookalikes(key, literal);
     });

@@ -12,7 +12,7 @@ import { refuseLookalikes } from "./literals.ts";
 /** Indexes the value keys of one table by hash, so that an equal key can be found. */
 class Keys {
   readonly #byHash = new Map<number, object[]>();
-  /** Keys that contain proxies. Hashing them would read every field. They are dropped when the attempt ends. */
+  /** Keys that contain proxies. Hashing such a key would read all its fields. Emptied after each evaluation attempt. */
   #unhashed: object[] = [];
 
   add(key: object): void {
@@ -31,9 +31,10 @@ class Keys {
 }
 
 /**
- * Finds a table's keys by content. A table that outlives an evaluation may be a constant or a cache, so there are two
- * kinds of keys. A key can always be found by content if it was added while the spec loaded, or by the evaluation
- * attempt that created the table. Any other key can be found by content only during the attempt that added it.
+ * Finds a table's keys by content. A table may outlive an evaluation, as a constant or as a cache. So how long a key
+ * can be found by content depends on when it was added:
+ * - While the spec loaded, or in the evaluation attempt that created the table: forever.
+ * - In any other attempt: only until that attempt ends.
  */
 class Index {
   readonly #creator = currentAttempt();

@@ -36,7 +36,8 @@ export function itfTrace(run: RunInfo, violation: Violation): string {
     },
     vars: [...vars, ACTION_TAKEN, NONDET_PICKS],
     states: trace.map((step) => stateOf(step, picks)),
-    // `loop` is the index of the loop's first state. The trace's last state repeats the state just before that one.
+    // `loop` is the index of the state after the loop's first step. That is `loopTo + 1`, because the trace already
+    // ends with a repeat of state `loopTo`. If the behaviour stutters, `loop` is the index of the last state.
     ...(ending === undefined ? {} : { loop: Math.min(ending.loopTo + 1, trace.length - 1) }),
   };
   return `${text(document, 0)}\n`;

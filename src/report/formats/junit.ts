@@ -4,7 +4,8 @@
  *
  * A case passes only if it was checked and held. It fails if its property is violated or unreached, and is an error if
  * the spec threw. It is skipped, with the reason, if it is undecided, vacuous, or needs larger parameters. In CI, a
- * warning that is not allowed is a failure. If `--expect` was met, failed cases pass and keep their traces.
+ * warning that is not allowed is a failure. If the run has the outcome that `--expect` names, the cases that would
+ * fail are reported as passed, and still include their traces.
  */
 import type { PropertyResult } from "../../search/result.ts";
 import type { Place, Violation } from "../../walk/trace.ts";

@@ -3,8 +3,9 @@
  * and each step as (state, action, next state). `-loadTrace json FILE` reads it for a spec with the same variables.
  *
  * As in TLC, sets become arrays and model values become their names. A function becomes an array if its domain is 1..n,
- * and otherwise an object keyed by TLA+ text. null becomes "null", like a model value. A lasso lists each state once;
- * its last step leads back, or to itself if it stutters. An action's end location is set to its start.
+ * and otherwise an object keyed by TLA+ text. null becomes "null", like a model value. A lasso lists each state once.
+ * Its last step leads back to the loop's first state; if the behaviour stutters, that is the last state itself.
+ * An action's location ends where it starts, because the end is not known.
  */
 import type { Itf, TraceStep, Violation } from "../../walk/trace.ts";
 import { type ItfFields, listItems, mapEntries, scalarText, setMembers, tupleItems } from "../itf.ts";

@@ -28,8 +28,9 @@ const SURPRISE = 1.5;
 /** Differences of up to this many states are ignored, because small levels vary by chance. */
 const SURPRISE_STATES = 20;
 /**
- * The total is computed twice: with a slope of 0, and with a steeper slope than was measured (at least TREND_DOUBT).
- * If the two totals differ by a factor of more than DOUBT_MAX, no estimate is given.
+ * Tests how much the estimate depends on the trend. The total is computed with a slope of 0, and with a steep slope:
+ * twice the measured one, but falling by at least TREND_DOUBT. If the first total is more than DOUBT_MAX times the
+ * second, no estimate is given.
  */
 const TREND_DOUBT = 0.05;
 const DOUBT_MAX = 3;

@@ -1,7 +1,7 @@
 /**
  * Shows the progress of a search. On a terminal, the lines are rewritten in place. Otherwise a line is logged every 30
- * seconds, so a short run logs nothing. If a command runs several searches, the lines include the search's name. The
- * first line is then logged sooner, because nothing else shows which search is running.
+ * seconds, so a short run logs nothing. If a command runs several searches, each line names its search, and the first
+ * line is logged sooner. Until that line, the user cannot see which search is running.
  */
 import type { Progress } from "../../search/result.ts";
 import { bytes, capital, clock, hang, short } from "../layout.ts";

@@ -47,8 +47,8 @@ export function foldedChanges(changes: readonly Change[]): Change[] {
 }
 
 /**
- * Summarizes a step in at most `room` characters: `term=1, votes += n2, sent Vote to n1`. Paths omit the variable and
- * node if these belong to the node that takes the step. The summary ends in "..." if some effects did not fit.
+ * Summarizes a step in at most `room` characters: `term=1, votes += n2, sent Vote to n1`. In a step of n1, the path
+ * `server[n1].term` is shortened to `term`. The summary ends in "..." if some effects did not fit.
  */
 export function stepSummary(step: TraceStep, changes: readonly Change[], room: number): string {
   const node = step.received[0]?.to ?? Object.values(step.arguments)[0];

@@ -56,8 +56,9 @@ function boundInWords({ name, limit }: BoundResult): string {
 }
 
 /**
- * Returns the "Coverage" lines: the gaps that no warning reports, and in the verbose form also the checks that passed.
- * The compact form of a failure omits the gaps too, unless they qualify a property that holds.
+ * Returns the "Coverage" lines. They list what the search did not cover, unless a warning already reports it. The
+ * verbose form also lists the checks that passed. The compact form omits the gaps in coverage if there is a violation
+ * and no property holds.
  */
 export function coverageInWords(run: RunInfo, result: SearchResult, compact: boolean): string[] {
   const added = run.selected?.added ?? [];

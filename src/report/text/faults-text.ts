@@ -1,7 +1,7 @@
 /** Describes the scope of each fault in one line, naming the cases that the verdict does not cover. */
 import type { FaultScope } from "../run-info.ts";
 
-/** The compact form lists the budgets on one line, and describes only the exceptions that limit the verdict. */
+/** The compact form omits each fault's effects, and keeps its exceptions. Faults with nothing to say share one line. */
 export function faultsInWords(faults: readonly FaultScope[], compact = false): string[] {
   const lines = faults.map((fault) => ({
     budget: `${fault.name}=${fault.limit}`,

@@ -34,7 +34,7 @@ export interface TextOptions {
   readonly fullStates: boolean;
   /** Print only the summary at the end of the report. */
   readonly quiet: boolean;
-  /** Fold repeated rows, abbreviate the unmarked steps of a long trace, and omit the checks that passed. */
+  /** Fold repeated rows, and omit passed checks. In a long trace, show only faults and `relevant` steps in full. */
   readonly compact?: boolean;
   /** Set if the caller prints the cause of a failure itself. */
   readonly omitsCause?: boolean;
@@ -270,7 +270,7 @@ export function stepLines(
 
 /**
  * Returns the table rows of a step: its messages, and its other changes. The compact form folds broadcasts and equal
- * changes. It shows discarded messages only for a fault, for a marked step, or if the step has no other effect.
+ * changes. It shows discarded messages only if the step is a fault, is `relevant`, or has no other effect.
  */
 export function effectRows(
   step: TraceStep,

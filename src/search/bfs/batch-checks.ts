@@ -25,7 +25,7 @@ export class BatchChecks {
   readonly #stateGroups: CheckGroups;
   readonly #stepGroups: CheckGroups;
   readonly #recent: RecentAnswers;
-  /** Three bit sets of properties. This one has all properties that are evaluated on states. */
+  /** A bit set of all properties that are evaluated on states. It includes the next two bit sets. */
   #stateBits = 0;
   /** The premises and temporal properties, which belong to no group. */
   #otherBits = 0;
@@ -40,7 +40,7 @@ export class BatchChecks {
   readonly #waitingSuccessors = new Int32Array(WAITING_MAX);
   /** The cache look-ups for the individual properties of one group. */
   readonly #ofMembers: KnownAnswers;
-  /** Increases with each successor. A group saves the round in its field `seen`, to avoid a second look-up. */
+  /** Counts calls of `#askGroups`. A group with `seen === #round` has already been looked up in the current call. */
   #round = 0;
   /** The index of the successor that `space.loadStep` loaded last, or -1. */
   #loaded = -1;

@@ -13,8 +13,8 @@ const WORDS = 3;
 const SLOT_WORDS = 1 + WORDS;
 
 /**
- * A group is not cached if it reads more slots than this, and reads only some fields of a slot. A key here contains
- * whole slots, including the fields that the group ignores, so the same key would rarely occur twice.
+ * A group that ignores some fields of a slot is cached only if it reads at most this many slots. A key contains whole
+ * slots, including the ignored fields. With more slots, the same key would rarely occur twice.
  */
 const VIEWED_MAX = 3;
 

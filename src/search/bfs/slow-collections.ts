@@ -67,8 +67,8 @@ export function finerPlans(engine: Engine, level: Level, valuesMin: number): Pla
 /** Throws a RuleError if splitting variables may have changed the findings. Runs in the serial section. */
 export function expectSameAsWhole({ values, findings, checks, model }: Engine, keepGoing: boolean): void {
   values.expectDistinctKeys();
-  // If an action throws for one element of a collection, an unsplit search drops its steps for all elements. A split
-  // search keeps the steps for the other elements, so it may find more.
+  // Suppose that an action ranges over a collection and throws for one element. An unsplit search then loses the
+  // action's steps for all elements. A split search keeps the steps for the other elements, so it may find more.
   const violations = findings.violations();
   const thrown = violations.find(
     ({ kind, action }) => kind === "action-error" && model.actions[action].members !== undefined,

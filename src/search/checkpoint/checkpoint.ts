@@ -90,7 +90,7 @@ export function schemaOf(engine: Engine): CheckpointSchema {
   };
 }
 
-/** The JSON part of a checkpoint. The binary file holds the parts, the levels, the inner pairs and the root pairs. */
+/** The JSON part of a checkpoint. The binary file holds the parts, the levels, and the two tables that store states. */
 export interface StoredSearch {
   readonly model: ModelSchema;
   readonly control: Readonly<Record<string, number>>;
@@ -157,7 +157,7 @@ export function isUnderstood({ search }: Checkpoint, { model, tables }: Checkpoi
   );
 }
 
-/** Returns whether a missing table may start empty. This is for "slips" (TLA+ warnings), which old checkpoints lack. */
+/** Whether table `name` is missing but may start empty. Only "slips" (TLA+ warnings) may: old checkpoints lack it. */
 function isAdded({ tables }: StoredSearch, name: string): boolean {
   return name === "slips" && tables[name] === undefined;
 }

@@ -7,7 +7,7 @@ import { type Storage, StorageError } from "./storage.ts";
 
 export class DirectoryStorage implements Storage {
   readonly #directory: string;
-  /** The files that this worker has written to. Before the first write, a killed run may have left such a file. */
+  /** The names of the files that this worker has written to. A file with any other name may be from a killed run. */
   readonly #begun = new Set<string>();
   readonly #reading = new Map<string, number>();
 
@@ -18,7 +18,8 @@ export class DirectoryStorage implements Storage {
   append(file: string, bytes: Uint8Array): void {
     this.#tried("write to", () => {
       const path = join(this.#directory, file);
-      // Unlink a leftover file instead of truncating it. It may be a hard link that another checkpoint shares.
+      // Before the first write, remove any file of this name that a killed run has left. Do not truncate it instead:
+      // it may be a hard link to a file that another checkpoint needs.
       if (!this.#begun.has(file)) rmSync(path, { force: true });
       const handle = openSync(path, "a");
       this.#begun.add(file);

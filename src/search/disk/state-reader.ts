@@ -131,8 +131,9 @@ export class StateReader {
   }
 
   /**
-   * Advances to the next string that shares at most `common` bytes with its predecessor. The strings in between agree
-   * with the current string up to and including byte `common`, so they are too small as well and need no decoding.
+   * Advances to the next string that shares at most `common` bytes with its predecessor. The current string must be
+   * less than the string that `has` looks for, and first differ from it at byte `common`. The skipped strings agree
+   * with the current one up to and including that byte. So they are less too, and need no decoding.
    */
   #nextAlike(common: number): boolean {
     const buffer = this.#buffer;

@@ -1,7 +1,8 @@
 /**
  * For a violated property, computes how far each node is from the nearest node where the violation can last forever.
- * A path counts only if the obligation stays pending along it. Among paths with equally many steps, the one with fewer
- * faults counts as shorter. The pass sweeps backwards over the levels until no distance shrinks, usually twice.
+ * A path counts only if the obligation stays pending along it. (nodes.ts defines "node" and "obligation".) Among paths
+ * with equally many steps, the one with fewer faults counts as shorter. The pass sweeps backwards over the levels until
+ * no distance shrinks. Two sweeps are usually enough.
  */
 import { LIVENESS } from "./control.ts";
 import type { TemporalProperty } from "./nodes.ts";

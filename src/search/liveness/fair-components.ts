@@ -58,7 +58,7 @@ export class FairComponents {
   #part = new Int32Array(0);
   #index = new Int32Array(0);
   #low = new Int32Array(0);
-  /** For each node: the rank of the permutation that accumulates on a path from the component's first node to it. */
+  /** For each node: the rank of the composed permutations of the steps on one path from the component's first node. */
   #tau = new Int32Array(0);
 
   constructor(graph: FairGraph, renamings: Renamings, isStrong: (process: number) => boolean) {
@@ -198,7 +198,8 @@ export class FairComponents {
 
   /**
    * Returns a function that finds the thread of a process (see the top of this file). `size` is the number of processes
-   * in the thread. `key` identifies the thread: it is the least process, by the naming of the component's first node.
+   * in the thread. `key` identifies the thread. It is the least number among those processes, after they are renamed to
+   * the names that they have in the component's first node.
    */
   #threadsOf(
     component: readonly number[],

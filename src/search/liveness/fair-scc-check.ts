@@ -2,10 +2,11 @@
  * Decides temporal properties. Earlier passes have found the states where a behaviour may end, and the states that may
  * lie on cycles.
  *
- * A fair behaviour violates a property if an obligation stays pending forever. Such a behaviour either ends in a state
- * where no fair process is enabled, or stays in a component of the graph. A process counts as enabled if it is blocked
- * only by a bound, because the real system would continue. If the property would be violated without this rule, the
- * property is undecided.
+ * A fair behaviour violates a property if an obligation (see nodes.ts) stays pending forever. Such a behaviour either
+ * ends in a state where no fair process is enabled, or stays in a component of the graph.
+ *
+ * A process that is blocked only by a bound counts as enabled, because the real system would continue. If a violation
+ * appears only when those processes count as disabled, the property is undecided.
  */
 
 import type { Engine } from "../../engine/engine.ts";
@@ -100,8 +101,9 @@ export class FairSccCheck {
   }
 
   /**
-   * For each state in `ends`, returns the nodes of all property instances that are false in that state. In a symmetric
-   * state, several instances are equivalent. Which of them a trace reaches depends on the path, so all must be ends.
+   * `ends` holds the nodes where a violating behaviour can end. Returns a larger set: for each of their states, the
+   * nodes of all instances that are false there. This is needed because symmetry can make several instances equivalent
+   * in a state, and which of them a trace reaches depends on its path.
    */
   #underAllNames(property: TemporalProperty, ends: ReadonlySet<number>): Set<number> {
     const { instances } = property.check;
@@ -115,7 +117,10 @@ export class FairSccCheck {
     return all;
   }
 
-  /** Maps each node to its component. Symmetric nodes get the same component; components that then overlap merge. */
+  /**
+   * Maps each node to its component. If a renaming leaves a node's state unchanged, the renamed node gets the same
+   * component. Two components that share a node in this way are merged.
+   */
   #componentsUnderAllNames(property: TemporalProperty, components: readonly number[][]): Map<number, number> {
     const valueCount = property.check.instances.length;
     const componentOf = new Map<number, number>();

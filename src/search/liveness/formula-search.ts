@@ -58,7 +58,7 @@ export class FormulaSearch {
     );
   }
 
-  /** Whether the last level has taken the number of states past EARLY_FROM times a power of 4. */
+  /** Whether adding the last level made the number of states reach a threshold: EARLY_FROM times 1, 4, 16, ... */
   get #hasPassedThreshold(): boolean {
     const stored = this.#engine.memory.control[BFS.storedBefore];
     let due = EARLY_FROM;

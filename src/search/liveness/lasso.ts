@@ -38,7 +38,7 @@ interface Place {
   /** `owed`: the strongly fair processes enabled somewhere in the loop. `served`: those that took a step in it. */
   readonly owed: readonly number[];
   readonly served: readonly number[];
-  /** For `eventuallyAlways`: whether the loop has passed a state where the predicate is false. Otherwise true. */
+  /** For `eventuallyAlways`: whether the predicate is false somewhere in the loop. Always true for other properties. */
   readonly hasRecurred: boolean;
   readonly before: Place | null;
   readonly change: Change | null;

@@ -3,6 +3,8 @@
  *
  * A node is a pair of a stored state and an instance of a property. The code calls the instance's ordinal `value`.
  * Under symmetry, the state is a representative, and the instance refers to the scalarset members of that state.
+ * An obligation is the demand that the property's predicate becomes true. It is pending until that happens.
+ *
  * Each state has three fields: its in-degree, one "obligation pending" bit per node, and one distance per node. The
  * distances are used only while the trace of a property is built (distances.ts).
  */
@@ -83,7 +85,7 @@ export class Nodes {
     return state * this.stride + 1 + this.bitWords + value;
   }
 
-  /** Returns whether an obligation reaches a node. This is true even if the node's own state fulfils the obligation. */
+  /** Whether an obligation arrives at a node or starts there. Ignores whether the node's own state fulfils it. */
   isPending({ firstBit }: TemporalProperty, state: number, value: number): boolean {
     if (firstBit < 0) return true;
     const bit = firstBit + value;

@@ -21,7 +21,7 @@ export function concluded(engine: Engine, options: SearchOptions, searched: Outc
   for (const property of model.checkedProperties(options.properties)) {
     const { name, role, location } = property;
     if (role === undefined) continue;
-    // As in TLC, a postcondition is evaluated after a violation, too, but only for its effects.
+    // As in TLC, a postcondition is also evaluated after a violation. Its side effects happen; its result is ignored.
     const isDue =
       (stop === (options.walks ? STOP.sample : STOP.none) || isViolated) && outcomes.failure === undefined;
     const message = isDue ? model.frontEnd.run.conclude(property, counts) : null;

@@ -1,5 +1,5 @@
 /**
- * Decides whether a busy node stops time (the option `busy` of `m.clock`).
+ * Decides whether a busy node stops time. With the option `busy` of `m.clock`, Tick is disabled while a node is busy.
  *
  * Suppose that a busy node waits for a paused, crashed or unreachable peer. Time would stop while that fault lasts, so
  * the fault would seem to take no time. During a fault, a busy node must therefore be able to finish by its own steps,
@@ -72,7 +72,10 @@ function changesOf(s: State): ImmutableMap<number, List<unknown>> {
   );
 }
 
-/** Returns the successors in which node `i` takes `action` alone. Budgets are ignored: the report lists spent ones. */
+/**
+ * Returns the successors in which node `i` is the only actor of `action`. It does not test whether a budget allows the
+ * step. The report already lists the budgets that ran out.
+ */
 function stepsOf(s: State, i: Id, action: ActionDefinition, environment: Environment): State[] {
   const { receive, by } = action;
   if (by?.length === 0) return [];

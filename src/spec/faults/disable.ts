@@ -6,8 +6,8 @@
  * member counts. The spec is refused if the actor is ambiguous.
  *
  * The spec is also refused if a step involves a node that is down but is not an actor. A step involves a node if it
- * changes the node's variables, or if it has the node as a parameter and reads the node's variables. Allowing such a
- * step could hide a deadlock, and disabling it could hide any violation.
+ * changes the node's variables, or if it has the node as a parameter and reads the node's variables. Neither default
+ * would be safe for such a step: allowing it could hide a deadlock, and disabling it could hide any kind of violation.
  *
  * Steps of the network itself (partitions, losses, broken connections) have no actor, whichever nodes they name.
  */

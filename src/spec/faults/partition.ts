@@ -70,7 +70,7 @@ export function declareOneWayPartition(m: Declares, environment: Environment, bu
   noteScope(environment, budget);
 }
 
-/** Starts a partition. Both sides are stored as a set, so that choosing a side or its complement gives one state. */
+/** Starts a partition. It is stored as the unordered set of its two sides, so swapping them gives the same state. */
 function split(
   s: State,
   ends: readonly IdSet[],

@@ -23,7 +23,8 @@ export function addTransport(
     throw new SpecError(`${kind.name}: ${does} has no effect on a ${kind.network}; ${refusal}`);
   if (budget.limit === 0) return;
   kind.faultBudgets.push(budget.kind);
-  // If the name is taken, append the network's name. That may be taken too: a network can have several budgets.
+  // If another action has the name, append the network's name. One network can get this fault from several budgets, so
+  // the longer name may be in use too; `freeName` handles that.
   const verb = isLoss ? "Lose" : "Duplicate";
   const name = model.actions.some(({ name }) => name === verb)
     ? freeName(model, `${verb} ${kind.name}`)
@@ -53,7 +54,8 @@ function changeChannel(
 ): State {
   let next = state.clear(network, from, to);
   const queue = change(state.channel(network, from, to));
-  // `send` restores every message. It would drop a duplicate on a fifo-no-repeat queue, but such a queue has none.
+  // Refill the cleared channel with `send`. On a fifo-no-repeat network `send` drops a repeated message. That loses
+  // nothing here, because such a queue holds no repeats.
   for (const message of queue) next = next.send(network, message);
   return next;
 }
