@@ -1,7 +1,7 @@
 /**
  * Converts states and steps for reports: the spec's own variables and arguments, in the ITF encoding. A model value is
- * shown as its name, and a string as its text. A string that clashes with a model value's name is shown in quotes, as
- * `#unserializable`.
+ * shown as its name, and a string as its text. If a string's text is also the name of a model value, the string is
+ * shown in quotes instead, inside ITF's tag `#unserializable`.
  */
 
 import type { Shown } from "../spec/model/formulas.ts";

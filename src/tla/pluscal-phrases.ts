@@ -44,8 +44,9 @@ function withMacrosExpanded(tokens: readonly string[], macros = new Map<string, 
       const end = tokens[start] === "{" ? closing(tokens, start, "}") : tokens.indexOf("macro", start);
       if (end < 0) break;
       const parameters = tokens.slice(at + 3, start - 1).filter((one) => one !== ",");
-      // A phrase must end at a parameter `p`, because the translator substitutes the argument there. It must also end
-      // at `[p]`, because the argument may be `self`. So replace `p` by `self`: `self` and `[self]` are separators.
+      // The translator replaces a parameter `p` by its argument, so a phrase must end at `p`. If the argument is
+      // `self`, `[p]` becomes `[self]`, so a phrase must end at `[p]` too. Phrases already end at `self` and `[self]`,
+      // so replacing `p` by `self` covers both cases.
       const body = tokens.slice(start, end).map((one) => (parameters.includes(one) ? "self" : one));
       macros.set(tokens[at + 1], withMacrosExpanded(tokensOf(body.join(" ")), macros));
       result.push(";");

@@ -21,8 +21,8 @@ export function* textsInOrder(
   const root = files[0].module.name;
   const parsed = new Set([root]);
   /**
-   * Returns the next module that SANY parses. This is the first unparsed module in the list `among` of module `name`.
-   * If there is none, the search continues in the parsed modules that `name` imports.
+   * Returns the next module that SANY parses: the first unparsed one that module `name` extends or imports, as `among`
+   * selects. If there is none, repeats this search in each parsed module that `name` imports.
    */
   const missed = (
     name: string,

@@ -56,8 +56,8 @@ function placeIn(keys: readonly string[], stepper: Stepper, parts: Parts): numbe
 type Arguments = Readonly<Record<string, Itf>>;
 
 /**
- * Returns a pattern that matches `given` but no different arguments in `all`. Prefers a pattern with a single field.
- * Returns null if `given`, used as a pattern, matches everything in `all`.
+ * Returns a pattern that selects the arguments `given` among the alternatives in `all`. Prefers a pattern with a single
+ * field. Returns null if no pattern can exclude an alternative, because even the whole of `given` matches them all.
  */
 function distinguishingPattern(given: Arguments, all: readonly Arguments[]): Arguments | null {
   const others = all.filter((one) => !matches(given, one));

@@ -25,7 +25,10 @@ export interface Path {
   readonly actions: readonly string[];
 }
 
-/** Returns the predicates to evaluate at a path's end. Goals, premises and constraints can only fail by throwing. */
+/**
+ * Returns the predicates to evaluate at the end of a path. They include goals, premises and constraints. For these,
+ * false is no failure, but throwing an error is.
+ */
 function questionsOf(stepper: Stepper, { states, actions }: Path): Question[] {
   const { model } = stepper;
   const last = actions.at(-1);

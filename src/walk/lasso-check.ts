@@ -47,7 +47,7 @@ export function endingOf(
 
 type Predicate = (parts: Parts) => boolean;
 
-/** For `leadsTo`: returns the index of the first state where the premise is true and the goal is never true again. */
+/** For `leadsTo`: returns the first index at which the premise is true, and from which on the goal is always false. */
 function dueIn({ states }: LassoTrace, goal: Predicate, premise: Predicate): number {
   const done = states.findLastIndex(goal);
   return states.findIndex((parts, at) => at > done && premise(parts));

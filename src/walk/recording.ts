@@ -16,8 +16,8 @@ export class Recording {
   }
 
   /**
-   * Finds the first candidate with the fewest differences from the recording. Returns all candidates that have exactly
-   * the same differences, and stores these in `this.differences`. `compare` returns null to exclude a candidate.
+   * Finds the first candidate with the fewest differences from the recording, and adds its differences to
+   * `this.differences`. Returns all candidates with exactly those differences. `compare` returns null to exclude one.
    */
   nearest<T>(step: number, candidates: readonly T[], compare: (one: T) => ValueDifference[] | null): T[] {
     const all = candidates.map(compare);

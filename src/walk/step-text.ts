@@ -127,7 +127,7 @@ export function messagesMoved(
   };
   // Remove the received message from `discarded`, whether the delivery or the action took it off the network.
   if (received !== null) isTaken(received);
-  // A message that its receiver ignores at once never enters the network, so it is not listed.
+  // Omit a message that this step both sent and removed. That happens if its receiver ignores it at once.
   const left = sent.filter((message) => !isTaken(message));
   return { ...NO_MESSAGES, sent: left, received: received === null ? [] : [received], discarded };
 }

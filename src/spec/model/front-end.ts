@@ -68,7 +68,10 @@ export interface View {
   readonly location: SourceLocation;
   /** Why the view may hide a violation; null if it cannot. */
   readonly doubt: string | null;
-  /** Whether a property reads statistics of the search. The view defines those, so it is applied despite a doubt. */
+  /**
+   * Whether a property reads statistics of the search, such as the number of distinct states. Those numbers depend on
+   * the view, so the view is applied even if `doubt` is set.
+   */
   readonly isCounted?: boolean;
   /** The slots that the view omits. Null if the view does more than omit slots. */
   readonly hidden: readonly number[] | null;

@@ -14,7 +14,7 @@ export interface Counts {
   initial: number;
   /** The number of levels. */
   diameter: number;
-  /** The number of random walks that have begun. As in TLC, `diameter` has this value too during walks. */
+  /** The number of random walks that have begun. During walks, `diameter` is set to the same number, as in TLC. */
   traces?: number;
 }
 

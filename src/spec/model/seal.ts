@@ -24,7 +24,7 @@ export function seal(model: Declarations): void {
       tests: [...(network.ignoring?.tests ?? []), test],
       isApplied: !building.forgets,
     };
-  // Dropping messages is unsafe if a fault erases a node's memory. Only `s.unignored()` then uses the `m.ignore` rules.
+  // Dropping messages is unsafe if a fault erases a node's memory. The `m.ignore` rules then only filter `s.unignored`.
   if (building.forgets) model.ignores.length = 0;
   if (model.actions.length > ACTIONS_MAX)
     throw new SpecError(

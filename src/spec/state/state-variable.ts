@@ -93,7 +93,10 @@ export class StateVariable {
   readonly initial: (owners: readonly Id[]) => unknown;
   /** Fields that survive a crash. */
   readonly persistent: readonly string[];
-  /** True if the whole value survives a crash, false if nothing does. Null if `persistent` says neither. */
+  /**
+   * True if the option `persistent` keeps the whole value in a crash, and false if it explicitly keeps nothing. Null if
+   * the option is absent, names some fields, or is a function.
+   */
   readonly survives: boolean | null;
   /** Computes the value after a restart, if the option `persistent` is a function; otherwise null. */
   readonly afterCrash: ((before: unknown) => unknown) | null;

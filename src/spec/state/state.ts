@@ -93,8 +93,8 @@ export interface StateView {
   mailbox<M extends Addressed>(network: Network<M>, to: M["to"], from?: End<M>): ImmutableMap<M, number>;
   /**
    * Like `mailbox`, but without the messages that the receiver ignores by `m.ignore`. A property that calls `mailbox`
-   * switches `m.ignore` off. A property that calls only `unignored` leaves it on. In an action, the audit treats the
-   * two methods alike.
+   * switches `m.ignore` off. A property that calls only `unignored` leaves it on. An action gains nothing from
+   * `unignored`: the audit checks the call as if it were a call of `mailbox`.
    */
   unignored<M extends Addressed>(network: Network<M>, to: M["to"], from?: End<M>): ImmutableMap<M, number>;
   /**

@@ -112,7 +112,7 @@ export class OrderedId<Name extends string = string> {
     return this.number * 0x85ebca6b;
   }
 
-  /** Supports `<` and templates. Not `valueOf`, which would make Immutable.js treat the id as equal to its number. */
+  /** Supports `<` and template strings. With `valueOf` instead, Immutable.js would equate the id with its number. */
   [Symbol.toPrimitive](hint: string): number | string {
     return hint === "string" ? this.name : this.number;
   }

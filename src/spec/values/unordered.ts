@@ -54,7 +54,7 @@ const NOTING: ProxyHandler<unknown[]> = {
 
 /** An array whose constructor returns a proxy around it, unless its items are ordered. */
 class Guarded<T> extends Array<T> {
-  /** Inherited methods can return plain arrays, because their access by position has already noted an order read. */
+  /** Makes inherited methods such as `slice` return plain arrays. That is safe: the call itself notes an order read. */
   static override get [Symbol.species](): ArrayConstructor {
     return Array;
   }
@@ -190,7 +190,8 @@ export class Unordered<T> extends Guarded<T> {
   /** Returns a Map with a value for each item, which can be part of a state. */
   toMap<V>(make: (one: T) => V): ImmutableMap<T, V> {
     const made = Unordered.itemsOf(this).map((item): [T, V] => [item, make(item)]);
-    // During the declaration `make` has no state to read. If its results differ, it may be numbering the ids in order.
+    // While the model is declared, there is no state that could make the results differ between ids. So if they do
+    // differ, `make` may depend on the order of its calls, as `() => counter++` does.
     if (isDeclaring && made.some(([, one]) => !is(one, made[0][1]))) noteOrderRead();
     return ImmutableMap(made);
   }

@@ -26,8 +26,8 @@ import {
 import { ExpressionWriter, NO_ARM } from "./expressions.ts";
 import type { Mode, Unit } from "./unit.ts";
 
-// `assigning` (runtime.ts) appends these refusals to the error about an unassigned variable.
-/** The arguments of a recursive action are evaluated as values, not solved, so they cannot assign variables. */
+// Two refusals. If an unassigned variable is read, `assigning` (runtime.ts) appends one of them to the error message.
+// BY_ARGUMENT is needed because the arguments of a recursive action are evaluated as values, so they cannot assign.
 const BY_ARGUMENT =
   "an assignment in an argument of a RECURSIVE operator is not supported; assign the variable before the call";
 const OPEN_STEP =
@@ -340,7 +340,7 @@ if(forAll(${rows},(${row},${go})=>{const[${names}]=${row};${body}},()=>{${then}}
     const writer = new ActionWriter(this.#unit, { kind: "next", own: [] });
     const step = (from: string, term: Term, rest: string): string =>
       `(s=>{const n=s.open(${variables.length});${writer.write(term, rest)}})(${from});`;
-    // TLC counts the intermediate state as generated. To match its count, one successor is listed twice.
+    // TLC counts the intermediate state as a generated state. To get the same count, list the last successor twice.
     const both = `${step(`n.between(${all},${whole})`, second, `${found}.push(n.assigned(${all}));`)}${found}.push(...${found}.slice(-1));`;
     const run = `assigning(${this.#unit.refer(OPEN_STEP)},()=>{${step(`s.copy(${all})`, first, both)}})`;
     return `{const ${found}=[],${whole}=n;${this.#of.traced(first, run)};

@@ -145,7 +145,8 @@ export class ExpressionWriter {
   }
 
   function(term: TermOf<"binder">, isLazy: boolean): string {
-    // A recursive function may return functions, called rows here. Rows stay lazy, because a row may read itself.
+    // The values of a recursive function may be functions too ("rows"), as in `f[i \in S] == [j \in T |-> ...]`. A row
+    // must be lazy, because one of its values may depend on another: `f[i][j]` on `f[i][j - 1]`.
     const rows = appliesItself(term) ? functionsGivenBy(term.body) : [];
     for (const row of rows) {
       this.#lazy.add(row);
@@ -351,7 +352,10 @@ export class ExpressionWriter {
     return `asMember(${this.result(term)})`;
   }
 
-  /** Returns code for an argument. If the argument is a function, TLC computes only the values that are used. */
+  /**
+   * Returns code for an argument. TLC computes only the used values of an argument `[x \in S |-> e]`. So the code tries
+   * to compute all values, but passes a lazy function if that fails.
+   */
   #given(term: Term): string {
     if (!isFunctionTerm(term) || isFixed(term)) return this.result(term);
     return `writtenIfPossible(${this.function(term, true)})`;

@@ -61,9 +61,9 @@ export class Frame {
   }
 
   /**
-   * Returns this partly built state as the intermediate state of `A \cdot B`. `whole` is the next state of the
-   * enclosing action. If `A` leaves a variable unassigned and `whole` has a value for it, the variable keeps the
-   * value that it had before `A`. TLC does the same.
+   * Returns the intermediate state of `A \cdot B`. `this` holds the values that `A` has assigned. `whole` is the next
+   * state that the enclosing action is building. As in TLC, a variable that is unassigned in `this` but assigned in
+   * `whole` gets its value from the state before `A`.
    */
   between(variables: readonly Variable[], whole: Frame): Frame {
     const [open, kept] = [this.copy(variables), this.before!.copy(variables)];

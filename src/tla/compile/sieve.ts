@@ -1,8 +1,10 @@
 /**
- * Finds the leading conditions in a quantifier's body that use the bound name only through its fields, such as
- * `m.type = "1b"`. A member that fails one of them cannot affect the result, so the buckets that store such members
- * need not be read. The search for conditions stops at the first one of any other form. Testing a later condition
- * before that one could hide an error.
+ * Finds the conditions by which a quantifier selects members, such as `m.type = "1b"` in
+ * `\E m \in msgs : m.type = "1b" /\ ...`. A member that fails such a condition cannot affect the result. So a bucket
+ * (split/buckets.ts) whose members all fail it need not be read.
+ *
+ * A condition may use the bound name only through its fields. Conditions are collected from left to right, up to the
+ * first conjunct of another form. Later conditions are not used, because they could hide an error in that conjunct.
  */
 import { capturedBy, factsOf, LEVEL } from "../terms/level.ts";
 import { unfolded } from "../terms/substitute.ts";

@@ -6,7 +6,10 @@ import type { Host } from "../library/native.ts";
 import type { Definition, Local, Term, Variable } from "../terms/term.ts";
 import { RUNTIME } from "./runtime.ts";
 
-/** How an action is evaluated. `enabled` needs only one solution, and may assign the mapped variables in `own`. */
+/**
+ * How an action is evaluated. The kind "enabled" is for ENABLED, which needs only one solution. Inside an INSTANCE,
+ * ENABLED assigns the instance's variables, listed in `own`, and not the terms that WITH substitutes for them.
+ */
 export interface Mode {
   readonly kind: "initial" | "next" | "enabled";
   readonly own: readonly Variable[];

@@ -36,8 +36,9 @@ export function agreesInAnyOrder(
 }
 
 /**
- * Each row names two operators that can update a fold's accumulator in any order with the same result. The accumulator
- * may be any operand of the row's first operator, but must be the left operand of its second.
+ * The updates of a fold's accumulator whose order does not matter. Each row has up to two operators, which may be
+ * mixed. With the operator `any`, the accumulator may be on either side: `acc + x` or `x + acc`. With the operator
+ * `left`, it must be on the left: `acc - x`, but not `x - acc`. "" means that the row has no such operator.
  */
 const COMMUTING: readonly (readonly [any: string, left: string])[] = [
   ["+", "-"],

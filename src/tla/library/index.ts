@@ -85,7 +85,7 @@ function operatorsOf(module: string): Operator[] {
 }
 
 function bodyOf(operator: Operator, parameters: readonly Local[], place: Place): Term {
-  // terms/answers.ts recognizes these three operators by this text, and translates their supported uses.
+  // terms/answers.ts looks for the text "this use of ..." to find these operators and translate their supported uses.
   const construct = operator.name.replace(/^(TLCGet|TLCSet|IOEnv)$/, "this use of $1");
   if ("remedy" in operator) return { kind: "unsupported", construct, remedy: operator.remedy, place };
   const args = parameters.map((one) => use(one, place));

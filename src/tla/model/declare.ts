@@ -99,8 +99,8 @@ class Declaration implements TlaModel {
     const whole = this.program.compiler.predicate(term);
     const pieces = this.#division.predicate(term);
     const choices = choicesOf(pieces, 0);
-    // A piece is evaluated without the conjuncts before it, so it may fail although the invariant holds.
-    // If a piece fails, the whole invariant decides.
+    // A piece is evaluated without the conjuncts before it, so it may be false or throw although the invariant holds.
+    // In both cases, evaluate the whole invariant and use that result.
     const test: Compiled<boolean> = (frame, [at, ...row]) =>
       attempt(() => pieces[at as number].run(frame, row), false) || whole(frame, []);
     placing(place, () => {
@@ -189,8 +189,8 @@ class Declaration implements TlaModel {
   }
 
   /**
-   * Declares a constraint as several tests, one for each row of each piece. If a piece's rows contain symmetric values,
-   * they share one test, because a test for a single row would not be symmetric.
+   * Declares a constraint as several tests, one for each row of each piece (pieces.ts). If the rows of a piece contain
+   * symmetric model values, all those rows form one test. A test for one row would single out that row's values.
    */
   #constraint({ name, term }: Named): void {
     const whole = this.program.compiler.predicate(term);

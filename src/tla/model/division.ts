@@ -19,7 +19,10 @@ export class Division {
   readonly #actions = new Map<TlaAction, Pieces<Solver>>();
   readonly #predicates = new Map<Term, Pieces<Compiled<boolean>>>();
 
-  /** Returns the cached Division for `splits`. Each split must be "whole" or follow the sampling profile. */
+  /**
+   * Returns the cached Division for `splits`. The cache key has only the kind of each split. So a variable must be
+   * either unsplit ("whole"), or split in the way that the sampling profile chose for it.
+   */
   static of(program: Program, splits: readonly Split[], divides: boolean): Division {
     const known = divisions.get(program) ?? new Map<string, Division>();
     const key = [divides, ...splits.map(({ kind }) => kind)].join();

@@ -4,6 +4,9 @@
  * m + n, while the undivided formula costs m * n.
  *
  * The pieces of an action yield the same successors as the action, equally often. A predicate holds if all pieces hold.
+ *
+ * A piece is a term with a table. Each row of the table gives values to the term's free names. For example,
+ * `\A i \in {1, 2} : P(i)` can become the term `P(i)` with the two rows i = 1 and i = 2.
  */
 
 import type { Program } from "../program.ts";

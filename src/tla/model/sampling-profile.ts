@@ -66,7 +66,10 @@ export function profileOf(program: Program): SamplingProfile {
   return profile;
 }
 
-/** Returns the fields of a condition that make good bucket keys. A test such as `m.term > t` excludes too little. */
+/**
+ * Returns the fields of a condition that make good bucket keys. Returns none if the condition is a library operator,
+ * as in `m.term > t`, because such a test rules out too few buckets.
+ */
 function selectedBy({ term, fields }: Condition): readonly Value[] {
   return term.kind === "native" ? [] : fields;
 }

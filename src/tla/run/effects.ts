@@ -14,8 +14,9 @@ export function orderIn(program: Program, hasLiveness: boolean): Use {
     useOf(searched, ["count"]) ??
     useOf([...all, ...assumptions], ["ordered"]) ??
     (useOf(searched, ["set"]) && useOf(all, ["get"])) ??
-    // A formula that reads the level needs TLC's order: the engine would check a known state again at each new level,
-    // and the engine's lassos are not shortest paths.
+    // TLCGet("level") needs the ordered search in two cases. In a property or VIEW: the engine would check a known
+    // state again at each level where it is reached. With liveness: the engine's lassos are not shortest paths, so
+    // their states would have the wrong levels.
     useOf(hasLiveness ? searched : [...invariants, ...properties, view], ["level"])
   );
 }

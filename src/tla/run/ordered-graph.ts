@@ -26,7 +26,7 @@ interface Lasso {
   readonly about: Pick<OrderedFinding, "message" | "ending">;
 }
 
-/** Labels an artificial edge between two vertices of one state. The target is the vertex of the state's expansion. */
+/** Labels an edge that is no step of the spec. It leads from a vertex of a state to the vertex for its expansion. */
 const WAITING = 1;
 
 const STOPPED = new Error("the search must end");

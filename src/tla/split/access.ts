@@ -119,8 +119,9 @@ export class Access implements Parts {
         fallbacks[index] = store.encode(force(value));
       }
     }
-    // Under symmetry, keep even the writes that change nothing. The audit compares the writes made in a state with the
-    // writes made in its permuted copy. The two evaluations may read different parts, and so drop different writes.
+    // A write is normally dropped if the part was read and already has that value. Under symmetry, keep all writes,
+    // because the audit compares the writes in a state with those in a permuted copy. The two evaluations may read
+    // different parts, so they would drop different writes.
     if (store.sets.length > 0) return { writes, fallbacks };
     return { writes: writes.filter((write) => this.known[write[0]] !== write[1]), fallbacks };
   }

@@ -1,7 +1,7 @@
 /**
- * Declares the parts of all variables in a Model. If a part's keys contain symmetric model values, these values become
- * the part's owner ids. Symmetry reduction then moves the part when it permutes the ids. Any other part is owned by its
- * first key, because the engine groups parts by owner.
+ * Declares the parts of all variables in a Model. A part is found by a path of keys, as in `log[n1][2]`. The symmetric
+ * model values in those keys become the part's owner ids, so symmetry reduction moves the part when it permutes them.
+ * If there are none, the first key becomes the owner, so that the engine groups the parts that share this key.
  *
  * A value that does not fit its variable's shape (shape.ts) is a *fallback value*. All parts of the variable are then
  * null, and the whole value is stored in the fallback cell, which all split variables share. So every state has exactly

@@ -158,7 +158,7 @@ function value(cursor: Cursor): ConfigValue {
   const isNegative = cursor.peek(1).kind === "number" && cursor.take("-");
   const { kind, text } = cursor.peek();
   if (kind === "number" && Number(text) > INTEGER_MAX) throw cursor.unexpected(`a number <= ${INTEGER_MAX}`);
-  // A keyword such as VIEW may be a model value. But if it starts a new section, the user has omitted the value.
+  // A model value may be named like a keyword, such as VIEW. But in `N = VIEW v`, VIEW is a keyword and N has no value.
   const beginsSection =
     KEYWORDS.includes(text) &&
     cursor.peek(1).kind === "name" &&

@@ -29,7 +29,7 @@ export function completeConstraints(tla: TlaModel): void {
     placing(place, () => model.constraint(name, (state) => state.get(rejectedBy) !== at));
     return tla.stepPredicate(term);
   });
-  // Even an accepted step writes the cell, to clear it: an interactive walk can continue after a rejected step.
+  // An accepted step writes NONE to the cell. It may still be set, as an interactive walk can go past a rejected step.
   const judged = (state: State, next: State): State =>
     next.set(
       rejectedBy,

@@ -2,8 +2,9 @@
  * Finds a behaviour of a graph that satisfies a formula: a lasso in the product of the graph and the formula's tableau.
  *
  * Every cycle lies in one strongly connected component. If any cycle of a component satisfies []<>p, so does the cycle
- * through all its edges. If that full cycle violates a required <>[]p, the search removes the edges where p is false
- * and recurses into the smaller components. If the <>[]p is only one disjunct, the other disjuncts are tried too.
+ * through all its edges. But that full cycle violates <>[]p if p is false on any edge. The search then removes those
+ * edges, and recurses into the smaller components. If the <>[]p is one of several disjuncts, the search also tries the
+ * other disjuncts on the original component.
  */
 
 import { IntList } from "../../spec/int-list.ts";
@@ -29,9 +30,9 @@ interface Region {
 
 /**
  * What a cycle in a component must do to satisfy an acceptance condition. Null if no cycle there can satisfy it.
- * `visits` lists the formulas []<>p that the cycle must satisfy. `forced` lists the required formulas <>[]p that some
- * edge of the component violates. `choice` is one violated <>[]p to try next on a smaller component, or null if the
- * condition already holds.
+ * - `visits`: the formulas []<>p for which the cycle must include an edge where p is true.
+ * - `forced`: the formulas <>[]p that the cycle must satisfy, although p is false on some edge of the component.
+ * - `choice`: the <>[]p to try next, by removing the edges where p is false. Null if no edge needs to be removed.
  */
 type Need = {
   readonly visits: readonly Formula[];
@@ -48,8 +49,9 @@ class CycleSearch {
   readonly #product: Product;
   readonly #components: Components;
   /**
-   * The acceptance conditions of each tableau state. A move never drops such a condition, so all nodes of one component
-   * have the same conditions.
+   * For each tableau state, what a cycle must satisfy. `condition` joins the state's formulas made of []<> and <>[].
+   * Every tableau transition passes these formulas on to its target state, so all nodes of a component have the same
+   * `condition`. `obligations` has a test for each pending <>F, which some edge of the cycle must pass.
    */
   readonly #acceptanceConditions: readonly {
     readonly condition: Formula;

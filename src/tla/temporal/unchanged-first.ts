@@ -1,7 +1,7 @@
 /**
  * Rewrites a step predicate so that it reads less of the state. The search already knows which variables a step
- * changes, so `UNCHANGED x` costs no read. Moving such tests to the front rules out most disjuncts of a refined action
- * before their guards read anything.
+ * changes, so `UNCHANGED x` costs no read. The rewrite moves such tests to the front of each disjunct. In a property
+ * `[][A \/ B \/ ...]_v`, most disjuncts are then false before their guards read anything.
  */
 import { opened } from "../model/split.ts";
 import { LEVEL, levelOf } from "../terms/level.ts";

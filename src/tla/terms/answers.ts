@@ -97,7 +97,7 @@ export class Answers {
   #argsOf(term: Term, name: keyof typeof ARITIES): readonly Term[] | null {
     if (term.kind !== "call" || this.#replaced.includes(name)) return null;
     const { body } = term.definition;
-    // Only the library operator has this text (library/index.ts); a user's constant of that name does not.
+    // library/index.ts gives the library operator the text "this use of ...". A user's constant of that name lacks it.
     const isRefused = body.kind === "unsupported" && body.construct === `this use of ${name}`;
     return isRefused ? term.args.slice(term.args.length - ARITIES[name]) : null;
   }

@@ -1,7 +1,8 @@
 /**
  * Marks an argument with its *giver*, the module that passes it to an operator of an instance. This matters if the
- * operator uses ENABLED, fairness or `\cdot`. Under these, TLA+ distinguishes a variable in the argument from the same
- * variable in the instance's own text. shared-variables.ts uses the marks to tell the two occurrences apart.
+ * operator uses ENABLED, fairness or `\cdot`. Under these constructs, TLA+ treats a variable in the argument and a
+ * variable of the instance as two variables, even if WITH maps one to the other. shared-variables.ts uses the marks to
+ * tell them apart.
  */
 import { isFixed } from "./level.ts";
 import { type Definition, type Giver, type Term, termsIn } from "./term.ts";

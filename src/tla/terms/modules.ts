@@ -302,8 +302,8 @@ class Instance implements Environment {
       return [local];
     } else {
       const meaning = this.#all.meaningOf({ name, place, parameters, body }, unit, "defined");
-      // Record the operator as built in. Its built-in code cannot follow a replacement of an operator that it depends
-      // on, so configure.ts refuses it in that case.
+      // Record the operator as built in. If the configuration replaces an operator that this one uses, the built-in
+      // code would ignore the replacement. configure.ts then refuses this operator.
       if (body.kind === "native" && module !== null && !LIBRARY.get(module.name)?.isStandard)
         this.#all.builtIn.set(meaning.definition, module.name);
       scope.add(unit, { ...meaning, source: { body: unit.body, scope: inner } }, unit.isLocal);

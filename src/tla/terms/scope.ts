@@ -41,7 +41,10 @@ export class Scope {
   readonly exported = new Map<string, Meaning>();
   readonly modules = new Map<string, { readonly syntax: ModuleSyntax; readonly scope: Scope }>();
 
-  /** `mayHide` allows shadowing. It is needed if `outer` already holds names from further down in the module. */
+  /**
+   * `mayHide` allows a name to be redefined. `Def!2` needs that, because a part of Def is then resolved again later.
+   * By that time, `outer` also holds names defined after Def, which may equal a name that Def binds.
+   */
   constructor(outer: Scope | null = null, mayHide = false) {
     this.#outer = outer;
     this.#mayHide = outer === null ? mayHide : mayHide || outer.#mayHide;

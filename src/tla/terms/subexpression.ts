@@ -15,7 +15,8 @@ function operandsOf(expression: Expression): readonly Expression[] {
   if (expression.kind === "name") return expression.parts.length === 1 ? expression.parts[0].args : [];
   if (expression.kind !== "form" || ["record", "records", "case"].includes(expression.operator)) return [];
   const { operator, args, place } = expression;
-  // Without bullets, a /\ b /\ c means (a /\ b) /\ c. Only such a chain starts at the place of its first operand.
+  // The parser flattens the infix chain `a /\ b /\ c`, but its two operands are `a /\ b` and `c`. A bulleted list
+  // has one operand per bullet. To tell them apart: a chain has the place of its first operand, and a list does not.
   const isChain = (operator === "and" || operator === "or") && args.length > 2 && place === args[0].place;
   return isChain ? [{ ...expression, args: args.slice(0, -1) }, args.at(-1)!] : args;
 }

@@ -57,7 +57,7 @@ export type Operator =
 /** `filter` is `{x \in S : body}`, `map` is `{body : x \in S}`, `function` is `[x \in S |-> body]`. */
 export type Binder = "\\A" | "\\E" | "CHOOSE" | "filter" | "map" | "function" | "\\AA" | "\\EE";
 
-/** Identifies the root module or an instance. It is that module's array of mapped variables, compared by identity. */
+/** Identifies the root module or an instance, by its array of mapped variables (see Term). Compare it with `===`. */
 export type Giver = readonly Variable[];
 
 /** `givenBy` is the module that passed the term as an argument; see givers.ts. */

@@ -1,7 +1,9 @@
 /**
- * In an argument, replaces each variable of an instance by the term that WITH substitutes for it. This is needed
- * because an ENABLED in an instance assigns only the variables in the instance's own text. It must not assign variables
- * in an argument from outside. That holds even if the argument refers to a definition of the same instance.
+ * In an argument, replaces each variable of an instance by the term that WITH substitutes for it.
+ *
+ * An ENABLED in an instance assigns the instance's variables, but only where the instance's own text names them. An
+ * argument from outside can contain these variables too: in `I!Op(I!Next)`, it gets them from the definition of Next.
+ * After the replacement, an ENABLED in Op no longer takes them for its own variables.
  */
 import { childrenOf, type Term, type Variable } from "./term.ts";
 

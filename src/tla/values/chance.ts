@@ -72,8 +72,8 @@ export function drawing<T>(key: () => string, run: () => T): T {
  * Wraps a lazily called function so that its random draws depend only on its argument, not on when or how often it is
  * called. To do so, it forks the current stream.
  *
- * If `draws` is false, it must not fork. A constant is computed only in a thread's first evaluation. A fork inside the
- * constant would make that evaluation draw different numbers than later evaluations.
+ * If `draws` is false, it must not fork, because each fork changes the numbers that later forks yield. A constant is
+ * computed only once, so a fork inside it would make the first evaluation of a formula differ from the later ones.
  */
 export function settled<A, T>(
   draws: boolean | undefined,

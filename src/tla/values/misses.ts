@@ -1,4 +1,7 @@
-/** Collects *misses*: an EXCEPT outside its function's domain, or an UNCHANGED of a variable that the step changed. */
+/**
+ * Collects *misses*, which are legal but often mistakes. A miss is an EXCEPT with a key outside the function's domain,
+ * or an UNCHANGED of a variable that the step has changed.
+ */
 import type { Place } from "../errors.ts";
 
 let misses: Place[] | null = null;

@@ -137,7 +137,8 @@ export function isSubset(some: Result, all: Result): boolean {
   if (some instanceof Interval && all instanceof Interval)
     return some.size === 0 || (all.has(some.low) && all.has(some.high));
   if (!(all instanceof LazySet) || all.isView) return members(some).every((member) => isIn(member, all));
-  // Cache a positive result in `member.within`, because a type invariant tests the same members in most states.
+  // `member.within` caches that a member is in `all`, because a type invariant tests the same members in most states.
+  // A cache hit skips `all.has`, so note here the order read that the call would have noted.
   if (all.readsOrder) noteOrderRead();
   for (const member of members(some)) {
     if (typeof member !== "object" || member instanceof Atom) {

@@ -70,7 +70,7 @@ interface BranchProps {
   readonly depth: number;
 }
 
-// Changed values are expanded automatically down to this depth. Deeper values read better on one line.
+// Changed values are expanded automatically down to this depth. Deeper values are easier to read on one line.
 const DEPTH_MAX = 8;
 
 function Branch({ one, text, changedOnly, depth }: BranchProps) {
