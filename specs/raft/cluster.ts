@@ -174,8 +174,8 @@ export function declareCluster(m: Model, nodes: IdSet<Node>, given: ClusterOptio
     const { entryFor } = options;
     if (entryFor !== undefined) return (s, me, request) => [s, entryFor(me, request)];
     if (reduces("entries") || options.clients === false) return termsAsEntries;
-  // `mayReadTerms`: the spec may compare entries with numbers, so keep entries as plain terms if possible. It is true
-  // if `entries` is off only because a property is missing, or if the spec passes neither `faults` nor features.
+    // `mayReadTerms`: the spec may compare entries with numbers, so keep entries as plain terms if possible. It is true
+    // if `entries` is off only because a property is missing, or if the spec passes neither `faults` nor features.
     const mayReadTerms =
       groundsWithout([]).reduces("entries") || (faults === undefined && features.length === 0);
     if (unreduced === "entries" || !mayReadTerms) return requestsAsEntries;

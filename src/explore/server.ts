@@ -154,7 +154,8 @@ class ExploreServer {
       case "api/state": {
         allow(request, "GET");
         const from = given.get("from") ?? "0";
-        if (!/^\d{1,6}$/.test(from)) throw new RequestError(400, `from: ${quoted(from)} is not a step number`);
+        if (!/^\d{1,6}$/.test(from))
+          throw new RequestError(400, `from: ${quoted(from)} is not a step number`);
         return {
           ...this.#model.session.describe(pathGiven(given.get("path")), Number(from)),
           loading: this.#loading,
