@@ -193,7 +193,7 @@ export class StateTable {
     for (let state = 0; state < rootPairs; state++) {
       if (!this.has(state)) continue;
       read(state, ids);
-      if (!this.pack(ids, this.#scratch, 0)) throw new Error("a state does not fit the layout");
+      if (!this.pack(ids, this.#scratch, 0)) throw new Error("bug in dscheck: cannot encode a state");
       this.rewrite(state, ids);
       if (inner.full) return false;
       if (!inner.wantsGrowth) continue;

@@ -85,14 +85,14 @@ function changed(url: string, target: object, index: number, owner: object | tru
   const file = bundlePath(url);
   const [name, kind, [line, column]] = factsAt({ file })!.watched[index];
   const location = (owner === true ? null : outer.get(owner)) ?? { file, line, column };
-  const message = `${name} ${WHAT[kind]}. This data is not part of the state, so behaviour that depends on it is not checked; declare it as a state variable, or recompute it in each call`;
+  const message = `${name} ${WHAT[kind]}. This data is not part of the state, so dscheck does not check behaviour that depends on the data; declare the data as a state variable, or recompute it in each call`;
   changes.set(`${location.line}:${location.column}`, { kind: "outside", name, message, location });
 }
 
 const WHAT = {
   module: "is a module variable that the spec's functions change",
-  closure: "is changed by one call of a spec function, and keeps the change in the next call",
-  package: "in an imported package has a variable that the spec's functions change",
+  closure: "is changed by one call of a spec function, and later calls see the changed value",
+  package: "is part of an imported package, and has a variable that the spec's functions change",
 } as const;
 
 const GENERATOR: object = Object.getPrototypeOf(function* () {}).prototype;

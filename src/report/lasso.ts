@@ -123,5 +123,5 @@ function passedOver({ fair }: Ending): string {
   const [first, ...others] = never;
   if (first === undefined) return "";
   const why = others.length === 0 ? `it is ${whyFair(never)}` : "each is disabled at some point of the loop";
-  return `${withOthers(never)} ${others.length === 0 ? "is" : "are"} never taken. Weak fairness allows that, because ${why}. Strong fairness would not.`;
+  return `${withOthers(never)} ${others.length === 0 ? "is" : "are"} never taken. Weak fairness allows that, because ${why}. Strong fairness would exclude this behaviour.`;
 }

@@ -123,7 +123,7 @@ export function unsoundReduction(
     const broken = restsOn.find((one) =>
       properties.some((property) => property.name === one && property.verdict === "violated"),
     );
-    if (broken !== undefined) return `the reduction "${name}" depends on ${broken}, which is violated`;
+    if (broken !== undefined) return `the spec's reduction "${name}" assumes ${broken}, which is violated`;
   }
   return null;
 }

@@ -53,13 +53,13 @@ export function warningsOf({ declared, remarks = [] }: RunInfo, result: SearchRe
   const stuck: Warning = {
     kind: "stuck",
     name: "deadlock",
-    message: `In ${plural(waitingForFaults, "state")}, only faults are enabled. These may be deadlocks; if the protocol should stop there, declare that with m.final()`,
+    message: `In ${plural(waitingForFaults, "state")}, only faults are enabled. These states may be deadlocks; if the protocol should stop there, declare them final with m.final()`,
     location: null,
   };
   const still: Warning = {
     kind: "stuck",
     name: "deadlock",
-    message: `In ${plural(idle, "state")}, no enabled action changes anything. These states may be deadlocks. To disable an action, return nothing instead of the unchanged state. If the protocol should stop in these states, declare that with m.final()`,
+    message: `In ${plural(idle, "state")}, no enabled action changes anything. These states may be deadlocks. To disable an action, return nothing instead of the unchanged state. If the protocol should stop in these states, declare them final with m.final()`,
     location: null,
   };
   return [
@@ -80,7 +80,7 @@ function unjudgedRuns({ bounds, properties }: SearchResult, declared: Declared):
     .map(({ name }) => ({
       kind: "configuration",
       name,
-      message: `Temporal property ${name} holds for the fair behaviours that stay within ${cutting.join(", ")}; other behaviours may violate it`,
+      message: `Temporal property ${name} holds for the fair behaviours that stay within the model's bounds (${cutting.join(", ")}); other behaviours may violate it`,
       location: declared.find((one) => one.name === name)?.location ?? null,
     }));
 }

@@ -16,7 +16,7 @@ export function reserve(bytesMax: number, workers: number, needs: MemoryNeeds): 
     if (!(error instanceof RangeError)) throw error;
     const limits = process.platform === "win32" ? "the page file" : "ulimit -v, vm.overcommit_memory";
     throw new AddressSpaceError(
-      `cannot reserve address space for --max-memory ${(bytesMax / 2 ** 30).toFixed(2)} GiB; the search reserves about four times that size. Lower --max-memory, or raise the system limit (${limits})`,
+      `cannot reserve address space for --max-memory ${(bytesMax / 2 ** 30).toFixed(2)} GiB; the search needs about four times as much address space as memory. Lower --max-memory, or raise the system limit (${limits})`,
     );
   }
 }

@@ -262,16 +262,16 @@ export class ResultData {
     if (check.kind === "temporal")
       return "no explored behaviour satisfies the fairness conditions of the specification";
     const empty = check.property!.bindings.find(({ values }) => values.length === 0);
-    if (empty !== undefined) return `its range ${empty.name} has no members`;
+    if (empty !== undefined) return `its parameter ${empty.name} has no possible values`;
     if (check.kind !== "step") return null;
     const { model, transitions } = this.#engine;
     const made = model.actions.filter(
       ({ ordinal }) => !check.except.has(ordinal) && this.total(STATS.first + 2 * ordinal + 1) > 0,
     );
-    if (made.length === 0) return "the actions that it applies to are never taken";
+    if (made.length === 0) return "the property applies only to actions that are never taken";
     return !this.#seesAllEvaluations || made.some((action) => transitions.refused.everWrote(action))
       ? null
-      : "the actions that it applies to never change the state";
+      : "the property applies only to actions that never change the state";
   }
 
   #bounds(): BoundResult[] {

@@ -54,7 +54,7 @@ export class RefusedSpec extends Error {
   override readonly name = "RefusedSpec";
   readonly why: unknown;
   constructor(why: unknown) {
-    super("the spec was refused");
+    super("a worker thread could not load the spec");
     this.why = why;
   }
 }

@@ -43,7 +43,7 @@ export function stoppedAt(
   const where = `${count(states.distinct)} distinct states, depth ${count(states.depth)}, ${count(states.queued)} queued`;
   if (stop === STOP.bounds) return { by, message: undecidedText(undecided), growing: "", undecided };
   const [why, advice] = reasonOf(stop, full, options);
-  const claims = unshown.map((network) => `, and the audit of m.ignore(${network}) did not finish`).join("");
+  const claims = unshown.map((network) => `, and m.ignore(${network}) was not fully tested`).join("");
   const text = `${why}: ${where}; no verdict${claims}`;
   const message =
     unended === null
@@ -60,7 +60,7 @@ export function stoppedAt(
 
 function undecidedText(undecided: readonly Undecided[]): string {
   const text = undecided.map(({ property, bounds }) => `${property} (bounds: ${bounds.join(", ")})`);
-  return `no verdict for ${text.join("; ")}: in every candidate counterexample, a bound disables a fair action. Make the model finite without the bound, or replace the bound with a guard in the action`;
+  return `no verdict for ${text.join("; ")}: in every candidate counterexample, a bound disables a fair action. Remove the bound and keep the model finite in another way, or replace the bound with a guard in the action`;
 }
 
 function reasonOf(stop: number, full: Full, options: SearchOptions): [why: string, advice: string] {
@@ -82,7 +82,7 @@ function reasonOf(stop: number, full: Full, options: SearchOptions): [why: strin
       ];
     case STOP.sample:
       if (options.walks) return ["random walks found nothing", ""];
-      return [`only a sample of about ${options.sample!.width} states per level was explored`, ""];
+      return [`only a sample of about ${options.sample!.width} states at each depth was explored`, ""];
     case STOP.disk:
       return [
         `stopped because the disk that holds ${options.checkpoint!.directory} is nearly full`,

@@ -40,7 +40,7 @@ export function watchingDefault<Update extends (...given: never[]) => unknown>(
         if (made !== old || !isCollection(made) || isList(made) || !made.isEmpty()) onEqualDefault();
         if (made !== old && doubts.some((doubt) => doubt(made)))
           throw new RuleError(
-            `calls ${name}() with a function that returns a value equal to the default, so object identity decides whether the key is added; use set(key, change(get(key, defaultValue)))`,
+            `calls ${name}() with a default value, and the update function returns an equal value. Immutable.js then adds the key only if the two values are different objects; use set(key, change(get(key, defaultValue)))`,
           );
         return made;
       };

@@ -106,8 +106,8 @@ export class AsymmetryError extends RuleError {
 }
 
 export function rangesNotClosed(name: string, culprit: string): AsymmetryError {
-  const finding = `${name}: a parameter range does not treat all interchangeable ids alike`;
-  return new AsymmetryError(finding, "; range over the whole scalarset", culprit);
+  const finding = `${name} is not symmetric: permuting the scalarset ids changes the set of values that one of its parameters can take`;
+  return new AsymmetryError(finding, "; let that parameter take every id of the scalarset", culprit);
 }
 
 /** Endings for the message "X gave different ...". It is shown when two evaluations of a function disagree. */
@@ -139,7 +139,7 @@ export class ModelValueMisuse extends RuleError {
   constructor(set: string, use: string) {
     super(
       `uses a model value of ${set} ${use}; members of a scalarset are interchangeable. ` +
-        `${use === "as a string" ? "Use the id itself instead of its name" : "Compare them with ==="}, or declare ${set} with m.orderedIds()`,
+        `${use === "as a string" ? "Use the id itself instead of its name" : "Compare ids only with ==="}, or declare ${set} with m.orderedIds()`,
     );
     this.set = set;
   }

@@ -14,6 +14,6 @@ export function providePatches(patches: Patches): void {
 
 /** Returns the patches. Throws if the thread has none, because a check without them could give a wrong verdict. */
 export function requirePatches(): Patches {
-  if (provided === null) throw new Error("this thread has not imported guard/patches/index.ts");
+  if (provided === null) throw new Error("bug in dscheck: a thread did not import guard/patches/index.ts");
   return provided;
 }

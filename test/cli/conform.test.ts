@@ -82,7 +82,7 @@ test("a test of a map is printed as written, and may not compare equal values by
     test('{ node: { n1: (me) => me !== me.set("count", 9).set("count", me.count) } }'),
   );
   expect(conform("look.ndjson --map identity.ts").stderr).toContain(
-    "depends on the identity of two equal values",
+    "depends on the object identity of equal values",
   );
 });
 

@@ -25,8 +25,8 @@ Parameters (--set NAME=VALUE)
   nodes=3  number of resource managers (1 to 12)
 
 Faults (--faults NAME=N)
-  crash=0  crashes after which a node takes no step unless it restarts (standard
-           fault)
+  crash=0  crashes in which a node stops, and stays down unless another fault
+           restarts it (standard fault)
   pause=0  pauses in which a node takes no step, and then resumes with its
            memory intact (standard fault)
 

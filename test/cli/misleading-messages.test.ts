@@ -33,8 +33,10 @@ test("a refused m.ignore prints values as traces do, and says that the pair may 
   const { code, text } = check(ignoring("!=="));
   expect(code).toBe(78);
   expect(text).toContain("ignores the message {id: 1, to: c1, type: Answer} forever");
-  expect(text).toContain("the test is true when request[c1] is {id: 0, got: {}}, and false after Ask");
-  expect(text).toContain("even if no reachable state has both");
+  expect(text).toContain(
+    "the m.ignore() test is true when request[c1] is {id: 0, got: {}}, and false after Ask",
+  );
+  expect(text).toContain("even if this message and this value never occur in the same reachable state");
   expect(text).toContain("with < instead of !==");
   expect(check(ignoring("<")).code).toBe(0);
 });
@@ -96,7 +98,7 @@ test("if the crashed node is not a parameter, the remedy is isDown()", () => {
       `{ from: nodes }, (s, { from }) => nodes.others(from).map((to) => ${guard} && s.set(lsn, to, 1))`,
     );
   expect(check(stream("true")).text).toContain(
-    'To exclude such a node, test it first with isDown() of m.faults(). To allow the step, add the action option { by: "from" }',
+    'To disable the step in this case, test the node first with isDown() of m.faults(). To allow the step, add the action option { by: "from" }',
   );
   expect(check(stream("!faults.isDown(s, to)")).code).toBe(0);
 });

@@ -314,7 +314,7 @@ describe("what throws is told with the line that threw", () => {
         `const next = (n) => { n + 1; };
       m.action("A", {}, (s) =>
         s.set(x, next(s.get(x)))); // wrong`,
-        'action A: sets x to undefined, which is allowed only if the variable can start as undefined; did you forget return in a function? To store "no value", use null',
+        'action A: sets x to undefined, but no initial value of that variable is undefined; did you forget return in a function? To store "no value", use null',
       ],
       [
         "a field that is updated by a function without return",
@@ -371,7 +371,7 @@ test("states that another fault alone leads out of are told, as they may be dead
   const text = readFileSync(path, "utf8").replace('m.final("End", () => true);', "");
   const { code, stdout } = dscheck([scratch.write("stuck.ts", text)]);
   expect(stdout.replaceAll(/\s+/g, " ")).toContain(
-    "Warning In 3 states, only faults are enabled. These may be deadlocks; if",
+    "Warning In 3 states, only faults are enabled. These states may be deadlocks; if",
   );
   expect(code).toBe(0);
 });
@@ -527,7 +527,7 @@ describe("what types allow, or what nobody checked, and what makes a property ho
       `const log = m.perNode<ModelValue, any>("log", nodes, List([List([1])]).toSet());
       m.invariant("I", { i: nodes }, (s, { i }) =>
         !s.get(log, i).has([1])); // wrong`,
-      "I: compares a value with an object or array literal of the same content",
+      "I: compares a value with an object or array literal; the comparison is false even though the contents are equal",
     ],
     [
       "a change of a record that is thrown away",
@@ -598,7 +598,7 @@ describe("what types allow, or what nobody checked, and what makes a property ho
       `m.action("A", { to: nodes }, (s, { to }) => s.spend(sends).send(net, { type: "A", to, term: undefined }));
       m.invariant("I", { i: nodes }, (s, { i }) =>
         !s.mailbox(net, i).has({ type: "A", to: i })); // wrong`,
-      "I: searches for a message, and misses it only because the field term is undefined in the wanted message",
+      "I: searches the network for a message, and finds only a near match: one of the two messages sets the field term to undefined",
     ],
   ])("%s is refused", (_, model, message) => {
     const { error, line } = check(model);

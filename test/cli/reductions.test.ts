@@ -15,7 +15,7 @@ test("a selected property is not said to hold where the reduction hides its viol
   const unwrapped = stdout.replaceAll(/\s+/g, " ");
   expect(unwrapped).toContain('OneLeader is checked too, because the reduction "writers" depends on it');
   expect(unwrapped).toContain(
-    '1 property is undecided: the reduction "writers" depends on OneLeader, which is violated',
+    '1 property is undecided: the spec\'s reduction "writers" assumes OneLeader, which is violated',
   );
 });
 

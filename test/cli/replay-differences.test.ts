@@ -41,12 +41,12 @@ describe.each(["trace.json", "trace.itf.json"])("%s on a changed spec", (file) =
     const { code, stderr } = run("replay", file);
     expect(code).toBe(1);
     expect(stderr).toMatch(
-      /: step 3, Keep.*: seen\.twice: the trace has 4, the spec gives 6; replay with --steps-only to follow the steps and ignore the recorded values\n$/,
+      /: step 3, Keep.*: seen\.twice: the trace has 4, but the spec gives 6; replay with --steps-only to follow the steps and ignore the recorded values\n$/,
     );
     const followed = run("replay", file, "--steps-only");
     expect(followed.code).toBe(0);
     expect(followed.stdout.replaceAll(/\s+/g, " ")).toMatch(
-      /with --steps-only: .* Differs step 3, seen\.twice: the trace has 4, the spec gives 6 Claim violated:Small: met/,
+      /with --steps-only: .* Differs step 3, seen\.twice: the trace has 4, but the spec gives 6 Claim violated:Small: met/,
     );
   });
 
@@ -70,7 +70,7 @@ test("a report of an earlier release must still fit a spec that is not packaged"
   writeSpec({ kept: "{ last: number + 1, twice: 2 * number }" });
   expect(run("replay", "old.json")).toMatchObject({
     code: 1,
-    stderr: expect.stringContaining("seen.last: the trace has 2, the spec gives 3;"),
+    stderr: expect.stringContaining("seen.last: the trace has 2, but the spec gives 3;"),
   });
 });
 

@@ -207,7 +207,7 @@ describe("initial states", () => {
   test("are told where several fit, or none", async () => {
     expect(await outcome(start(""))).toEqual([
       151,
-      "s.yaml:2: 2 initial states match; to select one, add initial: 1 or 2 (sum[n1]: 0 -> 1). You can also set initial to the values of some variables",
+      "s.yaml:2: 2 initial states match; to select one, add initial: 1 or 2 (sum[n1]: 0 -> 1). You can also select the state by its variables, with initial: { VARIABLE: VALUE }",
     ]);
     expect(await outcome(start("initial: 3\n"))).toEqual([
       1,

@@ -64,5 +64,5 @@ test("it names a split Set whose members name no nodes", () => {
     m.action("Send", { n: Range(0, 15) }, (s, { n }) => s.update(sent, (all) => all.add(value({ n }))));`,
       "32,768",
     ),
-  ).toMatch(/^Faster +Many members of sent are stored together as one value.*"from"\s+and\s+"to"/ms);
+  ).toMatch(/^Faster +dscheck stores many members of sent together as one value.*"from"\s+and\s+"to"/ms);
 });

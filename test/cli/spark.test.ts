@@ -66,7 +66,7 @@ test.skipIf(NO_SPARK)(
     chmodSync(node, 0o755);
     scratch.write("node/bin/libnode.so", "");
     expect(() => expectPortable(node, scratch.directory)).toThrow(
-      `${node} cannot be sent to the cluster: this binary does not start outside its installation (${loader}). Download Node.js from nodejs.org`,
+      `${node} cannot be sent to the cluster: a copy of this binary in another directory failed to start (${loader}). Download Node.js from nodejs.org`,
     );
     writeFileSync(node, "#!/bin/sh\n");
     expect(() => expectPortable(node, scratch.directory)).not.toThrow();

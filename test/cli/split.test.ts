@@ -42,7 +42,7 @@ test("a comparison by identity has the search repeated on whole values, which fi
   );
   expect(report).toMatch(/VIOLATED.*Lacks/);
   expect(report).toMatch(
-    /Faster Sets and Maps were stored as whole values.*spec\.ts:8: Lacks: depends on the identity/,
+    /Faster Each Set or Map was stored as one value.*spec\.ts:8: Lacks: depends on the object identity/,
   );
 });
 
@@ -120,7 +120,7 @@ test("a default value that update() gets back stays out of the Map", () => {
     m.invariant("Kept", (s) => s.get(sent).size < 5 || keeps(s.get(sent)));`),
     "--no-audit",
   );
-  expect(report).toMatch(/VIOLATED.*Kept.*equal to the default/);
+  expect(report).toMatch(/VIOLATED.*Kept.*returns an equal value/);
 });
 
 test.each([
@@ -134,7 +134,7 @@ test.each([
     m.invariant("Kept", (s) => s.get(sent).size < 5 || keeps(s.get(sent)));`),
     "--no-audit",
   );
-  expect(report).toMatch(/VIOLATED.*Kept.*equal to the default/);
+  expect(report).toMatch(/VIOLATED.*Kept.*returns an equal value/);
 });
 
 test("a step that adds more members than an effect has room for is made on whole values", () => {

@@ -187,7 +187,7 @@ describe("options without effect", () => {
       [
         "--expect deadlock with --no-deadlock",
         [TEN, "--no-deadlock", "--expect", "deadlock"],
-        "--expect deadlock cannot be met with --no-deadlock; remove one",
+        "--expect deadlock can never succeed, because --no-deadlock turns the deadlock check off; remove one of the two",
       ],
       [
         "--expect of a property that is not checked",
@@ -489,7 +489,7 @@ test("a limit of addresses, which the regions of a search do not fit into", () =
     spawnSync("bash", [...words, memory], { cwd: ROOT, env: cleanEnvironment(), encoding: "utf8" });
   const { status, stdout } = run("16GiB");
   expect(stdout.replaceAll(/\s+/g, " ")).toContain(
-    "FAILED: cannot reserve address space for --max-memory 16.00 GiB; the search reserves about four times that size. Lower --max-memory",
+    "FAILED: cannot reserve address space for --max-memory 16.00 GiB; the search needs about four times as much address space as memory. Lower --max-memory",
   );
   expect(status).toBe(153);
   expect(run("1GiB").status).toBe(0);

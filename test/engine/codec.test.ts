@@ -212,7 +212,7 @@ describe("what cannot be encoded is named with its path", () => {
     ["a lazy sequence", Seq([1, 2]), "is a lazy sequence"],
     ["a lazy repetition", Repeat(1, 2), "is a lazy sequence"],
     ["a promise", Promise.resolve(1), "is a promise"],
-    ["a member of another model", new ModelValue("other", 0, "o1"), "an id set of another model"],
+    ["a member of another model", new ModelValue("other", 0, "o1"), "an id set that this model lacks"],
     [
       "a class that extends Record",
       new (class Sub extends Record({ a: 1 }, "Sub") {})(),

@@ -38,7 +38,7 @@ test.each<[string, (known: Known, own: Own) => Known]>([
     (known, own) => known.update("k", List([own]), (all) => (all as List<unknown>).update(0, withTerm(0))),
   ],
 ])("a record of the state that comes back unchanged through %s is refused", (_, change) => {
-  expect(() => statesAfter(change)).toThrow("returns a value equal to the default");
+  expect(() => statesAfter(change)).toThrow("the update function returns an equal value");
 });
 
 test("what does not depend on a view is as in Immutable.js", () => {

@@ -14,7 +14,7 @@ function network(size: number): Model {
 test("a network of 180 nodes is not, one of 200 is", () => {
   expect(() => refuseTooLarge(network(180))).not.toThrow();
   expect(() => refuseTooLarge(network(200))).toThrow(
-    "it has 40,000 action instances and 40,000 values per state (a network has one value per link)",
+    "it has 40,000 action instances (combinations of an action and its arguments) and 40,000 values per state (a network has one value per link)",
   );
 });
 

@@ -119,7 +119,7 @@ describe("a receiver that looks into its own mailbox", () => {
       }),
     ).specWarnings.map(({ message }) => message);
   const warning =
-    "Action Take receives a message and also reads the mailbox that held the message. m.receive() removes the message from net before the action runs, and the action would behave differently if the message were still in the mailbox";
+    "Action Take receives a message and also reads the mailbox, but does not see that message there: m.receive() removes the message from net before the action runs. The action would behave differently if the message were still in the mailbox";
 
   test("for the type that it handles is warned of", () => {
     expect(slipsOf("bag", (s, net, to) => s.mailbox(net, to).isEmpty())).toEqual([warning]);

@@ -43,8 +43,8 @@ test("no line moves, and each character that is kept maps to its old column and 
 
 test("an edit inside a replaced span, or with a line break, is an error", () => {
   const edits = new Edits("abc");
-  expect(() => edits.insertBefore(span(0, 1), "\n")).toThrow("an edit must not add a line");
+  expect(() => edits.insertBefore(span(0, 1), "\n")).toThrow("a code edit adds a line");
   edits.replace(span(0, 3), "x");
   edits.insertBefore(span(1, 2), "y");
-  expect(() => edits.apply()).toThrow("edits overlap in line 1: y");
+  expect(() => edits.apply()).toThrow("overlap in line 1: y");
 });

@@ -4,7 +4,7 @@ import { type BundledSpec, bundledText } from "../support/engine.ts";
 import { IS_FULL } from "../support/full.ts";
 
 const NATIVE = "calls equals() or is() with an array";
-const LITERAL = "with an object or array literal of the same content";
+const LITERAL = "with an object or array literal; the comparison is false even though the contents are equal";
 const AMBIGUOUS = "compares two equal values by object identity";
 
 /**

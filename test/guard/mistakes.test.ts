@@ -13,7 +13,7 @@ function printed(source: string): string {
 }
 
 const FORGOTTEN = "returns nothing; did you forget return?";
-const SAME = "by identity, which never matches; use same(a, b)";
+const SAME = "object, which is never identical; use same(a, b)";
 
 test.each([
   ["log.every((entry) => { entry.term > 1; });", `calls every() with a function that ${FORGOTTEN}`],
@@ -34,8 +34,8 @@ test.each([
   ["const a = x && IMap([[1, 2]]) === seen;", `compares with a new IMap ${SAME}`],
   ["const f = (s) => s.get(last) === value({ term: 1 });", `compares with a new value ${SAME}`],
   ["if (me === Server({ term: 1 })) f();", `compares with a new Server ${SAME}`],
-  ["f(log.toArray().includes(value({ term: 1 })));", "searches an array for a new value"],
-  ["f([...log].indexOf(value({ term: 1 })) === -1);", "searches an array for a new value"],
+  ["f(log.toArray().includes(value({ term: 1 })));", "searches an array for a newly created value"],
+  ["f([...log].indexOf(value({ term: 1 })) === -1);", "searches an array for a newly created value"],
   ["s.mailbox(net, i).some((message) => message.type === 1);", "treats its first argument as the message"],
   ["s.mailbox(net, i).every(({ type }) => type === 1);", "treats its first argument as the message"],
 ])("is a mistake: %s", (source, message) => {

@@ -132,7 +132,7 @@ describe("ignored messages", () => {
 
   test("what happened before it is judged after it, by messages that there were not yet", () => {
     const model = offers(true);
-    const said = /forever, but the test is true when .*, and false after /;
+    const said = /forever, but the m\.ignore\(\) test is true when .*, and false after /;
     expect(() => explore(model, { deadlock: false })).toThrow(said);
     for (const depth of [1, 2]) {
       expect(() => explore(model, { deadlock: false, depthMax: depth })).not.toThrow();

@@ -106,7 +106,7 @@ test("no state holds a message that its receiver ignores", () => {
 describe("a claim that is not true fails the run", () => {
   test("when something makes the receiver answer again", () => {
     expect(() => explore(offers({ forgets: true }))).toThrow(
-      /^m\.ignore\(net\) declares that the owner of acceptor\[n\d\] ignores the message \{.*\} forever, but the test is true when .*, and false after Forget changes that value/,
+      /^m\.ignore\(net\) declares that the owner of acceptor\[n\d\] ignores the message \{.*\} forever, but the m\.ignore\(\) test is true when .*, and false after Forget changes that value/,
     );
   });
 
@@ -316,7 +316,7 @@ describe("a delivery that is not decided by the receiver's variable", () => {
     expect(refusalOf(pinging(true, 0))).toBe("");
     expect(refusalOf(pinging(false, 1))).toBe("");
     expect(refusalOf(pinging(true, 1))).toMatch(
-      /^no action consumes the message while its receiver is down or cut off, so sendOnce\(\) cannot send the same message again\./,
+      /^no action consumes the message while the receiver is down or cut off by a partition, so sendOnce\(\) cannot send the same message again\./,
     );
   });
 });
@@ -396,7 +396,7 @@ describe("an action that looks into the network", () => {
   test("is refused if it asks what cannot be answered without the ignored messages", () => {
     const two = alarmed((s, i, { net }) => s.mailbox(net, i).size === 2);
     expect(refusalOf(two)).toMatch(
-      /^Look may depend on the message, because the action reads the network with a call other than isEmpty\(\)/,
+      /^Look may depend on the message, because the action inspects the network's contents, not only isEmpty\(\)/,
     );
   });
 
@@ -407,7 +407,7 @@ describe("an action that looks into the network", () => {
       { kind: "fifo" },
     );
     expect(refusalOf(heads)).toMatch(
-      /^Look may depend on the message, because the action reads the network with a call other than isEmpty\(\)/,
+      /^Look may depend on the message, because the action inspects the network's contents, not only isEmpty\(\)/,
     );
     expect(refusalOf(alarmed(isOld, { kind: "fifo" }))).toMatch(
       /^Look behaves differently when the message is in the network/,

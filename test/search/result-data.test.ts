@@ -18,27 +18,27 @@ function toldOf(declare: (m: Model, nodes: ReturnType<Model["scalarset"]>) => vo
 }
 
 describe("a property that is asked of nothing is vacuous, and why is told", () => {
-  const NO_STEP = "the actions that it applies to are never taken";
+  const NO_STEP = "the property applies only to actions that are never taken";
 
   test.each<[string, string, Parameters<typeof toldOf>[0]]>([
     [
       "an invariant of quorums that are larger than the set",
-      "its range q has no members",
+      "its parameter q has no possible values",
       (m, nodes) => m.invariant("P", { i: nodes, q: nodes.subsets(3) }, () => false),
     ],
     [
       "an invariant with a premise, over an empty range",
-      "its range v has no members",
+      "its parameter v has no possible values",
       (m) => m.invariant("P", { v: [] }, () => false, { premise: () => true }),
     ],
     [
       "a step property over an empty range",
-      "its range v has no members",
+      "its parameter v has no possible values",
       (m) => m.stepProperty("P", { v: new Set<number>() }, () => false),
     ],
     [
       "a temporal property over an empty range",
-      "its range v has no members",
+      "its parameter v has no possible values",
       (m) => m.eventually("P", { v: [] }, () => false),
     ],
     ["a step property of no action", NO_STEP, (m) => m.stepProperty("P", () => false, { only: [] })],
@@ -54,7 +54,7 @@ describe("a property that is asked of nothing is vacuous, and why is told", () =
     ],
     [
       "a step property of an action that changes nothing",
-      "the actions that it applies to never change the state",
+      "the property applies only to actions that never change the state",
       (m) => {
         m.action("Look", (s) => s);
         m.stepProperty("P", () => false, { only: ["Look"] });

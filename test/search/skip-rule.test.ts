@@ -235,7 +235,7 @@ describe("invariants", () => {
       m.cell("log", log());
       m.action("Stay", {}, (s) => s);
     });
-    expect(() => explore(model)).toThrow("the record Log has a field named length, but Immutable.js treats");
+    expect(() => explore(model)).toThrow("the record Log has a field named length, which is not supported");
   });
 
   test.each<[string, (it: Value<{ a: number; b: number }>) => boolean]>([

@@ -44,7 +44,7 @@ describe("a search with split variables", () => {
       ["a goal", (m, isTaken) => m.reachable("P", isTaken)],
     ])("leaves it to whole values if these steps decide %s", (_, declare) => {
       expect(explore(throwing(declare)).properties).toMatchObject([{ name: "P", verdict: "undecided" }]);
-      expect(() => exploreSplit(throwing(declare))).toThrow("may have changed the result of P");
+      expect(() => exploreSplit(throwing(declare))).toThrow("so the result for P may be wrong");
     });
 
     test("reports the error itself if they decide nothing", () => {
@@ -195,12 +195,10 @@ describe("a search with split variables", () => {
     const declaring = (declare: (m: Model, cell: never) => void) => () =>
       modelOf((m) => declare(m, m.cell("all", Set()) as never));
     expect(declaring((m, i) => m.action("A", { i, j: [1] }, (s) => s))).toThrow(
-      /i ranges over a cell, so it must come after j/,
+      /i takes its values from an m\.cell\(\) variable, so it must come after the parameter j/,
     );
-    expect(declaring((m, i) => m.action("A", {}, { i }, (s) => s))).toThrow(/2nd argument/);
-    expect(declaring((m, i) => m.invariant("I", { i }, () => true))).toThrow(
-      /Only the parameters of actions/,
-    );
+    expect(declaring((m, i) => m.action("A", {}, { i }, (s) => s))).toThrow(/second argument/);
+    expect(declaring((m, i) => m.invariant("I", { i }, () => true))).toThrow(/only in an action/);
   });
 
   const withSet = (next: (set: Set<unknown>) => unknown): Model =>
@@ -215,7 +213,7 @@ describe("a search with split variables", () => {
     [
       "a member that equals one of another type",
       (set) => set.add(Stack([1])),
-      /treats as equal|different successors/,
+      /treats them as equal|different successors/,
     ],
     ["a question about what no state can hold", (set) => (set.has({}) ? Set() : set), /plain object/],
   ])("gives up at %s", (_, next, why) => {
@@ -227,7 +225,7 @@ describe("a search with split variables", () => {
       withSet((set) => (set.has(Stack([1])) ? Set() : set)),
       BY_MEMBER,
     );
-    expect(() => explore(model, { audit: false, secondOpinion: false })).toThrow(/treats as equal/);
+    expect(() => explore(model, { audit: false, secondOpinion: false })).toThrow(/treats them as equal/);
   });
 });
 

@@ -694,7 +694,7 @@ describe("rules", () => {
         return s.set(cell, kept.get(cell) === 0 ? 1 : 2);
       });
     });
-    expect(() => explore(model)).toThrow(/^action Keep: uses a state saved by an earlier evaluation/);
+    expect(() => explore(model)).toThrow(/^action Keep: uses a state saved in an earlier call/);
   });
 
   test("a state of another run cannot be returned", () => {
@@ -708,7 +708,7 @@ describe("rules", () => {
         return s.get(cell) < 2 ? given : undefined;
       });
     });
-    expect(() => explore(model)).toThrow(/^action Keep: returned a state saved by an earlier evaluation/);
+    expect(() => explore(model)).toThrow(/^action Keep: returned a state saved in an earlier call/);
   });
 
   test.each<[string, (s: State) => unknown, RegExp]>([
@@ -995,7 +995,7 @@ describe("variables used for what they are not", () => {
     });
 
   test.each<[string, Parameters<typeof wrong>[0], string]>([
-    ["no owner", (s, { per }) => s.get(per!), "per has one value per node; pass the node too"],
+    ["no owner", (s, { per }) => s.get(per!), "per has one value per node; also pass the node's id"],
     [
       "a budget set",
       (s, { budget }) => s.set(budget!, 9 as never),
@@ -1010,7 +1010,7 @@ describe("variables used for what they are not", () => {
     ["a cell recorded to", (s, { cell }) => s.record(cell!, 1 as never), "cannot use record() on cell"],
     ["a cell sent to", (s, { cell, i }) => s.send(cell!, { to: i! }), "cannot use send() on cell"],
     ["a cell spent", (s, { cell }) => s.spend(cell!), "cannot use spend() on cell: it is a cell"],
-    ["a budget as a bound", (s, { budget }) => s.within(budget!, 1) && s, "within() takes a bound"],
+    ["a budget as a bound", (s, { budget }) => s.within(budget!, 1) && s, "within() requires a bound"],
     ["a message to nobody", (s, { net }) => s.send(net!, {} as never), 'a message on net has no field "to"'],
   ])("%s", (_, use, message) => {
     expect(() => explore(wrong(use))).toThrow(`action Wrong: ${message}`);
@@ -1040,7 +1040,7 @@ describe("restarted", () => {
 
   test("of which node must be said", () => {
     expect(() => explore(restarting(false))).toThrow(
-      "the initial value of server depends on which server owns the value; pass the node as the third argument: restarted(server, record, node)",
+      "the initial value of server is a function of the server; pass the node as the third argument: restarted(server, record, node)",
     );
   });
 });

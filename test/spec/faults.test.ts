@@ -205,7 +205,7 @@ test("a fault says what the model lacks for it", () => {
       m.perNode("server", nodes, 0);
       m.faults(nodes, budgets);
     });
-  expect(bare({ powerLoss: 1 })).toThrow("no variable is declared with the option synced: true");
+  expect(bare({ powerLoss: 1 })).toThrow("no m.perNode() variable is declared with { synced: true }");
   expect(bare({ partition: 1 })).toThrow("the fault partition has no effect on the model: it has no network");
   expect(bare({ restart: 1 })).toThrow("it does not declare which data of a node survives a crash");
   expect(bare({ loss: 1 })).toThrow("it has no network");

@@ -160,12 +160,12 @@ export function changedFile(about: SearchedSpec, now: SearchedSpec): string | nu
     : "tsconfig.json or the target of an import";
 }
 
-export const IMPORT_DATA = 'import the data instead (import data from "./data.json")';
+export const IMPORT_DATA = 'load the data with an import statement instead (import data from "./data.json")';
 
 /** Returns a phrase for an error message if the spec may read data that no hash covers. Otherwise returns null. */
 export function readerOf({ path, readers }: Pick<SearchedSpec, "path" | "readers">): string | null {
   const [first] = readers;
   if (first === undefined) return null;
   const place = join(dirname(path), first);
-  return `that may read files, because dscheck cannot detect changes to those files. ${displayPath(place)} imports a Node.js module for file or network access, or imports a path that is computed at run time`;
+  return `that may read files, and dscheck cannot detect changes to such files. The spec may read files because ${displayPath(place)} imports either a Node.js module for file or network access, or a path that is computed at run time`;
 }

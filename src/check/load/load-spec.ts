@@ -97,7 +97,7 @@ function loadedFile(file: string, bundled: Bundle, spec: Spec): LoadedFile {
     bundle: bundled,
     resolve(given) {
       try {
-        return asSpecCall("an assumption over the parameters", () => spec.resolve(given));
+        return asSpecCall("an assumption about the spec's parameters", () => spec.resolve(given));
       } catch (error) {
         // Keep the exit code and the message of a ParameterError or an AssumptionError.
         if (error instanceof SpecError) throw new UserError(exitCodeOfError(error), error.message);

@@ -37,11 +37,7 @@ export function locator(file: string): Locator {
     // `originalSource` is a relative URL, and may be percent-encoded.
     const source = new URL(entry.originalSource, pathToFileURL(file));
     if (source.protocol !== "file:") return location;
-    return {
-      file: fileURLToPath(source),
-      line: entry.originalLine + 1,
-      column: entry.originalColumn + 1,
-    };
+    return { file: fileURLToPath(source), line: entry.originalLine + 1, column: entry.originalColumn + 1 };
   };
   const locateError = (thrown: unknown): SourceLocation | null => {
     if (thrown instanceof RuleError && thrown.place?.file === file) return locate(thrown.place);

@@ -105,7 +105,7 @@ function checkFrontEnd(spec: Spec, model: Model, { search, caller, expect, seed 
     throw wrongOption(`${label("split")} has no effect on a TLA+ spec; remove it`);
   if (search.trustsSymmetry && frontEnd?.partialSymmetry)
     throw new UnsupportedError(
-      `SYMMETRY cannot be applied, because it lacks some permutations of the model values that it permutes; use a union of Permutations(S), or remove ${label("trustSymmetry")}`,
+      `SYMMETRY cannot be applied, because the symmetry set contains only some of the permutations of its model values; define the set as Permutations(S) or a union of such sets, or remove ${label("trustSymmetry")}`,
       frontEnd.partialSymmetry,
     );
   if (search.trustsSymmetry && (frontEnd === null || model.idSets.every((set) => set.ordered)))
@@ -130,10 +130,10 @@ function checkFrontEnd(spec: Spec, model: Model, { search, caller, expect, seed 
   const view = searchedView(frontEnd, search.trustsView);
   if (view !== null && search.checkpoint?.isDisk === true)
     throw wrongOption(
-      `${label("disk")}: ${view.name === frontEnd?.view?.name ? "VIEW " : ""}${view.name} requires all states in memory; stop using ${view.name}, or use ${label("checkpoint")} instead`,
+      `${label("disk")}: ${view.name === frontEnd?.view?.name ? "VIEW " : ""}${view.name} works only if all states are in memory; check the spec without ${view.name}, or use ${label("checkpoint")} instead`,
     );
   if (expect?.outcome === "deadlock" && frontEnd?.checksDeadlock === false)
-    throw wrongOption(`${label("expect")} deadlock cannot be met with CHECK_DEADLOCK FALSE; remove one`);
+    throw wrongOption(`${label("expect")} deadlock conflicts with CHECK_DEADLOCK FALSE; remove one of them`);
   for (const { name, refusal } of model.checkedProperties(search.properties))
     if (refusal !== undefined)
       throw new UnsupportedError(

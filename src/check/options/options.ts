@@ -69,7 +69,7 @@ export function checkOptions(raw: RawOptions, caller: Caller): CheckedOptions {
     );
   if (trustsSymmetry && raw.audit !== undefined && raw.audit !== false)
     throw wrongOption(
-      `${reader.label("trustSymmetry")} turns the audit off, so it cannot be combined with ${reader.label("audit")}; remove one`,
+      `${reader.label("trustSymmetry")} turns off the test for purity and symmetry, so it cannot be combined with ${reader.label("audit")}; remove one`,
     );
   const {
     nodes: _nodes,
@@ -107,7 +107,7 @@ export function checkOptions(raw: RawOptions, caller: Caller): CheckedOptions {
   };
   if (options.expect?.outcome === "deadlock" && !options.search.deadlock)
     throw wrongOption(
-      `${reader.label("expect")} deadlock cannot be met with ${reader.label("deadlock")}; remove one`,
+      `${reader.label("expect")} deadlock can never succeed, because ${reader.label("deadlock")} turns the deadlock check off; remove one of the two`,
     );
   return options;
 }

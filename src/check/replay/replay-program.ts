@@ -69,7 +69,7 @@ function stepOf(step: unknown, at: number): ScenarioStep {
   if (typeof action !== "string")
     throw wrongOption(`${where}.action: expected a string, got ${show(action)}`);
   if (message !== undefined && given !== undefined)
-    throw wrongOption(`${where} has both message and arguments; move message into arguments`);
+    throw wrongOption(`${where} has both "message" and "arguments"; move "message" into "arguments"`);
   if (choice !== undefined && !isPlace(choice))
     throw wrongOption(`${where}.choice: expected a whole number of 1 or more, got ${show(choice)}`);
   if (given !== undefined && !isFields(given))

@@ -65,7 +65,7 @@ function initialText(reason: Reason, initial: Scenario["initial"]): string {
       const texts = others.map(
         ({ state, choice }) => `${choice.place} (${differences(first.state, state, () => true)})`,
       );
-      return `${alternatives.length} initial states match; to select one, add initial: ${listed([String(first.choice.place), ...texts])}. You can also set initial to the values of some variables`;
+      return `${alternatives.length} initial states match; to select one, add initial: ${listed([String(first.choice.place), ...texts])}. You can also select the state by its variables, with initial: { VARIABLE: VALUE }`;
     }
     default:
       return "the spec does not allow this initial state";

@@ -42,7 +42,7 @@ export function modelForScenario(
       if (first.run !== null && networks.length <= preferred.ignoreOff.length) break;
       const off = networks.map((network) => ({
         network,
-        because: "the scenario depends on ignored messages",
+        because: "the scenario needs messages that m.ignore would drop",
       }));
       const other = attempt(instantiate().switchIgnoreOff(off), scenario);
       if (other.run !== null)

@@ -17,7 +17,7 @@ export async function ignoringSearch(
     const wanted = found.failure?.ignoreOff;
     if (wanted === undefined) return ignoreOff.length === 0 ? found : { ...found, ignoreOff };
     now = {
-      ...(await restartOptions(now, hooks, "lacks required messages, because m.ignore dropped them")),
+      ...(await restartOptions(now, hooks, "lacks messages that m.ignore dropped but the search needs")),
       ignoreOff: [...ignoreOff, ...wanted],
     };
   }

@@ -4,7 +4,7 @@ import type { SearchHooks, SearchOptions } from "../../search/result.ts";
 export async function restartOptions(
   options: SearchOptions,
   { onRestart }: SearchHooks,
-  why = "has Sets or Maps that must now be stored in a different format",
+  why = "cannot be used, because the search has switched to another storage format for the spec's Sets and Maps",
 ): Promise<SearchOptions> {
   const { checkpoint } = options;
   if (checkpoint === undefined) return options;

@@ -25,6 +25,6 @@ export async function unreducedIfAsymmetric(
   // Do not suggest --trust-symmetry if the user already gave it. Even with that flag, symmetry is turned off if it
   // cannot be applied, for example if a trace fails to replay.
   const message = options.trustsSymmetry ? why.message : `${why.message}; --trust-symmetry forces SYMMETRY`;
-  const again = await restartOptions(options, hooks, "used SYMMETRY, but the spec is not symmetric");
+  const again = await restartOptions(options, hooks, "relies on SYMMETRY, but the spec is not symmetric");
   return unreduced(again, { ...why, message });
 }

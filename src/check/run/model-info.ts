@@ -89,7 +89,7 @@ export function frontEndInfo(
 
 function partialRemarks(location: Remark["location"]): Remark[] {
   const message =
-    "SYMMETRY is not applied, because it lacks some permutations of the model values that it permutes. The search may count more states than TLC; to get symmetry reduction, use a union of Permutations(S)";
+    "SYMMETRY is not applied, because the symmetry set contains only some of the permutations of its model values. The search may count more states than TLC; to get symmetry reduction, define the set as Permutations(S) or a union of such sets";
   return location === null ? [] : [{ name: "SYMMETRY", message, location }];
 }
 

@@ -124,7 +124,7 @@ export class Expander {
     const before = this.#tables.notes.slice();
     for (let at = 0; at < states.length; at += length)
       if (!findings.checkInitial(states.subarray(at, at + length)))
-        throw new Error("a state to be expanded is outside the constraints");
+        throw new Error("bug in dscheck: a Spark task was given a state that violates a constraint");
     if (this.#tables.notes.some((note, at) => note !== before[at]))
       throw new RuleError(
         "a property gave different results for the same state; properties must not read time, Math.random or module variables, and must treat interchangeable ids alike",
@@ -141,7 +141,7 @@ export class Expander {
       if (pass instanceof BreadthFirst) pass.refresh();
       space.run(pass satisfies Pass);
       space.release();
-      if (control[CONTROL.interrupt] !== 0) throw new Error("the expansion of a level was interrupted");
+      if (control[CONTROL.interrupt] !== 0) throw new Error("a Spark task was interrupted");
       const isDone = space.deferred.length === 0 && control[CONTROL.levelNext] >= control[CONTROL.levelEnd];
       if (isDone) return [];
       if (tables.mustWiden || this.#isFull) {
@@ -214,7 +214,7 @@ export class Expander {
         takeRange(memory, first, table.roots.idCount);
         if (this.#run(this.#marking).length === 0) break;
       }
-      if (!tables.mustWiden) throw new Error("there is no room for the marked states of a level");
+      if (!tables.mustWiden) throw new Error("a Spark task has too little memory for its states");
     }
     const ids = new Int32Array(length);
     const marks: number[] = [];

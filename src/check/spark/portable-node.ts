@@ -17,6 +17,6 @@ export function expectPortable(node: string, directory: string): void {
   const why = oneLine(error?.message ?? stderr);
   throw new UserError(
     EXIT.system,
-    `${node} cannot be sent to the cluster: this binary does not start outside its installation (${why}). Download Node.js from nodejs.org, and pass the path of its node binary with --node`,
+    `${node} cannot be sent to the cluster: a copy of this binary in another directory failed to start (${why}). Download Node.js from nodejs.org, and pass the path of its node binary with --node`,
   );
 }

@@ -78,7 +78,7 @@ export class SparkDriver {
       this.#socket = socket;
       socket.on("error", () => {});
       // For a child process, wait for the process's own "close" event instead, which explains better why it ended.
-      if (this.#child === null) socket.once("close", () => ended("the Spark session's driver has exited"));
+      if (this.#child === null) socket.once("close", () => ended("the Spark driver process has exited"));
       socket.on("data", (bytes: Buffer) => {
         this.#received.push(bytes);
         this.#changed();

@@ -132,7 +132,7 @@ export class StateBlock {
     const places = new Int32Array(this.stateCount * this.slotCount);
     const width = widthFor(partCount);
     let at = contentsAt + 4 * Math.ceil(start / 4);
-    if (at + places.length * width !== block.length) throw new Error("a block of states is truncated");
+    if (at + places.length * width !== block.length) throw new Error("Spark delivered truncated state data");
     for (let n = 0; n < places.length; n++, at += width)
       places[n] =
         width === 1

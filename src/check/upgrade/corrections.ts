@@ -32,10 +32,10 @@ const always = (): boolean => true;
 
 /** The corrections that each engine version made. A version that is not listed is assumed to affect every search. */
 export const CORRECTIONS: Readonly<Record<number, readonly Correction[]>> = {
-  2: [{ subject: 'symmetry, m.ignore and faults ("Corrected verdicts" of 0.2.0)', affects: always }],
+  2: [{ subject: "symmetry, m.ignore and faults (see the changelog of 0.2.0)", affects: always }],
   3: [{ subject: "the layout of stored states", affects: always }],
   4: [{ subject: "the choice of representative states under symmetry", affects: always }],
-  5: [{ subject: "symmetry with m.ignore, split variables and update()", affects: always }],
+  5: [{ subject: "symmetry with m.ignore, update(), or Sets and Maps stored by key", affects: always }],
   6: [
     // Only evaluating a TypeScript spec would show whether it compares by identity or reads a clock. TLA+ does neither.
     { subject: "comparisons by object identity and reads of the clock", affects: ({ tla }) => tla === null },

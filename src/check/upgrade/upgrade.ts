@@ -59,7 +59,7 @@ export function upgrade(
   if (about.engine > ENGINE)
     throw new UserError(
       EXIT.option,
-      `the checkpoint in ${directory} was written by dscheck ${about.version}, which has corrections that this version lacks; resume with dscheck ${about.version}`,
+      `the checkpoint in ${directory} was written by dscheck ${about.version}, which has bug fixes that the running dscheck lacks; resume with dscheck ${about.version}`,
     );
   const own = ownDirectory(directory);
   const why = whyOutdated(found, now);
@@ -70,7 +70,7 @@ export function upgrade(
   const needs = changedFile(about, now.about) === null ? "" : "restore the old spec and ";
   const old =
     damage === null
-      ? `the old checkpoint is not removed; to finish that search, ${needs}run this command with the build of dscheck ${about.version} that wrote the checkpoint: ${shellCommand(["resume", directory])}`
+      ? `the old checkpoint is not removed; to finish the old search, ${needs}use the build of dscheck ${about.version} that wrote the checkpoint to run: ${shellCommand(["resume", directory])}`
       : "the old checkpoint is not removed, but it is damaged";
   if (why !== null) {
     prepareCheckpoint(own);
@@ -79,7 +79,7 @@ export function upgrade(
   }
   if (damage !== null) throw new UserError(EXIT.system, damage.message);
   continueIn(own, found, now.about);
-  const continued = `the checkpoint in ${directory} was written by dscheck ${about.version}, and no later correction affects it; the search continues in ${own}`;
-  const warnings = "warnings that are new in this version cover only the states explored from now on";
+  const continued = `the checkpoint in ${directory} was written by dscheck ${about.version}, and no later bug fix in dscheck affects the saved states; the search continues in ${own}`;
+  const warnings = "this version has new warnings, but does not look for them in the states already explored";
   return { continues: true, lines: [continued, ...(about.engine < ENGINE ? [warnings] : []), old] };
 }

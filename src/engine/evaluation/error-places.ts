@@ -48,7 +48,7 @@ export function checked<Stored>(
   const unset = placeUndefined(made, again);
   if (unset !== null)
     throw new RuleError(
-      `${nameOf(kind, name)} sets ${unset.variable} to undefined, which is allowed only if the variable can start as undefined; did you forget return in a function? To store "no value", use null`,
+      `${nameOf(kind, name)} sets ${unset.variable} to undefined, but no initial value of that variable is undefined; did you forget return in a function? To store "no value", use null`,
       name,
       unset.place,
     );

@@ -170,7 +170,7 @@ export class ObservedSource implements Source, FieldReader {
   }
 
   assertOpen(): void {
-    if (!this.#open) throw new RuleError("uses a state saved by an earlier evaluation; do not save states");
+    if (!this.#open) throw new RuleError("uses a state saved in an earlier call; use only the current one");
   }
 
   close(): void {

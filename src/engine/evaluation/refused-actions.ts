@@ -73,7 +73,7 @@ export class RefusedActions {
     if (known === 0)
       return receive === null
         ? "the range of one of its parameters is empty"
-        : "no message that it handles is ever ready for delivery";
+        : "no message that this action receives can ever be delivered";
     if ((known & KNOWN.hadOutcome) === 0)
       return limits.length === 0
         ? `its guard is false in every reachable state${computed.length === 0 ? "" : ", or a parameter range that depends on the state is empty"}`
@@ -81,7 +81,7 @@ export class RefusedActions {
     const empty = limits.filter(({ isBudget, limit }) => isBudget && limit === 0);
     if (empty.length > 0) return `the budget that it spends is 0 (${named(empty)})`;
     return limits.length === 0
-      ? "whenever its guard is true, one of its operations is disabled, such as sendOnce() of a message that was already sent"
-      : `whenever its guard is true, a budget or bound disables it (${named(limits)})`;
+      ? "whenever its guard is true, the action makes a call that disables the step, such as sendOnce() of a message that was already sent"
+      : `whenever its guard is true, a budget or bound disables the action (${named(limits)})`;
   }
 }

@@ -8,7 +8,7 @@ export function forced(outcome: Outcome, source: ObservedSource): State[] {
   if (outcome === null || outcome === undefined || outcome === false) return [];
   if (outcome instanceof State) {
     if (State.sourceOfReturned(outcome) === source) return [outcome];
-    throw new RuleError("returned a state saved by an earlier evaluation; do not save states");
+    throw new RuleError("returned a state saved in an earlier call; start from the current state");
   }
   if (!isSeveral(outcome)) {
     const what = typeof (outcome as { then?: unknown }).then === "function" ? "a promise" : describe(outcome);

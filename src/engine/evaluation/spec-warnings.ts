@@ -57,7 +57,7 @@ export function specWarningsIn(
 }
 
 function mailboxSlip({ name, receive, location }: ActionDefinition): SpecWarning {
-  const message = `Action ${name} receives a message and also reads the mailbox that held the message. m.receive() removes the message from ${receive!.network.name} before the action runs, and the action would behave differently if the message were still in the mailbox`;
+  const message = `Action ${name} receives a message and also reads the mailbox, but does not see that message there: m.receive() removes the message from ${receive!.network.name} before the action runs. The action would behave differently if the message were still in the mailbox`;
   return { kind: "mailbox", name, message, location };
 }
 

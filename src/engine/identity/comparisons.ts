@@ -66,8 +66,8 @@ export class Attempt {
 }
 
 const REMEDY = "use same(a, b) to compare contents, or compare ids or positions";
-const AMBIGUOUS = `compares two equal values by object identity (such as ===), and its result depends on that comparison; states do not preserve object identity, so ${REMEDY}`;
-const TOO_MANY = `compares equal values by object identity (such as ===) too often for dscheck to test whether identity matters; ${REMEDY}`;
+const AMBIGUOUS = `compares two equal values by object identity (such as ===), and the answer affects the result; states do not preserve object identity, so ${REMEDY}`;
+const TOO_MANY = `compares equal values by object identity (such as ===) so often that dscheck cannot test whether these comparisons affect the result; ${REMEDY}`;
 
 let current: Attempt | null = null;
 
@@ -142,7 +142,7 @@ export function unambiguous<T>({ attempt, agree, drop, canCopy, refusal }: Evalu
   const shared = perform(first);
   if (first.cause === null) return shared;
   drop(shared);
-  if (!canCopy) throw refusal("depends on the identity of two equal values; use same(a, b)", first.cause);
+  if (!canCopy) throw refusal("depends on the object identity of equal values; use same(a, b)", first.cause);
   requirePatches().watchUpdates();
   let last = new Attempt(new Copies(), []);
   const result = perform(last);

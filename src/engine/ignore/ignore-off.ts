@@ -17,7 +17,7 @@ import type { Read } from "../evaluation/observe.ts";
 export class IgnoreOffWanted extends RuleError {
   readonly wanted: readonly IgnoreOff[];
   constructor(wanted: readonly IgnoreOff[]) {
-    super(wanted.map(({ network, because }) => `m.ignore(${network}) must be off: ${because}`).join("; "));
+    super(wanted.map(({ network, because }) => `cannot apply m.ignore(${network}): ${because}`).join("; "));
     this.wanted = wanted;
   }
 }
@@ -70,7 +70,7 @@ export function offForObserved(model: Model, variables: readonly string[]): Igno
   const networks = reducedNetworks(model).filter((network) =>
     [network, ...network.faultBudgets].some(({ name }) => variables.includes(name)),
   );
-  return off(networks, "the network or one of its budgets is observed");
+  return off(networks, "the compared variables include this network or one of its fault budgets");
 }
 
 /** Whether an action removes or duplicates messages of a network, so that ignored messages give it more steps. */

@@ -196,7 +196,7 @@ export class IgnoredMessages {
     const found = (what: number): number => this.#found(rule, what, receiver);
     if (this.#tree.memoizeAnswer(root, path, found, answer ? ANSWER.ignored : ANSWER.kept)) return answer;
     throw new RuleError(
-      `m.ignore(${rule.network.name}) returned different results for the same receiver and message; its test must depend only on these two arguments`,
+      `m.ignore(${rule.network.name}) returned different results for the same receiver and message; the function passed to m.ignore() must depend only on these two arguments`,
     );
   }
 

@@ -8,7 +8,6 @@
 import {
   Map as ImmutableMap,
   Set as ImmutableSet,
-  isAssociative,
   isCollection,
   isList,
   isMap,
@@ -262,7 +261,7 @@ export class Codec {
 
   #ordinalOf(id: Id): number {
     const ordinal = this.#ordinals.get(id.set);
-    if (ordinal === undefined) throw new ValueError(`is a member of ${id.set}, an id set of another model`);
+    if (ordinal === undefined) throw new ValueError(`belongs to ${id.set}, an id set that this model lacks`);
     return ordinal;
   }
 
@@ -305,7 +304,7 @@ export class Codec {
       });
     } else {
       throw new ValueError(
-        `is an Immutable.js collection${isAssociative(value) ? " (a view)" : ""} that cannot be part of a state; convert it with toList(), toSet() or toMap()`,
+        "is a kind of Immutable.js collection that cannot be part of a state; convert it with toList(), toSet() or toMap()",
       );
     }
   }
@@ -415,7 +414,7 @@ class Reader {
       case TAG.object:
         return Object.freeze(this.#named(unfinishedValue()));
       default:
-        throw new Error(`invalid encoding of a value: unknown tag ${String(tag)} at byte ${this.#at - 1}`);
+        throw new Error(`a stored value is damaged: unknown tag ${String(tag)} at byte ${this.#at - 1}`);
     }
   }
 

@@ -162,7 +162,7 @@ export class Operations {
     const code = CODES[words.code];
     const { operand } = words;
     if (code === "assign") return operand;
-    if (code === "ignore") throw new Error("cannot drop ignored messages without the receiver's value");
+    if (code === "ignore") throw new Error("bug in dscheck: m.ignore ran without the receiver's state");
     const stored = this.#parts.kinds[kind];
     if (code === "change") return this.#applyChange(stored, part, operand);
     if (code === "put" || code === "drop") return this.#applyToBucket(stored, part, code, operand);

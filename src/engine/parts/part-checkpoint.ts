@@ -107,7 +107,7 @@ export function restoreParts(
       stored.freeIds.push(id);
       const isSampled = restored++ < ENCODED_AGAIN;
       if (internContent(parts, stored, words, length, isSampled) !== id || stored.freeIds.length > 0)
-        throw new Error(`the checkpoint has a duplicate value (id ${id}, kind ${kind})`);
+        throw new Error(`the checkpoint stores the same value twice (internal id ${kind}:${id})`);
       used = id;
       parts.resizeIfNeeded();
     }

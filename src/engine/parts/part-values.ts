@@ -40,7 +40,7 @@ export class PartValues extends PartTable {
         declared.rules !== null &&
         this.intern(ordinal, declared.initial([])) !== EMPTY_LINK
       )
-        throw new Error(`the empty link of ${declared.name} must have the value id ${EMPTY_LINK}`);
+        throw new Error(`bug in dscheck: an empty link of the network ${declared.name} is stored wrongly`);
   }
 
   intern(kind: number, value: unknown): number {

@@ -18,7 +18,7 @@ export function refuseTooLarge({ actions, properties, slotCount }: Model): void 
   refuseMany("properties", properties);
   if (instances * slotCount > READS_MAX)
     throw new SpecError(
-      `the model is too large: it has ${grouped(instances)} action instances and ${grouped(slotCount)} values per state (a network has one value per link). The product of these two numbers must be at most ${grouped(READS_MAX)}. Use fewer nodes`,
+      `the model is too large: it has ${grouped(instances)} action instances (combinations of an action and its arguments) and ${grouped(slotCount)} values per state (a network has one value per link). The product of these two numbers must be at most ${grouped(READS_MAX)}. Use fewer nodes`,
     );
 }
 

@@ -144,7 +144,9 @@ export class StateValues {
         const other = seen.get(key);
         if (other === undefined) seen.set(key, id);
         else if (parts.compare(kind, id, other) !== 0)
-          throw new RuleError(`${name} has values of different types that Immutable.js treats as equal`);
+          throw new RuleError(
+            `${name} has two values that differ only in the type of a record or collection, so Immutable.js treats them as equal; add a field that distinguishes the values`,
+          );
       }
     }
   }

@@ -26,7 +26,7 @@ export const FOUND = { false: 1, error: 2 } as const;
 const ANSWER = { true: -1, false: -2, error: -3 } as const;
 
 /** A placeholder for the error of a memoized evaluation that threw. To get the real error, evaluate again. */
-const THREW = new Error("a cached evaluation threw an error");
+const THREW = new Error("a property threw an error earlier, and dscheck did not store the error's text");
 
 export interface CheckEvaluation {
   readonly check: Check;

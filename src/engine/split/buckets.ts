@@ -80,5 +80,5 @@ export function bucketOf(
     }
     if (owners.length === kind.owners.length) return { kind, slot: kind.locate(owners) };
   }
-  throw new Error("a collection has no bucket for members without ids");
+  throw new Error("bug in dscheck: a Set or Map has no storage for members that contain no ids");
 }

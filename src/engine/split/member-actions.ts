@@ -41,7 +41,7 @@ export function forEachMember(
         const entry = member as Entry;
         if (isWhole) return Unordered.itemsOf(values(state, bound)).filter((one) => is(one, entry.key));
         if (keysIn(selecting(() => values(state, bound))) !== of)
-          throw new RuleError("has a parameter that does not always range over the same collection");
+          throw new RuleError("takes a parameter from different collections in different states");
         return [entry.key];
       },
     },
@@ -61,7 +61,7 @@ function collectionOf(
   splits: ReadonlyMap<number, Split>,
 ): object | null {
   const refuse = (): never => {
-    throw new RuleError("reads the state");
+    throw new RuleError("reads a state variable to compute the values of a parameter");
   };
   const reader: PartReader = {
     isReversed: false,

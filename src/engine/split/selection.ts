@@ -31,5 +31,5 @@ export function keysOf(collection: object): object | undefined {
 }
 
 function refuse(): never {
-  throw new RuleError("processes a collection's keys in a parameter range; return the keys unchanged");
+  throw new RuleError("computes a parameter's values from a collection's keys; return the keys unchanged");
 }

@@ -5,7 +5,7 @@ export class SplitWanted extends Error {
   override readonly name = "SplitWanted";
   readonly plans: Plans;
   constructor(plans: Plans) {
-    super("the search must restart with split variables");
+    super("the search must restart to store Sets and Maps by key");
     this.plans = plans;
   }
 }

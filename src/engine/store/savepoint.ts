@@ -187,6 +187,6 @@ export class Savepoint {
 
 /** Returns `count` words of a region, starting at `from`. Throws a RangeError if the region is too short. */
 export function beginningOf(region: Int32Array, count: number, from = 0): Int32Array {
-  if (count < 0 || from + count > region.length) throw new RangeError("a region of memory is too small");
+  if (count < 0 || from + count > region.length) throw new RangeError("the saved data exceeds its buffer");
   return region.subarray(from, from + count);
 }

@@ -110,7 +110,7 @@ export class EntryTable {
     if (words.length > (this.#memory.effects.length - this.#arenaBase) / 2)
       throw new EvaluationError(
         "action",
-        `one state has ${words[ENTRY_EFFECTS]} successors from a group of actions, and they do not fit in memory; raise --max-memory, or split the nondeterministic choice into several steps`,
+        `one state has at least ${words[ENTRY_EFFECTS]} successors, which do not fit in memory; raise --max-memory, or split the nondeterministic choice into several steps`,
       );
     return this.#allocate(words.length) ? this.#write(words) : NO_ROOM;
   }

@@ -29,7 +29,7 @@ export class AuditedAppend implements AuditedEvaluation<number> {
   readonly name: string;
   readonly culprit = null;
   readonly impurity =
-    "histories for the same event; append must not read time, Math.random, module variables or the order of unordered collections";
+    "histories for the same event; the history's append function must not read time, Math.random, module variables or the order of unordered collections";
   readonly reads = [];
   readonly made: number;
   readonly places = 0;

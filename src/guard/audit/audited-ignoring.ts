@@ -18,7 +18,7 @@ export class AuditedIgnoring implements AuditedEvaluation<boolean> {
   readonly name: string;
   readonly culprit = null;
   readonly impurity =
-    "results for the same receiver and message; its test must not read time, Math.random, module variables or the order of unordered collections";
+    "results for the same receiver and message; the function passed to m.ignore() must not read time, Math.random, module variables or the order of unordered collections";
   readonly reads: readonly Read[];
   readonly made: boolean;
   readonly places = 0;

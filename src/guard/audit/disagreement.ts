@@ -10,7 +10,7 @@ class DisagreementError extends Error {
   override readonly name = "DisagreementError";
 
   constructor({ what, state }: Disagreement) {
-    super(`the cross-check disagrees with the search: ${what}. The state is ${state}`);
+    super(`the cross-check (dscheck's self-test) disagrees with the search: ${what}. The state is ${state}`);
   }
 }
 

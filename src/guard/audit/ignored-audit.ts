@@ -333,7 +333,7 @@ export class IgnoredAudit {
   #describeChange(receiver: number, { before, after, action }: Change): string {
     const variable = this.#model.variables[this.#parts.kindAt[receiver]];
     const [from, to] = [before, after].map((part) => show(this.#parts.value(variable.ordinal, part)));
-    return `but the test is true when ${variable.describe(receiver)} is ${from}, and false after ${action ?? "a later step"} changes that value to ${to}`;
+    return `but the m.ignore() test is true when ${variable.describe(receiver)} is ${from}, and false after ${action ?? "a later step"} changes that value to ${to}`;
   }
 
   /** Returns the receiver's changes to the fields in mask `seen`. Changes equal in these fields are listed once. */
@@ -406,7 +406,7 @@ export class IgnoredAudit {
     const variable = this.#model.variables[this.#parts.kindAt[receiver]].describe(receiver);
     const text = show(this.#parts.message(network.ordinal, message));
     return new RuleError(
-      `m.ignore(${network.name}) declares that the owner of ${variable} ignores the message ${text} forever, ${what}. Change the m.ignore() test to return false for this message and this value of the receiver${hint}. dscheck tries every message with every value of the receiver, so the change is required even if no reachable state has both`,
+      `m.ignore(${network.name}) declares that the owner of ${variable} ignores the message ${text} forever, ${what}. Change the m.ignore() test to return false for this message and this value of the receiver${hint}. The change is required even if this message and this value never occur in the same reachable state, because dscheck tries all combinations`,
     );
   }
 }

@@ -104,7 +104,7 @@ export class IgnoredDeliveries {
     const { instance, message, receiver, ids } = attempt;
     const { network } = instance.action.receive!;
     if (++attempt.count > EVALUATIONS_MAX)
-      return "depends on too many values of other variables, so dscheck cannot test the delivery";
+      return "reads other variables that have too many combinations of values, so dscheck cannot test that receiving the message has no effect";
     const evaluation = attempted(() => this.#transitions.observe(instance, message, ids));
     if (evaluation === null) return "causes a spec error when it receives the message";
     for (const read of evaluation.reads) {

@@ -148,7 +148,7 @@ export class IgnoredLooks {
     if (first === undefined) return null;
     const what = found.isKnown
       ? `${name} behaves differently when the message is in the network`
-      : `${name} may depend on the message, because the action reads the network with a call other than isEmpty()`;
+      : `${name} may depend on the message, because the action inspects the network's contents, not only isEmpty()`;
     return { missing: first, what };
   }
 

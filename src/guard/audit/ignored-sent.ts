@@ -83,5 +83,5 @@ export function wrongWith({ effect, isTaken, isAlwaysTaken }: Trial, { waiting }
   if (effect !== null) return `but ${effect}`;
   const wrong = waiting.find(({ withFaults }) => !(withFaults ? isAlwaysTaken : isTaken));
   if (wrong === undefined) return null;
-  return `but no action consumes the message${isTaken ? " while its receiver is down or cut off" : ""}, ${wrong.text}`;
+  return `but no action consumes the message${isTaken ? " while the receiver is down or cut off by a partition" : ""}, ${wrong.text}`;
 }

@@ -21,11 +21,11 @@ export const comparedNew: Rule = (module) => ({
     const name = module.textOf(call.callee);
     const parent = module.parentOf(call)!;
     if (parent.type === "BinaryExpression" && ["===", "!==", "==", "!="].includes(parent.operator))
-      module.refuse(call, `compares with a new ${name} by identity, which never matches; use same(a, b)`);
+      module.refuse(call, `compares with a new ${name} object, which is never identical; use same(a, b)`);
     else if (parent.type === "CallExpression" && parent.arguments[0] === call && searchesArray(parent.callee))
       module.refuse(
         call,
-        `searches an array for a new ${name}, but arrays compare by object identity, so the search always fails; use a List, or some() with is()`,
+        `searches an array for a newly created ${name}, which is never found, because arrays compare items by object identity; use a List, or array.some((item) => is(item, wanted))`,
       );
   },
 });

@@ -84,7 +84,7 @@ export class Edits {
   }
 
   #add(edit: Edit): void {
-    if (edit.text.includes("\n")) throw new Error(`an edit must not add a line: ${edit.text}`);
+    if (edit.text.includes("\n")) throw new Error(`bug in dscheck: a code edit adds a line: ${edit.text}`);
     this.#edits.push(edit);
   }
 
@@ -112,7 +112,8 @@ export class Edits {
     };
     let copied = 0;
     for (const { start, end, text } of this.#edits.toSorted(inTextOrder)) {
-      if (start < copied) throw new Error(`edits overlap in line ${this.positionOf(start).line}: ${text}`);
+      if (start < copied)
+        throw new Error(`bug in dscheck: code edits overlap in line ${this.positionOf(start).line}: ${text}`);
       const removedLines = this.#text.slice(start, end).split("\n");
       pieces.push(this.#text.slice(copied, start), text, "\n".repeat(removedLines.length - 1));
       note(start, text.length, removedLines[0].length);

@@ -93,7 +93,7 @@ function refuse(call: string, trap: Method): void {
   const callers = isDrawn ? frames : [caller];
   if (isEvaluating && !/[( ]node:/.test(caller))
     throw new RuleError(
-      `calls ${call}, but its result must depend only on the state; return every possible outcome instead of a random one, and model time with a state variable or m.clock()`,
+      `calls ${call}, but the spec's functions must depend only on the state; return every possible outcome instead of a random one, and model time with a state variable or m.clock()`,
     );
   if (!isEvaluating && loading.some((isOwnFrame) => callers.some(isOwnFrame)))
     throw new RuleError(

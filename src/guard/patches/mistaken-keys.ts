@@ -62,7 +62,7 @@ export function refuseMistakenKeys(isInSpec: () => boolean): void {
             return true;
           const [a, b] = [ours, theirs].map(nameOf).sort();
           throw new RuleError(
-            `mixes the types ${a} and ${b} in one collection or look-up, and Immutable.js treats their values as equal because the contents match; add a field that distinguishes them`,
+            `mixes the types ${a} and ${b} as members or keys of one collection, but Immutable.js ignores the type and treats values with the same contents as equal; add a field that distinguishes the two types`,
           );
         },
     );

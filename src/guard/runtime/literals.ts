@@ -50,7 +50,7 @@ function hasFields(stored: object, literal: object): boolean {
 export function refuseLookalikes(a: unknown, b: unknown): false {
   if (currentAttempt() !== null && (isLiteralOf(a, b) || isLiteralOf(b, a)))
     throw new RuleError(
-      "compares a value with an object or array literal of the same content, but such a comparison is always false; write the literal as value({ ... }), List([...]) or Set([...]), and compare with same(a, b)",
+      "compares a value with an object or array literal; the comparison is false even though the contents are equal; write the literal as value({ ... }), List([...]) or Set([...]), and compare with same(a, b)",
     );
   return false;
 }

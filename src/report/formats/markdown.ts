@@ -258,7 +258,7 @@ function keep(
 }
 
 const WHY: Partial<Record<Violation["kind"], string>> = {
-  "property-error": "threw an error on",
+  "property-error": "threw an error after reading",
   "action-error": "threw an error after reading",
   assertion: "failed an assertion after reading",
 };
@@ -273,7 +273,7 @@ function whyLines(violation: Violation, run: ReportInput["run"], room: number): 
     writtenAt === 0 ? "initial value" : `step ${writtenAt}`,
   ]);
   return [
-    `Why: ${code(violation.property + violation.instance)} ${WHY[violation.kind] ?? "failed on"} these values:`,
+    `Why: ${code(violation.property + violation.instance)} ${WHY[violation.kind] ?? "is false for"} these values:`,
     "",
     ...tableWithin(["Value", "", "Written"], rows, room),
   ];

@@ -29,7 +29,7 @@ const END_OF_SENT: Readonly<Record<MessageFate, string>> = {
   received: "",
   lost: " (lost)",
   discarded: " (discarded)",
-  merged: " (already in flight)",
+  merged: " (an equal message is already in flight)",
   "in-flight": " (never delivered)",
 };
 

@@ -69,7 +69,7 @@ export interface ReplayReport extends TlaFiles {
 }
 
 export function differenceText({ path, recorded, now }: ValueDifference): string {
-  return `${path}: the trace has ${recorded}, the spec gives ${now}`;
+  return `${path}: the trace has ${recorded}, but the spec gives ${now}`;
 }
 
 export function replayedSteps(

@@ -56,19 +56,19 @@ const OWN_RULES: Readonly<Record<Exclude<RemarkKind, "violated" | "unreached" | 
   "never-enabled": rule(
     "dscheck/never-enabled",
     "Action never enabled",
-    "An action is enabled in no reachable state.",
+    "An action is not enabled in any reachable state.",
     "warning",
   ),
   stuck: rule(
     "dscheck/waits-for-fault",
-    "Waits for a fault",
+    "Possible deadlock",
     "In some states, only faults or stuttering steps are enabled. If the protocol is not meant to wait in these states, they are deadlocks.",
     "warning",
   ),
   configuration: rule(
     "dscheck/configuration",
     "TLA+ configuration",
-    "A part of a TLA+ configuration is not applied, or weakens the verdict.",
+    "A setting in the TLA+ configuration is not applied, or may hide a violation.",
     "warning",
   ),
   slip: rule(
@@ -86,7 +86,7 @@ const OWN_RULES: Readonly<Record<Exclude<RemarkKind, "violated" | "unreached" | 
   stopped: rule(
     "dscheck/no-verdict",
     "No verdict",
-    "A limit or an interrupt ended the search, or a bound prevents a verdict on a temporal property.",
+    "The search reached a limit or was interrupted, or a temporal property cannot be decided within the model's bounds.",
     "warning",
   ),
   unexpected: rule(

@@ -21,7 +21,7 @@ export function scenarioFile(run: RunInfo, violation: Violation, specPath: strin
       ...(meaning === "" ? [] : [meaning]),
       ...(ending === undefined
         ? []
-        : ["A replay shows these steps, but does not check the temporal property."]),
+        : ["Replaying this file shows the counterexample, but does not check the temporal property."]),
       `From: ${run.command}`,
     ].map((text) => comment("#", text)),
     `spec: ${scalar(specPath)}`,

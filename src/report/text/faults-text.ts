@@ -50,8 +50,8 @@ function keptInWords(name: string): string {
 function exceptionsOf({ instant, spares = [], waitsForBusy }: FaultScope): string[] {
   const spared = spares.map(({ name, because }) => `${name} (${because})`);
   return [
-    ...(instant ? ['the node restarts at once; only a "crash" fault keeps it down while time passes'] : []),
+    ...(instant ? ['the node restarts at once; add a "crash" fault to let time pass while it is down'] : []),
     ...(spared.length > 0 ? [`the fault does not affect ${spared.join(", ")}`] : []),
-    ...(waitsForBusy ? ["even during this fault, time does not advance while a running node is busy"] : []),
+    ...(waitsForBusy ? ["the model's clocks still wait for every running node that is busy"] : []),
   ];
 }

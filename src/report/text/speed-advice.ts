@@ -7,7 +7,7 @@ export function speedAdvice(result: SearchResult, recipes = "RECIPES.md"): strin
   const { whyWhole, failure, slowVariables = [], crowdedVariables = [], wholeReaders = [] } = result;
   if (whyWhole !== undefined && failure === null)
     return [
-      `Sets and Maps were stored as whole values, which is slow. Storing them by key failed with this error: ${whyWhole.message}`,
+      `Each Set or Map was stored as one value, which is slow. dscheck tried to store each key separately, but got this error: ${whyWhole.message}`,
     ];
   const causes: string[] = [];
   if (slowVariables.length > 0)
@@ -16,12 +16,12 @@ export function speedAdvice(result: SearchResult, recipes = "RECIPES.md"): strin
     );
   if (crowdedVariables.length > 0)
     causes.push(
-      `Many members of ${listed(crowdedVariables)} are stored together as one value. This is slow, because at least 10 % of the states have a new version of that value. Give each member the fields "from" and "to" that hold ids, or store each kind of member in a separate m.cell().`,
+      `dscheck stores many members of ${listed(crowdedVariables)} together as one value. This is slow, because that value is new in at least 10 % of the states. dscheck groups members by the ids in them, so give each member id fields such as "from" and "to", or store each kind of member in a separate m.cell().`,
     );
   for (const variable of new Set(wholeReaders.map((reader) => reader.variable))) {
     const names = wholeReaders.filter((reader) => reader.variable === variable).map(({ name }) => name);
     causes.push(
-      `${listed(names)} ${names.length === 1 ? "iterates" : "iterate"} over all of ${variable}, and ${names.length === 1 ? "is" : "are"} evaluated again whenever ${variable} changes. Look up one member with has() or get(), or give the action the parameter { x: ${variable} } and test x. If a property does the iterating, replace the property with an assertion in the action that adds a member, or store the result of the iteration in a separate variable.`,
+      `${listed(names)} ${names.length === 1 ? "iterates" : "iterate"} over all of ${variable}, and ${names.length === 1 ? "is" : "are"} evaluated again whenever ${variable} changes. Look up one member with has() or get(), or give the action the parameter { x: ${variable} } and test x. For a property, there are two remedies: replace the property with an assertion in the action that adds a member, or store the result of the iteration in a separate variable.`,
     );
   }
   return causes;

@@ -84,7 +84,7 @@ function countRows(result: SearchResult, compact: boolean): [label: string, text
     ["Time", hasSize ? `${time}, ${Math.round(memory.bytesPerState)} bytes per state` : time],
     ...order,
   ];
-  if (splitVariables !== undefined) rows.push(["Split", `${listed(splitVariables)}: read and stored by key`]);
+  if (splitVariables !== undefined) rows.push(["Split", `${listed(splitVariables)}: stored key by key`]);
   return rows;
 }
 

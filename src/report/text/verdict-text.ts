@@ -21,7 +21,7 @@ function outcomeInWords(run: RunInfo, result: SearchResult): string {
   if (failure !== null) {
     const where =
       failure.action === null || failure.message.includes(failure.action) ? "" : `action ${failure.action}: `;
-    const report = failure.kind === "internal" ? " This is an error in dscheck; please report it." : "";
+    const report = failure.kind === "internal" ? " This is a bug in dscheck; please report it." : "";
     return `FAILED: ${where}${unbroken(failure.message)}.${report}`.replace(/([.!?])\.(?= |$)/, "$1");
   }
   if (violations.length > 0) return violationsInWords(violations, result.properties);
@@ -112,7 +112,7 @@ const KIND_IN_WORDS: Readonly<Record<Violation["kind"], (violation: Violation) =
 };
 
 function unshownInWords({ unshown }: NonNullable<SearchResult["stopped"]>): string[] {
-  return (unshown ?? []).map((network) => `The audit of m.ignore(${network}) did not finish.`);
+  return (unshown ?? []).map((network) => `The soundness test of m.ignore(${network}) did not finish.`);
 }
 
 function stoppedInWords(
@@ -143,7 +143,7 @@ function stoppedInWords(
     case "sample":
       if (sampled!.walks !== undefined)
         return `NOTHING FOUND by random walks of at most ${plural(sampled!.walks.depth, "step")}: no verdict. Only the states, steps and cycles of these walks were checked.`;
-      return `NOTHING FOUND by simulation: no verdict. The simulation explored about ${grouped(sampled!.width)} states of each level, chosen at random with seed ${sampled!.seed}, and skipped the others.`;
+      return `NOTHING FOUND by simulation: no verdict. The simulation explored about ${grouped(sampled!.width)} states at each depth, chosen at random with seed ${sampled!.seed}, and skipped the others.`;
     case "bounds":
     case "capacity":
     case "disk":
@@ -157,5 +157,5 @@ function undecidedInWords({ stopped }: SearchResult): string {
   const names = undecided.map(({ property }) => property);
   const bounds = [...new Set(undecided.flatMap((one) => one.bounds))];
   const are = names.length === 1 ? "is" : "are";
-  return `UNDECIDED: ${listed(names)} ${are} violated only by behaviours that stop at a bound (${bounds.join(", ")}). Make the model finite without the bound, for example by storing each counter relative to the lowest one. If the protocol really stops at the bound, replace the bound with a guard.`;
+  return `UNDECIDED: ${listed(names)} ${are} violated only by behaviours that stop at a bound (${bounds.join(", ")}). The real protocol might continue beyond the bound. Remove the bound and keep the model finite in another way, for example by storing each counter as its distance from the lowest counter. If the protocol really stops there, replace the bound with a guard in the action.`;
 }

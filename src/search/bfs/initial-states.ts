@@ -60,7 +60,7 @@ function givenStates({ values, checks }: Engine): Parts[] {
     const earlier = at === 0 ? "before the first step" : `after step ${at}`;
     const where = before === undefined ? `in step ${at + 1}, ${step.text}` : earlier;
     throw new SpecError(
-      `m.startAfter(): ${name} fails ${where}, but the search starts after all the given steps and would miss the violation; pass fewer steps to get a counterexample, or select other properties with --property`,
+      `m.startAfter(): ${name} fails ${where}. The search would miss this violation, because the search starts after the last given step. To get a counterexample, pass fewer steps to m.startAfter(); to skip the property, select other properties with --property`,
     );
   });
 }

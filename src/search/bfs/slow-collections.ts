@@ -85,7 +85,7 @@ export function expectSameAsWhole({ values, findings, checks, model }: Engine, k
     checks.all.find((check) => check.kind === "reachable" && isLater(findings.seenAt(check)));
   if (decided !== undefined)
     throw new RuleError(
-      `action ${thrown.name} throws an error for one member of a collection, and the action's steps for the other members may have changed the result of ${decided.name}`,
+      `action ${thrown.name} throws an error for one member of a Set or Map. The search still took the action's steps for the other members, so the result for ${decided.name} may be wrong`,
       thrown.name,
     );
 }

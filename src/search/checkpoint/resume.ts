@@ -75,7 +75,7 @@ function expectRepresentatives(context: WorkerContext): void {
   for (const ids of context.statesAt(context.control[CONTROL.depth], TESTED_STATES)) {
     const representative = space.canonicalizer.representative(ids, memory.arena);
     if (ids.some((part, at) => part !== representative[at]))
-      throw new Error("this version stores states differently");
+      throw new Error("the saved states use a different encoding or symmetry reduction");
   }
 }
 

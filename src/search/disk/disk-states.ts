@@ -286,7 +286,7 @@ export class DiskStates {
         if (mark === NOT_WANTED) continue;
         decodeState(reader.bytes, this.#order, 0, ids);
         const state = table.insert(ids);
-        if (state < 0) throw new Error("a state from disk does not fit the tables");
+        if (state < 0) throw new Error("bug in dscheck: no memory is reserved for a state read from disk");
         marks[state] = mark;
         if (++this.#takenCount % LOOK_EVERY === 0 && this.#mustPause(share)) break;
       }

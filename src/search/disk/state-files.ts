@@ -274,7 +274,7 @@ export class StateFiles {
       place.set([++this.#numbers[HEADER.next], holds, depthFirst, depthLast]);
       return new StateFile(place);
     }
-    throw new Error("there are too many state files");
+    throw new Error("the search needs more files for states on disk than dscheck supports");
   }
 
   /** Removes a file from the list. It stays on disk until no checkpoint names it. */

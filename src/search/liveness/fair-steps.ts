@@ -85,7 +85,7 @@ export class FairSteps {
       for (const evaluation of this.#engine.transitions.replay.memoizedEvaluationsOf(instance, ids)) {
         if (evaluation.isRangeBounded && this.#fairness[ordinal] !== null)
           throw new RuleError(
-            `action ${name} is fair, but the range of one of its parameters is limited by a bound that was reached, so dscheck cannot determine which arguments the bound disables; test the bound in the action's body, not in the range`,
+            `action ${name} is fair, and tests a bound while it computes the values of a parameter. The bound was reached, and dscheck cannot tell which values it excluded; test the bound in the action's body instead`,
             name,
           );
         for (const outcome of evaluation.outcomes) {

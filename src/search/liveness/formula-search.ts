@@ -114,7 +114,7 @@ export class FormulaSearch {
       instance: "",
       message: closes
         ? message
-        : `${message} The loop returns to a state with the same VIEW, not to the same state.`.trim(),
+        : `${message} The first and last states of the loop differ, but have the same VIEW.`.trim(),
       trace: traceOf(context, new Stepper(context.model), states, steps).trace,
       reads: [],
       location: this.#checks.find((check) => check.name === name)!.property!.location,

@@ -117,7 +117,7 @@ export class LassoSearch {
       best = instance;
       nearest = distance;
     }
-    if (best === null) throw new Error(`${check.name} is not violated where its violation should start`);
+    if (best === null) throw new Error(`bug in dscheck: cannot reproduce the violation of ${check.name}`);
     return best;
   }
 
@@ -131,7 +131,7 @@ export class LassoSearch {
       const further = best === null ? -1 : leap(change) - leap(best);
       if (further < 0 || (further === 0 && compareSteps(this.#context, change, best!) < 0)) best = change;
     }
-    if (best === null) throw new Error(`no step leads towards the violation of ${this.#property.check.name}`);
+    if (best === null) throw new Error(`bug in dscheck: no trace found for ${this.#property.check.name}`);
     return best;
   }
 
@@ -161,7 +161,7 @@ export class LassoSearch {
   #nearest(from: Place, scope: Scope, isGoal: (place: Place) => boolean): Place {
     const found = this.#search(from, scope, isGoal, false);
     if (found !== null) return found;
-    throw new Error(`the loop that violates ${this.#property.check.name} does not close`);
+    throw new Error(`bug in dscheck: cannot rebuild the loop that violates ${this.#property.check.name}`);
   }
 
   /**

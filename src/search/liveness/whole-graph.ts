@@ -108,7 +108,7 @@ export class WholeGraph {
       const taken = found.find(({ instance }) => instance.ordinal === this.#by.items[step]) ?? found[0];
       if (taken === undefined)
         throw view === null
-          ? new Error("a step of the state graph cannot be replayed")
+          ? new Error("bug in dscheck: a step that the search recorded cannot be replayed")
           : new UnsupportedError(
               `VIEW ${view.name} merges states that have different successors, so temporal properties cannot be checked; remove --trust-view`,
               view.location,

@@ -88,7 +88,7 @@ export function searchInOrder(
   };
   const cause = found.asymmetry
     ? `${found.asymmetry.construct} may distinguish the members of a symmetry set; use --trust-symmetry to apply SYMMETRY anyway`
-    : `with ${order!.name}, SYMMETRY requires a spec without temporal properties. If the spec prints output or writes data, SYMMETRY also requires --trust-symmetry`;
+    : `the spec uses ${order!.name}. For such a spec, dscheck applies SYMMETRY only if no temporal property is checked. If the spec prints output or writes data, you must also pass --trust-symmetry`;
   const message = `SYMMETRY is not applied, so the search may count more states than TLC: ${cause}`;
   const lacksSymmetry = !walks && base.symmetry.length > 0 && !found.isSymmetric;
   const outcomes: Outcomes = {

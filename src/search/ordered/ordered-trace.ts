@@ -46,7 +46,7 @@ function retraced(
             .expand(states[at - 1])
             .successors.find(({ text, parts }) => text === step.action && fits(parts));
     const parts = made === null ? stepper.initialStates().find(fits) : made?.parts;
-    if (made === undefined || parts === undefined) throw new Error("a step of the trace cannot be replayed");
+    if (made === undefined || parts === undefined) throw new Error("bug in dscheck: cannot replay the trace");
     states.push(parts);
     return { ...step, ...traceStep(stepper, at, made, parts) };
   });

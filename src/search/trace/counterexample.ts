@@ -103,10 +103,10 @@ function firstState(finding: Finding, context: TraceContext): Int32Array {
  */
 function lost({ parts }: TraceContext, what: string): Error {
   const { sets } = parts.names;
-  if (sets.length === 0) return new Error(what);
+  if (sets.length === 0) return new Error(`bug in dscheck: ${what}`);
   const names = sets.map((set) => set.name).join(", ");
   return new AsymmetryError(
-    `the spec is not symmetric in ${names}: ${what} when the ids are permuted`,
+    `the spec is not symmetric in ${names}: when the ids are permuted, ${what}`,
     ". Do not select ids by order or position. If the spec must do so, use --no-symmetry or declare the ids with m.orderedIds()",
   );
 }
@@ -137,7 +137,7 @@ function nextStep(finding: Finding, context: TraceContext, ids: Int32Array, befo
     bestCost = cost;
   }
   if (best === null)
-    throw lost(context, `the trace to ${finding.name} ends after ${depth} of ${finding.length} steps`);
+    throw lost(context, `the trace to ${finding.name} breaks off at step ${depth} of ${finding.length}`);
   return best;
 }
 
@@ -396,7 +396,7 @@ function why(finding: Finding, context: TraceContext, stepper: Stepper, { start,
       }
     }
     throw new (values.isSplit ? RuleError : Error)(
-      `${finding.name} does not throw in the last state of its trace`,
+      `${finding.name} threw an error during the search, but does not throw when the trace is replayed`,
     );
   }
   const { check } = finding;
@@ -416,7 +416,7 @@ function why(finding: Finding, context: TraceContext, stepper: Stepper, { start,
       failure: { question: check.question, bound },
     };
   }
-  throw lost(context, `${finding.name} holds in the last state of its trace`);
+  throw lost(context, `${finding.name} holds in the last state of its own counterexample`);
 }
 
 /** Evaluates an action on unsplit values, because a trace names the declared variables and not their pieces. */

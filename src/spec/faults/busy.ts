@@ -39,7 +39,7 @@ export function holdsTimeUp(s: State, i: Id, busy: Busy, environment: Environmen
   ].find(({ is }) => is);
   if (fault === undefined || tried(s, () => canFinish(s, i, busy, environment))) return true;
   throw new RuleError(
-    `a busy node cannot finish its work alone within a few steps, so time would stop during ${fault.name}; in the "busy" function of m.clock(), use ${fault.ask}() to test each node that the busy node waits for`,
+    `time would stop during ${fault.name}: time waits while a node is busy, and one node stays busy when only its own steps are taken. In the "busy" function of m.clock(), call ${fault.ask}() so that a node does not count as busy while it waits for a node that the fault affects`,
   );
 }
 

@@ -76,7 +76,7 @@ export function unlessDisabled(action: ActionDefinition, environment: Environmen
         );
         if (taken !== undefined && !isAsked.cut)
           throw new RuleError(
-            `discards a message from ${taken.kind.name} that a partition blocks; receive the message with m.receive(), or test isCut() first`,
+            `discards a message from ${taken.kind.name} while a partition blocks that message; receive the message with m.receive(), or test isCut() first`,
           );
         if (action.by !== undefined) continue;
         const touched = operations.map(nodeTouched).filter(isNode);
@@ -132,7 +132,7 @@ function unclear(
   const range = actor === undefined ? "make that node a parameter, such as { i: nodes }, or " : "";
   return new RuleError(
     own === undefined
-      ? `${does} a node that ${WHY[why]}, and that node is not a parameter of the action. To exclude such a node, ${range}test it first with ${why}() of m.faults(). To allow the step, add the action option ${allow}`
+      ? `${does} a node that ${WHY[why]}, and that node is not a parameter of the action. To disable the step in this case, ${range}test the node first with ${why}() of m.faults(). To allow the step, add the action option ${allow}`
       : `${does} the node in its parameter "${own}" while that node ${WHY[why]}. The action does not declare whether that node takes part in the step. Add the action option { by: ["${all.join('", "')}"] } to disable the step in this case, or ${allow} to allow it`,
   );
 }
@@ -214,7 +214,7 @@ export function actorsOf(
     if ((Array.isArray(value) && !(value instanceof Unordered)) || isList(value)) return nodes.slice(0, 1);
     if (fault !== null || !mustBeKnown) return [];
     throw new RuleError(
-      `has nodes inside its parameter ${name}, but does not declare which of them takes the step, so dscheck cannot tell when a fault disables the action. Add the option { by: "${name}" } if all of these nodes take the step, or { by: null } if none does. If exactly one node takes the step, make that node a separate parameter, such as { i: nodes }`,
+      `has the parameter ${name}, whose value contains nodes. The action does not declare which of these nodes takes the step, so dscheck cannot tell when a fault disables the action. Add the option { by: "${name}" } if all of these nodes take the step, or { by: null } if none does. If exactly one node takes the step, make that node a separate parameter, such as { i: nodes }`,
     );
   }
   return [];

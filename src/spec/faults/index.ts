@@ -27,7 +27,7 @@ export interface StandardFault {
 
 export const STANDARD_FAULTS = {
   crash: {
-    meaning: "crashes after which a node takes no step unless it restarts",
+    meaning: "crashes in which a node stops, and stays down unless another fault restarts it",
     lacks: (context) => (context.networks.length > 0 ? null : withoutSteps(context)),
     declare: declareCrash,
   },
@@ -46,7 +46,7 @@ export const STANDARD_FAULTS = {
     lacks: ({ variables }) =>
       variables.some(({ kind }) => kind.synced)
         ? null
-        : "no variable is declared with the option synced: true of m.perNode()",
+        : "no m.perNode() variable is declared with { synced: true }",
     declare: declarePowerLoss,
   },
   corruption: {
@@ -151,12 +151,12 @@ function withoutChoice(
   why: string,
 ): string | null {
   if (areNodesNamed || other === undefined || other === nodes) return null;
-  return `the fault would apply to a ${nodes.name} but not to a ${other.name}, although a ${other.name} ${why}; choose the id set with m.faults()`;
+  return `it is unclear which id set the fault should affect. The default is ${nodes.name}, but a ${other.name} ${why}; choose the id set with m.faults()`;
 }
 
 function withoutPast({ givenSteps }: FaultContext): string | null {
   if (givenSteps.length === 0 || givenSteps.some((step) => step.startsWith("CopyDisk"))) return null;
-  return "the fault could not restore data that was overwritten during the steps of m.startAfter(); add CopyDisk(node) to those steps, or remove m.startAfter()";
+  return "the fault restores an older copy of a node's disk, but the steps of m.startAfter() make no such copy; add the step CopyDisk(node), or remove m.startAfter()";
 }
 
 function transport(

@@ -30,7 +30,9 @@ export function addAction(model: Declarations, name: string, given: readonly unk
   const [fixed, cells] = fixedAndCells(name, ranges);
   for (const [parameter, values] of Object.entries(computed))
     if (isCell(values))
-      throw new SpecError(`${name}: ${parameter} ranges over a cell; move it to m.action()'s 2nd argument`);
+      throw new SpecError(
+        `${name}: the parameter ${parameter} takes its values from an m.cell() variable; declare the parameter in the second argument of m.action()`,
+      );
   add(model, options, [...Object.keys(ranges), ...Object.keys(computed)], {
     name,
     bindings: bindingsOf(name, fixed),
@@ -54,7 +56,7 @@ export function addReceive(
   if (network?.network === undefined || network.network === null)
     throw new SpecError(`${name}: the second argument of m.receive() must be a network from m.network()`);
   if (options?.delivered === true && network.network !== "sent-bag")
-    throw new SpecError(`${name}: the option "delivered" requires ${network.name} to be a sent-bag`);
+    throw new SpecError(`${name}: the option "delivered" requires ${network.name} to be a sent-bag network`);
   add(model, options, ["from", "to"], {
     name,
     bindings: network.owners.map((set, at) => ({ name: at === 0 ? "from" : "to", values: membersOf(set) })),
@@ -120,7 +122,7 @@ export function addIgnore(model: Declarations, kind: StateVariable, by: StateVar
   if (kind?.rules === undefined || kind.rules === null)
     throw new SpecError("the first argument of m.ignore() must be a network from m.network()");
   if (by?.role !== "perNode" || by.owners[0] !== kind.owners[1])
-    throw new SpecError(`m.ignore(${kind.name}) requires an m.perNode() variable that the receivers own`);
+    throw new SpecError(`m.ignore(${kind.name}) requires the m.perNode() variable of the receiving nodes`);
   if (typeof test !== "function") throw new SpecError(`m.ignore(${kind.name}) requires a test function`);
   if (kind.rules.order === "none" && kind.rules.retainsDelivered)
     throw new SpecError(

@@ -85,7 +85,7 @@ export function addPerNode<Owner extends Id, T>(
   const initialOf = (owner?: Id): T => {
     if (typeof initial === "function" && owner === undefined)
       throw new RuleError(
-        `the initial value of ${name} depends on which ${owners.name} owns the value; pass the node as the third argument: restarted(${name}, record, node)`,
+        `the initial value of ${name} is a function of the ${owners.name}; pass the node as the third argument: restarted(${name}, record, node)`,
       );
     const starts = startsOf(initial, owner) as readonly T[];
     if (starts.length > 1)

@@ -29,7 +29,7 @@ export function declareWithLookahead<T>(
     if (wrong === undefined) return declared;
     if (round === ROUNDS_MAX)
       throw new SpecError(
-        `m.${wrong[0]}("${wrong[1]}") is circular: its result decides whether ${wrong[1]} is declared; declare ${wrong[1]} independently of this call`,
+        `m.${wrong[0]}("${wrong[1]}") is circular: the call asks whether ${wrong[1]} is declared, but the spec uses the answer to decide whether to declare ${wrong[1]}; declare ${wrong[1]} independently of this call`,
       );
   }
 }

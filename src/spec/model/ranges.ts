@@ -39,7 +39,7 @@ export function fixedAndCells(action: string, ranges: CellRanges): [Ranges, Comp
     // parameters would change. Traces show that order, and faults use it to decide which node takes the step.
     else
       throw new SpecError(
-        `${action}: the parameter ${cells[0].name} ranges over a cell, so it must come after ${name}; make ${cells[0].name} the last parameter. If ${cells[0].name} is the node that takes the step, also add the option { by: "${cells[0].name}" }`,
+        `${action}: the parameter ${cells[0].name} takes its values from an m.cell() variable, so it must come after the parameter ${name}; make ${cells[0].name} the last parameter. If ${cells[0].name} is the node that takes the step, also add the option { by: "${cells[0].name}" }`,
       );
   return [Object.fromEntries(fixed), cells];
 }
@@ -59,7 +59,7 @@ export function bindingsOf(declared: string, ranges: Ranges): Binding[] {
     if (values instanceof Unordered) return { name, values: Unordered.itemsOf(values) };
     if ((values as { readonly kind?: unknown })?.kind instanceof StateVariable)
       throw new SpecError(
-        `${declared}: the parameter ${name} cannot range over this state variable. Only the parameters of actions can range over a variable, and the variable must be an m.cell(); read the variable with s.get() instead`,
+        `${declared}: the parameter ${name} cannot take its values from a state variable here; read the variable with s.get() instead. A parameter can take its values from a variable only in an action, and only from an m.cell()`,
       );
     if (typeof values?.[Symbol.iterator] !== "function")
       throw new SpecError(

@@ -68,7 +68,7 @@ function refuseUndefinedField(messages: object, wanted: unknown): void {
     );
     if (field !== undefined && is(withoutUndefined(message), withoutUndefined(wanted)))
       throw new RuleError(
-        `searches for a message, and misses it only because the field ${field} is undefined in the wanted message and absent from the stored message, or the reverse; omit the field in both, or use null`,
+        `searches the network for a message, and finds only a near match: one of the two messages sets the field ${field} to undefined, and the other omits the field. Omit the field in both, or use null`,
       );
   }
 }

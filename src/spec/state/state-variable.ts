@@ -205,7 +205,7 @@ export class StateVariable {
       const set = this.owners[at];
       const members = this.#members[at];
       if (id === undefined)
-        throw new RuleError(`${this.name} has one value per ${set.name}; pass the ${set.name} too`);
+        throw new RuleError(`${this.name} has one value per ${set.name}; also pass the ${set.name}'s id`);
       if (id === null || members[indexOfId(id)] !== id)
         throw new RuleError(
           `${this.name} must be indexed by a member of ${set.name}, got ${isId(id) ? `a member of ${id.set}` : show(id)}`,

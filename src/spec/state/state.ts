@@ -352,7 +352,7 @@ export class State implements StateView {
     this.#source.assertOpen();
     this.#isUsed = true;
     if (!Number.isInteger(bound.ordinal))
-      throw new RuleError("within() takes a bound from m.bound() and an amount; for a budget, use left()");
+      throw new RuleError("within() requires a bound from m.bound(); to test a budget, use left()");
     if (amount <= bound.limit) return true;
     this.#source.hitBound(bound);
     return false;

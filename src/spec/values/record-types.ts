@@ -73,7 +73,7 @@ export function registerRecordType(sample: AnyRecord): RecordType {
     );
   if (fields.includes("length"))
     throw new SpecError(
-      `the record ${name} has a field named length, but Immutable.js treats an argument such as {length: 0} as an empty list, and ignores that argument; rename the field`,
+      `the record ${name} has a field named length, which is not supported: Immutable.js would mistake an object such as {length: 0} for an empty list; rename the field`,
     );
   const key = keyOf(name, fields);
   let type = byKey.get(key);

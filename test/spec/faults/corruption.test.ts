@@ -124,7 +124,7 @@ test("the report names what each fault was applied to", () => {
   });
   expect(faultsInWords(model.appliedFaults)).toMatchInlineSnapshot(`
     [
-      "corruption=1: a node keeps server.a, server.b, whole, known, and loses the rest of server; one or all of server.a, server.b, whole, known can revert to an older value; the node restarts at once; only a "crash" fault keeps it down while time passes",
+      "corruption=1: a node keeps server.a, server.b, whole, known, and loses the rest of server; one or all of server.a, server.b, whole, known can revert to an older value; the node restarts at once; add a "crash" fault to let time pass while it is down",
       "detectedCorruption=1: while a node is damaged, these actions are disabled: Write; the fault does not affect Tick (no node takes it)",
       "pause=1: while a node is paused, these actions are disabled: Write; the fault does not affect Tick (no node takes it)",
       "clockJump=1: the clock of a node jumps forward or back by up to 2",
@@ -144,11 +144,9 @@ test("a fault that may be meant for another id set is refused, or names what it 
       m.clock(servers, { ticks: 1 });
     },
   });
-  expect(() => spec.instantiate({ corruption: 1 })).toThrow("not to a server, although a server stores data");
-  expect(() => spec.instantiate({ detectedCorruption: 1 })).toThrow(
-    "not to a server, although a server stores data",
-  );
-  expect(() => spec.instantiate({ pause: 1 })).toThrow("not to a server, although a server has a clock");
+  expect(() => spec.instantiate({ corruption: 1 })).toThrow("but a server stores data");
+  expect(() => spec.instantiate({ detectedCorruption: 1 })).toThrow("but a server stores data");
+  expect(() => spec.instantiate({ pause: 1 })).toThrow("but a server has a clock");
   expect(faultsInWords(spec.instantiate({ restart: 1 }).appliedFaults)[0]).toContain(
     "the fault does not affect got (it belongs to a server)",
   );
@@ -165,7 +163,7 @@ test("given steps must say from when the older data is", () => {
         (before, now, { i }) => before.get(server, i).a === 0 || now.get(server, i).a > 0,
       );
     });
-  expect(() => after("Write(n1, n1)")).toThrow("add CopyDisk(node) to those steps");
+  expect(() => after("Write(n1, n1)")).toThrow("add the step CopyDisk(node)");
   expect(after("CopyDisk(n1)", "Write(n1, n1)")).toBe(false);
 });
 

@@ -117,7 +117,7 @@ describe("an action that no crash stops is one of", () => {
 });
 
 describe("a spec is refused that does not say whose step it is:", () => {
-  const within = "does not declare which of them takes the step";
+  const within = "does not declare which of these nodes takes the step";
   test.each<[string, (m: Model, given: Given) => void, string]>([
     [
       "a set of nodes",
@@ -327,6 +327,6 @@ describe("a partition", () => {
         (s, { message }) => s.discard(net, message),
       );
     });
-    expect(told).toContain("action Take: discards a message from net that a partition blocks");
+    expect(told).toContain("action Take: discards a message from net while a partition blocks that message");
   });
 });

@@ -256,7 +256,7 @@ describe("a node that is busy", () => {
 
   test.each(["pause", "crash", "partition"])("is named as an assumption in the report of a %s", (fault) => {
     expect(faultsInWords(asking({ [fault]: 1 }, []).appliedFaults)[0]).toContain(
-      "even during this fault, time does not advance while a running node is busy",
+      "the model's clocks still wait for every running node that is busy",
     );
   });
 

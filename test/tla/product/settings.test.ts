@@ -23,8 +23,10 @@ test("a SYMMETRY of rotations is not applied, and cannot be trusted", () => {
   );
   const report = JSON.parse(run(ring, JSON_FORMAT).stdout);
   expect(report).toMatchObject({ states: { distinct: 4 }, symmetry: [] });
-  expect(report.warnings[0].message).toMatch(/^SYMMETRY is not applied, because it lacks some permutations/);
-  expect(run(ring, ["--trust-symmetry"])).toMatchObject(refused(/M.tla:6:.*lacks some permutations/));
+  expect(report.warnings[0].message).toMatch(
+    /^SYMMETRY is not applied, because the symmetry set contains only some of the permutations/,
+  );
+  expect(run(ring, ["--trust-symmetry"])).toMatchObject(refused(/M.tla:6:.*only some of the permutations/));
   expect(distinct(run(ring, ["--no-symmetry", ...JSON_FORMAT]))).toBe(4);
 });
 
