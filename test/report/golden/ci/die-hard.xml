@@ -10,15 +10,14 @@
       <property name="depth" value="6"/>
     </properties>
     <testcase name="NoJugOverflows" classname="dscheck.die-hard" time="0.000" file="specs/classic/die-hard.ts" line="48">
-      <skipped message="undecided: the search ended at the first violation; --continue goes on"/>
+      <skipped message="undecided: the search ended at the first violation; use --continue to check the remaining properties"/>
     </testcase>
     <testcase name="BigIsNot4" classname="dscheck.die-hard" time="0.000" file="specs/classic/die-hard.ts" line="53">
       <failure message="Invariant BigIsNot4 is violated after 6 steps" type="invariant">Invariant BigIsNot4 is violated after 6 steps (specs/classic/die-hard.ts:53)
-  false on purpose: a counterexample shows how to measure four gallons
+  the big jug never holds 4 gallons (false on purpose: the counterexample solves the puzzle)
 
-It failed because big became 4 in step 6.
-
-A shortest trace, without faults; only what changed is shown. * marks the steps that decided it.
+A shortest trace, without faults. Steps show only changes. * marks the steps that caused the
+failure.
 
       0  initial state
          small  0
@@ -39,24 +38,26 @@ A shortest trace, without faults; only what changed is shown. * marks the steps 
          small  2 -&gt; 3
          big    5 -&gt; 4
 
-Why: BigIsNot4 failed on these values:
+BigIsNot4 read these values:
   big  4  (step 6, BigToSmall)
+Cause     It failed because big became 4 in step 6.
 
-To print this again:
+To run this again:
 npx dscheck specs/classic/die-hard.ts</failure>
     </testcase>
     <testcase name="deadlock" classname="dscheck.die-hard" time="0.000" file="specs/classic/die-hard.ts">
-      <skipped message="undecided: the search ended at the first violation; --continue goes on"/>
+      <skipped message="undecided: the search ended at the first violation; use --continue to check the remaining properties"/>
     </testcase>
-    <system-out>Verdict   VIOLATED: invariant BigIsNot4 after 6 steps.
+    <system-out>Cause     It failed because big became 4 in step 6.
+Verdict   VIOLATED: invariant BigIsNot4 after 6 steps.
 Coverage  every action was enabled in some state
-          symmetry and purity: checked for 28 of 28 remembered runs of actions
-          second opinion: 12 of 14 states agree (safety only)
+          symmetry and purity: checked for 28 of 28 cached evaluations of actions
+          cross-checked a sample of 12 states (safety only); no difference
 States    73 generated, 14 distinct, 2 queued; stored exactly, not as hashes
-Depth     6 steps (TLC counts states: 7)
+Depth     6 steps (TLC would report depth 7)
 Time      (of this run)
 
-To print this again:
+To run this again:
 npx dscheck specs/classic/die-hard.ts
 </system-out>
   </testsuite>

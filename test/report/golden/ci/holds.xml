@@ -11,15 +11,14 @@
     </properties>
     <testcase name="AllAnswered" classname="dscheck.ping (nodes=2, loss=1)" time="0.000" file="test/fixtures/ping.ts" line="47"/>
     <testcase name="deadlock" classname="dscheck.ping (nodes=2, loss=1)" time="0.000" file="test/fixtures/ping.ts"/>
-    <system-out>Verdict   HOLDS WITHIN BOUNDS: every property holds in every state that is reachable within the
-          bounds below.
-Bounds    asks=1 (budget) cut something off; 2 states had no successor because of them
+    <system-out>Verdict   HOLDS WITHIN BOUNDS: every property holds within the bounds below.
+Bounds    reached: asks=1 (budget); 2 states had no successor because of a bound
 Faults    loss=1: on net
 Coverage  every action was enabled in some state
-          symmetry and purity: checked for 5 of 5 remembered runs of actions
-          second opinion: all 5 states agree (safety only)
+          symmetry and purity: checked for 5 of 5 cached evaluations of actions
+          cross-checked all 5 states (safety only); no difference
 States    7 generated, 5 distinct, 0 queued; stored exactly, not as hashes
-Depth     3 steps (TLC counts states: 4)
+Depth     3 steps (TLC would report depth 4)
 Time      (of this run)
 </system-out>
   </testsuite>

@@ -10,21 +10,21 @@
       <property name="depth" value="1"/>
     </properties>
     <testcase name="AllAnswered" classname="dscheck.ping (nodes=3, loss=0)" time="0.000" file="test/fixtures/ping.ts" line="47">
-      <skipped message="undecided: STOPPED at --max-depth 1: no verdict, deeper states were not explored. Raise it, or bound the model instead."/>
+      <skipped message="undecided: STOPPED at --max-depth 1: no verdict. Deeper states were not explored. Raise the limit, or bound the model instead."/>
     </testcase>
     <testcase name="deadlock" classname="dscheck.ping (nodes=3, loss=0)" time="0.000" file="test/fixtures/ping.ts">
-      <skipped message="undecided: STOPPED at --max-depth 1: no verdict, deeper states were not explored. Raise it, or bound the model instead."/>
+      <skipped message="undecided: STOPPED at --max-depth 1: no verdict. Deeper states were not explored. Raise the limit, or bound the model instead."/>
     </testcase>
-    <system-out>Verdict   STOPPED at --max-depth 1: no verdict, deeper states were not explored. Raise it, or bound
-          the model instead.
-Smaller   Drop messages that can do nothing any more, with m.ignore, and see "Specs that are fast"
+    <system-out>Verdict   STOPPED at --max-depth 1: no verdict. Deeper states were not explored. Raise the limit, or
+          bound the model instead.
+Smaller   Use m.ignore to drop messages that can no longer have an effect. See "Specs that are fast"
           in RECIPES.md.
-Bounds    none cut anything off
+Bounds    none was reached
 Coverage  never enabled so far: Answer, Count
-          symmetry and purity: checked for 1 of 1 remembered runs of actions
-          second opinion: 1 of 2 states agree (safety only)
+          symmetry and purity: checked for 1 of 1 cached evaluations of actions
+          cross-checked a sample of 1 state (safety only); no difference
 States    4 generated, 2 distinct, 1 queued; stored exactly, not as hashes
-Depth     1 step (TLC counts states: 2)
+Depth     1 step (TLC would report depth 2)
 Time      (of this run)
 
 To run this again:

@@ -10,21 +10,16 @@
       <property name="depth" value="4"/>
     </properties>
     <testcase name="Served" classname="dscheck.lock (enter=weak)" time="0.000" file="test/fixtures/lock.ts" line="23">
-      <failure message="Temporal property Served(p1) is violated: steps 2 to 4 can repeat for ever" type="temporal">Temporal property Served(p1) is violated: steps 2 to 4 can repeat for ever
-(test/fixtures/lock.ts:23)
+      <failure message="Temporal property Served(p1) is violated: steps 2 to 4 can repeat forever" type="temporal">Temporal property Served(p1) is violated: steps 2 to 4 can repeat forever (test/fixtures/lock.ts:23)
   who wants the lock gets it
 
-Served(p1) is due since step 1 and stays undone for ever. Enter(p1) is never taken, and its weak
-fairness allows that, as it is not possible after step 3; strong fairness would not.
-
-The shortest way to where it stays broken, then a loop that is fair, without faults; only what
-changed is shown.
+A shortest path to a fair loop, without faults. Steps show only changes.
 
       0  initial state
          at[p1, p2, p3]  idle
       1  Want(p1)
          at[p1]  idle -&gt; want
-     --  from here on, again and again:
+     --  the following steps repeat forever:
       2  Want(p2)
          at[p2]  idle -&gt; want
       3  Enter(p2)
@@ -33,26 +28,32 @@ changed is shown.
          at[p2]  in -&gt; idle
      --  back to the state after step 1
 
-Why this run is fair:
-  Enter(p1)             not possible after step 3
+Why this behaviour is fair:
+  Enter(p1)             disabled after step 3
   Enter(p2)             taken at step 3
   Exit(p2)              taken at step 4
-  Exit(p1) and 1 other  not possible anywhere in the loop
-  Enter(p3)             not possible anywhere in the loop
+  Exit(p1) and 1 other  disabled throughout the loop
+  Enter(p3)             disabled throughout the loop
+Cause     The premise of Served(p1) is true after step 1, but its goal never becomes true. Enter(p1)
+          is never taken. Weak fairness allows that, because it is disabled after step 3. Strong
+          fairness would exclude this behaviour.
 
-To print this again:
+To run this again:
 npx dscheck test/fixtures/lock.ts</failure>
     </testcase>
     <testcase name="deadlock" classname="dscheck.lock (enter=weak)" time="0.000" file="test/fixtures/lock.ts"/>
-    <system-out>Verdict   VIOLATED: temporal property Served, as steps 2 to 4 can repeat for ever.
+    <system-out>Cause     The premise of Served(p1) is true after step 1, but its goal never becomes true. Enter(p1)
+          is never taken. Weak fairness allows that, because it is disabled after step 3. Strong
+          fairness would exclude this behaviour.
+Verdict   VIOLATED: temporal property Served, because steps 2 to 4 can repeat forever.
 Coverage  every action was enabled in some state
-          symmetry and purity: checked for 13 of 13 remembered runs of actions
-          second opinion: all 7 states agree (safety only)
+          symmetry and purity: checked for 13 of 13 cached evaluations of actions
+          cross-checked all 7 states (safety only); no difference
 States    19 generated, 7 distinct, 0 queued; stored exactly, not as hashes
-Depth     4 steps (TLC counts states: 5)
+Depth     4 steps (TLC would report depth 5)
 Time      (of this run)
 
-To print this again:
+To run this again:
 npx dscheck test/fixtures/lock.ts
 </system-out>
   </testsuite>

@@ -11,15 +11,10 @@
     </properties>
     <testcase name="ElectionSafety" classname="dscheck.raft (nodes=3, maxElections=2, maxTerm=20, requests=2, restart=1, powerLoss=0, stepDown=0, retry=0, loss=0, duplication=0, unreduced=nothing, lemmas=true, ghosts=true, calm=false, bug=vote-not-persisted)" time="0.000" file="specs/raft/properties.ts" line="160">
       <failure message="Invariant ElectionSafety(n3, n3) is violated after 7 steps" type="invariant">Invariant ElectionSafety(n3, n3) is violated after 7 steps (specs/raft/properties.ts:160)
-  at most one leader is elected in a term (5.2)
+  at most one leader is elected in a term (Raft paper, 5.2)
 
-It failed because server[n3].currentTerm became 1 in step 5, server[n3].role became leader in step 7
-and wins[1] became 2 in step 7. Step 4, Restart(n1), a fault (restart), changed server[n1].votedFor
-from n1 to null; without that, step 6, HandleRequestVote(n3-&gt;n1), would not have sent
-RequestVoteResponse {granted: true, term: 1} to n3.
-
-A shortest trace, with 1 fault, marked !; only what changed is shown. * marks the steps that decided
-it.
+A shortest trace, with 1 fault (!). Steps show only changes. * marks the steps that caused the
+failure.
 
       0  initial state
          server[n1, n2, n3]  {currentTerm: 0, votedFor: null, log: [], role: follower,
@@ -88,28 +83,36 @@ it.
          server[n3].commitSent[n2]  (none) -&gt; 0
          wins[1]                    1 -&gt; 2
 
-Why: ElectionSafety(n3, n3) failed on these values:
+ElectionSafety(n3, n3) read these values:
   server[n3].role         leader  (step 7, HandleRequestVoteResponse(n1-&gt;n3))
   wins                    {1 =&gt; 2}  (step 7, HandleRequestVoteResponse(n1-&gt;n3))
   server[n3].currentTerm  1  (step 5, Timeout(n3))
+Cause     It failed because server[n3].currentTerm became 1 in step 5, server[n3].role became leader
+          in step 7 and wins[1] became 2 in step 7. Step 4, Restart(n1), a fault (restart), changed
+          server[n1].votedFor from n1 to null; without that, step 6, HandleRequestVote(n3-&gt;n1),
+          would not have sent RequestVoteResponse {granted: true, term: 1} to n3.
 
-To print this again:
+To run this again:
 npx dscheck specs/raft.ts --set bug=vote-not-persisted --set restart=1 --property ElectionSafety</failure>
     </testcase>
     <testcase name="deadlock" classname="dscheck.raft (nodes=3, maxElections=2, maxTerm=20, requests=2, restart=1, powerLoss=0, stepDown=0, retry=0, loss=0, duplication=0, unreduced=nothing, lemmas=true, ghosts=true, calm=false, bug=vote-not-persisted)" time="0.000" file="specs/raft.ts">
-      <skipped message="undecided: the search ended at the first violation; --continue goes on"/>
+      <skipped message="undecided: the search ended at the first violation; use --continue to check the remaining properties"/>
     </testcase>
-    <system-out>Verdict   VIOLATED: invariant ElectionSafety after 7 steps.
-Bounds    elections=2 (budget), requests=2 (budget), restart=1 (faults) cut something off
+    <system-out>Cause     It failed because server[n3].currentTerm became 1 in step 5, server[n3].role became leader
+          in step 7 and wins[1] became 2 in step 7. Step 4, Restart(n1), a fault (restart), changed
+          server[n1].votedFor from n1 to null; without that, step 6, HandleRequestVote(n3-&gt;n1),
+          would not have sent RequestVoteResponse {granted: true, term: 1} to n3.
+Verdict   VIOLATED: invariant ElectionSafety after 7 steps.
+Bounds    reached: elections=2 (budget), requests=2 (budget), restart=1 (faults)
 Coverage  every action was enabled in some state
           only 1 of 47 properties checked (--property)
-          symmetry and purity: checked for 82 of 82 remembered runs of actions
-          second opinion: 19 of 872 states agree (safety only)
+          symmetry and purity: checked for 82 of 82 cached evaluations of actions
+          cross-checked a sample of 19 states (safety only); no difference
 States    1,864 generated, 872 distinct, 488 queued; stored exactly, not as hashes
-Depth     7 steps (TLC counts states: 8)
+Depth     7 steps (TLC would report depth 8)
 Time      (of this run)
 
-To print this again:
+To run this again:
 npx dscheck specs/raft.ts --set bug=vote-not-persisted --set restart=1 --property ElectionSafety
 </system-out>
   </testsuite>

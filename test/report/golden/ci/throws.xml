@@ -10,39 +10,40 @@
       <property name="depth" value="1"/>
     </properties>
     <testcase name="Off" classname="dscheck.small" time="0.000" file="throws.ts" line="13">
-      <skipped message="undecided: the search ended at the first violation; --continue goes on"/>
+      <skipped message="undecided: the search ended at the first violation; use --continue to check the remaining properties"/>
     </testcase>
     <testcase name="deadlock" classname="dscheck.small" time="0.000" file="throws.ts">
-      <skipped message="undecided: the search ended at the first violation; --continue goes on"/>
+      <skipped message="undecided: the search ended at the first violation; use --continue to check the remaining properties"/>
     </testcase>
     <testcase name="action Break" classname="dscheck.small" time="0.000" file="throws.ts" line="10">
       <error message="Action Break threw after 1 step: bad ]]&gt; \u0001 😀 \ud800 | &lt;b&gt; `x` &amp; é; end" type="action-error">Action Break threw after 1 step (throws.ts:10)
   bad ]]&gt; \u0001 😀 \ud800 | &lt;b&gt; `x` &amp; é; end
 
-It failed because on became true in step 1.
-
-A shortest trace, without faults; only what changed is shown. * marks the steps that decided it.
+A shortest trace, without faults. Steps show only changes. * marks the steps that caused the
+failure.
 
       0  initial state
          on  false
 *     1  Switch
          on  false -&gt; true
 
-Why: the action ran in this state:
+The action failed in this state:
   on  true
+Cause     It failed because on became true in step 1.
 
-To print this again:
+To run this again:
 npx dscheck throws.ts</error>
     </testcase>
-    <system-out>Verdict   FAILED: action Break threw after 1 step: bad ]]&gt; \u0001 😀 \ud800 | &lt;b&gt; `x` &amp; é; end.
+    <system-out>Cause     It failed because on became true in step 1.
+Verdict   FAILED: action Break threw after 1 step: bad ]]&gt; \u0001 😀 \ud800 | &lt;b&gt; `x` &amp; é; end.
 Coverage  never enabled so far: Break
-          symmetry and purity: checked for 4 of 4 remembered runs of actions
-          second opinion: all 2 states agree (safety only)
+          symmetry and purity: checked for 4 of 4 cached evaluations of actions
+          cross-checked all 2 states (safety only); no difference
 States    3 generated, 2 distinct, 0 queued; stored exactly, not as hashes
-Depth     1 step (TLC counts states: 2)
+Depth     1 step (TLC would report depth 2)
 Time      (of this run)
 
-To print this again:
+To run this again:
 npx dscheck throws.ts
 </system-out>
   </testsuite>
