@@ -119,7 +119,7 @@ export default defineSpec({
       meaning: "node C never believes that nodes P and R are replicas of each other",
     });
     m.invariant("NoSlotLoss", (s) => names.some((name) => s.get(seen[name]).hasSlots), {
-      meaning: "node C always believes that node P or node R owns their shard's keys (the hash slots)",
+      meaning: "node C always believes that the shard's hash slots have an owner, either node P or node R",
     });
   },
 });

@@ -20,8 +20,8 @@ const COUNTERS = 100;
 export const COUNTER_MAX = COUNTERS - 1;
 
 /**
- * A transaction is represented by its zxid, because the protocol reads nothing else, and an invariant checks that no
- * epoch has two leaders. In models where that may fail, `by` names the leader that created the transaction.
+ * A transaction is represented by its zxid. Zxids are unique as long as each epoch has one leader, which an invariant
+ * checks. In models where an epoch can have two leaders, `by` adds the leader that created the transaction.
  */
 export type Txn = Zxid | Value<{ readonly zxid: Zxid; readonly by: Node }>;
 export type History = List<Txn>;

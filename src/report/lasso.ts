@@ -33,7 +33,7 @@ export function afterLast(ending: Ending, last: number): string {
 }
 
 /** The reason why a behaviour that stops is fair. */
-export const NOTHING_MUST_HAPPEN = "no fair action is enabled";
+export const NO_FAIR_ACTION = "no fair action is enabled";
 
 /** An action with a fairness condition (`who`), and why the loop satisfies that condition. */
 export interface FairRow {

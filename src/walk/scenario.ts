@@ -21,7 +21,7 @@ export interface ScenarioStep {
   readonly nameOnly?: boolean;
   /** A pattern for the arguments (`message` for a delivery), to choose among steps with the same text. */
   readonly arguments?: Readonly<Record<string, Itf>>;
-  /** The position, from 1, among the distinct next states that still match. */
+  /** If several next states match `action` and `arguments`, picks one of them. Counts from 1. */
   readonly choice?: number;
   /** Compares a candidate step with the recorded step. `networks` lists the names of the network variables. */
   readonly differences?: (

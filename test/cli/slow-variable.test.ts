@@ -25,7 +25,7 @@ test("the report names a cell that is new in every state, and what to do", () =>
   expect(
     reportOf(`const all = m.cell("all", List([0, 0]));
     m.action("Up", { i: [0, 1] }, (s, { i }) => s.update(all, (both) => both.update(i, next)));`),
-  ).toMatch(/^Faster +all has a new value.*m\.perNode/ms);
+  ).toMatch(/^Faster +all has too many distinct values.*m\.perNode/ms);
 });
 
 test("it names none where the same state has several variables", () => {
@@ -40,7 +40,7 @@ test("it names such a variable of a node, too", () => {
     reportOf(`const nodes = m.scalarset("node", 1);
     const own = m.perNode("own", nodes, List([0, 0]));
     m.action("Up", { i: nodes, k: [0, 1] }, (s, { i, k }) => s.update(own, i, (both) => both.update(k, next)));`),
-  ).toMatch(/^Faster +own has a new value/m);
+  ).toMatch(/^Faster +own has too many distinct values/m);
 });
 
 test("it names the functions that go through all of a split Set, until they ask for one member", () => {

@@ -118,10 +118,10 @@ export const configurations = (outsiders: number, areLearners: boolean): AnyFeat
       },
       isQuorum: (me, test) => isQuorumOf(rules.configuration(me), test),
     }),
-    // The reductions need every server to be able to learn every term. That still holds, because a candidate sends
+    // All reductions stay sound. They need every server to be able to learn every term, and a candidate sends
     // RequestVote to all servers, even to non-members.
-    // `sending`, `heartbeats`, `steps` and `entries` also depend on the rule `configuration`, because a replacement for
-    // that rule might read the commit index. They are off if a feature without `keeps` replaces the rule.
+    // A replacement of the rule `configuration` might read the commit index, and so make a reduction unsound. Every
+    // reduction except the two below therefore depends on that rule, and is off if another feature replaces it.
     keeps: {
       ...allReductions("configuration"),
       ignored: [],

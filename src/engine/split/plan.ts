@@ -98,7 +98,7 @@ function bucketsFor(keys: readonly unknown[], sets: readonly IdSet[]): number[][
   return [...found.values()].sort((a, b) => b.length - a.length || (a.join() < b.join() ? -1 : 1));
 }
 
-/** Returns the senders and receivers that the keys name by number or string; {} if there are none or too many. */
+/** The keys are messages. Returns the numbers and strings used as their senders or receivers; {} if none or too many. */
 function namesFor(keys: readonly unknown[]): { readonly names?: Name[] } {
   const names = [...new Set(keys.flatMap((key) => namesIn(key) ?? []))];
   // Sort by JSON, because 1 and "1" are different names.

@@ -48,7 +48,7 @@ function isLiteral(value: unknown): boolean {
   );
 }
 
-/** Refuses the look-up of a literal, unless the collection is empty or holds literals (as a temporary one may). */
+/** Refuses to look up a literal, unless the collection is empty or holds literals. Only unstored collections can. */
 function expectLiterals(collection: Iterated, method: string): void {
   let first: unknown = null;
   collection.__iterate((item, key) => {

@@ -4,7 +4,7 @@
  */
 import type { Ending, Place, TraceStep, Violation } from "../../walk/trace.ts";
 import { MESSAGE_WORDS } from "../itf.ts";
-import { afterLast, fairRows, NOTHING_MUST_HAPPEN, repeats } from "../lasso.ts";
+import { afterLast, fairRows, NO_FAIR_ACTION, repeats } from "../lasso.ts";
 import { grouped, plural } from "../layout.ts";
 import { inNotation } from "../notation.ts";
 import { printable } from "../printable.ts";
@@ -281,7 +281,7 @@ function whyLines(violation: Violation, run: ReportInput["run"], room: number): 
 
 function whyFairLines(ending: Ending, room: number): string[] {
   const rows = fairRows(ending).map(({ who, why }) => [code(who), why]);
-  if (rows.length === 0) return [`Why this behaviour is fair: ${NOTHING_MUST_HAPPEN}.`];
+  if (rows.length === 0) return [`Why this behaviour is fair: ${NO_FAIR_ACTION}.`];
   return ["Why this behaviour is fair:", "", ...tableWithin(["Fair action", ""], rows, room)];
 }
 

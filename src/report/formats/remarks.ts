@@ -3,7 +3,7 @@
  * and GitHub annotations are built from them. If `--expect` was met, the expected failures become notices.
  */
 import type { Ending, Place, TraceStep, Violation } from "../../walk/trace.ts";
-import { afterLast, NOTHING_MUST_HAPPEN, repeats } from "../lasso.ts";
+import { afterLast, NO_FAIR_ACTION, repeats } from "../lasso.ts";
 import { capital } from "../layout.ts";
 import { inNotation } from "../notation.ts";
 import { isComplete, type RunInfo } from "../run-info.ts";
@@ -177,7 +177,7 @@ function violationMessage(violation: Violation, run: RunInfo): string {
 
 function endingText(ending: Ending, trace: readonly TraceStep[]): string {
   const last = trace.length - 1;
-  if (!repeats(ending, last)) return `${capital(NOTHING_MUST_HAPPEN)} any more.`;
+  if (!repeats(ending, last)) return `${capital(NO_FAIR_ACTION)} any more.`;
   return `Step ${last}, ${trace[last].action}, leads ${afterLast(ending, last)}.`;
 }
 

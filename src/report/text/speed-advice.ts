@@ -12,7 +12,7 @@ export function speedAdvice(result: SearchResult, recipes = "RECIPES.md"): strin
   const causes: string[] = [];
   if (slowVariables.length > 0)
     causes.push(
-      `${listed(slowVariables)} ${slowVariables.length === 1 ? "has" : "have"} a new value in at least 10 % of the states, and dscheck evaluates the spec again for each new value. Store servers in m.perNode, messages in m.network, and unrelated values in separate variables; see "Specs that are fast" in ${recipes}.`,
+      `${listed(slowVariables)} ${slowVariables.length === 1 ? "has" : "have"} too many distinct values (more than one per ten states), so dscheck can rarely reuse a cached result of an action. Store servers in m.perNode, messages in m.network, and unrelated values in separate variables; see "Specs that are fast" in ${recipes}.`,
     );
   if (crowdedVariables.length > 0)
     causes.push(

@@ -18,7 +18,7 @@ import {
   ownerText,
   setMembers,
 } from "../itf.ts";
-import { afterLast, fairRows, loopText, NOTHING_MUST_HAPPEN, repeats } from "../lasso.ts";
+import { afterLast, fairRows, loopText, NO_FAIR_ACTION, repeats } from "../lasso.ts";
 import { capital, columns, hang, hangProse, listed, plural } from "../layout.ts";
 import { inNotation, notation } from "../notation.ts";
 import { logLine } from "../printable.ts";
@@ -385,7 +385,7 @@ function whyFairLines(ending: Ending, trace: readonly TraceStep[], { paint, widt
     enabled.length === 0
       ? ""
       : ` ${shortList(enabled)} ${enabled.length === 1 ? "is" : "are"} enabled, but not declared fair.`;
-  return hang("", `Why this behaviour is fair: ${NOTHING_MUST_HAPPEN}.${could}`, width);
+  return hang("", `Why this behaviour is fair: ${NO_FAIR_ACTION}.${could}`, width);
 }
 
 const LISTED_MAX = 4;

@@ -1,5 +1,5 @@
 /** The extra row at the end of a lasso. It draws a line back to the loop's start, or says that the state stutters. */
-import { afterLast, NOTHING_MUST_HAPPEN } from "../../report/lasso.ts";
+import { afterLast, NO_FAIR_ACTION } from "../../report/lasso.ts";
 import type { UiState } from "../ui-state.ts";
 import { rowOf } from "./diagram.ts";
 import { FATE_STYLES } from "./shapes.tsx";
@@ -30,7 +30,7 @@ export function EndingRow({ ui, rowHeight, middle }: EndingProps) {
       <p class="ending" style={{ top: `${top}px`, height: `${2 * middle}px` }}>
         <b>{first === null ? "stutters forever" : "repeats forever"}</b>{" "}
         <span class="faint">
-          {first === null ? NOTHING_MUST_HAPPEN : afterLast(ending, ui.steps.value.length - 1)}
+          {first === null ? NO_FAIR_ACTION : afterLast(ending, ui.steps.value.length - 1)}
         </span>
       </p>
     </div>

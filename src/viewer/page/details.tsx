@@ -1,7 +1,7 @@
 /** The panels beside the diagram: the selected step, the reason for the failure, and the other enabled steps. */
 import type { ComponentChildren } from "preact";
 import { format, MESSAGE_WORDS } from "../../report/itf.ts";
-import { fairRows, NOTHING_MUST_HAPPEN } from "../../report/lasso.ts";
+import { fairRows, NO_FAIR_ACTION } from "../../report/lasso.ts";
 import { capital } from "../../report/layout.ts";
 import { notation } from "../../report/notation.ts";
 import type { Ending, Itf, ReadValue, TraceStep } from "../../walk/trace.ts";
@@ -141,7 +141,7 @@ function WhyPanel({ ui }: { readonly ui: UiState }) {
 /** Lists each fair action, and how the loop satisfies its fairness condition. */
 function FairTable({ ui, ending }: { readonly ui: UiState; readonly ending: Ending }) {
   const rows = fairRows(ending);
-  if (rows.length === 0) return <p class="faint">{capital(NOTHING_MUST_HAPPEN)} after the last step.</p>;
+  if (rows.length === 0) return <p class="faint">{capital(NO_FAIR_ACTION)} after the last step.</p>;
   return (
     <table class="reads">
       <thead>
