@@ -77,7 +77,7 @@ const patterns: readonly Pattern[] = [
     symptom: "A customer is charged twice for one request.",
     cause: "The answer was lost, and the server executed the retry as a new request.",
     remedy:
-      "Each request has a unique key. The server executes the request and stores its key in one transaction, and skips requests with a known key.",
+      "The server stores each request's unique key in the transaction that executes the request, and skips requests with a known key.",
     words:
       "double payment or order, duplicate message delivered, API call timed out, timeout, response, reply, acknowledgement, idempotency key, deduplication, exactly once, at least once",
     runs: [
@@ -326,7 +326,7 @@ const patterns: readonly Pattern[] = [
     symptom: "A cluster elects two leaders in one term after a server restarted.",
     cause: "The server had not stored its vote on disk, so it voted again after the restart.",
     remedy:
-      "A server stores its vote on disk before it answers the candidate. This requires a reliable disk: Raft has no remedy if the disk silently loses the vote.",
+      "A server stores its vote on disk before it answers the candidate, which helps only if the disk does not silently lose the vote.",
     words:
       "Raft, quorum, election, split brain, voted twice, crash, reboot, fsync, corrupt disk, corruption, restored from a backup",
     runs: [

@@ -71,7 +71,7 @@ test("two-phase commit as data", () => {
         min: 1,
         max: 12,
         fault: false,
-        meaning: "resource managers",
+        meaning: "number of resource managers",
       },
     ],
     ids: [{ name: "rm", members: ["r1", "r2", "r3", "r4"], interchangeable: true }],
@@ -119,7 +119,7 @@ test("faults, networks and budgets", () => {
     receives: { network: "net", type: null },
   });
   expect(dscheck(["describe", PING]).stdout).toContain(
-    "Faults (--faults NAME=N)\n  loss=0             lost messages (0 to 2)\n  crash=0            crashes after which",
+    "Faults (--faults NAME=N)\n  loss=0             lost messages (0 to 2)\n  crash=0            crashes in which",
   );
 });
 

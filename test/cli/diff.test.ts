@@ -44,7 +44,7 @@ function json(words: readonly string[], cwd?: string): DiffReport {
 function stable(text: string): string {
   return text
     .replaceAll(`${scratch.directory}/`, "")
-    .replaceAll(/in \d[\d.]* s\b/g, "in N s")
+    .replaceAll(/\d[\d.]* s\b/g, "N s")
     .replaceAll(/dscheck \d[\d.]*/g, "dscheck VERSION");
 }
 

@@ -56,6 +56,7 @@ test.each([
   "npx dscheck reproduce cr-372 --all",
   "npx dscheck specs/raft.ts --nodes 5 --set bug=none",
   "npx dscheck resume 'my saved search'",
+  "npx dscheck reproduce failover",
   "dscheck init DIRECTORY --pattern ID",
   "--report json=FILE",
   "my specs/raft.ts",

@@ -138,7 +138,7 @@ test.each([
 
 test("a run that was found at random has perhaps not the shortest way", () => {
   const found = { ...lassoResult(LOOP), sampled: { width: 10, seed: 1 } };
-  expect(textReport(LASSO_RUN, found, null, PLAIN)).toContain("A path to a fair loop");
+  expect(textReport(LASSO_RUN, found, null, PLAIN)).toContain("A path to a loop that violates the property");
 });
 
 test.each([

@@ -104,7 +104,7 @@ test.each([
   "~Shifted!Own",
 ])("%s is refused, because it depends on two next values of one variable", (formula) => {
   expect(answerTo(formula)).toMatch(
-    /: [xh]' occurs in the instantiated module, .* TLA\+ treats these two occurrences as different variables/,
+    /\. [xh]' occurs in the instantiated module, .* TLA\+ treats these two occurrences as different variables/,
   );
 });
 
@@ -121,7 +121,7 @@ test.each([
   ["D!Fair(D!Apart)", /^holds$/],
   ["D!FairInA(Next) => []<>(x = 1)", /^holds$/],
   ["D!FairInA(Next)", /^violated$/],
-  ["D!FairInA(x' = x)", /: x' occurs both inside/],
+  ["D!FairInA(x' = x)", /\. x' occurs in the instantiated module, and also/],
 ])("the fairness %s of an argument gives %s", (formula, answer) => {
   expect(answerTo(formula, "PROPERTY")).toMatch(answer);
 });

@@ -74,7 +74,7 @@ test("an EXCEPT that an invariant never evaluates has no warning", () => {
 });
 
 test.each([
-  ["{a}", ["SYMMETRY Alike permutes {a}"]],
+  ["{a}", ["SYMMETRY Alike saves no states for the set {a}"]],
   ["{a, b}", []],
 ])("a symmetry set %s has the warnings %j", (set, messages) => {
   const text = `${TOGGLE}\nINSTANCE TLC\nCONSTANTS S, T\nAlike == Permutations(S) \\cup Permutations(T)`;

@@ -196,7 +196,7 @@ function legend(
 ): string {
   if (trace.length === 1) return "The trace has only this state.";
   // Say "shortest" only after a full search. A simulation's path is shortest only among the sampled states.
-  const end = ending !== undefined && repeats(ending, trace.length - 1) ? "a fair loop" : "its last state";
+  const end = ending !== undefined && repeats(ending, trace.length - 1) ? "a loop that violates the property" : "a state where the property stays violated";
   const what =
     ending === undefined
       ? ORIGIN_IN_WORDS[origin]
