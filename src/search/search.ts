@@ -11,6 +11,7 @@ import { SplitWanted } from "../engine/split/split-wanted.ts";
 import { FULL, STOP } from "../engine/stop.ts";
 import { CONTROL, CONTROL_WORDS, memoryOf, type SharedMemory } from "../engine/store/memory.ts";
 import { distinctChanges, type OuterChange } from "../guard/outer-changes.ts";
+import { withCauses } from "../walk/ranking.ts";
 import type { Violation } from "../walk/trace.ts";
 import type { CheckpointWriter } from "./checkpoint/checkpoint-writer.ts";
 import { threadOptions } from "./node-options.ts";
@@ -25,7 +26,7 @@ import type {
 } from "./result.ts";
 import type { Outcomes } from "./result-data.ts";
 import { callMemory } from "./spec-calls.ts";
-import { resultOf, withCauses } from "./summary.ts";
+import { resultOf } from "./summary.ts";
 import { Watch } from "./watch.ts";
 import type { FirstLoaded, WorkerData, WorkerMessage } from "./worker-thread.ts";
 

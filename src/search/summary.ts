@@ -2,7 +2,7 @@
 
 import { FULL, STOP } from "../engine/stop.ts";
 import { CONTROL, type SharedMemory, STATS, total } from "../engine/store/memory.ts";
-import type { Cause, Violation } from "../walk/trace.ts";
+import type { Violation } from "../walk/trace.ts";
 import type { SearchFailure, SearchOptions, SearchResult, Verdict } from "./result.ts";
 import type { Outcomes } from "./result-data.ts";
 import { stoppedAt } from "./stopped.ts";
@@ -89,19 +89,6 @@ export function resultOf(
     ...(walks && {
       sampled: { width: 1, seed: walks.seed, walks: { count: outcomes?.walkCount ?? 0, depth: walks.depth } },
     }),
-  };
-}
-
-/** Adds causes to a violation. The step of a cause is marked relevant if it decided the violation or is a fault. */
-export function withCauses(violation: Violation, causes: readonly Cause[]): Violation {
-  const { trace } = violation;
-  const decided = new Set(
-    causes.filter(({ by, step }) => by === null || trace[step].fault).map(({ step }) => step),
-  );
-  return {
-    ...violation,
-    causes,
-    trace: trace.map((step) => ({ ...step, relevant: decided.has(step.step) })),
   };
 }
 

@@ -100,7 +100,7 @@ class Causes {
         );
       };
       throws(after);
-      if (message !== null) this.#needMessage({ slot: instance.slot, field: null, message }, last);
+      if (message !== null) this.#needMessage({ slot: instance.slot, field: null, message }, last, null);
       examine(recorder.reads.slice(), last, throws);
       return;
     }
@@ -124,15 +124,21 @@ class Causes {
     const message = instance.action.receive === null ? null : argument;
     const recorder = new Recorder();
     evaluateAction(instance, message, partsOf(readerOf(from)), recorder);
-    if (message !== null) this.#needMessage({ slot: instance.slot, field: null, message }, step - 1);
+    if (message !== null) this.#needMessage({ slot: instance.slot, field: null, message }, step - 1, step);
     const differs = (parts: Parts): Difference | null => {
       const { successors } = this.#stepper.expandBy(instance, message, parts);
-      const missing = successors.map(({ parts: made }) =>
-        needed.find((item) => !this.#isSame(item, made, this.#states[step])),
+      const lost = successors.map(({ parts: made }) =>
+        needed.filter((item) => !this.#isSame(item, made, this.#states[step])),
       );
-      if (missing.includes(undefined)) return null;
-      return { missing: missing.length === 0 ? null : this.#effectOf(missing[0]!, step) };
+      if (lost.length === 0) return { missing: null };
+      if (lost.some((items) => items.length === 0)) return null;
+      // An action may have several outcomes. Prefer an effect that none of them has.
+      const missing = lost[0].find((item) => lost.every((items) => items.includes(item))) ?? lost[0][0];
+      return { missing: this.#effectOf(missing, step) };
     };
+    // An action cannot read a history, but the result of appending to one depends on the earlier events.
+    for (const { slot } of needed)
+      if (this.#stepper.variableAt(slot).role === "history") recorder.note(0, slot, null);
     this.#examine(recorder.reads, step - 1, differs, step);
   }
 
@@ -158,9 +164,7 @@ class Causes {
     }
     for (const { item, writer, missing } of found.length === 0 && by === null ? possible : found) {
       this.#needed[writer].push({ slot: item.slot, field: item.field });
-      const { what, value: after } = this.#shown(item, writer);
-      const before = this.#shown(item, writer - 1).value;
-      this.#causes.push({ step: writer, what, before, after, by, missing });
+      this.#causes.push({ ...this.#changeOf(item, writer), by, missing });
     }
   }
 
@@ -177,15 +181,32 @@ class Causes {
     return writer;
   }
 
-  #needMessage(item: Item, state: number): void {
-    let sender = state;
-    while (sender > 0 && !this.#sends(sender, item)) sender--;
-    if (sender > 0) this.#needed[sender].push(item);
+  /** Finds the step that sent a message, which step `by` or the failed action received in `state`. */
+  #needMessage(item: Item, state: number, by: number | null): void {
+    const link = this.#states[state][item.slot];
+    // A channel delivers the oldest of equal messages. In other networks, equal messages are interchangeable.
+    const copies = isList(link) ? link.count((one) => isEqual(this.#stepper, one, item.message)) : 1;
+    const senders = this.#steps
+      .slice(0, state)
+      .flatMap((_, at) => (this.#sends(at + 1, item) ? [at + 1] : []));
+    const [sender] = senders.slice(-copies);
+    if (sender === undefined) return;
+    this.#needed[sender].push(item);
+    const message = messageToItf(this.#stepper.variableAt(item.slot), item.message);
+    this.#causes.push({ ...this.#changeOf(item, sender), by, missing: null, message });
+  }
+
+  #changeOf(item: Item, step: number): Pick<Cause, "step" | "what" | "before" | "after"> {
+    const { what, value: after } = this.#shown(item, step);
+    return { step, what, before: this.#shown(item, step - 1).value, after };
   }
 
   #sends(step: number, { slot, message }: Item): boolean {
-    return this.#steps[step - 1].sent.some(
-      (sent) => sent.slot === slot && isEqual(this.#stepper, sent.message, message),
+    const { sent } = this.#steps[step - 1];
+    return (
+      sent.some((one) => one.slot === slot && isEqual(this.#stepper, one.message, message)) &&
+      // Sending a message that the link already has may do nothing.
+      !this.#isSame({ slot, field: null }, this.#states[step - 1], this.#states[step])
     );
   }
 

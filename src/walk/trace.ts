@@ -47,7 +47,7 @@ export interface TraceStep {
   readonly doubled: readonly TraceMessage[];
   /** The texts of the steps that are enabled in `state`, such as `Timeout(n1)`. */
   readonly enabled: readonly string[];
-  /** Whether this step was the last to write some value that the failed property read. */
+  /** Whether this step is a main cause (ranking.ts). Without causes: whether it last wrote a value that was read. */
   readonly relevant: boolean;
   /** Identifies this step among the steps with the same text; null if the text is unambiguous. */
   readonly choice: StepChoice | null;
@@ -85,6 +85,10 @@ export interface Cause {
   readonly by: number | null;
   /** The effect that step `by` would lose without this change; null if that step would not be enabled at all. */
   readonly missing: Effect | null;
+  /** Set if the change is the sending of this message, which `by` received. `what` then names the link. */
+  readonly message?: TraceMessage;
+  /** Set for one cause of each marked step. 1 is the most important. */
+  readonly rank?: number;
 }
 
 /** An effect of a step: a message that it sent, or the new value of a variable or field. */

@@ -1,0 +1,93 @@
+/**
+ * Chooses the steps of a counterexample that are marked as its cause.
+ *
+ * In a shortest trace nearly every step is necessary, so the causes (causes.ts) must be ranked. Each cause links a step
+ * to the later step or the failure that depended on it. A step's cost is its distance from the failure along these
+ * links, adjusted for what the step did. The cheapest steps are marked.
+ *
+ * This is a heuristic: it cannot know which rule of a spec is wrong. Run bench/causes.js after changing a cost.
+ */
+import type { Cause, Itf, TraceStep, Violation } from "./trace.ts";
+
+/** The share of a trace's steps to mark, and the limits on their number. */
+const MARKED = { share: 0.45, min: 3, max: 10 } as const;
+
+const COST = {
+  /** A link through a value, and a link through a message. The sender of a message decided what it says. */
+  value: 1,
+  message: 0.5,
+  /** Added each time the number of readers of a value doubles. A value that many steps use is background. */
+  readers: 1,
+  /** The step's action occurs again later, so the step is probably routine. */
+  repeated: 2,
+  /** The step removed or cleared data. */
+  loss: -2,
+  /** The step received a message that was sent more than LATE steps before, and may have been out of date. */
+  late: -1,
+  fault: -9,
+} as const;
+const LATE = 2;
+
+/** Adds the causes to a violation, ranks them, and marks the steps of the ranked causes and the last step. */
+export function withCauses(violation: Violation, causes: readonly Cause[]): Violation {
+  const { trace } = violation;
+  const last = trace.length - 1;
+  const latest = causes.reduce((most, { step }) => Math.max(most, step), 0);
+  const count = Math.min(MARKED.max, Math.max(MARKED.min, Math.round(last * MARKED.share)));
+  // The latest cause comes first, because the explanation starts from the failure.
+  const ranked = [...nearestLinks(causes)]
+    .map(([step, { cause, distance }]) => ({ step, cause, cost: distance + costOf(trace, step, causes) }))
+    .sort(
+      (a, b) => Number(b.step === latest) - Number(a.step === latest) || a.cost - b.cost || b.step - a.step,
+    )
+    .slice(0, latest === last ? count : count - 1)
+    .map(({ cause }) => cause);
+  const marked = new Set([last, ...ranked.map(({ step }) => step)]);
+  return {
+    ...violation,
+    causes: causes.map((cause) =>
+      ranked.includes(cause) ? { ...cause, rank: ranked.indexOf(cause) + 1 } : cause,
+    ),
+    trace: trace.map((step) => ({ ...step, relevant: step.step > 0 && marked.has(step.step) })),
+  };
+}
+
+/** Returns each step's distance from the failure, and the first link of its shortest path there. */
+function nearestLinks(causes: readonly Cause[]): Map<number, { cause: Cause; distance: number }> {
+  const keyOf = ({ step, what }: Cause): string => `${step} ${what}`;
+  const readers = new Map(causes.map((cause) => [keyOf(cause), new Set<number | null>()]));
+  for (const cause of causes) readers.get(keyOf(cause))!.add(cause.by);
+  const nearest = new Map<number, { cause: Cause; distance: number }>();
+  // A link always leads to a later step, so one pass from the last step is enough.
+  for (const cause of causes.toSorted((a, b) => b.step - a.step)) {
+    const distance =
+      (cause.by === null ? 0 : nearest.get(cause.by)!.distance) +
+      (cause.message === undefined ? COST.value : COST.message) +
+      COST.readers * Math.log2(readers.get(keyOf(cause))!.size);
+    if (distance < (nearest.get(cause.step)?.distance ?? Infinity))
+      nearest.set(cause.step, { cause, distance });
+  }
+  return nearest;
+}
+
+function costOf(trace: readonly TraceStep[], at: number, causes: readonly Cause[]): number {
+  const { fault, actionName } = trace[at];
+  const isRepeated = trace.some((later) => later.step > at && later.actionName === actionName);
+  const isLoss = causes.some(({ step, before, after }) => step === at && sizeOf(after) < sizeOf(before));
+  const isLate = causes.some(
+    ({ step, by, message }) => by === at && message !== undefined && at - step > LATE,
+  );
+  return (
+    (fault ? COST.fault : 0) +
+    (isRepeated ? COST.repeated : 0) +
+    (isLoss ? COST.loss : 0) +
+    (isLate ? COST.late : 0)
+  );
+}
+
+/** Returns the number of items in a collection, 0 for null, and 1 for any other value. */
+function sizeOf(value: Itf): number {
+  if (typeof value !== "object" || value === null) return value === null ? 0 : 1;
+  const items = "#set" in value ? value["#set"] : "#map" in value ? value["#map"] : value;
+  return Array.isArray(items) ? items.length : 1;
+}
