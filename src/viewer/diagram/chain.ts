@@ -8,6 +8,8 @@ import type { Failure } from "../source.ts";
 
 /** The number of steps of the causal chain to show, not counting faults. About this many rows fit on a screen. */
 const CHAIN_MAX = 12;
+/** A gap of this many steps is not hidden: it would save little room, and cut a request from its response. */
+const GAP_MAX = 2;
 
 /** Maps each step of the chain to its distance from the failure. Empty if the failure has no known causes. */
 export function chainOf(
@@ -33,12 +35,15 @@ export function chainOf(
   return distances;
 }
 
-/** Returns the chain's faults and its CHAIN_MAX steps nearest to the failure. Of equally near steps, later ones win. */
+/** Returns the chain's marked steps, its faults, and its CHAIN_MAX nearest steps. Of equally near steps, later ones win. */
 export function mostRelevant(
   steps: readonly TraceStep[],
   chain: ReadonlyMap<number, number>,
 ): ReadonlySet<number> {
   const nearest = [...chain].sort(([a, near], [b, far]) => near - far || b - a).map(([step]) => step);
-  const faults = steps.filter(({ step, fault }) => fault && chain.has(step)).map(({ step }) => step);
-  return new Set([...nearest.slice(0, CHAIN_MAX), ...faults]);
+  const marked = steps.filter(({ step, fault, relevant }) => (fault || relevant) && chain.has(step));
+  const shown = [...nearest.slice(0, CHAIN_MAX), ...marked.map(({ step }) => step)];
+  const isInGap = (step: number): boolean =>
+    shown.some((a) => a < step && shown.some((b) => step < b && b - a <= GAP_MAX + 1));
+  return new Set([...shown, ...nearest.filter(isInGap)]);
 }

@@ -5,9 +5,9 @@ import type { UiState } from "../ui-state.ts";
 import { type Diagram, rowOf } from "./diagram.ts";
 import { valueChange } from "./lanes.ts";
 import type { Branch, Line } from "./lines.ts";
-import type { Places } from "./places.ts";
+import { courseOf, type Places } from "./places.ts";
 import { Across, FATE_STYLES, LaneMark, RoleBand } from "./shapes.tsx";
-import { type PlacedText, textsOf, type Value, valueText, valueWidth } from "./texts.ts";
+import { BASELINES, type PlacedText, textsOf, type Value, valueText, valueWidth } from "./texts.ts";
 import { isDrawn, type RowWindow } from "./window.ts";
 
 interface PictureProps {
@@ -82,14 +82,15 @@ export function Picture({ ui, places, rows, left }: PictureProps) {
 const widths = new Map<string, number>();
 let context: CanvasRenderingContext2D | null = null;
 
-/** Returns the width of a text in the boldest label font. The result is cached. */
-function measured(text: string): number {
-  const known = widths.get(text);
+/** Returns the width of a text in the font of labels. The result is cached. */
+function measured(text: string, isBold: boolean): number {
+  const font = `${isBold ? 700 : 400} 11.5px`;
+  const known = widths.get(font + text);
   if (known !== undefined) return known;
   context ??= document.createElement("canvas").getContext("2d")!;
-  context.font = `700 11.5px ${getComputedStyle(document.body).fontFamily}`;
+  context.font = `${font} ${getComputedStyle(document.body).fontFamily}`;
   const { width } = context.measureText(text);
-  widths.set(text, width);
+  widths.set(font + text, width);
   return width;
 }
 
@@ -167,29 +168,17 @@ interface MessageLineProps {
   readonly selected: boolean;
 }
 
-/** The pixels between a line's end and the receiver's lane, for the arrowhead and the receiver's mark and ring. */
-const HEAD_ROOM = 17;
 const CORNER = 7;
-/** A line starts this many pixels below the centre of the sender's mark, so that it avoids incoming lines. */
-const SHOULDER = 7;
 
 function MessageLine({ line, branch, places, selected }: MessageLineProps) {
-  const { xOf, yOf, trackOf } = places;
-  const { from, side, track, start } = line;
-  const { fate, to, row, place, copy } = branch;
+  const { from, side, start } = line;
+  const { fate, copy } = branch;
+  const { x, y, end, last, inwards } = courseOf(line, branch, places);
   const style = FATE_STYLES[fate];
-  const x = trackOf(from, side, track);
   const isCopy = fate === "copy" || (copy.duplicateOf !== null && copy.receivedAt === null);
   const isSent = Number.isInteger(start);
-  const y = yOf(start) + (isSent ? SHOULDER : -places.rowHeight / 4);
-  // Place 0 is the middle of the row; further places alternate below and above it.
-  const end = yOf(row) + (place % 2 === 0 ? -1 : 1) * Math.ceil(place / 2) * 6;
-  const target = xOf(to);
-  const inwards = to === from ? (-side as -1 | 1) : side;
-  const tip = to === from ? target + side * HEAD_ROOM * 0.75 : target - side * HEAD_ROOM;
-  const last = fate === "lost" ? (x + tip) / 2 : tip;
   const path = [
-    isSent ? `M${xOf(from) + side * 4} ${y}Q${x} ${y} ${x} ${y + CORNER}` : `M${x} ${y}`,
+    isSent ? `M${places.xOf(from) + side * 4} ${y}Q${x} ${y} ${x} ${y + CORNER}` : `M${x} ${y}`,
     `V${end - CORNER}Q${x} ${end} ${x + inwards * CORNER} ${end}`,
     `H${last}`,
   ].join("");
@@ -295,7 +284,7 @@ interface TextProps {
 
 function Text({ text, places, selected, roles }: TextProps) {
   const { kind, row, x, width, anchor, level } = text;
-  const y = places.yOf(row) + (level === "above" ? -6 : 17);
+  const y = places.yOf(row) + BASELINES[level];
   const role = kind === "role" ? ` r${roles.indexOf(text.text)}` : "";
   return (
     <g class={`text ${kind}${role}${selected ? " selected" : ""}`}>

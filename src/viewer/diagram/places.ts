@@ -1,5 +1,5 @@
 /** Converts lanes, tracks and rows to pixel coordinates. */
-import { type Line, type Side, trackCount } from "./lines.ts";
+import { type Branch, type Line, type Side, trackCount } from "./lines.ts";
 
 export interface Places {
   readonly xOf: (lane: number) => number;
@@ -42,5 +42,29 @@ export function placesOf(
     gap,
     width: gap * laneCount,
     rowHeight: height,
+  };
+}
+
+/** The pixels between a line's end and the receiver's lane, for the arrowhead and the receiver's mark and ring. */
+const HEAD_ROOM = 17;
+/** A line starts this many pixels below the centre of the sender's mark, so that it avoids incoming lines. */
+const SHOULDER = 7;
+/** The pixels between branches that share a row. They go below its middle, so the label above stays free. */
+const PLACE = 5;
+const PLACE_MAX = 3;
+
+/** A branch starts at (x, y), runs down to `end`, and then crosses to `last` in the direction `inwards`. */
+type Course = Readonly<Record<"x" | "y" | "end" | "last", number> & { inwards: Side }>;
+
+export function courseOf(line: Line, { fate, to, row, place }: Branch, places: Places): Course {
+  const { from, side, track, start } = line;
+  const x = places.trackOf(from, side, track);
+  const tip = places.xOf(to) + side * HEAD_ROOM * (to === from ? 0.75 : -1);
+  return {
+    x,
+    y: places.yOf(start) + (Number.isInteger(start) ? SHOULDER : -places.rowHeight / 4),
+    end: places.yOf(row) + Math.min(place, PLACE_MAX) * PLACE,
+    last: fate === "lost" ? (x + tip) / 2 : tip,
+    inwards: to === from ? (-side as Side) : side,
   };
 }

@@ -1,12 +1,12 @@
 /**
- * Places the labels between the lanes. Each label goes above or below the line of its row, and overlaps no mark or
- * other label. A label that does not fit is truncated or omitted, which is safe because the details panel repeats it.
+ * Places the labels between the lanes. Each label goes above or below the line of its row, and overlaps no mark,
+ * message line or other label. A label that does not fit is truncated or omitted; the details panel repeats it.
  */
 import { type Diagram, rowOf, type StepMark } from "./diagram.ts";
 import type { Lane } from "./lanes.ts";
 import { FATE_TEXTS, type Line, type Side } from "./lines.ts";
 import type { MessageLabel } from "./message-labels.ts";
-import type { Places } from "./places.ts";
+import { courseOf, type Places } from "./places.ts";
 
 export interface PlacedText {
   readonly row: number;
@@ -20,7 +20,11 @@ export interface PlacedText {
   readonly note: string;
 }
 
-type Level = "above" | "below";
+/** The baseline of a label at each level, in pixels below the middle of its row. "lowest" is under a third line. */
+export const BASELINES = { above: -6, below: 19, lowest: 24 } as const;
+type Level = keyof typeof BASELINES;
+/** The pixels that a label takes above and below its baseline. */
+const [ASCENT, DESCENT] = [11, 3];
 
 /** A value of a variable, written on its lane. */
 export interface Value {
@@ -30,7 +34,7 @@ export interface Value {
 }
 
 /** Returns the rendered width of a text, in pixels. */
-export type Measure = (text: string) => number;
+export type Measure = (text: string, isBold: boolean) => number;
 
 /** CHARACTER is the width of one character. The others are the pixels kept free beside a mark and beside a lane. */
 const CHARACTER = 7;
@@ -39,10 +43,15 @@ const LANE_ROOM = 6;
 /** The pixels from a lane to the label of an undelivered message. This leaves room for the ring that ends its line. */
 const WAITING_ROOM = 20;
 const BETWEEN = 8;
-/** How far other labels may push a label from its lane, in pixels. */
-const MOVED_MAX = { message: 140, role: 24, waiting: 12 } as const;
+/** The pixels kept free on each side of a track, and around the arrowhead or cross that ends a line. */
+const TRACK_ROOM = 4;
+const END_ROOM = 8;
+/** How far a label may be pushed from its lane, in pixels. A message's label may also move along its own line. */
+const MOVED_MAX = 45;
 /** A name that would be truncated to this many characters or fewer is omitted. */
 const NAME_MIN = 4;
+/** The name of the network before a message type. It is dropped first if room is short. */
+const NETWORK = /^\w+: /;
 
 export interface Picture {
   readonly diagram: Diagram;
@@ -82,6 +91,18 @@ export function textsOf(
     rows.get(row)?.block(places.xOf(lane), valueWidth(text, places.gap) / 2 + 3);
 
   const ends = lines.flatMap((line) => line.branches.map((branch) => ({ line, branch })));
+  for (const { line, branch } of ends) {
+    const { x, y, end: low, last } = courseOf(line, branch, places);
+    for (let row = Math.max(first, Math.floor(line.start)); row <= Math.min(branch.row, end); row++) {
+      const [room, top, bottom] = [rows.get(row), y - places.yOf(row), low - places.yOf(row)];
+      room?.take([x - TRACK_ROOM, x + TRACK_ROOM], [Math.min(top, bottom - END_ROOM), Math.max(top, bottom)]);
+      room?.take([places.xOf(line.from), x + line.side * END_ROOM], [top, top + END_ROOM]);
+      room?.take([x, last], [bottom - 2, bottom + 2]);
+      room?.take([last - END_ROOM, last + END_ROOM], [bottom - END_ROOM, bottom + END_ROOM]);
+    }
+  }
+  for (const { start, from, side, waiting } of lines)
+    if (waiting.length > 0) rows.get(start)?.take([places.xOf(from), places.xOf(from) + side * 18], [5, 17]);
   const comesFrom = (row: number, lane: number): Side | null => {
     const found = ends.find(({ branch }) => branch.row === row && branch.to === lane);
     return found === undefined ? null : sideOf(found.line, lane);
@@ -98,15 +119,17 @@ export function textsOf(
         ["below", -free as Side],
       ]);
     }
-  for (const { line, branch } of ends) {
-    const { copy, fate, to } = branch;
+  // The label of a received message is placed first, because it explains the step.
+  for (const { line, branch } of ends.toSorted((a, b) => a.branch.place - b.branch.place)) {
+    const { copy, fate, to, place } = branch;
     const note =
       copy.duplicateOf !== null && copy.receivedAt === null ? `copy, ${FATE_TEXTS[fate]}` : FATE_TEXTS[fate];
-    rows
-      .get(branch.row)
-      ?.put({ kind: "message", note }, line.label, places.xOf(to), [
-        [branch.place % 2 === 0 ? "above" : "below", sideOf(line, to)],
-      ]);
+    const side = sideOf(line, to);
+    const levels: Level[] = place === 0 ? ["above", "below"] : ["below", "lowest"];
+    const length = Math.abs(places.trackOf(line.from, line.side, line.track) - places.xOf(to));
+    const along = levels.map((level): Spot => [level, side, Math.max(MOVED_MAX, length - BETWEEN)]);
+    const wanted = [...along, ...levels.map((level): Spot => [level, -side as Side])];
+    rows.get(branch.row)?.put({ kind: "message", note }, line.label, places.xOf(to), wanted);
   }
   for (const { start, from, side, waiting, label, branches } of lines) {
     if (waiting.length === 0) continue;
@@ -128,6 +151,8 @@ function sideOf({ from, side }: Line, lane: number): Side {
   return from === lane ? side : (-side as Side);
 }
 
+/** A level, a side of a lane, and how far from the lane a label may begin there. */
+type Spot = readonly [level: Level, side: Side, reach?: number];
 type TextInfo = Pick<PlacedText, "kind" | "note">;
 
 class Row {
@@ -135,7 +160,7 @@ class Row {
   readonly placed: PlacedText[] = [];
   readonly #width: number;
   readonly #measure: Measure;
-  readonly #taken: { readonly level: Level; readonly from: number; readonly to: number }[] = [];
+  readonly #taken: { readonly level: string; readonly from: number; readonly to: number }[] = [];
 
   constructor(row: number, width: number, measure: Measure) {
     this.row = row;
@@ -144,43 +169,53 @@ class Row {
   }
 
   block(x: number, room: number): void {
-    for (const level of ["above", "below"] as const)
-      this.#taken.push({ level, from: x - room, to: x + room });
+    this.take([x - room, x + room], [-MARK_ROOM, MARK_ROOM]);
   }
 
-  /** Places a label at the first `wanted` spot where it fits. If it fits nowhere, truncates it for the first spot. */
-  put(info: TextInfo, label: MessageLabel, lane: number, wanted: readonly (readonly [Level, Side])[]): void {
-    const widthOf = (text: string): number => this.#measure(info.note === "" ? text : `${text} ${info.note}`);
-    const spots = wanted
-      .map(([level, side]) => ({ level, side, ...this.#roomAt(level, lane, side) }))
-      .filter(({ x }) => Math.abs(x - lane) <= MOVED_MAX[info.kind]);
-    const whole = widthOf(textOf(label, Number.POSITIVE_INFINITY)!);
-    const spot = spots.find(({ room }) => room >= whole) ?? spots[0];
+  /** Keeps labels out of a box. `top` and `bottom` are relative to the middle of the row. */
+  take([a, b]: readonly [number, number], [top, bottom]: readonly [number, number]): void {
+    for (const [level, baseline] of Object.entries(BASELINES))
+      if (top < baseline + DESCENT && baseline - ASCENT < bottom)
+        this.#taken.push({ level, from: Math.min(a, b), to: Math.max(a, b) });
+  }
+
+  /** Places a label at the first `wanted` spot where it fits. If it fits nowhere, truncates it for the widest spot. */
+  put(info: TextInfo, label: MessageLabel, lane: number, wanted: readonly Spot[]): void {
+    const noteWidth = info.note === "" ? 0 : this.#measure(` ${info.note}`, true);
+    const widthOf = (text: string): number => this.#measure(text, info.kind === "role") + noteWidth;
+    const spots = wanted.flatMap(([level, side, reach = MOVED_MAX]) =>
+      this.#gapsAt(level, lane, side)
+        .filter(({ x }) => Math.abs(x - lane) <= reach)
+        .map((gap) => ({ level, side, ...gap })),
+    );
+    let text = textOf(label, Number.POSITIVE_INFINITY);
+    const needed = widthOf(text!.replace(NETWORK, ""));
+    const spot = spots.find(({ room }) => room >= needed) ?? spots.sort((a, b) => b.room - a.room)[0];
     if (spot === undefined) return;
     const { level, side, x, room } = spot;
-    let text = textOf(label, Number.POSITIVE_INFINITY);
     while (text !== null && widthOf(text) > room) text = textOf(label, text.length - 1);
-    if (text === null) return;
+    if (text === null && (info.note === "" || widthOf("") > room)) return;
+    text ??= "";
     const width = widthOf(text);
-    const reach = x + side * width;
-    this.#taken.push({ level, from: Math.min(x, reach) - BETWEEN, to: Math.max(x, reach) + BETWEEN });
+    const baseline = BASELINES[level];
+    this.take([x - side * BETWEEN, x + side * (width + BETWEEN)], [baseline - ASCENT, baseline + DESCENT]);
     this.placed.push({ row: this.row, x, width, anchor: side > 0 ? "start" : "end", level, text, ...info });
   }
 
-  /** Returns the first free x coordinate beside a lane, and the free width from there to the next obstacle. */
-  #roomAt(level: Level, lane: number, side: Side): { readonly x: number; readonly room: number } {
-    const here = this.#taken.filter((one) => one.level === level);
-    let x = lane;
-    for (let moved = true; moved; ) {
-      const over = here.find(({ from, to }) => (side > 0 ? from <= x && x < to : from < x && x <= to));
-      moved = over !== undefined;
-      if (over !== undefined) x = side > 0 ? over.to : over.from;
-    }
-    const next = here
-      .map(({ from, to }) => (side > 0 ? from : to))
-      .filter((edge) => (side > 0 ? edge >= x : edge <= x));
-    const limit = side > 0 ? Math.min(this.#width, ...next) : Math.max(0, ...next);
-    return { x, room: Math.abs(limit - x) };
+  /** Returns the free stretches on one side of a lane, nearest first: where each begins, and its width. */
+  #gapsAt(level: Level, lane: number, side: Side): { readonly x: number; readonly room: number }[] {
+    // Mirror the left side, so that the scan always goes towards greater coordinates.
+    const edge = side > 0 ? this.#width : 0;
+    const spans = this.#taken
+      .filter((one) => one.level === level)
+      .map(({ from, to }) => (side > 0 ? [from, to] : [-to, -from]))
+      .sort(([a], [b]) => a - b);
+    let x = side * lane;
+    return [...spans, [edge, edge]].flatMap(([from, to]) => {
+      const gap = { x: side * x, room: Math.min(from, edge) - x };
+      x = Math.max(x, to);
+      return gap.room > 0 ? [gap] : [];
+    });
   }
 }
 
@@ -188,6 +223,7 @@ class Row {
 function textOf({ type, detail }: MessageLabel, length: number): string | null {
   const whole = [type, detail].filter((part) => part !== "").join(" ");
   if (whole.length <= length) return whole;
+  if (NETWORK.test(type)) return textOf({ type: type.replace(NETWORK, ""), detail }, length);
   const left = length - detail.length - (detail === "" ? 0 : 1);
   if (type !== "" && left > NAME_MIN)
     return `${type.slice(0, left - 1)}…${detail === "" ? "" : ` ${detail}`}`;
