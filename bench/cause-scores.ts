@@ -112,7 +112,7 @@ function wrongSteps(
     }
   };
   const layoutOf = ({ model }: Stepper): string =>
-    model.variables.map((one) => one.name + one.slotCount).join();
+    model.variables.map((one) => `${one.name} ${one.role} ${one.slotCount}`).join();
   const broken = new Stepper(stepper.model, { keepsIgnored: true });
   const repaired = [{}, ...[...RAFT_REDUCTIONS, ...ZAB_REDUCTIONS].map((unreduced) => ({ unreduced }))]
     .flatMap((more) => keeping({ ...subject.parameters, ...subject.repair, ...more }))

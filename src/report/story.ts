@@ -24,8 +24,7 @@ export function storyOf(
     const kind = run.declared?.properties.find(({ name }) => name === property)?.kind;
     return kind === undefined ? [] : lassoSentences(`${property}${instance}`, kind, ending, trace.length - 1);
   }
-  if (violation.isCutShort === true)
-    return ["The cause is unknown, because the run ended before finding it."];
+  if (violation.isCutShort === true) return ["The run ended before the cause was found."];
   return inNotation(run, () => summaryOf(violation));
 }
 
@@ -34,6 +33,9 @@ function summaryOf({ trace, causes = [] }: Violation): string[] {
   const ranked = causes.filter(({ rank }) => rank !== undefined).sort((a, b) => a.rank! - b.rank!);
   let chosen = ranked.slice(0, 1);
   for (const cause of ranked.slice(1)) {
+    // That a message was delivered says little, unless the summary already mentions its receiver.
+    const isMentioned = chosen.some(({ step, by }) => step === cause.by || by === cause.by);
+    if (cause.message !== undefined && !isMentioned) continue;
     const more = [...chosen, cause].sort((a, b) => b.step - a.step);
     if (sentencesOf(trace, more).join(" ").length <= STORY_LENGTH_MAX) chosen = more;
   }

@@ -185,12 +185,11 @@ class Causes {
   #needMessage(item: Item, state: number, by: number | null): void {
     const link = this.#states[state][item.slot];
     // A channel delivers the oldest of equal messages. In other networks, equal messages are interchangeable.
-    const copies = isList(link) ? link.count((one) => isEqual(this.#stepper, one, item.message)) : 1;
-    const senders = this.#steps
-      .slice(0, state)
-      .flatMap((_, at) => (this.#sends(at + 1, item) ? [at + 1] : []));
-    const [sender] = senders.slice(-copies);
-    if (sender === undefined) return;
+    let copies = isList(link) ? link.count((one) => isEqual(this.#stepper, one, item.message)) : 1;
+    let sender = 0;
+    for (let at = state; at > 0 && copies > 0; at--)
+      if (this.#sends(at, item)) [sender, copies] = [at, copies - 1];
+    if (sender === 0) return;
     this.#needed[sender].push(item);
     const message = messageToItf(this.#stepper.variableAt(item.slot), item.message);
     this.#causes.push({ ...this.#changeOf(item, sender), by, missing: null, message });

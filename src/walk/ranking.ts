@@ -35,19 +35,16 @@ export function withCauses(violation: Violation, causes: readonly Cause[]): Viol
   const latest = causes.reduce((most, { step }) => Math.max(most, step), 0);
   const count = Math.min(MARKED.max, Math.max(MARKED.min, Math.round(last * MARKED.share)));
   // The latest cause comes first, because the explanation starts from the failure.
-  const ranked = [...nearestLinks(causes)]
-    .map(([step, { cause, distance }]) => ({ step, cause, cost: distance + costOf(trace, step, causes) }))
-    .sort(
-      (a, b) => Number(b.step === latest) - Number(a.step === latest) || a.cost - b.cost || b.step - a.step,
-    )
-    .slice(0, latest === last ? count : count - 1)
-    .map(({ cause }) => cause);
-  const marked = new Set([last, ...ranked.map(({ step }) => step)]);
+  const own = (step: number): number => (step === latest ? -Infinity : costOf(trace, step, causes));
+  const ranked = [...nearestLinks(causes).values()]
+    .map(({ cause, distance }) => ({ cause, cost: distance + own(cause.step) }))
+    .sort((a, b) => a.cost - b.cost || b.cause.step - a.cause.step)
+    .slice(0, latest === last ? count : count - 1);
+  const ranks = new Map(ranked.map(({ cause }, at) => [cause, at + 1]));
+  const marked = new Set([last, ...ranked.map(({ cause }) => cause.step)]);
   return {
     ...violation,
-    causes: causes.map((cause) =>
-      ranked.includes(cause) ? { ...cause, rank: ranked.indexOf(cause) + 1 } : cause,
-    ),
+    causes: causes.map((cause) => (ranks.has(cause) ? { ...cause, rank: ranks.get(cause)! } : cause)),
     trace: trace.map((step) => ({ ...step, relevant: step.step > 0 && marked.has(step.step) })),
   };
 }
@@ -74,15 +71,9 @@ function costOf(trace: readonly TraceStep[], at: number, causes: readonly Cause[
   const { fault, actionName } = trace[at];
   const isRepeated = trace.some((later) => later.step > at && later.actionName === actionName);
   const isLoss = causes.some(({ step, before, after }) => step === at && sizeOf(after) < sizeOf(before));
-  const isLate = causes.some(
-    ({ step, by, message }) => by === at && message !== undefined && at - step > LATE,
-  );
-  return (
-    (fault ? COST.fault : 0) +
-    (isRepeated ? COST.repeated : 0) +
-    (isLoss ? COST.loss : 0) +
-    (isLate ? COST.late : 0)
-  );
+  const isLate = causes.some(({ step, by, message }) => by === at && message && at - step > LATE);
+  const ofAction = (fault ? COST.fault : 0) + (isRepeated ? COST.repeated : 0);
+  return ofAction + (isLoss ? COST.loss : 0) + (isLate ? COST.late : 0);
 }
 
 /** Returns the number of items in a collection, 0 for null, and 1 for any other value. */
