@@ -18,7 +18,7 @@ const COST = {
   message: 0.5,
   /** Added each time the number of readers of a value doubles. A value that many steps use is background. */
   readers: 1,
-  /** The step's action occurs again later, so the step is probably routine. */
+  /** The step's action occurs again later, so the step is probably routine. Not applied to a direct cause. */
   repeated: 2,
   /** The step removed or cleared data. */
   loss: -2,
@@ -69,7 +69,8 @@ function nearestLinks(causes: readonly Cause[]): Map<number, { cause: Cause; dis
 
 function costOf(trace: readonly TraceStep[], at: number, causes: readonly Cause[]): number {
   const { fault, actionName } = trace[at];
-  const isRepeated = trace.some((later) => later.step > at && later.actionName === actionName);
+  const isDirect = causes.some(({ step, by }) => step === at && by === null);
+  const isRepeated = !isDirect && trace.some((later) => later.step > at && later.actionName === actionName);
   const isLoss = causes.some(({ step, before, after }) => step === at && sizeOf(after) < sizeOf(before));
   const isLate = causes.some(({ step, by, message }) => by === at && message && at - step > LATE);
   const ofAction = (fault ? COST.fault : 0) + (isRepeated ? COST.repeated : 0);

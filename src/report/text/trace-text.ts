@@ -203,7 +203,7 @@ function legend(
       : `A ${origin === "search" ? "shortest " : ""}path to ${end}`;
   const faults = trace.filter((step) => step.fault).length;
   const withFaults = faults === 0 ? ", without faults" : `, with ${plural(faults, "fault")} (!)`;
-  const marks = causes === undefined ? `last wrote the values that ${property} read` : "caused the failure";
+  const marks = causes === undefined ? `last wrote the values that ${property} read` : "led most directly to the failure";
   return [
     `${what}${notation() === undefined ? withFaults : ""}.`,
     ...(isAbbreviated
