@@ -15,7 +15,12 @@ import { DocumentProject } from "./document-project.ts";
 import { result, run } from "./report/results.ts";
 import { bugTimeTable, patternTable, publishedTable, specTable } from "./spec-tables.ts";
 
-const pages = ["README.md", ...readdirSync(join(ROOT, "docs")).filter((name) => name.endsWith(".md")).map((name) => `docs/${name}`)].map((name) => {
+const pages = [
+  "README.md",
+  ...readdirSync(join(ROOT, "docs"))
+    .filter((name) => name.endsWith(".md"))
+    .map((name) => `docs/${name}`),
+].map((name) => {
   const file = join(ROOT, name);
   return { name, file, text: readFileSync(file, "utf8") };
 });

@@ -113,7 +113,6 @@ export const NIGHTLY_FILES: readonly string[] = [
   "test/cli/tlc.test.ts",
   "test/cli/unending.test.ts",
   "test/cli/wrong-inputs.test.ts",
-  "test/cli/wrong-step.test.ts",
   "test/diff/behaviours.test.ts",
   "test/package.test.ts",
   "test/search/disk/disk-search.test.ts",

@@ -15,10 +15,7 @@ const STORY_LENGTH_MAX = 330;
 const VALUE_LENGTH_MAX = 45;
 
 /** Returns the sentences of the summary; none if the causes are unknown. A lasso is described by lasso.ts. */
-export function storyOf(
-  violation: Violation,
-  run: Pick<RunInfo, "budgets"> & Partial<Pick<RunInfo, "declared">>,
-): string[] {
+export function storyOf(violation: Violation, run: Partial<RunInfo>): string[] {
   const { ending, property, instance, trace } = violation;
   if (ending !== undefined) {
     const kind = run.declared?.properties.find(({ name }) => name === property)?.kind;

@@ -37,12 +37,12 @@ const FORGOTTEN = `
   m.receive("Learn", net, "Granted", (s, { to }) => s.set(seen, to, 1));
   m.invariant("One", (s) => nodes.count((n) => s.get(seen, n) === 1) <= 1);`;
 
-test("values that decided are told, and what would have happened without a fault", () => {
+test("the cause names the values that the property read, and the fault that enabled a step", () => {
   const path = spec(FORGOTTEN);
   const { stdout } = dscheck([path]);
   expect(stdout.replaceAll(/\s+/g, " ")).toContain(
-    "It failed because seen[n1] became 1 in step 2 and seen[n2] became 1 in step 5. Step 3, Crash, a fault (crashes), " +
-      "changed a from 1 to 0; without that, step 4, Take(n2), would not have been possible.",
+    "It failed because step 5, Learn(n2), set seen[n2] to 1. Step 4, Take(n2), was enabled only because step 3, Crash, " +
+      "set a to 0. Earlier, step 2, Learn(n1), set seen[n1] to 1.",
   );
 });
 
@@ -52,8 +52,10 @@ test("steps are causes if they matter, also by a message that they sent; others 
   expect(causes!.map(({ step, what, by }) => [action(step), what, action(by)])).toEqual([
     ["Learn(n1)", "seen[n1]", null],
     ["Learn(n2)", "seen[n2]", null],
+    ["Take(n2)", "net[n2]", "Learn(n2)"],
     ["Crash", "a", "Take(n2)"],
     ["Take(n1)", "a", "Crash"],
+    ["Take(n1)", "net[n1]", "Learn(n1)"],
   ]);
   expect(trace.filter(({ relevant }) => relevant).map((step) => step.action)).toEqual([
     "Learn(n1)",

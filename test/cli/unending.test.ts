@@ -181,7 +181,7 @@ export default defineSpec({
   expect(code).toBe(12);
   expect(violations[0]).toMatchObject({
     steps: 80,
-    story: ["The run ended before it was worked out what made it fail."],
+    story: ["The run ended before the cause was found."],
   });
   expect(violations[0].causes).toBeUndefined();
   // Alone they would take minutes.

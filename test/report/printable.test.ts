@@ -72,10 +72,12 @@ describe("a report for people", () => {
 
   test.each([1, 9])("after %i steps, the cause is printed once, above the verdict", (steps) => {
     const trace = list(steps + 1).map((at) => step(at, at === 0 ? null : "Go", { x: at }));
-    const causes = [{ step: steps, what: "x", before: steps - 1, after: steps, by: null, missing: null }];
+    const causes = [
+      { step: steps, what: "x", before: steps - 1, after: steps, by: null, missing: null, rank: 1 },
+    ];
     const found = violation({ trace, causes });
     const text = textReport(run(), result({ verdict: "violated", violations: [found] }), null, PLAIN);
-    const reason = `It failed because x became ${steps} in step ${steps}.`;
+    const reason = `It failed because step ${steps}, Go, set x to ${steps}.`;
     expect(text.split(reason)).toHaveLength(2);
     expect(text).toContain(`\nCause     ${reason}\nVerdict   `);
   });

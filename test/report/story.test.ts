@@ -1,4 +1,4 @@
-/** The sentences with which a counterexample begins. */
+/** The sentences that explain the cause of a failure. */
 import { describe, expect, test } from "vitest";
 import { storyOf } from "../../src/report/story.ts";
 import type { Cause, Itf } from "../../src/walk/trace.ts";
@@ -17,6 +17,7 @@ const cause = (changes: Partial<Cause>): Cause => ({
   after: "n1",
   by: null,
   missing: null,
+  rank: 1,
   ...changes,
 });
 const told = (causes?: readonly Cause[]): string =>
@@ -24,36 +25,43 @@ const told = (causes?: readonly Cause[]): string =>
     " ",
   );
 
-test("nothing is told where the causes are not known", () => {
+test("there are no sentences if the causes are unknown", () => {
   expect([told(), told([])]).toEqual(["", ""]);
 });
 
-describe("what changed in a value that has parts is told by itself", () => {
+describe("a sentence names the part of a value that changed", () => {
   test.each<[string, Itf, Itf, string]>([
-    ["an item of a list", [{ term: 1 }], [{ term: 1 }, { term: 2 }], "x[1] became {term: 2}"],
-    ["members of a set", { "#set": ["n1"] }, { "#set": ["n2"] }, "x gained n2 and lost n1"],
-    ["a field", { a: 1, b: 2 }, { a: 1, b: 3 }, "x.b became 3"],
-    ["what is gone", ["n1", "n2"], ["n1"], "x[1] was removed"],
-    ["several parts", [1, 2], [3, 4], "x became [3, 4]"],
+    ["an item of a list", [{ term: 1 }], [{ term: 1 }, { term: 2 }], "set x[1] to {term: 2}"],
+    ["a new member", { "#set": [] }, { "#set": ["n2"] }, "added n2 to x"],
+    ["a lost member", { "#set": ["n1"] }, { "#set": [] }, "removed n1 from x"],
+    ["a replaced member", { "#set": ["n1"] }, { "#set": ["n2"] }, "changed x"],
+    ["a field", { a: 1, b: 2 }, { a: 1, b: 3 }, "set x.b to 3"],
+    ["what is gone", ["n1", "n2"], ["n1"], "removed x[1]"],
+    ["several parts", [1, 2], [3, 4], "set x to [3, 4]"],
   ])("%s", (_, before, after, text) => {
-    expect(told([cause({ what: "x", before, after })])).toBe(`It failed because ${text} in step 1.`);
+    expect(told([cause({ what: "x", before, after })])).toBe(`It failed because step 1, Take(n1), ${text}.`);
   });
 });
 
-test("a fault on the way is told with what would have happened without it", () => {
-  const released = cause({ step: 2, before: "n1", after: null, by: 3 });
+test("an indirect cause names the later step and the effect that depended on it", () => {
+  const released = cause({ step: 2, before: "n1", after: null, by: 3, rank: 2 });
   const again = cause({ step: 3, after: "n2" });
   expect(told([again, released])).toBe(
-    "It failed because holder became n2 in step 3. Step 2, Crash(n1), a fault (crashes), changed holder from n1 to null; " +
-      "without that, step 3, Take(n2), would not have been possible.",
+    "It failed because step 3, Take(n2), set holder to n2. " +
+      "Step 3 was enabled only because step 2, Crash(n1), set holder to null.",
   );
   const message = { network: "net", from: "n2", to: "n1", message: { from: "n2", to: "n1", type: "Vote" } };
-  expect(told([again, { ...released, missing: { message } }])).toContain("would not have sent Vote to n1.");
+  expect(told([again, { ...released, missing: { message } }])).toContain(
+    "Step 3 sent Vote to n1 only because",
+  );
   expect(told([again, { ...released, missing: { what: "y", value: 3 } }])).toContain(
-    "would not have made y 3.",
+    "Step 3 set y to 3 only because",
   );
 });
 
-test("a fault that decided is told as one", () => {
-  expect(told([cause({ step: 2 })])).toBe("It failed because holder became n1 in step 2, a fault (crashes).");
+test("a cause without a rank is left out", () => {
+  const { rank: _, ...minor } = cause({ step: 2, by: 3 });
+  expect(told([cause({ step: 3, after: "n2" }), minor])).toBe(
+    "It failed because step 3, Take(n2), set holder to n2.",
+  );
 });

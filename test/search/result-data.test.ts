@@ -91,7 +91,9 @@ describe("steps that the search begins after", () => {
       );
 
   test("are refused if a property fails on them", () => {
-    expect(begunAfter(["Up", "Up"])).toThrow(/^m\.startAfter\(\): NotOne fails after step 1\. The search would miss /);
+    expect(begunAfter(["Up", "Up"])).toThrow(
+      /^m\.startAfter\(\): NotOne fails after step 1\. The search would miss /,
+    );
     expect(begunAfter(["Up", "Up", "Up"], ["NotToThree"])).toThrow(/NotToThree fails in step 3, Up, but /);
   });
 

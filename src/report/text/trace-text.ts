@@ -196,14 +196,18 @@ function legend(
 ): string {
   if (trace.length === 1) return "The trace has only this state.";
   // Say "shortest" only after a full search. A simulation's path is shortest only among the sampled states.
-  const end = ending !== undefined && repeats(ending, trace.length - 1) ? "a loop that violates the property" : "a state where the property stays violated";
+  const end =
+    ending !== undefined && repeats(ending, trace.length - 1)
+      ? "a loop that violates the property"
+      : "a state where the property stays violated";
   const what =
     ending === undefined
       ? ORIGIN_IN_WORDS[origin]
       : `A ${origin === "search" ? "shortest " : ""}path to ${end}`;
   const faults = trace.filter((step) => step.fault).length;
   const withFaults = faults === 0 ? ", without faults" : `, with ${plural(faults, "fault")} (!)`;
-  const marks = causes === undefined ? `last wrote the values that ${property} read` : "led most directly to the failure";
+  const marks =
+    causes === undefined ? `last wrote the values that ${property} read` : "led most directly to the failure";
   return [
     `${what}${notation() === undefined ? withFaults : ""}.`,
     ...(isAbbreviated
