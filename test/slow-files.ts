@@ -32,6 +32,7 @@ export const SLOW_FILES: readonly string[] = [
   "test/cli/unending.test.ts",
   "test/cli/users-text.test.ts",
   "test/cli/wrong-inputs.test.ts",
+  "test/cli/wrong-step.test.ts",
   "test/compat/compat.test.ts",
   "test/compat/modules.test.ts",
   "test/compat/packaged.test.ts",

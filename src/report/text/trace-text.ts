@@ -18,7 +18,7 @@ import {
   ownerText,
   setMembers,
 } from "../itf.ts";
-import { afterLast, fairRows, loopText, NOTHING_MUST_HAPPEN, repeats } from "../lasso.ts";
+import { afterLast, fairRows, loopText, NO_FAIR_ACTION, repeats } from "../lasso.ts";
 import { capital, columns, hang, hangProse, listed, plural } from "../layout.ts";
 import { inNotation, notation } from "../notation.ts";
 import { logLine } from "../printable.ts";
@@ -196,14 +196,18 @@ function legend(
 ): string {
   if (trace.length === 1) return "The trace has only this state.";
   // Say "shortest" only after a full search. A simulation's path is shortest only among the sampled states.
-  const end = ending !== undefined && repeats(ending, trace.length - 1) ? "a fair loop" : "its last state";
+  const end =
+    ending !== undefined && repeats(ending, trace.length - 1)
+      ? "a loop that violates the property"
+      : "a state where the property stays violated";
   const what =
     ending === undefined
       ? ORIGIN_IN_WORDS[origin]
       : `A ${origin === "search" ? "shortest " : ""}path to ${end}`;
   const faults = trace.filter((step) => step.fault).length;
   const withFaults = faults === 0 ? ", without faults" : `, with ${plural(faults, "fault")} (!)`;
-  const marks = causes === undefined ? `last wrote the values that ${property} read` : "caused the failure";
+  const marks =
+    causes === undefined ? `last wrote the values that ${property} read` : "led most directly to the failure";
   return [
     `${what}${notation() === undefined ? withFaults : ""}.`,
     ...(isAbbreviated
@@ -385,7 +389,7 @@ function whyFairLines(ending: Ending, trace: readonly TraceStep[], { paint, widt
     enabled.length === 0
       ? ""
       : ` ${shortList(enabled)} ${enabled.length === 1 ? "is" : "are"} enabled, but not declared fair.`;
-  return hang("", `Why this behaviour is fair: ${NOTHING_MUST_HAPPEN}.${could}`, width);
+  return hang("", `Why this behaviour is fair: ${NO_FAIR_ACTION}.${could}`, width);
 }
 
 const LISTED_MAX = 4;
