@@ -260,7 +260,7 @@ describe("with a base", () => {
     expect(ran.stdout).toContain("not run specs/light.ts\n          --changed-only: this check is unchanged");
     expect(ran.stdout).toContain("1 of 2 checks as expected, 1 not run\n");
     expect(repository.read("dscheck-report/junit.xml")).toContain(
-      '<skipped message="--changed-only: unchanged',
+      '<skipped message="--changed-only: this check is unchanged',
     );
   });
 

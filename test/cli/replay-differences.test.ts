@@ -46,7 +46,7 @@ describe.each(["trace.json", "trace.itf.json"])("%s on a changed spec", (file) =
     const followed = run("replay", file, "--steps-only");
     expect(followed.code).toBe(0);
     expect(followed.stdout.replaceAll(/\s+/g, " ")).toMatch(
-      /with --steps-only: .* Differs step 3, seen\.twice: the trace has 4, but the spec gives 6 Claim violated:Small: met/,
+      /with --steps-only\. .* Differs step 3, seen\.twice: the trace has 4, but the spec gives 6 Claim violated:Small: met/,
     );
   });
 
@@ -79,7 +79,7 @@ test("a report of an earlier release is followed by its steps if the spec import
   scratch.write("spec.ts", `import ${module};\n${readFileSync(join(scratch.directory, "spec.ts"), "utf8")}`);
   expect(run("replay", "old.json")).toMatchObject({
     code: 0,
-    stdout: expect.stringContaining("with --steps-only:"),
+    stdout: expect.stringContaining("with --steps-only."),
   });
 });
 

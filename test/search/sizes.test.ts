@@ -186,7 +186,9 @@ describe("the successors of one state", () => {
   });
 
   test("are refused when they are more than there is room for", () => {
-    expect(() => search(6000)).toThrow(/^one state has 600[01] successors .* raise --max-memory, or split/);
+    expect(() => search(6000)).toThrow(
+      /^one state has at least 600[01] successors, .* raise --max-memory, or split/,
+    );
   });
 });
 

@@ -680,7 +680,7 @@ describe("values that cannot be part of a state are named with the action and th
     modelOf((m) => {
       [stranger] = membersOf(m.scalarset("stranger", 1));
     });
-    expect(() => explore(setting(() => stranger))).toThrow(/^action Fill: box is a member of stranger/);
+    expect(() => explore(setting(() => stranger))).toThrow(/^action Fill: box belongs to stranger/);
   });
 });
 

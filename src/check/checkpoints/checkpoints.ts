@@ -108,7 +108,7 @@ export function settleCheckpoint(directory: string, result: SearchResult, keepGo
   const manifest = readManifest(own);
   return manifest === null || !hasAllFiles(own, manifest)
     ? null
-    : `${grouped(manifest.states)} states are saved; resume with: ${shellCommand(["resume", directory])}`;
+    : `${grouped(manifest.states)} ${manifest.states === 1 ? "state is" : "states are"} saved; resume with: ${shellCommand(["resume", directory])}`;
 }
 
 export function removeIfEmpty(directory: string): void {

@@ -32,7 +32,7 @@ export function whyOutdated({ manifest, about }: FoundCheckpoint, now: PresentSp
   const subjects = correctionsSince(about.engine, evidenceOf(manifest, about, now.inputs));
   const start = `was written by dscheck ${about.version}`;
   if (subjects.length === 0) return changed === null ? null : `${start}, and ${changed} has since changed`;
-  const corrections = `${start}, and may be affected by later corrections to ${subjects.join("; ")}`;
+  const corrections = `${start}, and may be affected by later corrections to: ${subjects.join("; ")}`;
   return changed === null ? corrections : `${corrections} (${changed} has also changed)`;
 }
 

@@ -4,7 +4,7 @@
  */
 
 import { FORMATS } from "../../formats.ts";
-import type { SearchResult } from "../../search/result.ts";
+import type { BoundResult, PropertyResult, SearchResult, Verdict } from "../../search/result.ts";
 import type { FairProcess, Itf, ItfState, TraceStep, Violation } from "../../walk/trace.ts";
 import {
   type Change,
@@ -16,7 +16,7 @@ import {
 } from "../changes.ts";
 import type { MESSAGE_WORDS } from "../itf.ts";
 import { inNotation } from "../notation.ts";
-import type { AddedProperty, Declared, Expected, RunInfo, TlaFiles } from "../run-info.ts";
+import type { AddedProperty, Declared, Expected, FaultScope, RunInfo, TlaFiles } from "../run-info.ts";
 import { storyOf } from "../story.ts";
 import { headline } from "../text/trace-text.ts";
 import { type Warning, warningsOf } from "../warnings.ts";
@@ -60,7 +60,7 @@ export interface ReportedViolation extends Pick<Violation, "kind" | FailureField
   readonly fair?: readonly FairProcess[];
   /** For `leadsTo(P, Q)`: a step at which P is true. Q is false at this step and at all later steps. */
   readonly dueAt?: number;
-  /** The steps and changes that caused the failure, latest first. */
+  /** The steps and changes that caused the failure. */
   readonly causes?: Violation["causes"];
 }
 
@@ -70,12 +70,7 @@ export interface ReportedError {
   readonly action: string | null;
 }
 
-export interface CheckReport
-  extends TlaFiles,
-    Ending,
-    Pick<RunInfo, "parameters" | "assumed" | "uncovered" | "faults">,
-    Pick<SearchResult, "verdict" | "symmetry" | "workers" | "states" | "levels" | "properties" | "bounds">,
-    Pick<SearchResult, "reached" | "coverage" | "inOrder" | "stopped" | "memory"> {
+export interface CheckReport extends TlaFiles {
   readonly dscheck: string;
   readonly schemaVersion: typeof SCHEMA_VERSION;
   /** The spec's name; null if the spec could not be loaded. */
@@ -83,21 +78,47 @@ export interface CheckReport
   readonly file: string | null;
   /** The command that reproduces the verdict and trace. */
   readonly command: string | null;
+  readonly parameters: Readonly<Record<string, number | boolean | string>>;
+  /** The id sets that symmetry reduction permuted. */
+  readonly symmetry: readonly string[];
   /** The model's ids and variables, for interpreting its states; null if the spec could not be loaded. */
   readonly model: Pick<Declared, "idSets" | "variables" | "notation"> | null;
+  readonly workers: number;
+  readonly verdict: Verdict;
+  readonly states: SearchResult["states"];
+  /** The number of distinct states at each depth. */
+  readonly levels: readonly number[];
+  readonly properties: readonly PropertyResult[];
   /** The properties that were not selected, but were checked because a reduction depends on them; absent if none. */
   readonly added?: readonly AddedProperty[];
   /** The networks on which `m.ignore` was turned off, each with the reason; absent if none. */
   readonly ignoreOff?: SearchResult["ignoreOff"];
+  /** The spec's unchecked assumptions, on which the verdict depends; absent if none. */
+  readonly assumed?: readonly string[];
+  /** Describes each TLA+ operator for which only some possible results were explored; absent if there is none. */
+  readonly uncovered?: readonly string[];
+  readonly bounds: readonly BoundResult[];
+  /** The scope of each fault; absent if the model has no faults. */
+  readonly faults?: readonly FaultScope[];
   readonly violations: readonly ReportedViolation[];
+  readonly reached: SearchResult["reached"];
+  readonly coverage: SearchResult["coverage"];
   /** How many memoized evaluations of actions were audited for purity and symmetry; null without an audit. */
   readonly audit: NonNullable<SearchResult["audit"]> | null;
   /** How many states were cross-checked by evaluating the spec directly; null without a cross-check. */
   readonly secondOpinion: { readonly states: number } | null;
+  /** The TLA+ construct that forced a search in TLC's order, with one worker and no cache; absent if none. */
+  readonly inOrder?: string;
   readonly warnings: readonly Warning[];
+  /** The limit or interrupt that ended the run without a verdict, or null. */
+  readonly stopped: SearchResult["stopped"];
   /** Set if only a sample was searched (`--simulate`). Traces may then not be shortest. */
   readonly sampled?: SearchResult["sampled"];
+  readonly expected: Expected | null;
   readonly time: { readonly wallSeconds: number };
+  readonly memory: SearchResult["memory"];
+  readonly error: ReportedError | null;
+  readonly exitCode: number;
 }
 
 export interface Ending {

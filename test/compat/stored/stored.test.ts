@@ -107,7 +107,7 @@ describe.each(VERSIONS)("%s", (version) => {
       if (version === PRESENT) expect(lines).toEqual([]);
       else {
         expect(lines.join("")).toContain(`the search ${isAnew ? "restarts" : "continues"} in ${join(stored, BESIDE)}`);
-        expect(lines.at(-1)).toMatch(/to finish that search, run this with the build of dscheck 0\.[12]\.0 that wrote it: npx dscheck resume/);
+        expect(lines.at(-1)).toMatch(/to finish the old search, use the build of dscheck 0\.[12]\.0 that wrote the checkpoint to run: npx dscheck resume/);
         expect(filesIn(stored)).toMatchObject(before);
       }
       const { code, stdout, stderr } = run("resume", stored, "--format", "json", "--workers", "1");
@@ -125,9 +125,9 @@ describe("beside the search of a release", () => {
   test("a search that begins anew names the corrections, and is found after the release has finished its own", () => {
     open("dd74878", "kept");
     expect(run("resume", "kept", "--max-states", "1").stderr.split("\n").slice(0, 3)).toEqual([
-      "dscheck: the checkpoint in kept was written by dscheck 0.2.0, and may be affected by later corrections to comparisons by object identity and reads of the clock; the audit",
+      "dscheck: the checkpoint in kept was written by dscheck 0.2.0, and may be affected by later corrections to: comparisons by object identity and reads of the clock; the audit",
       `dscheck: the search restarts in ${join("kept", BESIDE)}, with the same options`,
-      "dscheck: the old checkpoint is not removed; to finish that search, run this with the build of dscheck 0.2.0 that wrote it: npx dscheck resume kept",
+      "dscheck: the old checkpoint is not removed; to finish the old search, use the build of dscheck 0.2.0 that wrote the checkpoint to run: npx dscheck resume kept",
     ]);
     for (const name of readdirSync(join(HERE, "dd74878/kept"))) rmSync(join(directory, "kept", name));
     expect(run("votes.ts", "--checkpoint", "kept").code).toBe(151);
@@ -140,7 +140,7 @@ describe("beside the search of a release", () => {
     writeFileSync(join(directory, "Tokens.tla"), "\n", { flag: "a" });
     const { stdout, stderr } = run("resume", "tla-kept", "--max-states", "1", "--format", "json");
     expect(stderr).toContain("was written by dscheck 0.2.0, and Tokens.tla has since changed\n");
-    expect(stderr).toContain("to finish that search, restore the old spec and run this");
+    expect(stderr).toContain("to finish the old search, restore the old spec and use the build");
     expect(JSON.parse(stdout).states.distinct).toBe(1);
   });
 
@@ -160,7 +160,7 @@ describe("beside the search of a release", () => {
     writeFileSync(manifest, ofOtherBuild(readFileSync(manifest, "utf8"), { about: { version: "9.9.9" } }));
     const before = filesIn("disk");
     const { stdout, stderr } = run("resume", "disk", "--format", "json");
-    expect(stderr).toContain("was written by dscheck 9.9.9, and no later correction affects it; the search continues");
+    expect(stderr).toContain("was written by dscheck 9.9.9, and no later bug fix in dscheck affects the saved states; the search continues");
     expect(JSON.parse(stdout).states).toEqual(recorded(PRESENT, "holds").states);
     expect(filesIn("disk")).toEqual(before);
   });
@@ -223,7 +223,7 @@ test.each(["1ed564e", "dd74878"])("an unfinished check of dscheck ci begins anew
   // A fast machine comes to the end within the two seconds of this check.
   expect([0, 1]).toContain(code);
   expect(stderr).toMatch(
-    /^dscheck: votes\.ts elections=3 restarts=2: the search starts over, because its checkpoint \([\d,]+ states?\) was written by dscheck 0\.[12]\.0, and may be affected by later corrections to .*; the checkpoint remains in cache.*, so that dscheck 0\.[12]\.0 can still resume it\n$/,
+    /^dscheck: votes\.ts elections=3 restarts=2: the search starts over, because its checkpoint \([\d,]+ states?\) was written by dscheck 0\.[12]\.0, and may be affected by later corrections to: .*; the checkpoint remains in cache.*, so that dscheck 0\.[12]\.0 can still resume it\n$/,
   );
   expect(filesIn("cache/checkpoints")).toMatchObject(before);
 });
@@ -271,7 +271,7 @@ describe("a search does not go on", () => {
 
   test.each([
     ["a later format", { format: 99 }, "has format 99, but this version of dscheck reads formats up to"],
-    ["a later engine", { engine: 99 }, "was written by dscheck 9.9.9, which has corrections that this version lacks"],
+    ["a later engine", { engine: 99 }, "was written by dscheck 9.9.9, which has bug fixes that the running dscheck lacks"],
   ])("from %s", (_, fields, said) => {
     open(PRESENT, "kept");
     const manifest = join(directory, "kept/checkpoint.json");

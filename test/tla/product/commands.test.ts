@@ -76,9 +76,7 @@ test("reports say that a state predicate under PROPERTY was checked in the initi
 test("a formula that cannot be decided is refused, and the others can be selected", () => {
   expect(run("specs/MC.tla --library lib")).toMatchObject({
     code: 150,
-    stderr: expect.stringMatching(
-      /^dscheck: specs\/MC.tla:3:\d+: -\+-> .* Odd cannot be checked; .* --property\n$/,
-    ),
+    stderr: expect.stringMatching(/^dscheck: specs\/MC.tla:3:\d+: -\+-> .* To skip Odd, .* --property\n$/),
   });
   expect(run("specs/MC.tla --library lib --property Finishes").code).toBe(0);
 });
