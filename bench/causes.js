@@ -11,7 +11,7 @@
  * state. This test does not use the analysis of causes. The traces come from the built command, and the analysis runs
  * from src, so a change to the ranking needs no new build or search.
  *
- * The ranking was tuned on the set "tuned" only. The exit code is 1 if the seeded bugs miss a limit (HITS_MIN,
+ * The ranking was tuned on the set "tuned", and on dqlite's lost truncation. The exit code is 1 if the seeded bugs miss a limit (HITS_MIN,
  * MARKED_MAX).
  */
 import { spawnSync } from "node:child_process";

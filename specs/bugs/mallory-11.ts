@@ -11,7 +11,7 @@ export default {
   happened:
     'The fuzzer MALLORY isolated the leader and one follower from the other three servers. Only the two isolated servers had the latest entry. MALLORY then crashed the leader. After the partition healed, the follower had to truncate its log to remove that entry, and aborted. The MALLORY paper attributes the abort to a snapshot. The bug report, issue #291, shows that the assertion "i < n_segments" failed. The log is stored in segment files, and this assertion requires that a closed segment file contains the first entry to remove. A maintainer found that the server\'s open segment file was missing, but did not find out why. The issue was closed after a change to the test harness; the library still has the assertion.',
   inference:
-    "Nobody has published why the server aborted in the test by the fuzzer MALLORY, so both causes shown here are assumptions. Runs 1 and 2 assume defect #372 of dqlite's Raft library: a log truncation during a snapshot never reaches the disk. This defect fits the description in the MALLORY paper, but no known source confirms it as the cause, and in the model it does not make the server abort. Run 3 assumes that the open segment file of the log is deleted, because a maintainer found that this file was missing. In run 3 the reported assertion fails, and no repair for that failure is known. To see the repair of defect #372, run dscheck reproduce cr-372.",
+    "Runs 1 and 2 assume defect #372 of dqlite's Raft library, which fits the MALLORY paper but does not reach the abort in the model. No source confirms it. Run 3 reaches the abort by deleting the open segment file of the log, which a maintainer found missing. For the repair of defect #372, run dscheck reproduce cr-372.",
   sources: [
     "Meng, Pirlea, Roychoudhury, Sergey: Greybox fuzzing of distributed systems, CCS 2023, bug 11",
     "https://github.com/canonical/raft/issues/291",
@@ -30,7 +30,7 @@ export default {
     },
     {
       shows:
-        "a partition isolates n1 and n2 from the other three servers, as in the bug report, and a truncated entry stays on disk; this run assumes that defect #372 is the cause",
+        "defect #372 has the same effect in the reported scenario, where a partition isolates n1 and n2 from three other servers",
       spec: "dqlite.ts",
       parameters: {
         nodes: 5,
@@ -47,7 +47,7 @@ export default {
     },
     {
       shows:
-        'a segment file of the log is deleted, and the assertion "i < n_segments" from the bug report fails; the deletion is an assumed cause, and this run enables no other defect',
+        'after a segment file of the log is deleted, the reported assertion "i < n_segments" fails; no other defect is enabled',
       spec: "dqlite.ts",
       parameters: { snapshots: 0, restart: 0, lostSegment: 1 },
       properties: [],

@@ -26,7 +26,12 @@ export function storyOf(violation: Violation, run: Partial<RunInfo>): string[] {
 }
 
 /** States as many causes as fit, chosen by rank. The first is a cause of the failure itself, and the latest. */
-function summaryOf({ trace, causes = [] }: Violation): string[] {
+function summaryOf({ trace, reads, causes = [] }: Violation): string[] {
+  // A marked step may be no cause, and only have written a value that the failure read (see ranking.ts).
+  const written = reads
+    .filter(({ writtenAt }) => trace[writtenAt].relevant && causes.every(({ step }) => step !== writtenAt))
+    .slice(0, causes.length === 0 ? 0 : 1)
+    .map(({ what, writtenAt }) => `Step ${writtenAt}, ${trace[writtenAt].action}, last changed ${what}.`);
   const ranked = causes.filter(({ rank }) => rank !== undefined).sort((a, b) => a.rank! - b.rank!);
   let chosen = ranked.slice(0, 1);
   for (const cause of ranked.slice(1)) {
@@ -34,9 +39,9 @@ function summaryOf({ trace, causes = [] }: Violation): string[] {
     const isMentioned = chosen.some(({ step, by }) => step === cause.by || by === cause.by);
     if (cause.message !== undefined && !isMentioned) continue;
     const more = [...chosen, cause].sort((a, b) => b.step - a.step);
-    if (sentencesOf(trace, more).join(" ").length <= STORY_LENGTH_MAX) chosen = more;
+    if ([...sentencesOf(trace, more), ...written].join(" ").length <= STORY_LENGTH_MAX) chosen = more;
   }
-  return sentencesOf(trace, chosen);
+  return [...sentencesOf(trace, chosen), ...written];
 }
 
 function sentencesOf(trace: Violation["trace"], causes: readonly Cause[]): string[] {

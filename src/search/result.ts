@@ -136,20 +136,20 @@ export interface SearchFailure {
   readonly symmetryOff?: Remark;
 }
 
-export interface StateCounts {
-  readonly generated: number;
-  readonly distinct: number;
-  readonly queued: number;
-  readonly boundTerminal: number;
-  readonly depth: number;
-}
+export type StateCounts = SearchResult["states"];
 
 export interface SearchResult {
   readonly verdict: Verdict;
   /** The id sets that symmetry reduction permuted. */
   readonly symmetry: readonly string[];
   readonly workers: number;
-  readonly states: StateCounts;
+  readonly states: {
+    readonly generated: number;
+    readonly distinct: number;
+    readonly queued: number;
+    readonly boundTerminal: number;
+    readonly depth: number;
+  };
   /** The number of non-final states in which only faults are enabled; absent if 0. */
   readonly waitingForFaults?: number;
   /** The number of non-final states that have steps, but only stuttering steps; absent if 0. */

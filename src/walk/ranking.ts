@@ -25,6 +25,8 @@ const COST = {
   /** The step received a message that was sent more than LATE steps before, and may have been out of date. */
   late: -1,
   fault: -9,
+  /** The cost of a step that is no cause, but last wrote a value that the failure read. */
+  writer: 2,
 } as const;
 const LATE = 2;
 
@@ -36,12 +38,19 @@ export function withCauses(violation: Violation, causes: readonly Cause[]): Viol
   const count = Math.min(MARKED.max, Math.max(MARKED.min, Math.round(last * MARKED.share)));
   // The latest cause comes first, because the explanation starts from the failure.
   const own = (step: number): number => (step === latest ? -Infinity : costOf(trace, step, causes));
-  const ranked = [...nearestLinks(causes).values()]
-    .map(({ cause, distance }) => ({ cause, cost: distance + own(cause.step) }))
-    .sort((a, b) => a.cost - b.cost || b.cause.step - a.cause.step)
+  const links = nearestLinks(causes);
+  // A failure may have two sufficient reasons. Undoing one of them changes nothing, so its step is not a cause.
+  const writers = new Set(violation.reads.map(({ writtenAt }) => writtenAt));
+  const ranked = [
+    ...[...links].map(([step, { cause, distance }]) => ({ step, cause, cost: distance + own(step) })),
+    ...[...writers]
+      .filter((step) => step > 0 && step < last && !links.has(step))
+      .map((step) => ({ step, cause: null, cost: COST.writer })),
+  ]
+    .sort((a, b) => a.cost - b.cost || b.step - a.step)
     .slice(0, latest === last ? count : count - 1);
   const ranks = new Map(ranked.map(({ cause }, at) => [cause, at + 1]));
-  const marked = new Set([last, ...ranked.map(({ cause }) => cause.step)]);
+  const marked = new Set([last, ...ranked.map(({ step }) => step)]);
   return {
     ...violation,
     causes: causes.map((cause) => (ranks.has(cause) ? { ...cause, rank: ranks.get(cause)! } : cause)),

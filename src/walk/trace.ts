@@ -87,7 +87,7 @@ export interface Cause {
   readonly missing: Effect | null;
   /** Set if the change is the sending of this message, which `by` received. `what` then names the link. */
   readonly message?: TraceMessage;
-  /** Set for one cause of each marked step. 1 is the most important. */
+  /** Set for one cause of each marked step that has causes. 1 is the most important. */
   readonly rank?: number;
 }
 

@@ -306,7 +306,7 @@ export function declareDisks(m: Model, nodes: IdSet<Node>, options: DiskOptions)
         const found = mine.taking > 0 ? null : loaded(mine);
         return mine.taking > 0 || (found?.log.equals(s.get(server, i).log) ?? false);
       },
-      { meaning: "unless a snapshot is in progress, the log on disk equals the server's log in memory" },
+      { meaning: "the log on disk equals the log in memory, except during a snapshot" },
     );
   };
 

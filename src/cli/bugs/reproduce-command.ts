@@ -29,12 +29,12 @@ export async function reproduceCommand(given: Arguments, json: boolean): Promise
   const runs = json || given.flags.has("all") ? subject.runs : mainRuns(subject.runs);
   interruptible();
   const [colours, columns] = [paint(), width()];
-  if (!json) await printOn(`${subject.story(colours, columns, verbose)}\n`);
+  if (!json) await printOn(subject.story(colours, columns, verbose));
   const reports: unknown[] = [];
   let isAsRecorded = true;
   for (const [at, { shows, recorded }] of runs.entries()) {
     if (interrupted.aborted) return EXIT.interrupted;
-    if (!json) await printOn(runHeading(at + 1, runs.length, shows, colours, columns));
+    if (!json) await printOn(`\n${runHeading(at + 1, runs.length, shows, colours, columns)}`);
     const checked = await runRecorded(recorded, resources(given), interrupted);
     if (interrupted.aborted) return EXIT.interrupted;
     const { report } = checked;
@@ -43,19 +43,19 @@ export async function reproduceCommand(given: Arguments, json: boolean): Promise
     const command = commandOf(recorded, resources(given));
     reports.push({ shows, differences, command, report });
     const isShown = report.violations.length > 0;
-    const text = textReport(checked.run, checked.result, checked.expected, {
+    const text = textReport(checked.run, checked.result, verbose ? checked.expected : null, {
       paint: colours,
       width: columns,
       fullStates: given.flags.has("full-states"),
       quiet: !isShown,
       compact: !verbose,
     });
-    if (!json) await printOn(`${text}${runResult({ differences, command }, recorded.expect!, colours)}\n`);
+    if (!json) await printOn(`${text}${runResult({ differences, command }, recorded.expect!, colours)}`);
     if (at === 0) await print(await writeReports(targets, { ...checked, verbose }));
   }
   const skipped = subject.runs.length - runs.length;
   if (skipped > 0)
-    await printOn(`To see ${plural(skipped, "more run")}: npx dscheck reproduce ${given.spec} --all\n`);
+    await printOn(`\nTo see ${plural(skipped, "more run")}: npx dscheck reproduce ${given.spec} --all\n`);
   const exitCode = isAsRecorded ? EXIT.ok : EXIT.different;
   if (json)
     await print(

@@ -51,7 +51,10 @@ function titleLines(run: RunInfo, result: SearchResult, { paint, width, compact 
   if (symmetry.length === 0 && isComplete(result)) symmetry.push("no symmetry");
   const settings = (names: readonly string[], ...more: string[]): string[] => {
     const texts = [...names.map((name) => `${name}=${run.parameters[name]}`), ...more, ...symmetry];
-    return texts.length === 0 ? [] : hang("  ", texts.join("  "), width);
+    // `hang` prints a no-break space as a space, and does not break the line there.
+    return texts.length === 0
+      ? []
+      : hang("  ", texts.map((text) => text.replaceAll(" ", "\u00a0")).join("  "), width);
   };
   const title = paint.strong(logLine(`${run.spec}  ${run.file}`));
   const all = Object.keys(run.parameters);

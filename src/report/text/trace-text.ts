@@ -34,7 +34,7 @@ export interface TextOptions {
   readonly fullStates: boolean;
   /** Print only the summary at the end of the report. */
   readonly quiet: boolean;
-  /** Fold repeated rows, and omit passed checks. In a long trace, show only faults and `relevant` steps in full. */
+  /** Fold repeated rows, and omit passed checks. In a long trace, show only the main causes in full. */
   readonly compact?: boolean;
   /** Set if the caller prints the cause of a failure itself. */
   readonly omitsCause?: boolean;
@@ -107,12 +107,11 @@ function linesOf(violation: Violation, run: TracedModel, options: TextOptions, o
     (violation.causes?.length ?? 0) > 0 &&
     trace[0].alias === undefined &&
     steps.reduce((sum, { length }) => sum + length, 0) > TRACE_LINES_MAX;
-  if (isAbbreviated)
-    steps = trace.map((step, at) => {
-      // The initial state is worth its lines only if the spec has several.
-      const isFull = at === 0 ? step.choice !== null : step.relevant || step.fault;
-      return isFull ? steps[at] : abbreviated(step, trace[at - 1] ?? null, run, options);
-    });
+  if (isAbbreviated) {
+    const short = trace.map((step, at) => abbreviated(step, trace[at - 1] ?? null, run, options));
+    const full = stepsInFull(violation, (at) => steps[at].length - short[at].length);
+    steps = steps.map((rows, at) => (full.has(at) ? rows : short[at]));
+  }
   lines.push(...hang("", legend(violation, origin, isAbbreviated), width).map(paint.faint), "");
   for (const [at, rows] of steps.entries()) {
     if (ending !== undefined && at === ending.loopTo + 1)
@@ -126,6 +125,25 @@ function linesOf(violation: Violation, run: TracedModel, options: TextOptions, o
 
 /** The compact form abbreviates a trace that would otherwise have more lines than this. */
 const TRACE_LINES_MAX = 40;
+
+/** An abbreviated trace may use this many extra lines to print steps in full. */
+const DETAIL_LINES_MAX = 14;
+
+/** Chooses the steps to print in full: the most important marked step, and then the next ones while they fit. */
+function stepsInFull({ trace, causes = [] }: Violation, extraLines: (step: number) => number): Set<number> {
+  // A marked step without a rank is the last step, or wrote a value that the failure read. It comes second.
+  const rankOf = (at: number): number => causes.find(({ step, rank }) => step === at && rank)?.rank ?? 1.5;
+  const marked = trace.filter(({ relevant }) => relevant).map(({ step }) => step);
+  const full: number[] = [];
+  let left = DETAIL_LINES_MAX;
+  for (const step of marked.sort((a, b) => rankOf(a) - rankOf(b))) {
+    if (full.length > 0 && extraLines(step) > left) continue;
+    full.push(step);
+    left -= extraLines(step);
+  }
+  // The initial state is worth its lines only if the spec has several.
+  return new Set(trace[0].choice === null ? full : [0, ...full]);
+}
 
 /** Returns the lines labelled "Cause"; none if the cause is unknown. */
 export function causeLines(violation: Violation, run: TracedModel, { width }: TextOptions): string[] {
@@ -214,7 +232,7 @@ function legend(
       ? []
       : [trace[0].alias === undefined ? "Steps show only changes." : "States show the ALIAS."]),
     ...(trace.some((step) => step.relevant && step.step > 0) ? [`* marks the steps that ${marks}.`] : []),
-    ...(isAbbreviated ? ["The other steps are abbreviated; --verbose prints them in full."] : []),
+    ...(isAbbreviated ? ["Most steps are abbreviated; --verbose prints them in full."] : []),
   ].join(" ");
 }
 
@@ -274,7 +292,7 @@ export function stepLines(
 
 /**
  * Returns the table rows of a step: its messages, and its other changes. The compact form folds broadcasts and equal
- * changes. It shows discarded messages only if the step is a fault, is `relevant`, or has no other effect.
+ * changes. It shows discarded messages only if the step is a fault or has no other effect.
  */
 export function effectRows(
   step: TraceStep,
@@ -283,7 +301,7 @@ export function effectRows(
   compact = false,
 ): { readonly messages: readonly (readonly string[])[]; readonly changes: readonly (readonly string[])[] } {
   const changes = changesBesideMessages(before.state, step.state, networks, step);
-  const hidesDiscarded = compact && !step.fault && !step.relevant && changes.length + step.sent.length > 0;
+  const hidesDiscarded = compact && !step.fault && changes.length + step.sent.length > 0;
   const messages = MESSAGE_WORDS.filter((word) => word !== "discarded" || !hidesDiscarded).flatMap((word) =>
     (compact ? broadcasts(step[word]) : step[word].map((one) => [one])).map((all) => {
       const stays = word === "received" && staysInNetwork(all[0], before.state, step);

@@ -16,8 +16,8 @@
       <failure message="Invariant BigIsNot4 is violated after 6 steps" type="invariant">Invariant BigIsNot4 is violated after 6 steps (specs/classic/die-hard.ts:53)
   the big jug never holds 4 gallons (false on purpose: the counterexample solves the puzzle)
 
-A shortest trace, without faults. Steps show only changes. * marks the steps that caused the
-failure.
+A shortest trace, without faults. Steps show only changes. * marks the steps that led most directly
+to the failure.
 
       0  initial state
          small  0
@@ -27,12 +27,12 @@ failure.
       2  BigToSmall
          small  0 -&gt; 3
          big    5 -&gt; 2
-      3  EmptySmall
+*     3  EmptySmall
          small  3 -&gt; 0
       4  BigToSmall
          small  0 -&gt; 2
          big    2 -&gt; 0
-      5  FillBig
+*     5  FillBig
          big  0 -&gt; 5
 *     6  BigToSmall
          small  2 -&gt; 3
@@ -40,7 +40,9 @@ failure.
 
 BigIsNot4 read these values:
   big  4  (step 6, BigToSmall)
-Cause     It failed because big became 4 in step 6.
+Cause     It failed because step 6, BigToSmall, set big to 4. Step 6 set big to 4 only because step
+          5, FillBig, set big to 5. Step 4, BigToSmall, set small to 2 only because step 3,
+          EmptySmall, set small to 0.
 
 To run this again:
 npx dscheck specs/classic/die-hard.ts</failure>
@@ -48,7 +50,9 @@ npx dscheck specs/classic/die-hard.ts</failure>
     <testcase name="deadlock" classname="dscheck.die-hard" time="0.000" file="specs/classic/die-hard.ts">
       <skipped message="undecided: the search ended at the first violation; use --continue to check the remaining properties"/>
     </testcase>
-    <system-out>Cause     It failed because big became 4 in step 6.
+    <system-out>Cause     It failed because step 6, BigToSmall, set big to 4. Step 6 set big to 4 only because step
+          5, FillBig, set big to 5. Step 4, BigToSmall, set small to 2 only because step 3,
+          EmptySmall, set small to 0.
 Verdict   VIOLATED: invariant BigIsNot4 after 6 steps.
 Coverage  every action was enabled in some state
           symmetry and purity: checked for 28 of 28 cached evaluations of actions

@@ -13,7 +13,7 @@
       <failure message="Temporal property Served(p1) is violated: steps 2 to 4 can repeat forever" type="temporal">Temporal property Served(p1) is violated: steps 2 to 4 can repeat forever (test/fixtures/lock.ts:23)
   who wants the lock gets it
 
-A shortest path to a fair loop, without faults. Steps show only changes.
+A shortest path to a loop that violates the property, without faults. Steps show only changes.
 
       0  initial state
          at[p1, p2, p3]  idle

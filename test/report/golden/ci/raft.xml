@@ -13,8 +13,8 @@
       <failure message="Invariant ElectionSafety(n3, n3) is violated after 7 steps" type="invariant">Invariant ElectionSafety(n3, n3) is violated after 7 steps (specs/raft/properties.ts:160)
   at most one leader is elected in a term (Raft paper, 5.2)
 
-A shortest trace, with 1 fault (!). Steps show only changes. * marks the steps that caused the
-failure.
+A shortest trace, with 1 fault (!). Steps show only changes. * marks the steps that led most
+directly to the failure.
 
       0  initial state
          server[n1, n2, n3]  {currentTerm: 0, votedFor: null, log: [], role: follower,
@@ -59,7 +59,7 @@ failure.
          server[n1].commitSent[n2]  0 -&gt; (none)
          server[n1].commitSent[n3]  0 -&gt; (none)
          restart                    1 -&gt; 0
-*     5  Timeout(n3)
+      5  Timeout(n3)
          sent  n3-&gt;n1  RequestVote {lastLogIndex: 0, lastLogTerm: 0, term: 1}
          sent  n3-&gt;n2  RequestVote {lastLogIndex: 0, lastLogTerm: 0, term: 1}
          server[n3].currentTerm   0 -&gt; 1
@@ -67,7 +67,7 @@ failure.
          server[n3].role          follower -&gt; candidate
          server[n3].votesGranted  + n3
          elections                1 -&gt; 0
-      6  HandleRequestVote(n3-&gt;n1)
+*     6  HandleRequestVote(n3-&gt;n1)
          received  n3-&gt;n1  RequestVote {lastLogIndex: 0, lastLogTerm: 0, term: 1}
          sent      n1-&gt;n3  RequestVoteResponse {granted: true, term: 1}
          server[n1].votedFor  null -&gt; n3
@@ -87,10 +87,10 @@ ElectionSafety(n3, n3) read these values:
   server[n3].role         leader  (step 7, HandleRequestVoteResponse(n1-&gt;n3))
   wins                    {1 =&gt; 2}  (step 7, HandleRequestVoteResponse(n1-&gt;n3))
   server[n3].currentTerm  1  (step 5, Timeout(n3))
-Cause     It failed because server[n3].currentTerm became 1 in step 5, server[n3].role became leader
-          in step 7 and wins[1] became 2 in step 7. Step 4, Restart(n1), a fault (restart), changed
-          server[n1].votedFor from n1 to null; without that, step 6, HandleRequestVote(n3-&gt;n1),
-          would not have sent RequestVoteResponse {granted: true, term: 1} to n3.
+Cause     It failed because step 7, HandleRequestVoteResponse(n1-&gt;n3), set server[n3].role to
+          leader. Step 7 received the RequestVoteResponse that step 6, HandleRequestVote(n3-&gt;n1),
+          sent. Step 6 sent RequestVoteResponse {granted: true, term: 1} to n3 only because step 4,
+          Restart(n1), set server[n1].votedFor to null.
 
 To run this again:
 npx dscheck specs/raft.ts --set bug=vote-not-persisted --set restart=1 --property ElectionSafety</failure>
@@ -98,10 +98,10 @@ npx dscheck specs/raft.ts --set bug=vote-not-persisted --set restart=1 --propert
     <testcase name="deadlock" classname="dscheck.raft (nodes=3, maxElections=2, maxTerm=20, requests=2, restart=1, powerLoss=0, stepDown=0, retry=0, loss=0, duplication=0, unreduced=nothing, lemmas=true, ghosts=true, calm=false, bug=vote-not-persisted)" time="0.000" file="specs/raft.ts">
       <skipped message="undecided: the search ended at the first violation; use --continue to check the remaining properties"/>
     </testcase>
-    <system-out>Cause     It failed because server[n3].currentTerm became 1 in step 5, server[n3].role became leader
-          in step 7 and wins[1] became 2 in step 7. Step 4, Restart(n1), a fault (restart), changed
-          server[n1].votedFor from n1 to null; without that, step 6, HandleRequestVote(n3-&gt;n1),
-          would not have sent RequestVoteResponse {granted: true, term: 1} to n3.
+    <system-out>Cause     It failed because step 7, HandleRequestVoteResponse(n1-&gt;n3), set server[n3].role to
+          leader. Step 7 received the RequestVoteResponse that step 6, HandleRequestVote(n3-&gt;n1),
+          sent. Step 6 sent RequestVoteResponse {granted: true, term: 1} to n3 only because step 4,
+          Restart(n1), set server[n1].votedFor to null.
 Verdict   VIOLATED: invariant ElectionSafety after 7 steps.
 Bounds    reached: elections=2 (budget), requests=2 (budget), restart=1 (faults)
 Coverage  every action was enabled in some state
