@@ -37,7 +37,7 @@ export default {
       parameters: { requests: 3 },
       expect: "holds",
       steps: null,
-      seconds: 30,
+      seconds: 9,
     },
   ],
 } satisfies PublishedBug;

@@ -31,7 +31,7 @@ export default {
       parameters: { nodes: 5, snapshots: 0, restart: 0, writeError: 1 },
       expect: "holds",
       steps: null,
-      seconds: 45,
+      seconds: 23,
     },
   ],
 } satisfies PublishedBug;

@@ -23,7 +23,7 @@ export default {
       parameters: {},
       expect: "violated:Availability",
       steps: 12,
-      seconds: 6,
+      seconds: 3,
     },
     {
       shows: "repaired: a server adopts the later term when its pre-vote is refused",
@@ -31,7 +31,7 @@ export default {
       parameters: { changed: false },
       expect: "holds",
       steps: null,
-      seconds: 6,
+      seconds: 3,
     },
   ],
 } satisfies PublishedBug;

@@ -58,7 +58,7 @@ export default {
       parameters: { requests: 2, disconnect: 2 },
       expect: "holds",
       steps: null,
-      seconds: 10,
+      seconds: 4,
     },
   ],
 } satisfies PublishedBug;

@@ -20,7 +20,7 @@ export default {
       parameters: { snapshots: true, requests: 2, version: "snapshot-in-memory" },
       expect: "violated:HistoryConsistency",
       steps: 31,
-      seconds: 22,
+      seconds: 14,
     },
     {
       shows: "repaired: a follower that loses its leader discards an unwritten snapshot",

@@ -35,7 +35,7 @@ export default {
       parameters: {},
       expect: "holds",
       steps: null,
-      seconds: 7,
+      seconds: 4,
     },
   ],
 } satisfies PublishedBug;

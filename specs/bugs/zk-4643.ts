@@ -33,7 +33,7 @@ export default {
       parameters: {},
       expect: "holds",
       steps: null,
-      seconds: 7,
+      seconds: 4,
     },
   ],
 } satisfies PublishedBug;

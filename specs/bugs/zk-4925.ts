@@ -24,7 +24,7 @@ export default {
       properties: ["LeaderCompleteness"],
       expect: "violated:LeaderCompleteness",
       steps: 23,
-      seconds: 15,
+      seconds: 8,
     },
     {
       shows:

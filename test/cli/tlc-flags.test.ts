@@ -12,22 +12,26 @@ const read = (line: string) => translate(line.split(" "));
 
 test.each([
   ["Raft", "Raft.tla --workers 1 --full-states"],
-  ["-difftrace Raft.tla -workers auto -config Small", "Raft.tla --config Small.cfg"],
-  ["-difftrace -workers 2 -workers 3 -config Raft.tla Raft", "Raft.tla --config Raft.tla --workers 3"],
+  ["-difftrace Raft.tla -workers auto -config Small", "Raft.tla --config Small.cfg --verbose"],
+  [
+    "-difftrace -workers 2 -workers 3 -config Raft.tla Raft",
+    "Raft.tla --config Raft.tla --workers 3 --verbose",
+  ],
   [
     "-deadlock -continue -coverage 1 -difftrace Raft",
-    "Raft.tla --workers 1 --no-deadlock --continue --coverage",
+    "Raft.tla --workers 1 --no-deadlock --continue --coverage --verbose",
   ],
   ["--max-depth 3 --quiet --workers 2 Raft", "Raft.tla --max-depth 3 --quiet --workers 2"],
-  ["-Dtlc2.TLC.stopAfter=60 -difftrace Raft", "Raft.tla --max-seconds 60 --workers 1"],
+  ["-Dtlc2.TLC.stopAfter=60 -difftrace Raft", "Raft.tla --max-seconds 60 --workers 1 --verbose"],
   [
     "-recover kept -checkpoint 5 -difftrace Raft",
-    "Raft.tla --workers 1 --checkpoint kept --checkpoint-minutes 5",
+    "Raft.tla --workers 1 --verbose --checkpoint kept --checkpoint-minutes 5",
   ],
   [
     "-Dtlc2.tool.impl.Tool.cdot=true tlc2.TLC -modelcheck -noTE -checkpoint 0 -lncheck final -difftrace Raft",
-    "Raft.tla --workers 1",
+    "Raft.tla --workers 1 --verbose",
   ],
+  ["-difftrace --format json Raft", "Raft.tla --format json --workers 1"],
 ])("%s is %s", (line, words) => {
   expect(read(line).words.join(" ")).toBe(words);
   expect([...read(line).ignored]).toEqual([]);

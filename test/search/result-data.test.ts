@@ -94,7 +94,9 @@ describe("steps that the search begins after", () => {
     expect(begunAfter(["Up", "Up"])).toThrow(
       /^m\.startAfter\(\): NotOne fails after step 1\. The search would miss /,
     );
-    expect(begunAfter(["Up", "Up", "Up"], ["NotToThree"])).toThrow(/NotToThree fails in step 3, Up\. The search would miss /);
+    expect(begunAfter(["Up", "Up", "Up"], ["NotToThree"])).toThrow(
+      /NotToThree fails in step 3, Up\. The search would miss /,
+    );
   });
 
   test("are not if it is seen to fail after them, or not asked for", () => {

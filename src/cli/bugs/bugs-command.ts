@@ -16,7 +16,8 @@ function propertyOf({ expect, properties }: BugRun): string | null {
   return properties?.length === 0 ? `an assertion in ${name}` : name;
 }
 
-const secondsOf = (runs: readonly BugRun[]): number => runs.reduce((sum, { seconds }) => sum + seconds, 0);
+/** Returns the time of the runs, and one second for starting dscheck. */
+const secondsOf = (runs: readonly BugRun[]): number => runs.reduce((sum, { seconds }) => sum + seconds, 1);
 
 export async function bugsCommand(given: Arguments, json: boolean): Promise<number> {
   const bugs = matching(await readBugs(), given.specs);

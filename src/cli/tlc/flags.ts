@@ -137,12 +137,13 @@ function searchWords(run: TlcRun): string[] {
     ignored.set("-workers as a thread count", "-simulate runs all workers' random walks in a single thread");
   if (given.has("-depth") && !given.has("-simulate"))
     ignored.set("-depth", "as in TLC, this option has an effect only with -simulate");
+  const allChanges = words.some((word) => /^(--format=)?json$/.test(word)) ? [] : ["--verbose"];
   return [
     ...(workers.toLowerCase() === "auto" || words.includes("--workers") ? [] : ["--workers", workers]),
     ...(given.has("-deadlock") ? ["--no-deadlock"] : []),
     ...(given.has("-continue") ? ["--continue"] : []),
     ...(numberOf(run, "-coverage") === undefined ? [] : ["--coverage"]),
-    ...(given.has("-difftrace") || words.includes("--quiet") ? [] : ["--full-states"]),
+    ...(words.includes("--quiet") ? [] : given.has("-difftrace") ? allChanges : ["--full-states"]),
   ];
 }
 

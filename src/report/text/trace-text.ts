@@ -104,7 +104,6 @@ function linesOf(violation: Violation, run: TracedModel, options: TextOptions, o
   const isAbbreviated =
     options.compact === true &&
     !options.fullStates &&
-    (violation.causes?.length ?? 0) > 0 &&
     trace[0].alias === undefined &&
     steps.reduce((sum, { length }) => sum + length, 0) > TRACE_LINES_MAX;
   if (isAbbreviated) {
@@ -134,6 +133,15 @@ function stepsInFull({ trace, causes = [] }: Violation, extraLines: (step: numbe
   // A marked step without a rank is the last step, or wrote a value that the failure read. It comes second.
   const rankOf = (at: number): number => causes.find(({ step, rank }) => step === at && rank)?.rank ?? 1.5;
   const marked = trace.filter(({ relevant }) => relevant).map(({ step }) => step);
+  // A deadlock or lasso has no marks. Its last steps are the most telling ones.
+  if (marked.length === 0)
+    marked.push(
+      ...trace
+        .slice(1)
+        .slice(-DETAIL_LINES_MAX)
+        .map(({ step }) => step)
+        .reverse(),
+    );
   const full: number[] = [];
   let left = DETAIL_LINES_MAX;
   for (const step of marked.sort((a, b) => rankOf(a) - rankOf(b))) {
