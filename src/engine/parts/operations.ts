@@ -129,7 +129,7 @@ export class Operations {
   /** Returns the messages of all `sendOnce` operations on a network so far. */
   messagesSentOnce(network: number): Set<number> {
     const found = new Set<number>();
-    for (let operation = 0; operation < this.#parts.countOf(this.#parts.operationKind); operation++) {
+    for (let operation = 0; operation < this.#parts.storedCount(this.#parts.operationKind); operation++) {
       const { slot, code, operand: message } = this.wordsOf(operation);
       if (code === SEND_ONCE && this.#parts.kindAt[slot] === network) found.add(message);
     }

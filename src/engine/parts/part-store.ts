@@ -66,7 +66,7 @@ export class PartStore extends PartValues {
   /** Interns every renaming of every value of a part kind. `swaps` must generate all permutations. */
   closeValues(kind: number, swaps: readonly Permutation[]): void {
     // The loop also visits the values that it adds.
-    for (let id = 0; id < this.countOf(kind); id++) for (const swap of swaps) this.rename(kind, id, swap);
+    for (let id = 0; id < this.storedCount(kind); id++) for (const swap of swaps) this.rename(kind, id, swap);
   }
 
   /** Interns every renaming of every message of a network. */

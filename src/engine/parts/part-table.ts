@@ -58,6 +58,8 @@ export class PartTable {
   protected readonly listWords: number;
   #indexMask = 0;
   #arenaNext = 0;
+  #reusesIds = true;
+  readonly #storedCounts: number[] = [];
   #arenaEnd = 0;
   #bytes = new Uint8Array(4096);
   #contentWords = new Int32Array(this.#bytes.buffer);
@@ -176,6 +178,25 @@ export class PartTable {
     return this.memory.partCounts[kind];
   }
 
+  /** Like `countOf`, but waits until each counted id has a row. Loops over all ids need it while other workers run. */
+  storedCount(kind: number): number {
+    const { partCounts, partChunks, arena } = this.memory;
+    const count = Atomics.load(partCounts, kind);
+    for (let id = this.#storedCounts[kind] ?? 0; id < count; ) {
+      // Both loads pair with the writes in `enter`, which another worker makes right after it has taken the id.
+      const chunk = Atomics.load(partChunks, kind * PART_CHUNKS_MAX + Math.floor(id / PART_CHUNK));
+      if (chunk !== 0 && Atomics.load(arena, chunk + (id % PART_CHUNK)) !== 0)
+        this.#storedCounts[kind] = ++id;
+    }
+    return count;
+  }
+
+  /** Stops the reuse of unused ids. A loop over all ids visits them too, and caches their old contents. */
+  freezeIds(): void {
+    this.release();
+    this.#reusesIds = false;
+  }
+
   /** Returns the id of the member at a position of a part. Position 0 of a record is its shape. */
   member(kind: number, id: number, position: number): number {
     const stored = this.kinds[kind];
@@ -252,7 +273,7 @@ export class PartTable {
 
   *notes(): Generator<readonly number[]> {
     const stored = this.kinds[this.notesKind];
-    for (let id = 0; id < this.countOf(this.notesKind); id++) yield this.content(stored, id);
+    for (let id = 0; id < this.storedCount(this.notesKind); id++) yield this.content(stored, id);
   }
 
   internOperationWords(slot: number, code: number, operand: number): number {
@@ -413,7 +434,7 @@ export class PartTable {
       ) {
         if (id >= 0) {
           arena[ours + ROW.kind] = UNUSED;
-          stored.freeIds.push(id);
+          if (this.#reusesIds) stored.freeIds.push(id);
         }
         return arena[row + ROW.id];
       }
@@ -460,7 +481,7 @@ export class PartTable {
       chunk = Atomics.compareExchange(partChunks, slot, 0, made);
       if (chunk === 0) chunk = made;
     }
-    arena[chunk + (id % PART_CHUNK)] = row;
+    Atomics.store(arena, chunk + (id % PART_CHUNK), row);
   }
 
   rowOf(kind: number, id: number): number {

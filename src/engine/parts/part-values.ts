@@ -155,7 +155,7 @@ export class PartValues extends PartTable {
   }
 
   messageCount(network: number): number {
-    return this.countOf(this.kinds[network].members);
+    return this.storedCount(this.kinds[network].members);
   }
 
   internMessage(network: number, value: unknown): number {

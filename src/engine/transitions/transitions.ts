@@ -70,8 +70,8 @@ export class Transitions extends ActionEvaluations {
   onChange:
     | ((slot: number, before: number, after: number, ids: Int32Array, action: string | null) => void)
     | null = null;
-  /** The state for which a transition was last computed. `operate` passes it to `onChange`. */
-  #lastIds: Int32Array = new Int32Array(0);
+  /** The state for which a transition was last computed; until then, part 0 in every slot. `onChange` receives it. */
+  #lastIds: Int32Array;
   readonly #checks: Checks;
   readonly #ignored: IgnoredMessages;
   readonly #slotCount: number;
@@ -123,6 +123,7 @@ export class Transitions extends ActionEvaluations {
     this.#nameCount = parts.names.nameCount;
     this.#bitsAt = tablesAt;
     this.#after = new Int32Array(model.slotCount);
+    this.#lastIds = new Int32Array(model.slotCount);
     this.#operationValues = new Int32Array(OPERATION_DELTAS + this.#nameCount);
     this.operations = new Memo(
       memory.operations,

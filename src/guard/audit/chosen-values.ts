@@ -63,7 +63,7 @@ export class ChosenValues {
     const projections = this.projectionsOf(kind, before | looked);
     const tried = new Set<number>();
     chosen.set(slot, before | looked);
-    for (let other = 0; other < this.#parts.countOf(kind); other++) {
+    for (let other = 0; other < this.#parts.storedCount(kind); other++) {
       if (fixed.of(other) !== fixed.of(part) || tried.has(projections.of(other))) continue;
       if (!this.#canStand(slot, other)) continue;
       tried.add(projections.of(other));

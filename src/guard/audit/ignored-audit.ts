@@ -163,7 +163,8 @@ export class IgnoredAudit {
   /** Loads the observations that an earlier process saved in the checkpoint. */
   restore(): void {
     for (const [about, ...rest] of [...this.#parts.notes()]) {
-      if (about === NOTE.state) this.#state ??= Int32Array.from(rest);
+      // An earlier release could save an empty state, besides the initial state.
+      if (about === NOTE.state) this.#state ??= rest.length === 0 ? null : Int32Array.from(rest);
       else if (about === NOTE.look) {
         const [instance, message, ...ids] = rest;
         const look = { instance: this.#transitions.instances[instance], message: message };
@@ -387,7 +388,7 @@ export class IgnoredAudit {
       if (missing === undefined) {
         const projections = this.#chosen.projectionsOf(kind, read | asked);
         const values = new Map<number, number>();
-        for (let value = 0; value < this.#parts.countOf(kind); value++)
+        for (let value = 0; value < this.#parts.storedCount(kind); value++)
           if (known.of(value) === projection && !values.has(projections.of(value)))
             values.set(projections.of(value), value);
         missing = sent

@@ -107,6 +107,7 @@ export class AuditHooks {
 
   /** Finishes the audit and runs the cross-check, which both need the last level to be complete. */
   finish(): void {
+    this.#engine.parts.freezeIds();
     this.audit?.repeat();
     this.#engine.transitions.onChange = null;
     if (this.#ignored?.finish() === false) this.#engine.memory.control[AUDIT.unshown] = 1;
