@@ -6,6 +6,7 @@ import type { Cause, Effect, TraceMessage, Violation } from "../walk/trace.ts";
 import { changesOf, isSetChange } from "./changes.ts";
 import { format, formatMessage, recordFields } from "./itf.ts";
 import { lassoSentences } from "./lasso.ts";
+import { listed } from "./layout.ts";
 import { inNotation } from "./notation.ts";
 import type { RunInfo } from "./run-info.ts";
 
@@ -39,12 +40,12 @@ function summaryOf({ trace, reads, causes = [] }: Violation): string[] {
     const isMentioned = chosen.some(({ step, by }) => step === cause.by || by === cause.by);
     if (cause.message !== undefined && !isMentioned) continue;
     const more = [...chosen, cause].sort((a, b) => b.step - a.step);
-    if ([...sentencesOf(trace, more), ...written].join(" ").length <= STORY_LENGTH_MAX) chosen = more;
+    if ([...sentencesOf(trace, more, causes), ...written].join(" ").length <= STORY_LENGTH_MAX) chosen = more;
   }
-  return [...sentencesOf(trace, chosen), ...written];
+  return [...sentencesOf(trace, chosen, causes), ...written];
 }
 
-function sentencesOf(trace: Violation["trace"], causes: readonly Cause[]): string[] {
+function sentencesOf(trace: Violation["trace"], causes: readonly Cause[], all: readonly Cause[]): string[] {
   const named = new Set<number>();
   // Only the first mention of a step has its action.
   const nameOf = (step: number): string => {
@@ -55,6 +56,12 @@ function sentencesOf(trace: Violation["trace"], causes: readonly Cause[]): strin
   return causes.map((cause, at) => {
     const { step, by, message, missing } = cause;
     const subject = `step ${nameOf(step)}`;
+    if (cause.uncertain) {
+      const changed = new Set(
+        all.filter((one) => one.step === step && one.uncertain).map(({ what }) => what),
+      );
+      return `${at === 0 ? "It failed after" : "Earlier,"} ${subject} changed ${listed([...changed].slice(0, 6))}.`;
+    }
     if (by === null) return `${at === 0 ? "It failed because" : "Earlier,"} ${subject} ${deedOf(cause)}.`;
     const later = `Step ${nameOf(by)}`;
     if (message !== undefined) return `${later} received the ${typeOf(message)} that ${subject} sent.`;

@@ -162,9 +162,10 @@ class Causes {
       const difference = tried === null ? { missing: null } : tried.difference;
       if (difference !== null) found.push({ item, writer, ...difference });
     }
-    for (const { item, writer, missing } of found.length === 0 && by === null ? possible : found) {
+    const uncertain = found.length === 0 && by === null;
+    for (const { item, writer, missing } of uncertain ? possible : found) {
       this.#needed[writer].push({ slot: item.slot, field: item.field });
-      this.#causes.push({ ...this.#changeOf(item, writer), by, missing });
+      this.#causes.push({ ...this.#changeOf(item, writer), by, missing, ...(uncertain && { uncertain }) });
     }
   }
 

@@ -18,6 +18,7 @@ import type { ReadValue, TraceMessage, TraceStep } from "./trace.ts";
 
 /** Builds one step of a trace. `made` is null for the initial state. */
 export function traceStep(stepper: Stepper, step: number, made: Successor | null, parts: Parts): TraceStep {
+  const messages = made === null ? NO_MESSAGES : messagesOf(made);
   return {
     step,
     action: made?.text ?? null,
@@ -26,7 +27,8 @@ export function traceStep(stepper: Stepper, step: number, made: Successor | null
     arguments: made === null ? {} : argumentsOf(made.instance, made.argument),
     ...faultOf(made?.fault ?? null),
     state: stepper.stateOf(parts),
-    ...(made === null ? NO_MESSAGES : messagesOf(made)),
+    ...messages,
+    ...(messages.discarded.some((one) => !made!.ignored.includes(one)) && { discardsItself: true }),
     enabled: [...new Set(stepper.expand(parts).successors.map(({ text }) => text))],
     relevant: false,
     choice: made === null ? initialChoice(stepper, parts) : stepChoice(stepper, made),

@@ -42,6 +42,8 @@ export interface TraceStep {
   readonly received: readonly TraceMessage[];
   /** Messages that were removed from a network unread, by the action or because their receivers ignore them. */
   readonly discarded: readonly TraceMessage[];
+  /** Set if the action itself discarded a message, and not only `m.ignore`. */
+  readonly discardsItself?: true;
   /** Messages that a network fault lost or duplicated. */
   readonly lost: readonly TraceMessage[];
   readonly doubled: readonly TraceMessage[];
@@ -87,6 +89,8 @@ export interface Cause {
   readonly missing: Effect | null;
   /** Set if the change is the sending of this message, which `by` received. `what` then names the link. */
   readonly message?: TraceMessage;
+  /** Set if undoing any one value that the failure read changes nothing. This value may then be irrelevant. */
+  readonly uncertain?: true;
   /** Set for one cause of each marked step that has causes. 1 is the most important. */
   readonly rank?: number;
 }

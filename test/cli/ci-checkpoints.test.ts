@@ -154,7 +154,7 @@ describe("a check that its budget ends", { timeout: 300_000 }, () => {
     writeFileSync(manifest, ofOtherBuild(readFileSync(manifest, "utf8"), { engine: ENGINE - 1 }));
     expect(ci()).toMatchObject({
       stderr: expect.stringMatching(
-        /^dscheck: .*: the search starts over, .* was written by dscheck .*, and may be affected by later corrections to .*; the checkpoint remains in .*\n$/,
+        /^dscheck: .*: the search starts over, .* was written by dscheck .*, and may be affected by later corrections to: .*; the checkpoint remains in .*\n$/,
       ),
       check: { statesBefore: 0 },
     });

@@ -62,6 +62,29 @@ describe("a failure", () => {
     expect(stdout).not.toContain("server[n3");
   });
 
+  test("does not blame one value if the failure has several sufficient reasons", () => {
+    const model = `const [note, a, b] = ["note", "a", "b"].map((name) => m.cell(name, 0));
+    m.action("Both", {}, (s) => s.set(note, 1).set(a, 1).set(b, 1));
+    m.invariant("Zero", (s) => s.get(note) >= 0 && s.get(a) + s.get(b) === 0);`;
+    expect(dscheck([scratch.write("both.ts", specText({ model }))]).stdout).toContain(
+      "Cause     It failed after step 1, Both, changed note, a and b.",
+    );
+  });
+
+  test("shows a message that an action discards, and a goal that the complete search did not reach", () => {
+    const model = `const nodes = m.scalarset("node", 1);
+    const [to] = nodes;
+    const net = m.network("net", nodes, { kind: "set" });
+    const at = m.cell("at", 0);
+    m.action("Send", {}, (s) => s.get(at) === 0 && s.set(at, 1).send(net, { type: "Commit", to }));
+    m.action("Reconnect", {}, (s) => s.get(at) === 1 && s.set(at, 2).discard(net, { type: "Commit", to }));
+    m.invariant("Early", (s) => s.get(at) < 2);
+    m.reachable("Late", (s) => s.get(at) === 9);`;
+    const { stdout } = dscheck([scratch.write("discard.ts", specText({ model })), "--continue"]);
+    expect(stdout).toMatch(/Reconnect\n +discarded +->n1 {2}Commit/);
+    expect(stdout).toMatch(/^Checked .*Late is NOT REACHED/m);
+  });
+
   test("does not break a path with spaces", () => {
     const model = 'm.invariant("ThisPropertyHasALongNameThatFillsTheLine", () => false);';
     scratch.write("my first specs/a small spec.ts", specText({ model }));

@@ -176,6 +176,8 @@ distinct   6 -> 5
 depth      5 -> 4
 BelowFive  violated -> holds
 
+Warning   Action Jump is never enabled: its guard is false in every reachable
+          state (counter.ts:10)
 Verdict   HOLDS: every property holds in every reachable state.
 States    5 generated, 5 distinct, depth 4
 `);

@@ -10,6 +10,8 @@ test.each([
   [["n1", "n2", "n4"], "n1, n2, n4"],
   [["a1", "b2", "c3"], "a1, b2, c3"],
   [["n9", "n10", "n11"], "n9..n11"],
+  [["0.1", "0.2", "0.3"], "0.1, 0.2, 0.3"],
+  [["k01", "k2", "k3"], "k01, k2, k3"],
   [["1", "2", "3"], "1, 2, 3"],
 ])("the names %j are written as %s", (names, text) => {
   expect(namesText(names)).toBe(text);
@@ -37,19 +39,23 @@ test("only equal changes are folded", () => {
   ]);
 });
 
+const owned = (fields: Record<string, number>) => ({ "#map": [["n1", fields]] });
+const raised = (...paths: string[]) => paths.map((path) => ({ path, before: 0, after: 1 }));
+
 test("a summary keeps the path of another node, and says if it omits an effect", () => {
-  const timeout = step(
-    1,
-    "Timeout(n1)",
-    {},
-    { arguments: { i: "n1" }, sent: [vote("n2", 1), vote("n3", 1)] },
-  );
-  const changes = [
-    { path: "server[n1].term", before: 0, after: 1 },
-    { path: "server[n2].term", before: 0, after: 1 },
-  ];
+  const sent = [vote("n2", 1), vote("n3", 1)];
+  const timeout = step(1, "Timeout(n1)", { server: owned({ term: 1 }) }, { arguments: { i: "n1" }, sent });
+  const changes = raised("server[n1].term", "server[n2].term");
   expect(stepSummary(timeout, changes, 80)).toBe("term=1, server[n2].term=1, sent Vote to n2, n3");
   expect(stepSummary(timeout, changes, 20)).toBe("term=1, ...");
+});
+
+test("a summary shortens a path only at its start, and only if the field's name is unique", () => {
+  const state = { server: owned({ term: 1, peers: 0, round: 0 }), disk: owned({ term: 1 }), round: 0 };
+  const flush = step(1, "Flush(n1)", state, { arguments: { i: "n1" } });
+  expect(
+    stepSummary(flush, raised("server[n1].peers[n1].match", "disk[n1].term", "server[n1].round"), 80),
+  ).toBe("peers[n1].match=1, disk[n1].term=1, server[n1].round=1");
 });
 
 test.each([

@@ -6,8 +6,10 @@
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import type { CheckReport, ReportedViolation } from "../../report/formats/json.ts";
 import { columns, grouped, hang, plural } from "../../report/layout.ts";
+import { boundsInWords, coverageInWords } from "../../report/text/coverage-text.ts";
 import { type TextOptions, violationLines } from "../../report/text/trace-text.ts";
 import { verdictInWords } from "../../report/text/verdict-text.ts";
+import { warningText } from "../../report/warnings.ts";
 
 export function differenceText(before: CheckReport, after: FinishedRun, options: TextOptions): string {
   const { run, result, report } = after;
@@ -23,7 +25,15 @@ export function differenceText(before: CheckReport, after: FinishedRun, options:
     )
     .map((violation) => violationLines(violation, run, options));
   const verdict = hang("Verdict   ", verdictInWords(run, result), width).map(colour);
-  blocks.push(columns(rows, "", width), [...verdict, `States    ${counts(report)}`]);
+  const row = (label: string, texts: readonly string[]): string[] =>
+    texts.flatMap((text) => hang(label.padEnd(10), text, width));
+  blocks.push(columns(rows, "", width), [
+    ...row("Warning", report.warnings.map(warningText)).map(paint.unsure),
+    ...verdict,
+    ...row("Bounds", report.verdict === "holds-within" ? [boundsInWords(result, true)] : []),
+    ...row("Coverage", coverageInWords(run, result, true)),
+    `States    ${counts(report)}`,
+  ]);
   return `${blocks.map((lines) => lines.join("\n")).join("\n\n")}\n`;
 }
 

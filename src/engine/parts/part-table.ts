@@ -187,6 +187,7 @@ export class PartTable {
       const chunk = Atomics.load(partChunks, kind * PART_CHUNKS_MAX + Math.floor(id / PART_CHUNK));
       if (chunk !== 0 && Atomics.load(arena, chunk + (id % PART_CHUNK)) !== 0)
         this.#storedCounts[kind] = ++id;
+      else if (this.full) throw new CapacityError("values");
     }
     return count;
   }

@@ -83,7 +83,10 @@ export class IgnoredDeliveries {
       const what = this.#explore(attempt);
       seen = attempt.seen;
       if (what !== null) {
-        const where = [...chosen.keys()].map((slot) => [slot, ids[slot]] as const);
+        // When the test gives up, the chosen values are arbitrary.
+        const where = [...(attempt.count > EVALUATIONS_MAX ? [] : chosen.keys())].map(
+          (slot) => [slot, ids[slot]] as const,
+        );
         return { effect: `${instance.action.name} ${what}`, seen, isTaken, isAlwaysTaken, where };
       }
       isTaken ||= attempt.isTaken;

@@ -1,7 +1,7 @@
 /** The compact forms of a step: rows that differ only in a node are folded, or the step is summarized in one line. */
 import type { Itf, TraceMessage, TraceStep } from "../../walk/trace.ts";
 import { type Change, isSetChange, itemTexts } from "../changes.ts";
-import { format, formatMessage } from "../itf.ts";
+import { format, formatMessage, mapEntries, recordFields } from "../itf.ts";
 
 /** Lists names, and writes three or more consecutive ones as a range: `n1, n3..n5`. */
 export function namesText(names: readonly string[]): string {
@@ -9,7 +9,8 @@ export function namesText(names: readonly string[]): string {
   const runs: string[][] = [];
   for (const name of names) {
     const run = runs.at(-1);
-    if (run !== undefined && /\D\d+$/.test(name) && next(run.at(-1)!) === name) run.push(name);
+    if (run !== undefined && /^[A-Za-z]+[1-9]\d*$/.test(run.at(-1)!) && next(run.at(-1)!) === name)
+      run.push(name);
     else runs.push([name]);
   }
   return runs.flatMap((run) => (run.length < 3 ? run : `${run[0]}..${run.at(-1)}`)).join(", ");
@@ -48,19 +49,27 @@ export function foldedChanges(changes: readonly Change[]): Change[] {
 
 /**
  * Summarizes a step in at most `room` characters: `term=1, votes += n2, sent Vote to n1`. In a step of n1, the path
- * `server[n1].term` is shortened to `term`. The summary ends in "..." if some effects did not fit.
+ * `server[n1].term` is shortened to `term` if that name is unique. The summary ends in "..." if some effects did not fit.
  */
 export function stepSummary(step: TraceStep, changes: readonly Change[], room: number): string {
   const node = step.received[0]?.to ?? Object.values(step.arguments)[0];
   const own = typeof node === "string" ? `[${node}].` : null;
+  // The names of all variables, and of the fields of each per-node variable.
+  const names = Object.entries(step.state).flatMap(([name, value]) => {
+    const [, mine = null] = mapEntries(value)?.find(([owner]) => owner === node) ?? [];
+    return [name, ...Object.keys(recordFields(mine) ?? {})];
+  });
   const items = [
     ...foldedChanges(changes).map((change) => {
-      const [start, field] = own === null ? [] : change.path.split(own, 2);
-      return changeSummary(field === undefined || /\W/.test(start) ? change.path : field, change);
+      const at = own === null ? -1 : change.path.indexOf(own);
+      const field = at < 0 || /\W/.test(change.path.slice(0, at)) ? "" : change.path.slice(at + own!.length);
+      const isUnique = names.filter((name) => name === /^\w*/.exec(field)![0]).length === 1;
+      return changeSummary(isUnique ? field : change.path, change);
     }),
     ...broadcasts(step.sent).map(
       (all) => `sent ${typeOf(all[0])} to ${namesText(all.map(({ to }) => format(to)))}`,
     ),
+    ...(step.discardsItself ? step.discarded.map((one) => `discarded ${typeOf(one)}`) : []),
   ];
   if (items.join(", ").length <= room) return items.join(", ");
   const shown: string[] = [];

@@ -18,6 +18,10 @@ export function checkedInWords(run: RunInfo, result: SearchResult): string[] {
     ...(reached.length > 0 && (holding.length > 0 || result.violations.length === 0)
       ? [`${goals} reached`]
       : []),
+    // Without a violation, the verdict names the unreached goals.
+    ...(sawAll(result) && result.violations.length > 0
+      ? named(result, "unreached").map((name) => `${name} is NOT REACHED`)
+      : []),
     ...(run.deadlockChecked && isComplete(result) ? ["no deadlock"] : []),
   ];
   return [...(parts.length === 0 ? [] : [parts.join("; ")]), ...undecidedInWords(run, result)];
@@ -37,12 +41,7 @@ export function undecidedInWords(run: RunInfo, result: SearchResult): string[] {
 export function boundsInWords({ bounds, states }: SearchResult, compact: boolean): string {
   const hit = bounds.filter((bound) => bound.hit);
   if (hit.length === 0) return bounds.length === 0 ? "none declared" : "none was reached";
-  if (compact) {
-    const faults = bounds.filter(({ kind }) => kind === "fault");
-    const hasNoFaults = hit.some(({ kind }) => kind === "fault") && faults.every(({ limit }) => limit === 0);
-    const shown = hit.filter(({ kind }) => !hasNoFaults || kind !== "fault").map(boundInWords);
-    return [...shown, ...(hasNoFaults ? ["no faults"] : [])].join(", ");
-  }
+  if (compact) return hit.map(boundInWords).join(", ");
   const labelled = hit.map((bound) => {
     const { kind } = bound;
     return boundInWords(bound) + (kind === "bound" ? "" : kind === "fault" ? " (faults)" : ` (${kind})`);

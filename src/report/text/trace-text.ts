@@ -111,7 +111,7 @@ function linesOf(violation: Violation, run: TracedModel, options: TextOptions, o
     const full = stepsInFull(violation, (at) => steps[at].length - short[at].length);
     steps = steps.map((rows, at) => (full.has(at) ? rows : short[at]));
   }
-  lines.push(...hang("", legend(violation, origin, isAbbreviated), width).map(paint.faint), "");
+  lines.push(...hang("", legend(violation, origin, isAbbreviated, run), width).map(paint.faint), "");
   for (const [at, rows] of steps.entries()) {
     if (ending !== undefined && at === ending.loopTo + 1)
       lines.push(...besidesSteps("the following steps repeat forever:", options));
@@ -219,6 +219,7 @@ function legend(
   { trace, property, causes, ending }: Violation,
   origin: Origin,
   isAbbreviated: boolean,
+  { startAfter }: TracedModel,
 ): string {
   if (trace.length === 1) return "The trace has only this state.";
   // Say "shortest" only after a full search. A simulation's path is shortest only among the sampled states.
@@ -231,7 +232,12 @@ function legend(
       ? ORIGIN_IN_WORDS[origin]
       : `A ${origin === "search" ? "shortest " : ""}path to ${end}`;
   const faults = trace.filter((step) => step.fault).length;
-  const withFaults = faults === 0 ? ", without faults" : `, with ${plural(faults, "fault")} (!)`;
+  const withFaults =
+    faults === 0
+      ? startAfter === undefined
+        ? ", without faults"
+        : ""
+      : `, with ${plural(faults, "fault")} (!)`;
   const marks =
     causes === undefined ? `last wrote the values that ${property} read` : "led most directly to the failure";
   return [
@@ -300,7 +306,7 @@ export function stepLines(
 
 /**
  * Returns the table rows of a step: its messages, and its other changes. The compact form folds broadcasts and equal
- * changes. It shows discarded messages only if the step is a fault or has no other effect.
+ * changes. It hides the messages that `m.ignore` dropped, unless the step has no other effect.
  */
 export function effectRows(
   step: TraceStep,
@@ -309,7 +315,7 @@ export function effectRows(
   compact = false,
 ): { readonly messages: readonly (readonly string[])[]; readonly changes: readonly (readonly string[])[] } {
   const changes = changesBesideMessages(before.state, step.state, networks, step);
-  const hidesDiscarded = compact && !step.fault && changes.length + step.sent.length > 0;
+  const hidesDiscarded = compact && !step.discardsItself && changes.length + step.sent.length > 0;
   const messages = MESSAGE_WORDS.filter((word) => word !== "discarded" || !hidesDiscarded).flatMap((word) =>
     (compact ? broadcasts(step[word]) : step[word].map((one) => [one])).map((all) => {
       const stays = word === "received" && staysInNetwork(all[0], before.state, step);
