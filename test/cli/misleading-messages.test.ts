@@ -102,3 +102,18 @@ test("if the crashed node is not a parameter, the remedy is isDown()", () => {
   );
   expect(check(stream("!faults.isDown(s, to)")).code).toBe(0);
 });
+
+test("a search that stops at --max-depth says that it kept no checkpoint", () => {
+  const directory = `${scratch.directory}/kept`;
+  const { code, stderr } = dscheck([
+    "specs/first/lock-service.ts",
+    "--max-depth",
+    "2",
+    "--checkpoint",
+    directory,
+  ]);
+  expect(code).toBe(152);
+  expect(stderr).toContain(
+    "no checkpoint was kept, because a search that reached --max-depth cannot be resumed",
+  );
+});

@@ -99,6 +99,8 @@ export function settleCheckpoint(directory: string, result: SearchResult, keepGo
   if (!isResumable(result, keepGoing)) {
     removeCheckpoint(own);
     removeIfEmpty(directory);
+    if (result.stopped?.by === "depth")
+      return "no checkpoint was kept, because a search that reached --max-depth cannot be resumed";
     const [other] = otherSearches(directory);
     return other === undefined || result.failure !== null
       ? null
