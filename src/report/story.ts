@@ -23,7 +23,11 @@ export function storyOf(violation: Violation, run: Partial<RunInfo>): string[] {
     return kind === undefined ? [] : lassoSentences(`${property}${instance}`, kind, ending, trace.length - 1);
   }
   if (violation.isCutShort === true) return ["The run ended before the cause was found."];
-  return inNotation(run, () => summaryOf(violation));
+  const summary = inNotation(run, () => summaryOf(violation));
+  // The reader may not know a standard fault, so describe the first one that is marked.
+  const fault = summary.length === 0 ? undefined : trace.find((step) => step.fault && step.relevant);
+  const meaning = run.declared?.actions.find(({ name }) => name === fault?.actionName)?.meaning;
+  return meaning ? [...summary, `Step ${fault!.step} is a fault: ${meaning.replace(/\.$/, "")}.`] : summary;
 }
 
 /** States as many causes as fit, chosen by rank. The first is a cause of the failure itself, and the latest. */
