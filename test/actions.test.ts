@@ -23,7 +23,9 @@ const files = [
   "action.yml",
   "src/cli/init/init-files.ts",
   ...[".github/workflows", "docs"].flatMap((directory) =>
-    readdirSync(join(ROOT, directory)).map((name) => join(directory, name)),
+    readdirSync(join(ROOT, directory))
+      .filter((name) => name !== "images")
+      .map((name) => join(directory, name)),
   ),
 ];
 
