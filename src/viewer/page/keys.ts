@@ -93,7 +93,9 @@ export function listenToKeys(ui: UiState): void {
   const byKey = new Map(KEYS.flatMap((one) => one.keys.map((key) => [key, one] as const)));
   addEventListener("keydown", (event) => {
     const found = byKey.get(event.key);
-    if (found === undefined || event.ctrlKey || event.altKey || event.metaKey || ui.helpOpen.value) return;
+    if (found === undefined || event.ctrlKey || event.altKey || event.metaKey) return;
+    // Ask the page, because `ui.helpOpen` changes only some time after the dialog has closed.
+    if (document.querySelector("dialog[open]") !== null) return;
     if (found.live === true && ui.snapshot.value.live === null) return;
     if (belongsToFocus(event)) return;
     event.preventDefault();
