@@ -411,8 +411,8 @@ test("a message that stays in its network after it was received is told so", () 
     m.action("Ask", { i: nodes }, (s, { i }) => s.spend(sends).send(net, { type: "B", to: i }));
     m.receive("Answer", net, "B", (s) => (s.get(x) === 2 ? s.set(x, 3) : undefined));
     m.invariant("Small", (s) => s.get(x) < 3);`);
-  const { stdout } = dscheck([path, "--verbose"]);
-  expect(stdout.match(/received.*/g)).toEqual([
+  const { stdout } = dscheck([path]);
+  expect(stdout.match(/received {2}.*/g)).toEqual([
     "received  posted ->n1  A  (stays in the network)",
     "received  posted ->n1  A  (stays in the network)",
     "received  net ->n1  B",
