@@ -1,4 +1,4 @@
-/** What the specs import as "dscheck" in causes.js: the language, without the commands, which need the built package. */
+/** In causes.js, specs import this module as "dscheck". It exports only the spec language, so it needs no build. */
 import "../src/guard/patches/index.ts";
 
 export { same } from "../src/engine/identity/same.ts";

@@ -81,7 +81,7 @@ const GROUNDS = {
   ignored: { rules: ["mayVoteFor", "following", "restarted", ...REWRITING], properties: [] },
   refusals: { rules: ["peers", "isOutdated", "restarted", "takes", ...REWRITING], properties: [] },
   // `sending` and `steps` change only the moment at which a server sends a message, or counts votes and responses.
-  // What the server decides does not matter to them. So their lists have none of the rules that figure 2 states
+  // They are sound for any decision of the server. So their lists have none of the rules that figure 2 states
   // (`StatedRules` in protocol.ts). They have only rules that the figure leaves implicit, such as `maySend`.
   // Tests confirm this by running the seeded bugs with and without these two reductions.
   sending: { rules: ["maySend", "sent", "offset", "compared"], properties: [] },
