@@ -36,11 +36,7 @@ export interface Flag {
   readonly helpOf?: Partial<Readonly<Record<Command, string>>>;
 }
 
-export interface OptionRow {
-  /** The flag that sets the option. If the flag takes no value, it sets the option to `true`. */
-  readonly on?: Flag & { readonly name: string };
-  /** The flag that sets the option to `false` or to an empty list. */
-  readonly off?: Flag & { readonly name: string };
+interface OptionTraits {
   /**
    * The effect of the option:
    * - `search`: the verdict and the trace.
@@ -54,6 +50,22 @@ export interface OptionRow {
   /** Whether the option applies to a single search, and so cannot be combined with `--watch`. */
   readonly isOfOneSearch?: true;
 }
+
+/**
+ * A row of OPTION_TABLE. Its flag is named after the option: `--max-depth` sets `maxDepth`. A flag that takes no value
+ * sets the option to `true`. A row without `of` has no such flag.
+ */
+type TableRow = OptionTraits &
+  (Flag | { readonly of?: never }) & {
+    /** The flag's name, if it differs from the option's. */
+    readonly flag?: string;
+    /** The flag `--no-NAME`, which sets the option to `false` or to an empty list. */
+    readonly off?: Flag;
+  };
+
+/** A row with the names of its flags. */
+type OptionRow = OptionTraits &
+  Readonly<Record<"on" | "off", (Flag & { readonly name: string }) | undefined>>;
 
 const SPEC_COMMANDS: readonly Command[] = [
   "check",
@@ -72,102 +84,81 @@ const TLA_COMMANDS: readonly Command[] = ["check", "describe", "replay", "explor
 /** The help and printed commands list the options in this order. */
 export const OPTION_TABLE = {
   nodes: {
-    on: { name: "nodes", of: SPEC_COMMANDS, value: "N", help: "short for --set nodes=N" },
+    of: SPEC_COMMANDS,
+    value: "N",
+    help: "short for --set nodes=N",
     decides: "search",
   },
   set: {
-    on: {
-      name: "set",
-      of: SPEC_COMMANDS,
-      value: "NAME=VALUE",
-      repeatable: true,
-      help: "set a parameter of the spec (repeatable)",
-    },
+    of: SPEC_COMMANDS,
+    value: "NAME=VALUE",
+    repeatable: true,
+    help: "set a parameter of the spec (repeatable)",
     decides: "search",
   },
   faults: {
-    on: {
-      name: "faults",
-      of: SPEC_COMMANDS,
-      value: "NAME=N,...",
-      repeatable: true,
-      help: "set the spec's fault budgets, such as restart=1,loss=2",
-    },
+    of: SPEC_COMMANDS,
+    value: "NAME=N,...",
+    repeatable: true,
+    help: "set the spec's fault budgets, such as restart=1,loss=2",
     decides: "search",
   },
   config: {
-    on: {
-      name: "config",
-      of: [...TLA_COMMANDS, "ci"],
-      value: "FILE",
-      help: "TLA+: the configuration file (default: the .cfg with the same name as the spec)",
-      helpOf: { ci: "the configuration file (default: dscheck.config.ts)" },
-    },
+    of: [...TLA_COMMANDS, "ci"],
+    value: "FILE",
+    help: "TLA+: the configuration file (default: the .cfg with the same name as the spec)",
+    helpOf: { ci: "the configuration file (default: dscheck.config.ts)" },
     decides: "search",
     inConfig: true,
   },
   library: {
-    on: {
-      name: "library",
-      of: TLA_COMMANDS,
-      value: "DIRECTORY",
-      repeatable: true,
-      help: "TLA+: also search this directory for modules (repeatable)",
-    },
+    of: TLA_COMMANDS,
+    value: "DIRECTORY",
+    repeatable: true,
+    help: "TLA+: also search this directory for modules (repeatable)",
     decides: "search",
     inConfig: true,
   },
   refines: {
-    on: {
-      name: "refines",
-      of: ["check", "diff"],
-      value: "SPEC",
-      help: "check that the spec refines the abstract spec SPEC, instead of checking its properties; needs --map",
-      helpOf: {
-        diff: "instead of comparing two versions, check that one spec refines the abstract spec SPEC; takes the options and has the exit codes of dscheck check",
-      },
+    of: ["check", "diff"],
+    value: "SPEC",
+    help: "check that the spec refines the abstract spec SPEC, instead of checking its properties; needs --map",
+    helpOf: {
+      diff: "instead of comparing two versions, check that one spec refines the abstract spec SPEC; takes the options and has the exit codes of dscheck check",
     },
     decides: "search",
     inConfig: true,
   },
   map: {
-    on: {
-      name: "map",
-      of: ["check", "diff", "conform", "drive"],
-      value: "FILE",
-      help: "with --refines: FILE maps each state to an abstract state (see DIFF.md)",
-      helpOf: {
-        conform: "FILE maps log events to spec steps (see CONFORM.md)",
-        drive: "FILE maps the steps of the trace to inputs and messages of the library (see REAL-CODE.md)",
-      },
+    of: ["check", "diff", "conform", "drive"],
+    value: "FILE",
+    help: "with --refines: FILE maps each state to an abstract state (see DIFF.md)",
+    helpOf: {
+      conform: "FILE maps log events to spec steps (see CONFORM.md)",
+      drive: "FILE maps the steps of the trace to inputs and messages of the library (see REAL-CODE.md)",
     },
     decides: "search",
     inConfig: true,
   },
   trustView: {
-    on: { name: "trust-view", of: ["check"], help: "TLA+: apply the VIEW even if it may hide a violation" },
+    of: ["check"],
+    help: "TLA+: apply the VIEW even if it may hide a violation",
     decides: "search",
     inConfig: true,
   },
   trustSymmetry: {
-    on: {
-      name: "trust-symmetry",
-      of: ["check", "spark"],
-      help: "TLA+: apply the SYMMETRY without testing that the spec is symmetric",
-    },
+    of: ["check", "spark"],
+    help: "TLA+: apply the SYMMETRY without testing that the spec is symmetric",
     decides: "search",
     inConfig: true,
   },
   properties: {
-    on: {
-      name: "property",
-      of: ["check", "mutate", "spark", "conform"],
-      value: "NAME",
-      repeatable: true,
-      help: "check only this property (repeatable)",
-    },
+    flag: "property",
+    of: ["check", "mutate", "spark", "conform"],
+    value: "NAME",
+    repeatable: true,
+    help: "check only this property (repeatable)",
     off: {
-      name: "no-properties",
       of: ["check", "spark", "conform"],
       help: "check no properties; only count states and check for deadlocks",
       helpOf: { conform: "check no properties" },
@@ -177,7 +168,6 @@ export const OPTION_TABLE = {
   },
   symmetry: {
     off: {
-      name: "no-symmetry",
       of: ["check", "mutate", "spark"],
       help: "turn off symmetry reduction: explore every permutation of interchangeable ids",
     },
@@ -186,7 +176,6 @@ export const OPTION_TABLE = {
   },
   deadlock: {
     off: {
-      name: "no-deadlock",
       of: ["check", "diff", "mutate", "spark"],
       help: "do not report a state without successors as a deadlock",
     },
@@ -194,46 +183,33 @@ export const OPTION_TABLE = {
     inConfig: true,
   },
   simulate: {
-    on: {
-      name: "simulate",
-      of: ["check"],
-      help: "explore only a random sample of the states, for a model that is too large; limited by --max-seconds (default: 60) and --max-depth (default: 200)",
-    },
+    of: ["check"],
+    help: "explore only a random sample of the states, for a model that is too large; limited by --max-seconds (default: 60) and --max-depth (default: 200)",
     decides: "search",
     isOfOneSearch: true,
   },
   seed: {
-    on: {
-      name: "seed",
-      of: ["check"],
-      value: "N",
-      help: "random seed for --simulate and for random values in TLA+ (default: 1)",
-    },
+    of: ["check"],
+    value: "N",
+    help: "random seed for --simulate and for random values in TLA+ (default: 1)",
     decides: "search",
   },
   continue: {
-    on: {
-      name: "continue",
-      of: ["check", "spark"],
-      help: "continue after a violation until every property is decided",
-    },
+    of: ["check", "spark"],
+    help: "continue after a violation until every property is decided",
     decides: "search",
     inConfig: true,
   },
   audit: {
-    on: {
-      name: "audit",
-      of: ["check"],
-      value: "full|sample",
-      help: "how thoroughly to test that the spec's functions are pure and symmetric: 'full' tests every call under all permutations of the ids, 'sample' tests only some calls",
-    },
-    off: { name: "no-audit", of: ["check"], help: "do not check that the spec is pure and symmetric" },
+    of: ["check"],
+    value: "full|sample",
+    help: "how thoroughly to test that the spec's functions are pure and symmetric: 'full' tests every call under all permutations of the ids, 'sample' tests only some calls",
+    off: { of: ["check"], help: "do not check that the spec is pure and symmetric" },
     decides: "search",
     inConfig: true,
   },
   split: {
     off: {
-      name: "no-split",
       of: ["check"],
       help: "store a Set or Map in an m.cell() variable as one value, not as one value per key; the search may be much slower",
     },
@@ -241,114 +217,84 @@ export const OPTION_TABLE = {
     inConfig: true,
   },
   maxDepth: {
-    on: {
-      name: "max-depth",
-      of: ["check", "spark"],
-      value: "N",
-      help: "explore at most N steps from an initial state",
-    },
+    of: ["check", "spark"],
+    value: "N",
+    help: "explore at most N steps from an initial state",
     decides: "search",
     inConfig: true,
   },
   maxStates: {
-    on: {
-      name: "max-states",
-      of: ["check", "resume", "explore", "repl", "diff", "spark", "conform"],
-      value: "N",
-      help: "stop at N distinct states, without a verdict",
-      helpOf: { conform: "stop checking a log after N states (default: 200,000, plus 100 per line)" },
-    },
+    of: ["check", "resume", "explore", "repl", "diff", "spark", "conform"],
+    value: "N",
+    help: "stop at N distinct states, without a verdict",
+    helpOf: { conform: "stop checking a log after N states (default: 200,000, plus 100 per line)" },
     decides: "stopped",
   },
   maxSeconds: {
-    on: {
-      name: "max-seconds",
-      of: ["check", "resume", "explore", "ci", "conform"],
-      value: "S",
-      help: "stop after S seconds, without a verdict",
-      helpOf: {
-        ci: "stop after S seconds in total for all checks",
-        conform: "stop checking a log after S seconds",
-      },
+    of: ["check", "resume", "explore", "ci", "conform"],
+    value: "S",
+    help: "stop after S seconds, without a verdict",
+    helpOf: {
+      ci: "stop after S seconds in total for all checks",
+      conform: "stop checking a log after S seconds",
     },
     decides: "stopped",
     inConfig: true,
   },
   maxMemory: {
-    on: {
-      name: "max-memory",
-      of: ["check", "resume", "suite", "explore", "diff", "ci", "reproduce", "spark"],
-      value: "SIZE",
-      help: "memory limit, such as 4GiB, 512MiB, 75% or a number of bytes (default: 75% of the machine's or container's memory; 10% on Windows)",
-    },
+    of: ["check", "resume", "suite", "explore", "diff", "ci", "reproduce", "spark"],
+    value: "SIZE",
+    help: "memory limit, such as 4GiB, 512MiB, 75% or a number of bytes (default: 75% of the machine's or container's memory; 10% on Windows)",
     decides: "stopped",
     inConfig: true,
   },
   expect: {
-    on: {
-      name: "expect",
-      of: ["check", "spark"],
-      value: "OUTCOME",
-      help: "exit with 0 if the verdict is OUTCOME, and with 1 on any other verdict; OUTCOME is holds, holds-without-warnings, deadlock, violated[:NAME], unreached[:NAME] or stopped",
-    },
+    of: ["check", "spark"],
+    value: "OUTCOME",
+    help: "exit with 0 if the verdict is OUTCOME, and with 1 on any other verdict; OUTCOME is holds, holds-without-warnings, deadlock, violated[:NAME], unreached[:NAME] or stopped",
     decides: "ending",
     inConfig: true,
     isOfOneSearch: true,
   },
   workers: {
-    on: {
-      name: "workers",
-      of: ["check", "resume", "suite", "explore", "diff", "ci", "reproduce", "mutate", "conform"],
-      value: "N",
-      help: "number of worker threads (default: all cores)",
-      helpOf: { suite: "number of worker threads (default: all cores; 1 for a small model)" },
-    },
+    of: ["check", "resume", "suite", "explore", "diff", "ci", "reproduce", "mutate", "conform"],
+    value: "N",
+    help: "number of worker threads (default: all cores)",
+    helpOf: { suite: "number of worker threads (default: all cores; 1 for a small model)" },
     decides: "nothing",
   },
   checkpoint: {
-    on: {
-      name: "checkpoint",
-      of: ["check"],
-      value: "DIRECTORY",
-      help: "save checkpoints in this directory, so that dscheck resume can continue the search",
-    },
+    of: ["check"],
+    value: "DIRECTORY",
+    help: "save checkpoints in this directory, so that dscheck resume can continue the search",
     decides: "nothing",
     isOfOneSearch: true,
   },
   disk: {
-    on: {
-      name: "disk",
-      of: ["check"],
-      value: "DIRECTORY",
-      help: "like --checkpoint, but also store states in this directory when they do not fit in memory",
-    },
+    of: ["check"],
+    value: "DIRECTORY",
+    help: "like --checkpoint, but also store states in this directory when they do not fit in memory",
     decides: "nothing",
     isOfOneSearch: true,
   },
   checkpointMinutes: {
-    on: {
-      name: "checkpoint-minutes",
-      of: ["check", "resume"],
-      value: "N",
-      help: "write a checkpoint at most every N minutes (default: 10); 0 means after every level of the breadth-first search",
-    },
+    of: ["check", "resume"],
+    value: "N",
+    help: "write a checkpoint at most every N minutes (default: 10); 0 means after every level of the breadth-first search",
     decides: "nothing",
     isOfOneSearch: true,
   },
   // Set by the command `dscheck resume`.
   resume: { decides: "nothing", isOfOneSearch: true },
   fullStates: {
-    on: {
-      name: "full-states",
-      of: ["check", "resume", "replay", "reproduce", "spark"],
-      help: "print the whole state at every step of a trace",
-    },
+    of: ["check", "resume", "replay", "reproduce", "spark"],
+    help: "print the whole state at every step of a trace",
     decides: "nothing",
   },
   // Only callers of `check()` can set these.
   onProgress: { decides: "nothing" },
   signal: { decides: "nothing" },
-} as const satisfies { readonly [K in keyof CheckOptions]-?: OptionRow };
+} as const satisfies { readonly [K in keyof CheckOptions]-?: TableRow };
 
 export type OptionName = keyof typeof OPTION_TABLE;
 
@@ -357,7 +303,13 @@ export type ConfigOption = {
   [K in OptionName]: (typeof OPTION_TABLE)[K] extends { readonly inConfig: true } ? K : never;
 }[OptionName];
 
-export const OPTION_ROWS = Object.entries(OPTION_TABLE) as readonly (readonly [OptionName, OptionRow])[];
+export const OPTION_ROWS = Object.entries<TableRow>(OPTION_TABLE).map(
+  ([option, row]): [OptionName, OptionRow] => {
+    const name = option.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
+    const on = row.of && { ...row, name: row.flag ?? name };
+    return [option as OptionName, { ...row, on, off: row.off && { ...row.off, name: `no-${name}` } }];
+  },
+);
 
 export const CHECK_FLAGS: Readonly<Record<string, Flag>> = Object.fromEntries(
   OPTION_ROWS.flatMap(([, { on, off }]) => [on, off].flatMap((flag) => (flag ? [[flag.name, flag]] : []))),
@@ -365,7 +317,7 @@ export const CHECK_FLAGS: Readonly<Record<string, Flag>> = Object.fromEntries(
 
 /** Returns the option's flag for use in messages, or the option's name if it has no flag. */
 export function flagOf(name: OptionName): string {
-  const { on, off }: OptionRow = OPTION_TABLE[name];
+  const [, { on, off }] = OPTION_ROWS.find(([option]) => option === name)!;
   const flag = on ?? off;
   return flag === undefined ? name : `--${flag.name}`;
 }
