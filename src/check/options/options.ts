@@ -52,7 +52,7 @@ export function checkOptions(raw: RawOptions, caller: Caller): CheckedOptions {
   for (const key of Object.keys(raw))
     if (!Object.hasOwn(OPTION_TABLE, key))
       throw wrongOption(`check() has no option ${key}${didYouMean(key, Object.keys(OPTION_TABLE))}`);
-  const reader = new Reader(raw, caller);
+  const reader = optionReader(raw, caller);
   const properties = reader.names("properties");
   const isSimulated = reader.flag("simulate", false);
   const seed = reader.count("seed", 0, SEED_MAX);
@@ -106,153 +106,139 @@ export function labelOf(key: keyof CheckOptions, caller: Caller): string {
   return caller === "command" ? flagOf(key) : key;
 }
 
-/** Reads single options. Each method returns the value, or the default if the option is not given. */
-class Reader {
-  readonly #raw: RawOptions;
-  readonly #caller: Caller;
+/** Reads single options. Each function returns the value, or the default if the option is not given. */
+function optionReader(raw: RawOptions, caller: Caller) {
+  const label = (key: keyof CheckOptions): string => labelOf(key, caller);
+  const wrong = (key: keyof CheckOptions, why: string): Error => wrongOption(`${label(key)}: ${why}`);
+  return { label, flag, audit, count, seconds, checkpoint, memory, names, files, parameters, expectation };
 
-  constructor(raw: RawOptions, caller: Caller) {
-    this.#raw = raw;
-    this.#caller = caller;
-  }
-
-  label(key: keyof CheckOptions): string {
-    return labelOf(key, this.#caller);
-  }
-
-  flag(key: keyof CheckOptions, fallback: boolean): boolean {
-    const given = this.#raw[key];
+  function flag(key: keyof CheckOptions, fallback: boolean): boolean {
+    const given = raw[key];
     if (given === undefined) return fallback;
-    if (typeof given !== "boolean")
-      throw wrongOption(`${this.label(key)}: expected true or false, got ${show(given)}`);
+    if (typeof given !== "boolean") throw wrong(key, `expected true or false, got ${show(given)}`);
     return given;
   }
 
-  audit(): SearchOptions["audit"] {
-    const given = this.#raw.audit;
+  function audit(): SearchOptions["audit"] {
+    const given = raw.audit;
     if (given === "full" || given === "sample") return given;
-    if (this.#caller === "program" || typeof given !== "string") return this.flag("audit", true);
+    if (caller === "program" || typeof given !== "string") return flag("audit", true);
     throw wrongOption(
       `--audit: unknown value ${show(given)}; use --audit full, --audit sample, or --no-audit`,
     );
   }
 
-  count(key: keyof CheckOptions, min: number, max: number): number | null {
-    const given = this.#raw[key];
+  function count(key: keyof CheckOptions, min: number, max: number): number | null {
+    const given = raw[key];
     if (given === undefined) return null;
     const number = typeof given === "string" ? wholeNumber(given) : given;
     if (typeof number !== "number" || !Number.isInteger(number))
-      throw wrongOption(`${this.label(key)}: ${show(given)} is not a whole number`);
+      throw wrong(key, `${show(given)} is not a whole number`);
     if (number < min || number > max) {
       const range = max === Number.MAX_SAFE_INTEGER ? `${min} or more` : `${min} to ${max}`;
-      throw wrongOption(`${this.label(key)}: ${number} is out of range; choose ${range}`);
+      throw wrong(key, `${number} is out of range; choose ${range}`);
     }
     return number;
   }
 
-  seconds(key: keyof CheckOptions): number | null {
-    const given = this.#raw[key];
+  function seconds(key: keyof CheckOptions): number | null {
+    const given = raw[key];
     if (given === undefined) return null;
     const number = typeof given === "string" ? positiveNumber(given) : given;
     if (typeof number !== "number" || !Number.isFinite(number) || number <= 0)
-      throw wrongOption(`${this.label(key)}: expected a positive number of seconds, got ${show(given)}`);
+      throw wrong(key, `expected a positive number of seconds, got ${show(given)}`);
     return number;
   }
 
-  checkpoint(): CheckpointOptions | null {
-    const isDisk = this.#raw.disk !== undefined;
-    if (isDisk && this.#raw.checkpoint !== undefined)
-      throw wrongOption(
-        `${this.label("disk")} already saves checkpoints; remove ${this.label("checkpoint")}`,
-      );
-    const directory = isDisk ? this.#raw.disk : this.#raw.checkpoint;
-    const minutes = this.#minutes("checkpointMinutes");
-    const resume = this.flag("resume", false);
+  function checkpoint(): CheckpointOptions | null {
+    const isDisk = raw.disk !== undefined;
+    if (isDisk && raw.checkpoint !== undefined)
+      throw wrongOption(`${label("disk")} already saves checkpoints; remove ${label("checkpoint")}`);
+    const directory = isDisk ? raw.disk : raw.checkpoint;
+    const minutes = minutesOf("checkpointMinutes");
+    const resume = flag("resume", false);
     if (directory === undefined) {
       const unused = minutes !== null ? "checkpointMinutes" : resume ? "resume" : null;
       if (unused === null) return null;
-      throw wrongOption(
-        `${this.label(unused)} has no effect without ${this.label("checkpoint")} or ${this.label("disk")}`,
-      );
+      throw wrongOption(`${label(unused)} has no effect without ${label("checkpoint")} or ${label("disk")}`);
     }
     if (typeof directory !== "string" || directory === "")
-      throw wrongOption(
-        `${this.label(isDisk ? "disk" : "checkpoint")}: expected a directory name, got ${show(directory)}`,
-      );
+      throw wrong(isDisk ? "disk" : "checkpoint", `expected a directory name, got ${show(directory)}`);
     return { directory, everySeconds: 60 * (minutes ?? CHECKPOINT_MINUTES), resume, isDisk };
   }
 
-  #minutes(key: keyof CheckOptions): number | null {
-    const given = this.#raw[key];
+  function minutesOf(key: keyof CheckOptions): number | null {
+    const given = raw[key];
     if (given === undefined) return null;
     const number = typeof given === "string" ? positiveNumber(given) : given;
     if (typeof number !== "number" || !Number.isFinite(number) || number < 0)
-      throw wrongOption(`${this.label(key)}: ${show(given)} is not a number of minutes`);
+      throw wrong(key, `${show(given)} is not a number of minutes`);
     return number;
   }
 
-  memory(key: keyof CheckOptions): number {
+  function memory(key: keyof CheckOptions): number {
     const limitBytes = memoryLimitBytes();
-    const given = this.#raw[key];
+    const given = raw[key];
     if (given === undefined) return Math.floor(limitBytes * defaultShare());
     const bytes =
       typeof given === "number" || typeof given === "string" ? parseMemory(String(given), limitBytes) : null;
     if (bytes === null)
-      throw wrongOption(
-        `${this.label(key)}: ${show(given)} is not a valid memory size; use a value such as 4GiB, 512MiB, 75% or a number of bytes`,
+      throw wrong(
+        key,
+        `${show(given)} is not a valid memory size; use a value such as 4GiB, 512MiB, 75% or a number of bytes`,
       );
-    if (bytes === 0) throw wrongOption(`${this.label(key)}: must be at least 1 byte, got ${show(given)}`);
+    if (bytes === 0) throw wrong(key, `must be at least 1 byte, got ${show(given)}`);
     if (bytes > limitBytes)
-      throw wrongOption(
-        `${this.label(key)}: ${show(given)} is more than the ${Math.floor(limitBytes / 2 ** 20)} MiB that this process may use`,
+      throw wrong(
+        key,
+        `${show(given)} is more than the ${Math.floor(limitBytes / 2 ** 20)} MiB that this process may use`,
       );
     return bytes;
   }
 
-  names(key: keyof CheckOptions): readonly string[] | null {
-    const given = this.#raw[key];
+  function names(key: keyof CheckOptions): readonly string[] | null {
+    const given = raw[key];
     if (given === undefined) return null;
     if (!Array.isArray(given) || given.some((name) => typeof name !== "string"))
-      throw wrongOption(`${this.label(key)}: ${show(given)} is not a list of names`);
+      throw wrong(key, `${show(given)} is not a list of names`);
     const names = given as string[];
     const repeated = names.find((name, at) => names.indexOf(name) !== at);
-    if (repeated !== undefined) throw wrongOption(`${this.label(key)} ${repeated} is given twice`);
+    if (repeated !== undefined) throw wrongOption(`${label(key)} ${repeated} is given twice`);
     return names;
   }
 
-  files(): TlaFiles {
+  function files(): TlaFiles {
     for (const field of FILE_FIELDS) {
-      const file = this.#raw[field];
+      const file = raw[field];
       if (file !== undefined && (typeof file !== "string" || file === ""))
-        throw wrongOption(`${this.label(field)}: ${show(file)} is not the name of a file`);
+        throw wrong(field, `${show(file)} is not the name of a file`);
     }
-    this.names("library");
-    return mapFiles(this.#raw as TlaFiles, (path) => path);
+    names("library");
+    return mapFiles(raw as TlaFiles, (path) => path);
   }
 
-  parameters(): CheckedOptions["parameters"] {
+  function parameters(): CheckedOptions["parameters"] {
     const found: GivenParameter[] = [];
-    const { nodes } = this.#raw;
+    const { nodes } = raw;
     if (nodes !== undefined)
-      found.push({ name: "nodes", value: this.#parameterValue("nodes", "nodes", nodes), by: "nodes" });
+      found.push({ name: "nodes", value: parameterValue("nodes", "nodes", nodes), by: "nodes" });
     for (const by of ["set", "faults"] as const)
-      for (const [name, value] of this.#entries(by))
-        found.push({ name, value: this.#parameterValue(by, name, value), by });
+      for (const [name, value] of entries(by))
+        found.push({ name, value: parameterValue(by, name, value), by });
     return found;
   }
 
-  #parameterValue(by: By, name: string, value: unknown): ParameterValue {
+  function parameterValue(by: By, name: string, value: unknown): ParameterValue {
     if (typeof value === "number" || typeof value === "boolean" || typeof value === "string") return value;
-    throw wrongOption(`${this.label(by)}: ${name} must be a number, boolean or string, got ${show(value)}`);
+    throw wrong(by, `${name} must be a number, boolean or string, got ${show(value)}`);
   }
 
   /** Returns the `name=value` texts of the command line, or the entries of a plain object, as pairs. */
-  #entries(key: "set" | "faults"): [string, unknown][] {
-    const given = this.#raw[key];
+  function entries(key: "set" | "faults"): [string, unknown][] {
+    const given = raw[key];
     if (given === undefined) return [];
-    if (this.#caller === "program") {
-      if (!isFields(given))
-        throw wrongOption(`${this.label(key)}: expected an object of names and values, got ${show(given)}`);
+    if (caller === "program") {
+      if (!isFields(given)) throw wrong(key, `expected an object of names and values, got ${show(given)}`);
       return Object.entries(given);
     }
     const texts = given as readonly string[];
@@ -262,23 +248,22 @@ class Reader {
       const name = pair.slice(0, Math.max(0, at)).trim();
       if (name === "" || pair.slice(at + 1).trim() === "")
         throw wrongOption(
-          `${this.label(key)} ${pair}: expected ${key === "set" ? "name=value" : "fault=count, or several such pairs separated by commas"}`,
+          `${label(key)} ${pair}: expected ${key === "set" ? "name=value" : "fault=count, or several such pairs separated by commas"}`,
         );
       return [name, pair.slice(at + 1)];
     });
   }
 
-  expectation(key: keyof CheckOptions): Expectation | null {
-    const given = this.#raw[key];
+  function expectation(key: keyof CheckOptions): Expectation | null {
+    const given = raw[key];
     if (given === undefined) return null;
     const [word, ...rest] = String(given).split(":");
     const outcome = OUTCOMES.find((known) => known === word);
     const name = rest.length === 0 ? null : rest.join(":");
-    if (outcome === undefined)
-      throw wrongOption(`${this.label(key)}: unknown outcome ${show(word)}${didYouMean(word, OUTCOMES)}`);
+    if (outcome === undefined) throw wrong(key, `unknown outcome ${show(word)}${didYouMean(word, OUTCOMES)}`);
     if (name === "" || (name !== null && outcome !== "violated" && outcome !== "unreached"))
       throw wrongOption(
-        `${this.label(key)} ${given}: expected ${OUTCOMES.join(", ")}, violated:NAME or unreached:NAME`,
+        `${label(key)} ${given}: expected ${OUTCOMES.join(", ")}, violated:NAME or unreached:NAME`,
       );
     return { outcome, name, text: String(given) };
   }
