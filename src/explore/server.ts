@@ -30,23 +30,20 @@ export interface Backend {
   readonly load: () => Promise<LiveModel>;
 }
 
-export interface Listening {
-  /** The URL of the page, including the secret. */
-  readonly url: string;
-  readonly close: () => Promise<void>;
-}
-
 /** The size limit of a request body. A body holds only a path of choices, which is far shorter. */
 const BODY_BYTES_MAX = 1 << 20;
 
-/** Starts the server for a loaded model. Rejects with the system's error if it cannot listen. */
+/**
+ * Starts the server for a loaded model, and returns the URL of the page, including the secret. The server ends with its
+ * thread. Rejects with the system's error if it cannot listen.
+ */
 export async function serve(
   backend: Backend,
   first: LiveModel,
   { host, port }: { readonly host: string; readonly port: number },
-): Promise<Listening> {
+): Promise<string> {
   const secret = randomBytes(16).toString("hex");
-  const api = apiOf(backend, first);
+  const answer = apiOf(backend, first);
   const server = createServer(async (request, response) => {
     try {
       const { pathname, searchParams } = admit(request, secret, host);
@@ -56,7 +53,7 @@ export async function serve(
       } else if (pathname === "") {
         allow(request, "GET");
         send(response, 200, backend.page, "text/html");
-      } else send(response, 200, JSON.stringify(await api.answer(request, pathname, searchParams)));
+      } else send(response, 200, JSON.stringify(await answer(request, pathname, searchParams)));
     } catch (error) {
       const status = statusOf(error);
       if (status === 405) response.setHeader("allow", "GET, POST");
@@ -67,15 +64,7 @@ export async function serve(
   await once(server.listen(port, host), "listening");
   const { port: taken } = server.address() as AddressInfo;
   const name = isIP(host) === 6 ? `[${host}]` : host;
-  return {
-    url: `http://${name}:${taken}/${secret}/`,
-    close: async () => {
-      const closed = new Promise((done) => server.close(done));
-      server.closeAllConnections();
-      await closed;
-      await api.end();
-    },
-  };
+  return `http://${name}:${taken}/${secret}/`;
 }
 
 class RequestError extends Error {
@@ -113,19 +102,12 @@ function isOwnHost(header: string, ownHost: string): boolean {
   return isIP(bare) !== 0 || bare === "localhost" || bare === ownHost.toLowerCase();
 }
 
-/** The endpoints under `api/`, and the loaded model that they serve. */
+/** Returns the function that answers the endpoints under `api/`. It holds the loaded model. */
 function apiOf(backend: Backend, first: LiveModel) {
   let model = first;
   let loading = 1;
-  let reloading: Promise<ReloadAnswer> | null = null;
-  return { answer, end };
-
-  /** Waits for a pending reload, stops the search and releases the model. */
-  async function end(): Promise<void> {
-    await reloading?.catch(() => {});
-    await model.search.stop();
-    model.dispose();
-  }
+  let isReloading = false;
+  return answer;
 
   async function answer(request: IncomingMessage, what: string, given: URLSearchParams): Promise<object> {
     switch (what) {
@@ -167,8 +149,9 @@ function apiOf(backend: Backend, first: LiveModel) {
 
   /** Reloads the spec, one reload at a time. The old model is served during the load, and stays if the load fails. */
   async function reload(path: Path): Promise<ReloadAnswer> {
-    if (reloading !== null) throw new RequestError(409, "the spec is already being reloaded");
-    reloading = (async () => {
+    if (isReloading) throw new RequestError(409, "the spec is already being reloaded");
+    isReloading = true;
+    try {
       const next = await backend.load();
       const old = model;
       const carried = old.session.carriedOver(path, next.session);
@@ -177,11 +160,8 @@ function apiOf(backend: Backend, first: LiveModel) {
       await old.search.stop();
       old.dispose();
       return { status: status(), ...carried };
-    })();
-    try {
-      return await reloading;
     } finally {
-      reloading = null;
+      isReloading = false;
     }
   }
 }

@@ -22,7 +22,7 @@ export async function explore(
   const { spec } = model.run;
   const fragment = at === null ? "" : `#${linkText(linkedPath(at, model))}`;
   const page = viewerPage({ title: `${spec}: explore`, script: "explore", data: {}, connects: true });
-  const { url } = await serve({ page, load }, model, { host, port }).catch((error) => {
+  const url = await serve({ page, load }, model, { host, port }).catch((error) => {
     throw listenError(error, host, port);
   });
   return { url: url + fragment, spec };
