@@ -1,5 +1,10 @@
-import { execFileSync, spawnSync } from "node:child_process";
+import { spawnSync } from "node:child_process";
 import { oneLine } from "../check/errors.ts";
+
+function run(words: readonly string[], cwd: string, environment: NodeJS.ProcessEnv) {
+  const env = { ...process.env, ...environment };
+  return spawnSync("git", words, { cwd, env, encoding: "utf8", maxBuffer: 2 ** 26 });
+}
 
 /** Runs git and returns its trimmed output; null if git fails or is not installed. */
 export function git(
@@ -7,17 +12,8 @@ export function git(
   cwd: string,
   environment: NodeJS.ProcessEnv = {},
 ): string | null {
-  try {
-    return execFileSync("git", words, {
-      cwd,
-      env: { ...process.env, ...environment },
-      encoding: "utf8",
-      stdio: ["ignore", "pipe", "ignore"],
-      maxBuffer: 2 ** 26,
-    }).trim();
-  } catch {
-    return null;
-  }
+  const { error, status, stdout } = run(words, cwd, environment);
+  return error === undefined && status === 0 ? stdout.trim() : null;
 }
 
 /**
@@ -26,11 +22,7 @@ export function git(
  * checkout step's safe.directory setting does not apply to later steps.
  */
 export function whyNoGit(directory: string): string | null {
-  const { error, status, stderr } = spawnSync("git", ["rev-parse", "--git-dir"], {
-    cwd: directory,
-    env: { ...process.env, LC_ALL: "C" },
-    encoding: "utf8",
-  });
+  const { error, status, stderr } = run(["rev-parse", "--git-dir"], directory, { LC_ALL: "C" });
   if (error !== undefined) return `git cannot be run (${error.message}); install it`;
   if (status === 0) return null;
   if (stderr.includes("not a git repository"))
