@@ -1,4 +1,5 @@
 /** Copies a checkpoint that another version of dscheck wrote, so that this version can resume it. */
+
 import { randomUUID } from "node:crypto";
 import { copyFileSync, existsSync, linkSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -6,18 +7,22 @@ import { ENGINE } from "../../formats.ts";
 import {
   DRIVER_STEPS,
   MANIFEST,
-  type Manifest,
   manifestText,
   removeCheckpoint,
 } from "../../search/checkpoint/checkpoint-file.ts";
 import { replaceFile } from "../../search/checkpoint/replace-file.ts";
+import { type FoundCheckpoint, writtenIn } from "../checkpoints/checkpoints.ts";
+import type { SearchedSpec } from "../checkpoints/same-spec.ts";
 import { EXIT, UserError } from "../errors.ts";
 
 /**
- * Copies the checkpoint in `from` to `to` with a new `about`, leaving `from` unchanged. The manifest is written last,
- * so an interrupted copy leaves no checkpoint. Throws a UserError if the files cannot be written.
+ * Copies `found` to `to`, as a checkpoint of this version's search `now`. The original stays unchanged. The manifest is
+ * written last, so an interrupted copy leaves no checkpoint. Throws a UserError if the files cannot be written.
  */
-export function copyCheckpoint(from: string, to: string, manifest: Manifest, about: unknown): void {
+export function copyCheckpoint(to: string, found: FoundCheckpoint, now: SearchedSpec): void {
+  const { place: from, manifest } = found;
+  const { isDisk, variablesRead = [] } = found.about;
+  const about = writtenIn(to, { ...now, isDisk, variablesRead });
   try {
     removeCheckpoint(to);
     mkdirSync(to, { recursive: true });

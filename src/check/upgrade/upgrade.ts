@@ -6,7 +6,6 @@ import {
   expectSameSearch,
   type FoundCheckpoint,
   prepareCheckpoint,
-  writtenIn,
 } from "../checkpoints/checkpoints.ts";
 import { changedFile, type SearchedSpec } from "../checkpoints/same-spec.ts";
 import { ownDirectory } from "../checkpoints/versions.ts";
@@ -34,16 +33,6 @@ export function whyOutdated({ manifest, about }: FoundCheckpoint, now: PresentSp
   if (subjects.length === 0) return changed === null ? null : `${start}, and ${changed} has since changed`;
   const corrections = `${start}, and may be affected by later corrections to: ${subjects.join("; ")}`;
   return changed === null ? corrections : `${corrections} (${changed} has also changed)`;
-}
-
-/** Copies another version's checkpoint to `own`, as a checkpoint of this version. */
-export function continueIn(
-  own: string,
-  { place, manifest, about }: FoundCheckpoint,
-  now: SearchedSpec,
-): void {
-  const { isDisk, variablesRead = [] } = about;
-  copyCheckpoint(place, own, manifest, writtenIn(own, { ...now, isDisk, variablesRead }));
 }
 
 /**
@@ -78,7 +67,7 @@ export function upgrade(
     return { continues: false, lines: [`the checkpoint in ${directory} ${why}`, restarts, old] };
   }
   if (damage !== null) throw new UserError(EXIT.system, damage.message);
-  continueIn(own, found, now.about);
+  copyCheckpoint(own, found, now.about);
   const continued = `the checkpoint in ${directory} was written by dscheck ${about.version}, and no later bug fix in dscheck affects the saved states; the search continues in ${own}`;
   const warnings = "this version has new warnings, but does not look for them in the states already explored";
   return { continues: true, lines: [continued, ...(about.engine < ENGINE ? [warnings] : []), old] };

@@ -20,7 +20,8 @@ import { bundleSpec } from "../../check/load/bundle.ts";
 import { codeHash, environmentHashes, hashOf } from "../../check/load/content-hash.ts";
 import { checkOptions } from "../../check/options/options.ts";
 import { displayPath } from "../../check/paths.ts";
-import { continueIn, type PresentSpec, whyOutdated } from "../../check/upgrade/upgrade.ts";
+import { copyCheckpoint } from "../../check/upgrade/copy-checkpoint.ts";
+import { type PresentSpec, whyOutdated } from "../../check/upgrade/upgrade.ts";
 import { plural } from "../../report/layout.ts";
 import { isResumable } from "../../search/checkpoint/checkpoint.ts";
 import {
@@ -256,7 +257,7 @@ function takeOver(directory: string, own: string, now: PresentSpec): string | nu
     const manifest = readManifest(directory)!;
     const found = { place: directory, manifest, about: aboutIn(directory, manifest) };
     const why = whyOutdated(found, now) ?? whyNot(directory, now.about);
-    if (why === null) continueIn(own, found, now.about);
+    if (why === null) copyCheckpoint(own, found, now.about);
     return why;
   } catch {
     return "cannot be read or copied";
