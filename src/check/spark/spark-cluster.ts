@@ -33,84 +33,75 @@ function buildDifference({ tool, version }: SearchedSpec): readonly [what: strin
       ];
 }
 
+function expectResumable(
+  committed: Committed,
+  { url, partitions }: ClusterStorage,
+  about: SearchedSpec,
+): void {
+  const difference = differenceFrom(committed.about, about) ?? buildDifference(committed.about);
+  if (difference !== null)
+    throw wrongOption(
+      `the search in ${url} ${difference[0]}; ${difference[1]}, or use a different --storage`,
+    );
+  if (partitions !== null && partitions !== committed.partitions)
+    throw wrongOption(
+      `the search in ${url} was started with --partitions ${committed.partitions}; use the same value, or omit --partitions`,
+    );
+}
+
 /** Counts the searches of this process, to give each a unique name on the cluster. */
 let count = 0;
 
-export class SparkCluster implements Cluster {
-  partitions = 0;
-  /** The number of tasks that Spark runs at a time. */
-  parallelism = 0;
-  readonly #driver: SparkDriver;
-  readonly #storage: ClusterStorage;
-  readonly #about: SearchedSpec;
-  readonly #files: SentFiles;
+/**
+ * Opens the search in `storage`. `files` are the spec and the job, which the cluster's processes need. `parallelism` is
+ * the number of tasks that Spark runs at a time. Throws a UserError if `storage` holds another search.
+ */
+export async function openCluster(
+  driver: SparkDriver,
+  storage: ClusterStorage,
+  about: SearchedSpec,
+  files: SentFiles,
+): Promise<Cluster & { readonly parallelism: number }> {
+  const opened = await driver.ask<{ readonly committed: Committed | null; readonly parallelism: number }>({
+    do: "open",
+    search: `dscheck-search-${++count}`,
+    storage: storage.url,
+    scratch: driver.scratch,
+    files,
+  });
+  const { committed, parallelism } = opened.head;
+  if (committed !== null) expectResumable(committed, storage, about);
+  const partitions = committed?.partitions ?? storage.partitions ?? 2 * parallelism;
+  const progressed = committed?.progressed ?? null;
+  return { partitions, parallelism, committed: async () => progressed, begin, expand, commit, mark };
 
-  /** `files` are the spec and the job, which the cluster's processes need. */
-  constructor(driver: SparkDriver, storage: ClusterStorage, about: SearchedSpec, files: SentFiles) {
-    this.#driver = driver;
-    this.#storage = storage;
-    this.#about = about;
-    this.#files = files;
-  }
-
-  async committed(): Promise<Progressed | null> {
-    const { url, partitions } = this.#storage;
-    const { head } = await this.#driver.ask<{
-      readonly committed: Committed | null;
-      readonly parallelism: number;
-    }>({
-      do: "open",
-      search: `dscheck-search-${++count}`,
-      storage: url,
-      scratch: this.#driver.scratch,
-      files: this.#files,
-    });
-    const { committed, parallelism } = head;
-    this.parallelism = parallelism;
-    this.partitions = committed?.partitions ?? partitions ?? 2 * parallelism;
-    if (committed === null) return null;
-    const difference = differenceFrom(committed.about, this.#about) ?? buildDifference(committed.about);
-    if (difference !== null)
-      throw wrongOption(
-        `the search in ${url} ${difference[0]}; ${difference[1]}, or use a different --storage`,
-      );
-    if (partitions !== null && partitions !== committed.partitions)
-      throw wrongOption(
-        `the search in ${url} was started with --partitions ${committed.partitions}; use the same value, or omit --partitions`,
-      );
-    return committed.progressed;
-  }
-
-  async begin(blocks: readonly Found[]): Promise<void> {
-    const partitions = blocks.map(({ partition }) => partition);
+  async function begin(blocks: readonly Found[]): Promise<void> {
     const lengths = blocks.map(({ block }) => block.length);
-    await this.#driver.ask(
-      { do: "begin", partitions, lengths },
-      Buffer.concat(blocks.map(({ block }) => block)),
-    );
+    const head = { do: "begin", partitions: blocks.map(({ partition }) => partition), lengths };
+    await driver.ask(head, Buffer.concat(blocks.map(({ block }) => block)));
   }
 
-  async expand(level: Level): Promise<{ readonly counted: readonly Counted[]; readonly stateCount: number }> {
-    const { head } = await this.#driver.ask<{
+  async function expand(
+    level: Level,
+  ): Promise<{ readonly counted: readonly Counted[]; readonly stateCount: number }> {
+    const { head } = await driver.ask<{
       readonly counted: readonly Counted[];
       readonly states: number;
-    }>({ do: "expand", level, partitions: this.partitions });
+    }>({ do: "expand", level, partitions });
     return { counted: head.counted, stateCount: head.states };
   }
 
-  async commit(progressed: Progressed): Promise<void> {
-    const committed: Committed = {
-      depth: progressed.levels.length - 1,
-      partitions: this.partitions,
-      about: this.#about,
-      progressed,
-    };
-    await this.#driver.ask({ do: "commit", committed });
+  async function commit(progressed: Progressed): Promise<void> {
+    const depth = progressed.levels.length - 1;
+    await driver.ask({
+      do: "commit",
+      committed: { depth, partitions, about, progressed } satisfies Committed,
+    });
   }
 
-  async mark(level: Level, target: number, above: readonly Marked[]): Promise<readonly Marked[]> {
+  async function mark(level: Level, target: number, above: readonly Marked[]): Promise<readonly Marked[]> {
     const parts = above.flatMap(({ marks, block }) => [marks, block]);
-    const { head, data } = await this.#driver.ask<{ readonly lengths: readonly number[] }>(
+    const { head, data } = await driver.ask<{ readonly lengths: readonly number[] }>(
       { do: "mark", level, target, lengths: parts.map(({ length }) => length) },
       Buffer.concat(parts),
     );

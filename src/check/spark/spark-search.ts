@@ -16,7 +16,7 @@ import { removeDirectory, temporaryDirectory } from "../system/temporary-directo
 import { type AskCoordinator, resultOnCluster, searchOn } from "./cluster-search.ts";
 import { type Progressed, progressOf } from "./counts.ts";
 import type { Job } from "./expanding-program.ts";
-import { type ClusterStorage, SparkCluster } from "./spark-cluster.ts";
+import { type ClusterStorage, openCluster } from "./spark-cluster.ts";
 import { DIST_URL, type DriverOptions, IMMUTABLE_URL, type SentFiles, SparkDriver } from "./spark-driver.ts";
 
 /** Returns a search function that starts and stops its own Spark driver. */
@@ -86,7 +86,7 @@ async function searched(
     const names = isTla(ask.file) ? environmentReads(bundle) : [];
     const environment = names.map((name) => [name, process.env[name] ?? null] as const);
     const files = filesOf(scratch, { parameters, options, bundle, layout, environment });
-    const cluster = new SparkCluster(driver, storageFor(storage, ask.options.search, options), about, files);
+    const cluster = await openCluster(driver, storageFor(storage, ask.options.search, options), about, files);
     const onLevel = (progressed: Progressed): void =>
       onProgress?.({
         ...progressOf(progressed),
