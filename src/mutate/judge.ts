@@ -1,9 +1,28 @@
 /** Judges each mutant by its search: whether the spec's properties catch it, and which survivors are redundant. */
 
-import { changedLines, leavesOut } from "./edit.ts";
-import type { TriedChange } from "./mutation-report.ts";
+import { type ChangedLines, changedLines, leavesOut } from "./edit.ts";
 import type { Placed } from "./read-mutants.ts";
-import type { Searched } from "./search.ts";
+import type { Counts, Searched } from "./search.ts";
+
+/**
+ * `noticed`: the check fails or warns. `survived`: states or steps differ, but nothing fails. `same-counts`: states and
+ * steps are unchanged. `undecided`: the search hit a limit.
+ */
+export type ChangeOutcome = "noticed" | "survived" | "same-counts" | "undecided";
+
+export interface TriedChange extends ChangedLines {
+  readonly file: string;
+  readonly operator: string;
+  readonly outcome: ChangeOutcome;
+  /** What caught the mutant: a property's name, `deadlock`, or the text of an error or warning. Null if nothing did. */
+  readonly noticedBy: string | null;
+  readonly states: Counts | null;
+  /**
+   * For a survivor, the index of an earlier survivor that makes it redundant; otherwise null. The earlier mutant either
+   * removes the code that this mutant changes, or yields the same states and steps.
+   */
+  readonly like: number | null;
+}
 
 /** A mutant with the result of its search. `at` is its index among all mutants. */
 export interface Tried extends Judged {
@@ -81,4 +100,8 @@ function subsumes(one: Tried, other: Tried): boolean {
   const isPart =
     source === other.placed.source && leavesOut(source, mutant.shown ?? mutant, other.placed.mutant);
   return isPart || seenIn(one.searched!) === seenIn(other.searched!);
+}
+
+export function countOf(changes: readonly Pick<TriedChange, "outcome">[], outcome: ChangeOutcome): number {
+  return changes.filter((change) => change.outcome === outcome).length;
 }

@@ -5,14 +5,13 @@
  * reproduce the counts of the original spec. Only code that the protocol runs with these parameters is mutated.
  */
 
-import { InternalError } from "../check/errors.ts";
+import { EXIT, InternalError } from "../check/errors.ts";
 import { bundleData } from "../check/load/bundle.ts";
 import type { CheckedOptions } from "../check/options/options.ts";
 import type { FinishedRun } from "../check/run/in-this-process.ts";
 import { interrupted } from "../check/system/interrupt.ts";
-import { changesOf, judge, type Tried } from "./judge.ts";
+import { changesOf, countOf, judge, type Tried } from "./judge.ts";
 import { MutantSearch } from "./mutant-search.ts";
-import { countOf, type MutationReport } from "./mutation-report.ts";
 import type { Mutants } from "./read-mutants.ts";
 import { EXECUTED, type Searched } from "./search.ts";
 
@@ -23,18 +22,22 @@ const TIME_FACTOR = 20;
 const TIME_MS_MIN = 10_000;
 
 export interface MutationOptions {
+  /** `workers` is the number of mutants that are searched in parallel. */
   readonly options: CheckedOptions;
-  /** The number of mutants that are searched in parallel. */
-  readonly together: number;
+  /** The value of `performance.now()` when the command began. */
+  readonly began: number;
   readonly onProgress: (tried: number, of: number, survived: number) => void;
 }
+
+/** The JSON document of `dscheck mutate`. It calls a mutant a "change". */
+export type MutationReport = Awaited<ReturnType<typeof mutate>>;
 
 /** Tries all mutants. The first argument is the check of the original spec, which must hold. */
 export async function mutate(
   { run, report }: FinishedRun,
-  { all, bundle }: Mutants,
-  { options, together, onProgress }: MutationOptions,
-): Promise<Pick<MutationReport, "changes" | "notRun" | "untried">> {
+  { all, bundle, unread }: Mutants,
+  { options, began, onProgress }: MutationOptions,
+) {
   const spec = {
     file: run.file,
     bundle: bundleData(bundle),
@@ -47,7 +50,7 @@ export async function mutate(
     },
     mutantCount: all.length,
   };
-  const searches = Array.from({ length: together }, () => new MutantSearch(spec));
+  const searches = Array.from({ length: options.search.workers }, () => new MutantSearch(spec));
   const tried: Tried[] = [];
   let wanted: readonly number[] = [];
   let notRun = 0;
@@ -74,7 +77,27 @@ export async function mutate(
     await Promise.all(searches.map((search) => search.end()));
   }
   tried.sort((a, b) => a.at - b.at);
-  return { changes: changesOf(tried), notRun, untried: wanted.length - tried.length };
+  const { generated, distinct, depth } = report.states;
+  return {
+    dscheck: run.version,
+    schemaVersion: 1,
+    spec: run.spec,
+    file: run.file,
+    /** The command that checks the original spec. */
+    command: run.command,
+    parameters: run.parameters,
+    /** The counts of the original spec. */
+    states: { generated, distinct, depth },
+    /** Ordered by file name, then by position in the file. */
+    changes: changesOf(tried),
+    /** The number of mutants that were skipped because their code is never executed with these parameters. */
+    notRun,
+    /** The number of mutants that were skipped because of an interrupt. */
+    untried: wanted.length - tried.length,
+    unread,
+    seconds: Math.round(performance.now() - began) / 1000,
+    exitCode: interrupted.aborted ? EXIT.interrupted : EXIT.ok,
+  };
 }
 
 async function unchanged(thread: MutantSearch, { file, states }: FinishedRun["report"]): Promise<Searched> {

@@ -4,7 +4,6 @@ import { oneLine } from "../check/errors.ts";
 import { type Bundle, bundle } from "../check/load/bundle.ts";
 import { displayPath } from "../check/paths.ts";
 import { type Mutant, mutantsIn } from "./mutants.ts";
-import type { MutationReport } from "./mutation-report.ts";
 import { switchedSource } from "./switched-source.ts";
 
 export interface Placed {
@@ -16,7 +15,8 @@ export interface Placed {
 /** All mutants of a spec, and the bundle that contains them. */
 export interface Mutants {
   readonly all: readonly Placed[];
-  readonly unread: MutationReport["unread"];
+  /** The files that could not be parsed and so were not mutated. */
+  readonly unread: readonly { readonly file: string; readonly message: string }[];
   readonly bundle: Bundle;
 }
 

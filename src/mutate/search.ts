@@ -14,13 +14,12 @@ import { STOP } from "../engine/stop.ts";
 import type { SharedMemory } from "../engine/store/memory.ts";
 import { StepsHash } from "../search/bfs/steps-hash.ts";
 import { reserve } from "../search/reserve.ts";
-import type { SearchOptions } from "../search/result.ts";
+import type { SearchOptions, StateCounts } from "../search/result.ts";
 import { callBegins, callEnds } from "../search/spec-calls.ts";
 import { memoryNeeds, type Outcomes, WorkerProgram, wipeMemory } from "../search/worker.ts";
 import { EvaluationError, messageOf, RuleError, SpecError } from "../spec/errors.ts";
 import type { ParameterValue } from "../spec/parameters.ts";
 import type { IgnoreOff } from "../spec/state/ignoring.ts";
-import type { Counts } from "./mutation-report.ts";
 import { SWITCH } from "./switched-source.ts";
 
 export interface MutantSpec {
@@ -32,6 +31,8 @@ export interface MutantSpec {
   readonly options: SearchOptions;
   readonly mutantCount: number;
 }
+
+export type Counts = Pick<StateCounts, "generated" | "distinct" | "depth">;
 
 export interface Searched extends Pick<Outcomes, "levels" | "actions" | "properties" | "reached"> {
   readonly states: Counts;

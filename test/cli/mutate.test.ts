@@ -3,7 +3,7 @@ import { spawn } from "node:child_process";
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import type { MutationReport } from "../../src/mutate/mutation-report.ts";
+import type { MutationReport } from "../../src/mutate/mutate.ts";
 import { NO_SIGNALS } from "../support/platform.ts";
 import { BINARY, cleanEnvironment, dscheck, Scratch } from "./binary.ts";
 

@@ -6,10 +6,7 @@ import { refuseTla } from "../../check/load/tla-files.ts";
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import { CheckProcess } from "../../check/run/process.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
-import { processorCount } from "../../check/system/processors.ts";
-import { packageVersion } from "../../check/version.ts";
 import { mutate } from "../../mutate/mutate.ts";
-import type { MutationReport } from "../../mutate/mutation-report.ts";
 import { readMutants } from "../../mutate/read-mutants.ts";
 import { clock, plural } from "../../report/layout.ts";
 import type { Arguments } from "../arguments.ts";
@@ -22,31 +19,15 @@ export async function mutateCommand(given: Arguments, json: boolean): Promise<nu
   refuseTla(given.spec!, "mutate", "mutate can change only TypeScript source code");
   const path = specPath(given.spec!);
   interruptible();
-  const started = performance.now();
+  const began = performance.now();
   const [checked, mutants] = await Promise.all([
     new CheckProcess().check(path, options, { signal: interrupted }),
     readMutants(path),
   ]);
   if (interrupted.aborted) return EXIT.interrupted;
   mustHold(checked);
-  const together = given.values.has("workers") ? options.search.workers : processorCount();
-  const mutation = await mutate(checked, mutants, { options, together, onProgress: progress() });
+  const document = await mutate(checked, mutants, { options, began, onProgress: progress() });
   if (process.stderr.isTTY) process.stderr.write("\r\x1b[K");
-  const { run, report } = checked;
-  const { generated, distinct, depth } = report.states;
-  const document: MutationReport = {
-    dscheck: packageVersion(),
-    schemaVersion: 1,
-    spec: run.spec,
-    file: run.file,
-    command: run.command,
-    parameters: run.parameters,
-    states: { generated, distinct, depth },
-    ...mutation,
-    unread: mutants.unread,
-    seconds: Math.round(performance.now() - started) / 1000,
-    exitCode: interrupted.aborted ? EXIT.interrupted : EXIT.ok,
-  };
   await stopHandlingInterrupts();
   await print(json ? jsonText(document) : mutationText(document, paint(), width()));
   return document.exitCode;

@@ -1,6 +1,8 @@
 /** The text of `dscheck mutate`: the surviving mutants by file and line, then one line of totals. */
 
-import { type Counts, countOf, type MutationReport, type TriedChange } from "../../mutate/mutation-report.ts";
+import { countOf, type TriedChange } from "../../mutate/judge.ts";
+import type { MutationReport } from "../../mutate/mutate.ts";
+import type { Counts } from "../../mutate/search.ts";
 import { grouped, hang, plural } from "../../report/layout.ts";
 import type { Paint } from "../../report/text/style.ts";
 
