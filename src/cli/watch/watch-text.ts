@@ -4,6 +4,7 @@
  */
 
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
+import { changedPairs } from "../../diff/paired.ts";
 import type { CheckReport, ReportedViolation } from "../../report/formats/json.ts";
 import { columns, grouped, hang, plural } from "../../report/layout.ts";
 import { boundsInWords, coverageInWords } from "../../report/text/coverage-text.ts";
@@ -46,12 +47,11 @@ function inShort(report: CheckReport): string {
 
 /** Returns one row for each difference: the item that changed, and how it changed. */
 export function differences(before: CheckReport, after: CheckReport): string[][] {
-  const changed = (prefix: string, factsOf: (report: CheckReport) => Record<string, unknown>): string[][] => {
-    const [from, to] = [factsOf(before), factsOf(after)];
-    return namesOf(from, to)
-      .filter((name) => from[name] !== to[name])
-      .map((name) => [prefix + name, `${shown(from[name])} -> ${shown(to[name])}`]);
-  };
+  const changed = (prefix: string, factsOf: (report: CheckReport) => Record<string, unknown>): string[][] =>
+    changedPairs([before, after], (report) => Object.entries(factsOf(report))).map((pair) => [
+      prefix + pair.name,
+      `${shown(pair.old)} -> ${shown(pair.new)}`,
+    ]);
   return [
     ...changed("", ({ spec, verdict }) => ({ spec, verdict })),
     ...changed("parameter ", ({ parameters }) => parameters),
@@ -80,13 +80,13 @@ function propertyVerdicts({ properties, reached }: CheckReport): Record<string, 
 }
 
 function actionRows(before: CheckReport, after: CheckReport): string[][] {
-  const [from, to] = [before.coverage.actions, after.coverage.actions];
+  const enabledOf = ({ coverage }: CheckReport) =>
+    Object.entries(coverage.actions).map(([name, { enabled }]) => [name, enabled] as const);
   // A search that stopped early may not have reached a state that enables the action, so the row says "so far".
   const soFar = after.states.queued === 0 ? "" : " so far";
-  return namesOf(from, to).flatMap((name) => {
-    const [was, is] = [from[name]?.enabled, to[name]?.enabled];
-    if (was === undefined) return [[`action ${name}`, is === 0 ? "new; never enabled" : "new"]];
-    if (is === undefined) return [[`action ${name}`, "removed"]];
+  return changedPairs([before, after], enabledOf).flatMap(({ name, old: was, new: is }) => {
+    if (was === null) return [[`action ${name}`, is === 0 ? "new; never enabled" : "new"]];
+    if (is === null) return [[`action ${name}`, "removed"]];
     if (was === 0 && is > 0) return [[`action ${name}`, "never enabled -> enabled"]];
     return was > 0 && is === 0 ? [[`action ${name}`, `enabled -> never enabled${soFar}`]] : [];
   });
@@ -111,11 +111,7 @@ function isSame(before: ReportedViolation | undefined, after: ReportedViolation)
   return before !== undefined && contentOf(before) === contentOf(after);
 }
 
-function namesOf(before: object, after: object): string[] {
-  return [...new Set([...Object.keys(before), ...Object.keys(after)])];
-}
-
 function shown(value: unknown): string {
-  if (value === undefined || value === null || value === "") return "none";
+  if (value === null || value === "") return "none";
   return typeof value === "number" ? grouped(value) : String(value);
 }
