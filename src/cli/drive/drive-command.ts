@@ -2,11 +2,10 @@
 import { EXIT, wrongOption } from "../../check/errors.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
 import { interruptible } from "../../check/system/interrupt.ts";
-import { packageVersion } from "../../check/version.ts";
 import { columns, hang } from "../../report/layout.ts";
 import { printable } from "../../report/printable.ts";
 import type { Arguments } from "../arguments.ts";
-import { jsonText, paint, print, width } from "../terminal.ts";
+import { documentText, paint, print, width } from "../terminal.ts";
 import type { Driven, DriveRequest } from "./drive.ts";
 
 const EXIT_CODES = { reproduced: EXIT.invariant, "not reproduced": EXIT.ok, "cannot follow": EXIT.mismatch };
@@ -26,11 +25,7 @@ export async function driveCommand(given: Arguments, json: boolean): Promise<num
     directory: process.cwd(),
   });
   const exitCode = EXIT_CODES[driven.answer];
-  await print(
-    json
-      ? jsonText({ dscheck: packageVersion(), schemaVersion: 1, ...driven, exitCode })
-      : drivenText(driven, true),
-  );
+  await print(json ? documentText({ ...driven, exitCode }) : drivenText(driven, true));
   return exitCode;
 }
 
