@@ -1,8 +1,8 @@
 /** Reads the catalogue of fault-tolerance patterns (specs/patterns), each with a summary and its recorded runs. */
-import { fileURLToPath } from "node:url";
+
 import { wrongOption } from "../../check/errors.ts";
 import { loadDefaultExport } from "../../check/load/load-spec.ts";
-import type { RecordedCheck } from "../ci/config.ts";
+import { inSpecs } from "../../check/packaged.ts";
 import type { BugRun } from "./registry.ts";
 
 export type PatternRun = Omit<BugRun, "spec" | "seconds">;
@@ -23,10 +23,8 @@ export interface Pattern {
   readonly runs: readonly PatternRun[];
 }
 
-const CATALOGUE = new URL("../../../specs/patterns/index.ts", import.meta.url);
-
 export async function readPatterns(): Promise<readonly Pattern[]> {
-  return (await loadDefaultExport(fileURLToPath(CATALOGUE))) as readonly Pattern[];
+  return (await loadDefaultExport(inSpecs("patterns/index.ts"))) as readonly Pattern[];
 }
 
 export async function findPattern(id: string): Promise<Pattern> {
@@ -35,10 +33,4 @@ export async function findPattern(id: string): Promise<Pattern> {
   if (found !== undefined) return found;
   const ids = patterns.map((pattern) => pattern.id).join(", ");
   throw wrongOption(`--pattern ${id}: unknown pattern; choose one of ${ids}`);
-}
-
-/** Converts a run of a pattern into a check of the suite. */
-export function checkOf({ id, spec }: Pattern, { shows, steps, ...check }: PatternRun): RecordedCheck {
-  const counts = { ...check.counts, ...(steps === null ? {} : { traceLength: steps }) };
-  return { ...check, spec, counts, source: `dscheck reproduce ${id}: ${shows}` };
 }

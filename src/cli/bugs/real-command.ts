@@ -2,12 +2,10 @@
 import { spawnSync } from "node:child_process";
 import { cpSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { EXIT, UserError, wrongOption } from "../../check/errors.ts";
-import { SPECS } from "../../check/packaged.ts";
+import { inSpecs } from "../../check/packaged.ts";
 import { interrupted, interruptible } from "../../check/system/interrupt.ts";
 import { temporaryDirectory } from "../../check/system/temporary-directory.ts";
-import { packageVersion } from "../../check/version.ts";
 import { scriptFile } from "../../report/formats/script.ts";
 import { listed } from "../../report/layout.ts";
 import type { Arguments } from "../arguments.ts";
@@ -15,7 +13,7 @@ import type { Driven } from "../drive/drive.ts";
 import { driveInThread, drivenText } from "../drive/drive-command.ts";
 import { resources } from "../raw-options.ts";
 import { runRecorded } from "../suite/suite.ts";
-import { jsonText, paint, print, printOn, width } from "../terminal.ts";
+import { documentText, paint, print, printOn, width } from "../terminal.ts";
 import { bugStory } from "./bug-text.ts";
 import { readBugs, recordedCheck } from "./registry.ts";
 
@@ -31,7 +29,7 @@ export async function realCommand(given: Arguments, json: boolean): Promise<numb
       `--real has no driver for ${given.spec}; it has drivers for ${listed(bugs.map(({ id }) => id))}`,
     );
   const { directory, map, needs, program = "driver", versions } = bug.real;
-  const example = (path: string): string => fileURLToPath(new URL(`../examples/drivers/${path}`, SPECS));
+  const example = (path: string): string => inSpecs(`../examples/drivers/${path}`);
   const scratch = temporaryDirectory("dscheck");
   if (!json) await printOn(bugStory(bug, paint(), width(), given.flags.has("verbose")));
   const built = versions.map(({ build }, at) => {
@@ -73,8 +71,6 @@ export async function realCommand(given: Arguments, json: boolean): Promise<numb
     ? ""
     : " No repaired version can be installed as a package.";
   const conclusion = `\n${isAsRecorded ? "As recorded." : "This differs from the recorded result."}${missing}\n`;
-  await print(
-    json ? jsonText({ dscheck: packageVersion(), schemaVersion: 1, bug, real, exitCode }) : conclusion,
-  );
+  await print(json ? documentText({ bug, real, exitCode }) : conclusion);
   return exitCode;
 }

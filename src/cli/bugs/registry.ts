@@ -1,7 +1,8 @@
 /** Reads the registry of published bugs (specs/bugs), each with the recorded runs that show the bug and its repair. */
-import { fileURLToPath } from "node:url";
+
 import { wrongOption } from "../../check/errors.ts";
 import { loadDefaultExport } from "../../check/load/load-spec.ts";
+import { inSpecs } from "../../check/packaged.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
 import type { CheckConfig, RecordedCheck } from "../ci/config.ts";
@@ -51,10 +52,8 @@ export interface PublishedBug {
   readonly real?: RealCode;
 }
 
-const REGISTRY = new URL("../../../specs/bugs/index.ts", import.meta.url);
-
 export async function readBugs(): Promise<readonly PublishedBug[]> {
-  return (await loadDefaultExport(fileURLToPath(REGISTRY))) as readonly PublishedBug[];
+  return (await loadDefaultExport(inSpecs("bugs/index.ts"))) as readonly PublishedBug[];
 }
 
 /** Returns the bug with this id, or throws a UserError that suggests a similar bug id or one of `others`. */
@@ -78,7 +77,7 @@ export function matching(bugs: readonly PublishedBug[], words: readonly string[]
  * Returns the runs that `dscheck reproduce` shows without --all: the first run, one counterexample and one repair.
  * If no run holds, there is no repair to show, and all runs are returned.
  */
-export function mainRuns<T extends Pick<BugRun, "shows" | "steps">>(runs: readonly T[]): readonly T[] {
+export function mainRuns(runs: readonly BugRun[]): readonly BugRun[] {
   const holding = runs.filter(({ steps }) => steps === null);
   const repair = holding.find(({ shows }) => shows.startsWith("repaired")) ?? holding[0];
   const failing = runs.find(({ steps }) => steps !== null);
@@ -92,8 +91,8 @@ const SMALL_SECONDS_MAX = 5;
 /** The same limit for runs that find no violation. It is lower, because they cannot reveal that dscheck misses one. */
 const SMALL_REPAIR_SECONDS_MAX = 1;
 
-/** Converts a run of a bug into a check of the suite. */
-export function recordedCheck({ id }: PublishedBug, run: BugRun): RecordedCheck {
+/** Converts a run of a bug or a pattern into a check of the suite. */
+export function recordedCheck({ id }: { readonly id: string }, run: BugRun): RecordedCheck {
   const { shows, steps, seconds, ...check } = run;
   return {
     ...check,

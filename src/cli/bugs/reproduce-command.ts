@@ -15,7 +15,7 @@ import { resources } from "../raw-options.ts";
 import { commandOf, differencesOf, runRecorded } from "../suite/suite.ts";
 import { documentText, paint, print, printOn, width } from "../terminal.ts";
 import { bugStory, patternStory, runHeading, runResult } from "./bug-text.ts";
-import { checkOf, readPatterns } from "./patterns.ts";
+import { readPatterns } from "./patterns.ts";
 import { findBug, mainRuns, recordedCheck } from "./registry.ts";
 
 export async function reproduceCommand(given: Arguments, json: boolean): Promise<number> {
@@ -30,7 +30,9 @@ export async function reproduceCommand(given: Arguments, json: boolean): Promise
   if (!json) await printOn(subject.story(colours, columns, verbose));
   const reports: unknown[] = [];
   let isAsRecorded = true;
-  for (const [at, { shows, recorded }] of runs.entries()) {
+  for (const [at, run] of runs.entries()) {
+    const { shows } = run;
+    const recorded = recordedCheck(subject, run);
     if (interrupted.aborted) return EXIT.interrupted;
     if (!json) await printOn(`\n${runHeading(at + 1, runs.length, shows, colours, columns)}`);
     const checked = await runRecorded(recorded, resources(given), interrupted);
@@ -65,21 +67,20 @@ async function subjectOf(id: string) {
   const pattern = patterns.find((one) => one.id === id.toLowerCase());
   if (pattern !== undefined)
     return {
+      id: pattern.id,
       json: { pattern },
       story: (colours: Paint, columns: number) => patternStory(pattern, colours, columns),
-      runs: pattern.runs.map((run) => ({
-        shows: run.shows,
-        steps: run.steps,
-        recorded: checkOf(pattern, run),
-      })),
+      // The time of a pattern's run is not recorded. Only the suite would use it.
+      runs: pattern.runs.map((run) => ({ ...run, spec: pattern.spec, seconds: 0 })),
     };
   const bug = await findBug(
     id,
     patterns.map((one) => one.id),
   );
   return {
+    id: bug.id,
     json: { bug },
     story: (...style: [paint: Paint, width: number, verbose: boolean]) => bugStory(bug, ...style),
-    runs: bug.runs.map((run) => ({ shows: run.shows, steps: run.steps, recorded: recordedCheck(bug, run) })),
+    runs: bug.runs,
   };
 }

@@ -4,12 +4,11 @@
  * same spec and options share one run, but each is compared with its own recorded result.
  */
 
-import { fileURLToPath } from "node:url";
 import { errorData } from "../../check/error-data.ts";
 import { traceLengthOf } from "../../check/exit-code.ts";
 import { loadDefaultExport } from "../../check/load/load-spec.ts";
 import { checkOptions } from "../../check/options/options.ts";
-import { SPECS } from "../../check/packaged.ts";
+import { inSpecs } from "../../check/packaged.ts";
 import { displayPath } from "../../check/paths.ts";
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import { CheckProcess } from "../../check/run/process.ts";
@@ -35,10 +34,6 @@ export interface SuiteOptions {
 
 export async function readManifest(): Promise<readonly RecordedCheck[]> {
   return (await loadDefaultExport(inSpecs("manifest.ts"))) as readonly RecordedCheck[];
-}
-
-function inSpecs(file: string): string {
-  return fileURLToPath(new URL(file, SPECS));
 }
 
 /** Runs the rows in parallel, but calls `onRow` in the order of `rows`. */
