@@ -1,29 +1,9 @@
 /** The text of `--help`. The help of each option is in the table of arguments.ts. */
 import { documentPath } from "../check/documents.ts";
 import { EXIT } from "../check/errors.ts";
-import type { Command } from "../check/options/option-table.ts";
+import { type Command, USAGES } from "../check/options/option-table.ts";
 import { capital, columns, hang } from "../report/layout.ts";
 import { OPTIONS } from "./arguments.ts";
-
-const USAGES: Readonly<Record<Command, readonly [usage: string, summary: string]>> = {
-  check: ["check <spec>", "check a spec (the default: dscheck <spec>)"],
-  resume: ["resume <directory>", "resume a search that --checkpoint saved in this directory"],
-  suite: ["suite [filter]", "check the specs that come with dscheck against their recorded results"],
-  init: ["init [directory]", "create an example spec, a configuration and a CI workflow; overwrites no file"],
-  ci: ["ci", "run all checks that are listed in dscheck.config.ts"],
-  describe: ["describe <spec>", "list the parameters, actions, properties and faults of a spec"],
-  diff: ["diff <old> <new>", "compare the verdicts, state counts and behaviours of two versions of a spec"],
-  replay: ["replay <file>", "replay a scenario (YAML) or a recorded trace (JSON)"],
-  conform: ["conform <log> <spec>", "check a real system's logs against a spec; use - for standard input"],
-  drive: ["drive <trace>", "take the steps of a counterexample on a real library"],
-  bugs: ["bugs [words]", "list published bugs and fault-tolerance patterns, or search them by symptom"],
-  reproduce: ["reproduce <bug>", "show a shortest trace of a known bug or pattern, and check any repair"],
-  mutate: ["mutate <spec>", "make small changes to a spec, and list the changes that cause no failure"],
-  explore: ["explore <spec>", "step through a spec interactively in the browser"],
-  spark: ["spark <spec>", "check a spec on an Apache Spark cluster (see LARGE-MODELS.md)"],
-  repl: ["repl <spec>", "step through a spec, or continue a trace, interactively in the terminal"],
-  tlc: ["tlc <spec>", "check a TLA+ spec with TLC's options and exit codes"],
-};
 
 const EXAMPLES: readonly (readonly [Command, string, string])[] = [
   ["check", "specs/raft.ts --nodes 3", "check with three servers"],
@@ -65,45 +45,28 @@ const EXAMPLES: readonly (readonly [Command, string, string])[] = [
 export function helpText(command: Command | null): string {
   const options = Object.entries(OPTIONS).filter(([, option]) => option.of.includes(command ?? "check"));
   const examples = EXAMPLES.filter(([of]) => command === null || of === command);
-  const lines =
-    command === null
-      ? [
-          "dscheck <spec> [options]",
-          "",
-          ...hang("", PURPOSE, WIDTH),
-          "",
-          "Commands",
-          ...columns(Object.values(USAGES), "  ", WIDTH),
-        ]
-      : [
-          `dscheck ${USAGES[command][0]} [options]`,
-          "",
-          ...hang("", capital(`${USAGES[command][1]}.`), WIDTH),
-        ];
-  lines.push("", command === null ? "Options of check" : "Options");
-  lines.push(
-    ...columns(
-      options.map(([name, { value, help, helpOf }]) => [
-        `--${name}${value === undefined ? "" : ` ${value}`}`,
-        helpOf?.[command ?? "check"] ?? help,
-      ]),
-      "  ",
-      WIDTH,
-    ),
+  const lines: string[] = [];
+  const paragraph = (text: string): number => lines.push("", ...hang("", text, WIDTH));
+  const table = (title: string, rows: readonly (readonly string[])[], firstColumnMax?: number): number =>
+    lines.push("", title, ...columns(rows, "  ", WIDTH, firstColumnMax));
+  lines.push(`dscheck ${command === null ? "<spec>" : USAGES[command][0]} [options]`);
+  paragraph(command === null ? PURPOSE : capital(`${USAGES[command][1]}.`));
+  if (command === null) table("Commands", Object.values(USAGES));
+  table(
+    command === null ? "Options of check" : "Options",
+    options.map(([name, { value, help, helpOf }]) => [
+      `--${name}${value === undefined ? "" : ` ${value}`}`,
+      helpOf?.[command ?? "check"] ?? help,
+    ]),
   );
-  if (command === "tlc") lines.push("", ...hang("", `${TLC_OPTIONS} ${documentPath("TLA.md")}`, WIDTH));
-  lines.push(
-    "",
+  if (command === "tlc") paragraph(`${TLC_OPTIONS} ${documentPath("TLA.md")}`);
+  table(
     "Examples",
-    ...columns(
-      examples.map(([, line, meaning]) => [`dscheck ${line}`, meaning]),
-      "  ",
-      WIDTH,
-      EXAMPLE_COLUMNS,
-    ),
+    examples.map(([, line, meaning]) => [`dscheck ${line}`, meaning]),
+    EXAMPLE_COLUMNS,
   );
   const codes = EXIT_CODES[command ?? "check"];
-  if (codes !== undefined) lines.push("", "Exit codes", ...columns(codes, "  ", WIDTH));
+  if (codes !== undefined) table("Exit codes", codes);
   if (command === null) lines.push("", "How to write a spec", `  ${documentPath("REFERENCE.md")}`);
   return `${lines.join("\n")}\n`;
 }

@@ -1,19 +1,10 @@
 /** Resolves the names of packaged specs, so that `dscheck raft` and `dscheck specs/raft.ts` work in any project. */
+
 import { existsSync } from "node:fs";
 import { fileURLToPath } from "node:url";
+import { type Command, SPEC_COMMANDS } from "../check/options/option-table.ts";
 import { SPECS } from "../check/packaged.ts";
 import { displayPath, slashed } from "../check/paths.ts";
-
-/** The commands whose positional arguments are all specs. */
-const OF_SPECS: ReadonlySet<string> = new Set([
-  "check",
-  "describe",
-  "diff",
-  "explore",
-  "mutate",
-  "repl",
-  "spark",
-]);
 
 /** Returns the absolute path of the packaged spec named `word`; null if there is none, or `word` is a local file. */
 export function packagedSpec(word: string): string | null {
@@ -28,14 +19,15 @@ export function packagedSpec(word: string): string | null {
  * user may have meant a local file.
  */
 export function withPackagedSpecs(
-  command: string,
+  command: Command,
   words: readonly string[],
   warn: (message: string) => void,
 ): readonly string[] {
   // Only the last argument is a spec; the others are logs.
   if (command === "conform")
     return [...words.slice(0, -1), ...withPackagedSpecs("check", words.slice(-1), warn)];
-  if (!OF_SPECS.has(command)) return words;
+  // The argument of `replay` is a scenario or a trace, which names the spec.
+  if (command === "replay" || !SPEC_COMMANDS.includes(command)) return words;
   return words.map((word) => {
     const path = packagedSpec(word);
     if (path === null) return word;

@@ -5,26 +5,30 @@
  */
 import type { CheckOptions } from "./check-options.ts";
 
-export const COMMANDS = [
-  "check",
-  "resume",
-  "suite",
-  "describe",
-  "replay",
-  "explore",
-  "repl",
-  "diff",
-  "ci",
-  "init",
-  "bugs",
-  "reproduce",
-  "mutate",
-  "spark",
-  "conform",
-  "drive",
-  "tlc",
-] as const;
-export type Command = (typeof COMMANDS)[number];
+/** The commands, each with its usage and its summary for the help. */
+export const USAGES = {
+  check: ["check <spec>", "check a spec (the default: dscheck <spec>)"],
+  resume: ["resume <directory>", "resume a search that --checkpoint saved in this directory"],
+  suite: ["suite [filter]", "check the specs that come with dscheck against their recorded results"],
+  init: ["init [directory]", "create an example spec, a configuration and a CI workflow; overwrites no file"],
+  ci: ["ci", "run all checks that are listed in dscheck.config.ts"],
+  describe: ["describe <spec>", "list the parameters, actions, properties and faults of a spec"],
+  diff: ["diff <old> <new>", "compare the verdicts, state counts and behaviours of two versions of a spec"],
+  replay: ["replay <file>", "replay a scenario (YAML) or a recorded trace (JSON)"],
+  conform: ["conform <log> <spec>", "check a real system's logs against a spec; use - for standard input"],
+  drive: ["drive <trace>", "take the steps of a counterexample on a real library"],
+  bugs: ["bugs [words]", "list published bugs and fault-tolerance patterns, or search them by symptom"],
+  reproduce: ["reproduce <bug>", "show a shortest trace of a known bug or pattern, and check any repair"],
+  mutate: ["mutate <spec>", "make small changes to a spec, and list the changes that cause no failure"],
+  explore: ["explore <spec>", "step through a spec interactively in the browser"],
+  spark: ["spark <spec>", "check a spec on an Apache Spark cluster (see LARGE-MODELS.md)"],
+  repl: ["repl <spec>", "step through a spec, or continue a trace, interactively in the terminal"],
+  tlc: ["tlc <spec>", "check a TLA+ spec with TLC's options and exit codes"],
+} as const;
+
+export type Command = keyof typeof USAGES;
+
+export const COMMANDS = Object.keys(USAGES) as readonly Command[];
 
 export interface Flag {
   readonly of: readonly Command[];
@@ -67,7 +71,8 @@ type TableRow = OptionTraits &
 type OptionRow = OptionTraits &
   Readonly<Record<"on" | "off", (Flag & { readonly name: string }) | undefined>>;
 
-const SPEC_COMMANDS: readonly Command[] = [
+/** The commands that load a spec with parameters. */
+export const SPEC_COMMANDS: readonly Command[] = [
   "check",
   "describe",
   "replay",
