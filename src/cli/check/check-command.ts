@@ -1,5 +1,6 @@
 /** `dscheck check`: runs one check, then prints its result and writes its reports. */
 
+import { documentPath } from "../../check/documents.ts";
 import { EXIT, oneLine, UserError, writeInternalError, wrongOption } from "../../check/errors.ts";
 import { type CommandHooks, runCheck, startCheck } from "../../check/run/check.ts";
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
@@ -10,9 +11,8 @@ import { progressLine } from "../../report/progress/progress.ts";
 import type { SearchHooks } from "../../search/result.ts";
 import type { Arguments } from "../arguments.ts";
 import { givenWords, rawOptions } from "../raw-options.ts";
-import { jsonText, print } from "../terminal.ts";
+import { jsonText, paint, print, width } from "../terminal.ts";
 import { reportTargets, type Target, writeReports } from "./report-files.ts";
-import { terminalText } from "./terminal-text.ts";
 
 export async function checkCommand(given: Arguments, json: boolean): Promise<number> {
   if (given.flags.has("watch")) return (await import("../watch/watch-command.ts")).watchCommand(given, json);
@@ -69,6 +69,14 @@ export async function runAndReport(
   const printed = await writeReports(targets, input);
   await print((json ? jsonText(checked.report) : await terminalText(input, quiet)) + printed);
   return checked;
+}
+
+/** Formats the report of a check with the colours and width of standard output. */
+async function terminalText(input: ReportInput, quiet: boolean): Promise<string> {
+  const { run, result, expected, fullStates, coverage = false, verbose } = input;
+  const { textReport } = await import("../../report/text/text.ts");
+  const options = { paint: paint(), width: width(), fullStates, quiet, coverage, compact: !verbose };
+  return textReport(run, result, expected, { ...options, recipes: documentPath("RECIPES.md") });
 }
 
 /** Throws a UserError if an output option would have no effect. */
