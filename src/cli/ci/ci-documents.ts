@@ -14,7 +14,7 @@ import {
 import { categoryId, sarifReport } from "../../report/formats/sarif.ts";
 import { duration, grouped, plural } from "../../report/layout.ts";
 import { repositoryPath } from "../../report/source-root.ts";
-import { firstByKey } from "../../walk/cached.ts";
+import { addTo, firstByKey } from "../../walk/cached.ts";
 import { jsonText } from "../terminal.ts";
 import { type CiRow, isUnfinished } from "./ci-text.ts";
 
@@ -94,15 +94,11 @@ const LEVELS = ["error", "warning", "notice"] as const;
  * check that met its expectation contributes only warnings. Equal annotations of several checks are merged.
  */
 export function ciAnnotations(rows: readonly CiRow[]): string {
-  const shown = new Map<string, { readonly first: Annotation; others: number }>();
-  for (const one of rows.flatMap(annotationsOfRow)) {
-    const key = annotationLine({ ...one, command: null });
-    const same = shown.get(key);
-    if (same === undefined) shown.set(key, { first: one, others: 0 });
-    else same.others++;
-  }
-  return LEVELS.flatMap((level) => [...shown.values()].filter(({ first }) => first.level === level))
-    .map(({ first, others }) => `${annotationLine(first, others)}\n`)
+  const equal = new Map<string, Annotation[]>();
+  for (const one of rows.flatMap(annotationsOfRow))
+    addTo(equal, annotationLine({ ...one, command: null }), one);
+  return LEVELS.flatMap((level) => [...equal.values()].filter(([first]) => first.level === level))
+    .map(([first, ...others]) => `${annotationLine(first, others.length)}\n`)
     .join("");
 }
 
