@@ -1,7 +1,9 @@
 /** `dscheck ci`: runs the checks of a configuration as a gate for changes. */
 
 import { join } from "node:path";
+import { setTimeout as timeout } from "node:timers/promises";
 import { EXIT, UserError, wrongOption } from "../../check/errors.ts";
+import { SpecThread } from "../../check/load/spec-thread.ts";
 import { checkOptions } from "../../check/options/options.ts";
 import { displayPath, realPath } from "../../check/paths.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
@@ -19,7 +21,6 @@ import { type LookedUp, lookUp, runChecks } from "./ci.ts";
 import { type Base, baseOfEnvironment, readBase } from "./ci-base.ts";
 import type { CiCheck } from "./ci-check.ts";
 import { ciCheckpoints } from "./ci-checkpoints.ts";
-import { wrongChecks } from "./ci-preflight.ts";
 import { clearReports, isOnGithub, reportToGithub, writeReports } from "./ci-reports.ts";
 import { type CiRow, ciEnd, ciReport, ciRowLines } from "./ci-text.ts";
 import { configFile, type LoadedConfig, readConfig } from "./load-config.ts";
@@ -103,10 +104,21 @@ function progressOf({ index, name, maxDepth }: CiCheck, count: number): Progress
   return progressLine(process.stderr, { name: `check ${index + 1} of ${count}, ${name}`, estimate });
 }
 
-/** Validates all checks against their specs before any runs. Reports every invalid check, and throws if any exists. */
+const VALIDATION_MS_MAX = 60_000;
+
+/**
+ * Validates all checks against their specs before any runs, so that a typo is reported at once. Reports every invalid
+ * check, and throws if any exists. A spec that throws or never finishes loading is ignored; its check reports that later.
+ */
 async function refuseWrong(checks: readonly LookedUp[]): Promise<void> {
   const asked = checks.filter(({ runs }) => runs).map(({ check }) => check);
-  const wrong = (await wrongChecks(asked)).map(
+  if (asked.length === 0) return;
+  const thread = new SpecThread<typeof import("./ci-preflight-thread.ts")>(
+    new URL("./ci-preflight-thread.js", import.meta.url),
+  );
+  const timeUp = timeout(VALIDATION_MS_MAX, [], { ref: false });
+  const found = await Promise.race([thread.callOnce("wrongOf", asked).catch(() => []), timeUp]);
+  const wrong = found.map(
     ([{ place, at, name }, message]) => new UserError(EXIT.option, `${place}: ${name}: ${message}`, at),
   );
   const last = wrong.pop();

@@ -1,4 +1,4 @@
-/** The thread program of ci-preflight.ts: loads each spec, and returns the checks whose options do not fit the spec. */
+/** The thread program of `refuseWrong` in ci-command.ts: returns the checks whose options do not fit their spec. */
 import { EXIT } from "../../check/errors.ts";
 import { exitCodeOfError } from "../../check/exit-code.ts";
 import { type LoadedFile, loadSpec } from "../../check/load/load-spec.ts";
