@@ -12,7 +12,7 @@ import { cached } from "../walk/cached.ts";
 import type { Parts, Successor } from "../walk/stepper.ts";
 import type { Itf, TraceMessage } from "../walk/trace.ts";
 import { messagesOf } from "../walk/trace-step.ts";
-import type { End, Observer } from "./behaviours.ts";
+import type { End } from "./behaviours.ts";
 
 /** What to observe of a behaviour: the parsed form of `--observe`. */
 export interface Observation {
@@ -25,55 +25,48 @@ export interface Observation {
   readonly items: readonly string[];
 }
 
-/** Labels steps as an Observation says, and tracks which of the requested fields and message types occur. */
-export class ModelObserver implements Observer {
-  readonly #observed: Observation;
-  readonly #variables: readonly ObservedVariable[];
-  readonly #namesNetworks: boolean;
-  readonly #types = new Set<string>();
+/**
+ * Labels steps as `observed` says, and tracks which of the requested fields and message types occur. `namesNetworks`:
+ * whether the label of a message includes the name of its network.
+ */
+export function modelObserver(model: Model, observed: Observation, namesNetworks: boolean) {
+  const { actions, sent, received } = observed;
+  const variables = observed.variables.map(({ name, path }) =>
+    observedVariable(model.variables.find((variable) => variable.name === name)!, path),
+  );
+  const typesSeen = new Set<string>();
+  return { initial, step, end, unseen };
 
-  /** `namesNetworks`: whether the label of a message includes the name of its network. */
-  constructor(model: Model, observed: Observation, namesNetworks: boolean) {
-    this.#observed = observed;
-    this.#namesNetworks = namesNetworks;
-    this.#variables = observed.variables.map(
-      ({ name, path }) =>
-        new ObservedVariable(model.variables.find((variable) => variable.name === name)!, path),
-    );
+  function initial(parts: Parts): string {
+    return variables.flatMap((variable) => variable.values(parts)).join("; ");
   }
 
-  initial(parts: Parts): string {
-    return this.#variables.flatMap((variable) => variable.values(parts)).join("; ");
-  }
-
-  step(before: Parts, successor: Successor): string {
-    const { actions, sent, received } = this.#observed;
+  function step(before: Parts, successor: Successor): string {
     const seen: string[] = [];
     if (actions === "all" || actions.includes(successor.instance.action.name)) seen.push(successor.text);
     if (sent.length > 0 || received.length > 0) {
       const messages = messagesOf(successor);
-      seen.push(...this.#messages(received, messages.received, "received"));
-      seen.push(...this.#messages(sent, messages.sent, "sent"));
+      seen.push(...messageLabels(received, messages.received, "received"));
+      seen.push(...messageLabels(sent, messages.sent, "sent"));
     }
-    for (const variable of this.#variables) seen.push(...variable.changes(before, successor.parts));
+    for (const variable of variables) seen.push(...variable.changes(before, successor.parts));
     return seen.join("; ");
   }
 
-  end(how: End): string {
-    return this.#observed.ends ? `ends (${how === "bound" ? "bound reached" : how})` : "";
+  function end(how: End): string {
+    return observed.ends ? `ends (${how === "bound" ? "bound reached" : how})` : "";
   }
 
   /** Returns the requested fields and message types that never occurred, as `--observe` items. */
-  unseen(): string[] {
-    const { sent, received } = this.#observed;
+  function unseen(): string[] {
     const types = [sent, received].flatMap((those) => (those === "all" ? [] : those));
     return [
-      ...this.#variables.filter(({ isSeen }) => !isSeen).map(({ item }) => item),
-      ...[...new Set(types)].filter((type) => !this.#types.has(type)).map((type) => `messages:${type}`),
+      ...variables.flatMap((variable) => variable.unseen()),
+      ...[...new Set(types)].filter((type) => !typesSeen.has(type)).map((type) => `messages:${type}`),
     ];
   }
 
-  #messages(
+  function messageLabels(
     wanted: "all" | readonly string[],
     messages: readonly TraceMessage[],
     direction: string,
@@ -81,11 +74,11 @@ export class ModelObserver implements Observer {
     const seen: string[] = [];
     for (const { network, from, to, message } of messages) {
       const { type, ...rest } = recordFields(message) ?? { type: null };
-      if (typeof type === "string") this.#types.add(type);
+      if (typeof type === "string") typesSeen.add(type);
       if (wanted !== "all" && (typeof type !== "string" || !wanted.includes(type))) continue;
       const { from: _from, to: _to, ...content } = rest as { readonly [field: string]: Itf };
       const ends = `${from ?? ""}->${to}`;
-      const where = this.#namesNetworks ? `${network} ` : "";
+      const where = namesNetworks ? `${network} ` : "";
       const what =
         typeof type === "string"
           ? `${type}${Object.keys(content).length === 0 ? "" : ` ${canonicalText(content)}`}`
@@ -97,59 +90,50 @@ export class ModelObserver implements Observer {
 }
 
 /** Observes a state variable, or one of its fields, for each owner of the variable (such as each node). */
-class ObservedVariable {
-  readonly item: string;
-  isSeen: boolean;
-  readonly #variable: StateVariable;
-  readonly #path: readonly string[];
-  readonly #names: readonly string[];
-  readonly #texts = new WeakMap<object, string>();
+function observedVariable(variable: StateVariable, path: readonly string[]) {
+  const names = Array.from({ length: variable.slotCount }, (_, at) => {
+    const owners = variable.ownerIds(variable.firstSlot + at).map(nameOfId);
+    const part =
+      owners.length === 0
+        ? variable.name
+        : partPath(variable.name, owners.length === 1 ? owners[0] : { "#tup": owners });
+    return [part, ...path].join(".");
+  });
+  const texts = new WeakMap<object, string>();
+  let isSeen = path.length === 0;
+  const unseen = (): string[] => (isSeen ? [] : [`variable:${[variable.name, ...path].join(".")}`]);
+  return { values, changes, unseen };
 
-  constructor(variable: StateVariable, path: readonly string[]) {
-    this.#variable = variable;
-    this.#path = path;
-    this.item = `variable:${[variable.name, ...path].join(".")}`;
-    this.isSeen = path.length === 0;
-    this.#names = Array.from({ length: variable.slotCount }, (_, at) => {
-      const owners = variable.ownerIds(variable.firstSlot + at).map(nameOfId);
-      const part =
-        owners.length === 0
-          ? variable.name
-          : partPath(variable.name, owners.length === 1 ? owners[0] : { "#tup": owners });
-      return [part, ...path].join(".");
-    });
-  }
-
-  values(parts: Parts): string[] {
-    return this.#names.map((name, at) => `${name} = ${this.#textAt(parts, at)}`);
+  function values(parts: Parts): string[] {
+    return names.map((name, at) => `${name} = ${textAt(parts, at)}`);
   }
 
   /** Returns `name = value` for each owner whose value has changed. */
-  changes(before: Parts, after: Parts): string[] {
+  function changes(before: Parts, after: Parts): string[] {
     const changed: string[] = [];
-    this.#names.forEach((name, at) => {
-      const slot = this.#variable.firstSlot + at;
+    names.forEach((name, at) => {
+      const slot = variable.firstSlot + at;
       // Fast path: a value that the step did not touch is still the same object.
       if (before[slot] === after[slot]) return;
-      const text = this.#textAt(after, at);
-      if (text !== this.#textAt(before, at)) changed.push(`${name} = ${text}`);
+      const text = textAt(after, at);
+      if (text !== textAt(before, at)) changed.push(`${name} = ${text}`);
     });
     return changed;
   }
 
-  #textAt(parts: Parts, at: number): string {
-    const part = parts[this.#variable.firstSlot + at];
-    if (typeof part !== "object" || part === null) return this.#textOf(part);
-    return cached(this.#texts, part, () => this.#textOf(part));
+  function textAt(parts: Parts, at: number): string {
+    const part = parts[variable.firstSlot + at];
+    if (typeof part !== "object" || part === null) return textOf(part);
+    return cached(texts, part, () => textOf(part));
   }
 
-  #textOf(part: unknown): string {
+  function textOf(part: unknown): string {
     let value: Itf | undefined = toItf(part);
-    for (const field of this.#path) {
+    for (const field of path) {
       value = recordFields(value)?.[field];
       if (value === undefined) return "(none)";
     }
-    this.isSeen = true;
+    isSeen = true;
     return canonicalText(value);
   }
 }

@@ -9,7 +9,7 @@ import type { CheckedOptions } from "../../check/options/options.ts";
 import { givenParameters } from "../../check/options/options-for-spec.ts";
 import { behavioursOf, ENDED, replay, type TransitionSystem } from "../../diff/behaviours.ts";
 import { declaredTexts, type SpecCode } from "../../diff/declared-texts.ts";
-import { ModelObserver, type Observation } from "../../diff/observation.ts";
+import { modelObserver, type Observation } from "../../diff/observation.ts";
 import { IgnoreOffWanted, offForObserved } from "../../engine/ignore/ignore-off.ts";
 import { readPrinted } from "../../guard/printed.ts";
 import type { Model } from "../../spec/model/model.ts";
@@ -56,7 +56,7 @@ export function explore(request: ExploreRequest): ExploredVersion {
   const { observation, namesNetworks, statesMax } = request;
   const observed = observation.variables.map(({ name }) => name);
   stepper = new Stepper(model.switchIgnoreOff(offForObserved(model, observed)));
-  const observer = new ModelObserver(model, observation, namesNetworks);
+  const observer = modelObserver(model, observation, namesNetworks);
   try {
     system = behavioursOf(stepper, observer, statesMax);
   } catch (error) {
