@@ -5,9 +5,10 @@
 
 import { reportedStep } from "../report/formats/json.ts";
 import type { RunInfo } from "../report/run-info.ts";
-import type { BoundResult, PropertyVerdict, SearchResult } from "../search/result.ts";
+import type { BoundResult, SearchResult } from "../search/result.ts";
 import type { ParameterValue } from "../spec/parameters.ts";
 import type { TraceStep } from "../walk/trace.ts";
+import type { CodeChanges } from "./declared-texts.ts";
 import type { Inclusion } from "./inclusion.ts";
 import { changedPairs, changeOf, type Pair } from "./paired.ts";
 
@@ -48,42 +49,9 @@ export interface DiffInput {
   readonly seconds: number;
 }
 
-/** The differences in the source of the two versions, even if their behaviours are equal. */
-export interface CodeChanges {
-  /** Whether the code differs, ignoring comments and formatting. This can be true while `functions` is empty. */
-  readonly differs: boolean;
-  readonly functions: readonly FunctionChange[];
-}
-
-export interface FunctionChange {
-  /** One of `action`, `constraint`, `final`, `fairness`, `ignore`, `helper`, or a property kind like `invariant`. */
-  readonly kind: string;
-  readonly name: string;
-  readonly change: "added" | "removed" | "text";
-}
-
-export interface PropertyChange extends Pair<PropertyVerdict> {
-  readonly change: "added" | "removed" | "verdict";
-  /** The length of the shortest counterexample or witness; null if there is none. */
-  readonly oldSteps: number | null;
-  readonly newSteps: number | null;
-}
-
-type ActionCounts = SearchResult["coverage"]["actions"][string];
-
-export interface ActionChange extends Pair<ActionCounts> {
-  readonly change: "added" | "removed" | "never-enabled" | "enabled-now" | "counts";
-}
-
+export type PropertyChange = ReturnType<typeof propertyChanges>[number];
+export type ActionChange = ReturnType<typeof actionChanges>[number];
 export type BoundChange = Pair<Omit<BoundResult, "name">>;
-
-/** A failure other than a violated property: a deadlock, a failed assertion, or an exception in the spec. */
-export interface FailureChange {
-  /** For example `deadlock` or `assertion in Timeout`. */
-  readonly name: string;
-  readonly change: "added" | "removed";
-}
-
 export type DiffReport = ReturnType<typeof diffReport>;
 
 /** Builds the document. Its exit code is 0 for same, 1 for different and 152 for undecided. */
@@ -158,7 +126,7 @@ function reportedDirection({ pairs, undecided, difference }: DirectionInput, run
 
 type Results = readonly [before: SearchResult, after: SearchResult];
 
-function propertyChanges(results: Results): PropertyChange[] {
+function propertyChanges(results: Results) {
   const verdictsOf = ({ properties }: SearchResult) =>
     properties.map(({ name, verdict }) => [name, verdict] as const);
   return changedPairs(results, verdictsOf).map((pair) => {
@@ -170,17 +138,19 @@ function propertyChanges(results: Results): PropertyChange[] {
       new: pair.new,
       oldSteps,
       newSteps,
-    };
+    } as const;
   });
 }
 
+/** Returns the length of the shortest counterexample or witness of a property; null if there is none. */
 function stepsOf({ violations, reached }: SearchResult, name: string): number | null {
   const violation = violations.find(({ property }) => property === name);
   if (violation !== undefined) return violation.trace.length - 1;
   return reached.find(({ property }) => property === name)?.steps ?? null;
 }
 
-function failureChanges(results: Results): FailureChange[] {
+/** Compares the failures other than violated properties: deadlocks, failed assertions, and exceptions in the spec. */
+function failureChanges(results: Results) {
   const [olds, news] = results.map(({ violations }) =>
     violations.flatMap(({ kind, property }) => {
       if (kind === "deadlock") return ["deadlock"];
@@ -195,10 +165,10 @@ function failureChanges(results: Results): FailureChange[] {
 }
 
 /** Returns the actions whose counts differ, in the order of their declaration. */
-function actionChanges(results: Results): ActionChange[] {
+function actionChanges(results: Results) {
   return changedPairs(results, ({ coverage }) => Object.entries(coverage.actions)).map((pair) => {
     const [wasEnabled, isEnabled] = [pair.old, pair.new].map((counts) => counts?.enabled !== 0);
     const change = wasEnabled === isEnabled ? "counts" : isEnabled ? "enabled-now" : "never-enabled";
-    return { name: pair.name, change: changeOf(pair, change), old: pair.old, new: pair.new };
+    return { name: pair.name, change: changeOf(pair, change), old: pair.old, new: pair.new } as const;
   });
 }

@@ -12,7 +12,6 @@ import { type Node, parseJavaScript, partsOf } from "../guard/lint/syntax.ts";
 import type { Printed } from "../guard/printed.ts";
 import { type SourceLocation, TEMPORAL_KINDS } from "../spec/model/definitions.ts";
 import type { Model } from "../spec/model/model.ts";
-import type { CodeChanges, FunctionChange } from "./behaviour-diff.ts";
 import { changedPairs, changeOf } from "./paired.ts";
 
 export interface DeclaredText {
@@ -93,15 +92,19 @@ export interface SpecCode {
   readonly texts: readonly DeclaredText[];
 }
 
+/** The differences in the source of two versions, even if their behaviours are equal. */
+export type CodeChanges = ReturnType<typeof codeChanges>;
+
 /** Compares the code of two versions. Omits added and removed actions and properties, which are reported elsewhere. */
-export function codeChanges(before: SpecCode, after: SpecCode): CodeChanges {
+export function codeChanges(before: SpecCode, after: SpecCode) {
   const declared = new Set<string>(["action", "invariant", "step", "reachable", ...TEMPORAL_KINDS]);
   const functions = changedPairs([before.texts, after.texts], byName)
-    .map((pair): FunctionChange => {
+    .map((pair) => {
       const { kind, name } = (pair.old ?? pair.new)!;
-      return { kind, name, change: changeOf(pair, "text") };
+      return { kind, name, change: changeOf(pair, "text") } as const;
     })
     .filter(({ kind, change }) => change === "text" || !declared.has(kind));
+  // The hash ignores comments and formatting. It can differ while `functions` is empty.
   return { differs: before.hash !== after.hash, functions };
 }
 

@@ -3,13 +3,13 @@
 import type {
   ActionChange,
   BoundChange,
-  CodeChanges,
   DiffInput,
   DiffReport,
   ParameterChange,
   PropertyChange,
   VersionInput,
 } from "../../diff/behaviour-diff.ts";
+import type { CodeChanges } from "../../diff/declared-texts.ts";
 import { scenarioOf } from "../../report/claim.ts";
 import { columns, duration, grouped, hang, plural } from "../../report/layout.ts";
 import type { Paint } from "../../report/text/style.ts";
@@ -275,13 +275,10 @@ function lastLines(input: DiffInput, { changes }: DiffReport, width: number): st
       ["", "parameter", Object.keys(old.run.parameters).length, changes.parameters],
       ["", "bound", old.result.bounds.length, changes.bounds],
     ] as const
-  )
-    .map(
-      ([what, noun, all, changed]) =>
-        [what, noun, all - changed.filter(({ old }) => old !== null).length] as const,
-    )
-    .filter(([, , count]) => count > 0)
-    .map(([what, noun, count]) => what + plural(count, noun).replace(/ys$/, "ies"));
+  ).flatMap(([what, noun, all, changed]) => {
+    const count = all - changed.filter(({ old }) => old !== null).length;
+    return count > 0 ? what + plural(count, noun).replace(/ys$/, "ies") : [];
+  });
   const explored = (["old", "new"] as const).map((side) => {
     const { states, steps, isComplete } = input[side].behaviours;
     return `${side} ${isComplete ? "" : "(incomplete) "}${plural(states, "state")}, ${plural(steps, "step")}`;
