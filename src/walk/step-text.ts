@@ -2,11 +2,11 @@
 import type { Instance } from "../engine/evaluation/instances.ts";
 import { toItf, toItfName } from "../engine/itf.ts";
 import type { FaultKind } from "../spec/faults/kinds.ts";
-import type { ActionDefinition, Transport } from "../spec/model/definitions.ts";
+import type { ActionDefinition } from "../spec/model/definitions.ts";
 import type { Model } from "../spec/model/model.ts";
 import { mailboxOf } from "../spec/state/messages.ts";
-import type { Channel, Mailbox, StateVariable } from "../spec/state/state-variable.ts";
-import { type Id, type IdSet, isId, membersOf, nameOfId } from "../spec/values/ids.ts";
+import type { Mailbox, StateVariable } from "../spec/state/state-variable.ts";
+import { type IdSet, isId, membersOf, nameOfId } from "../spec/values/ids.ts";
 import type { AttemptedStep, Itf, ItfState, TraceMessage, TraceStep } from "./trace.ts";
 
 /** Returns a text such as `Timeout(n1)`. A delivery shows its sender and receiver: `Vote(n1->n2)`. */
@@ -100,46 +100,6 @@ export function stateToItf(model: Model, valueAt: (slot: number) => unknown): It
   return state;
 }
 
-/** Returns the message that the network lost or duplicated in a step, or null for any other step. */
-export function transported(
-  instance: Instance,
-  argument: unknown,
-  before: (slot: number) => unknown,
-): TraceMessage | null {
-  const { transport, receive } = instance.action;
-  if (transport === null) return null;
-  const { network } = transport;
-  if (receive !== null) return messageToItf(network, argument);
-  const { from, to, position } = argument as { from: Id; to: Id; position: number };
-  const queue = before(network.locate([from, to])) as Channel;
-  return messageToItf(network, queue.get(position));
-}
-
 export type StepMessages = Pick<TraceStep, "sent" | "received" | "discarded" | "lost" | "doubled">;
 
 export const NO_MESSAGES: StepMessages = { sent: [], received: [], discarded: [], lost: [], doubled: [] };
-
-/** Returns the message lists for a step in which the network loses or duplicates `message`. */
-export function movedBy({ does }: Transport, message: TraceMessage): StepMessages {
-  return does === "loss" ? { ...NO_MESSAGES, lost: [message] } : { ...NO_MESSAGES, doubled: [message] };
-}
-
-/** Returns the message lists for a step of the protocol. `taken` lists the messages that it removed from networks. */
-export function messagesMoved(
-  sent: readonly TraceMessage[],
-  received: TraceMessage | null,
-  taken: readonly TraceMessage[],
-): StepMessages {
-  const discarded = [...taken];
-  const isTaken = (message: TraceMessage): boolean => {
-    const text = JSON.stringify(message);
-    const at = discarded.findIndex((other) => JSON.stringify(other) === text);
-    if (at >= 0) discarded.splice(at, 1);
-    return at >= 0;
-  };
-  // Remove the received message from `discarded`, whether the delivery or the action took it off the network.
-  if (received !== null) isTaken(received);
-  // Omit a message that this step both sent and removed. That happens if its receiver ignores it at once.
-  const left = sent.filter((message) => !isTaken(message));
-  return { ...NO_MESSAGES, sent: left, received: received === null ? [] : [received], discarded };
-}

@@ -2,18 +2,16 @@
 import { applied } from "../engine/evaluation/evaluate-spec.ts";
 import { toItf } from "../engine/itf.ts";
 import { type ClientEvent, type Monitor, possibleResults } from "../spec/linearizable/monitor.ts";
-import { SENDING } from "../spec/state/state-variable.ts";
+import { type Channel, SENDING, type StateVariable } from "../spec/state/state-variable.ts";
+import type { Id } from "../spec/values/ids.ts";
 import { initialChoice, stepChoice } from "./choice.ts";
 import {
   actionName,
   argumentsOf,
   faultOf,
-  messagesMoved,
   messageToItf,
-  movedBy,
   NO_MESSAGES,
   type StepMessages,
-  transported,
 } from "./step-text.ts";
 import type { Parts, Stepper, Successor } from "./stepper.ts";
 import type { OperationEvent, ReadValue, TraceMessage, TraceStep } from "./trace.ts";
@@ -73,9 +71,11 @@ export function operationsOf(
 
 /** Returns the messages that a step sent, received, discarded, lost or duplicated. */
 export function messagesOf(made: Successor): StepMessages {
-  const { action } = made.instance;
-  const moved = transported(made.instance, made.argument, (slot) => made.from[slot]);
-  if (moved !== null) return movedBy(action.transport!, moved);
+  const { transport, receive } = made.instance.action;
+  if (transport !== null) {
+    const moved = [messageToItf(transport.network, transported(made, transport.network))];
+    return transport.does === "loss" ? { ...NO_MESSAGES, lost: moved } : { ...NO_MESSAGES, doubled: moved };
+  }
   const sent: TraceMessage[] = [];
   const taken: TraceMessage[] = [];
   const links = new Map<number, unknown>();
@@ -87,6 +87,23 @@ export function messagesOf(made: Successor): StepMessages {
     if (code === "remove") taken.push(messageToItf(kind, operand));
     else if (code !== "sendIfNew" || after !== part) sent.push(messageToItf(kind, operand));
   }
-  const received = action.receive === null ? null : messageToItf(action.receive.network, made.argument);
-  return messagesMoved(sent, received, [...taken, ...made.ignored]);
+  const discarded = [...taken, ...made.ignored];
+  const isTaken = (message: TraceMessage): boolean => {
+    const text = JSON.stringify(message);
+    const at = discarded.findIndex((other) => JSON.stringify(other) === text);
+    if (at >= 0) discarded.splice(at, 1);
+    return at >= 0;
+  };
+  const received = receive === null ? [] : [messageToItf(receive.network, made.argument)];
+  // Remove the received message from `discarded`, whether the delivery or the action took it off the network.
+  for (const message of received) isTaken(message);
+  // Omit a message that this step both sent and removed. That happens if its receiver ignores it at once.
+  return { ...NO_MESSAGES, sent: sent.filter((message) => !isTaken(message)), received, discarded };
+}
+
+/** Returns the message that a network lost or duplicated in a step. */
+function transported({ instance, argument, from: before }: Successor, network: StateVariable): unknown {
+  if (instance.action.receive !== null) return argument;
+  const { from, to, position } = argument as { from: Id; to: Id; position: number };
+  return (before[network.locate([from, to])] as Channel).get(position);
 }
