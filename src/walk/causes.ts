@@ -15,7 +15,7 @@ import { type Instance, messagesFor } from "../engine/evaluation/instances.ts";
 import { partsOf, type Read, Recorder, SHAPE } from "../engine/evaluation/observe.ts";
 import type { Channel, Mailbox } from "../spec/state/state-variable.ts";
 import { isValueObject, value } from "../spec/values/value.ts";
-import { isEqual, shownAt, valueAt } from "./evaluate.ts";
+import { isSameAt, shownAt, valueAt, writerOf } from "./evaluate.ts";
 import { messageToItf } from "./step-text.ts";
 import { type Parts, readerOf, type Stepper } from "./stepper.ts";
 import { type Cause, type Effect, OPERATIONS } from "./trace.ts";
@@ -73,7 +73,7 @@ export function causesOf(stepper: Stepper, { states, steps, failure }: FailedPat
       const message = instance.action.receive === null ? null : argument;
       const throws = (parts: Parts): boolean => {
         const offered = messagesFor(instance, readerOf(parts));
-        if (message !== null && !offered.some((one) => isEqual(stepper, one, message))) return false;
+        if (message !== null && !offered.some((one) => stepper.isEqual(one, message))) return false;
         return evaluateAction(instance, message, partsOf(readerOf(parts)), recorder).error !== null;
       };
       throws(after);
@@ -129,7 +129,7 @@ export function causesOf(stepper: Stepper, { states, steps, failure }: FailedPat
     const possible: typeof found = [];
     for (const item of reads) {
       if (item.field === SHAPE || item.slot >= stepper.model.slotCount) continue;
-      const writer = writerOf(item, state);
+      const writer = writerOf(stepper, states, state, item);
       if (writer === 0) continue;
       possible.push({ item, writer, missing: null });
       // The modified state may be unreachable. If the function throws there, that counts as a difference.
@@ -152,18 +152,11 @@ export function causesOf(stepper: Stepper, { states, steps, failure }: FailedPat
     return shown(item, step);
   }
 
-  /** Returns the last step up to `state` that changed the item, or 0 if the item still has its initial value. */
-  function writerOf(item: Item, state: number): number {
-    let writer = state;
-    while (writer > 0 && isSame(item, states[writer - 1], states[writer])) writer--;
-    return writer;
-  }
-
   /** Finds the step that sent a message, which step `by` or the failed action received in `state`. */
   function needMessage(item: Item, state: number, by: number | null): void {
     const link = states[state][item.slot];
     // A channel delivers the oldest of equal messages. In other networks, equal messages are interchangeable.
-    let copies = isList(link) ? link.count((one) => isEqual(stepper, one, item.message)) : 1;
+    let copies = isList(link) ? link.count((one) => stepper.isEqual(one, item.message)) : 1;
     let sender = 0;
     for (let at = state; at > 0 && copies > 0; at--) if (sends(at, item)) [sender, copies] = [at, copies - 1];
     if (sender === 0) return;
@@ -180,18 +173,14 @@ export function causesOf(stepper: Stepper, { states, steps, failure }: FailedPat
   function sends(step: number, { slot, message }: Item): boolean {
     const { sent } = steps[step - 1];
     return (
-      sent.some((one) => one.slot === slot && isEqual(stepper, one.message, message)) &&
+      sent.some((one) => one.slot === slot && stepper.isEqual(one.message, message)) &&
       // Sending a message that the link already has may do nothing.
       !isSame({ slot, field: null }, states[step - 1], states[step])
     );
   }
 
   function isSame({ slot, field, message }: Item, a: Parts, b: Parts): boolean {
-    if (message === undefined) {
-      if (a[slot] === b[slot]) return true;
-      const [one, other] = [valueAt(a, slot, field), valueAt(b, slot, field)];
-      return one === other || isEqual(stepper, one, other);
-    }
+    if (message === undefined) return isSameAt(stepper, a, b, { slot, field });
     // The item is a message that was sent on this link in `b`. Test only whether `a` has the message too. Comparing
     // whole links would be too strict, because other steps also change the link.
     const link = a[slot] as Mailbox | Channel;

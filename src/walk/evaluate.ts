@@ -5,7 +5,6 @@ import { messagesFor, productOf } from "../engine/evaluation/instances.ts";
 import { fieldOf, isFielded, type Read, Recorder, SHAPE } from "../engine/evaluation/observe.ts";
 import { wholeReads } from "../engine/evaluation/plain-evaluations.ts";
 import { toItf } from "../engine/itf.ts";
-import { compareBytes } from "../engine/parts/codec.ts";
 import { callSite } from "../spec/call-site.ts";
 import { AssertionFailure } from "../spec/errors.ts";
 import { HIDDEN } from "../spec/values/value.ts";
@@ -143,10 +142,7 @@ export function readValues(
     .map(({ side, slot, field }): ReadValue => {
       const isBeforeStep = by === "step" && side === 0;
       const at = isBeforeStep ? last - 1 : last;
-      const value = valueAt(states[at], slot, field);
-      let writtenAt = at;
-      while (writtenAt > 0 && isEqual(stepper, valueAt(states[writtenAt - 1], slot, field), value))
-        writtenAt--;
+      const writtenAt = writerOf(stepper, states, at, { slot, field });
       const shown = shownAt(stepper, states[at], slot, field);
       const when = isBeforeStep || by === "action" ? "before" : "after";
       return { what: shown.what, side: when, value: shown.value, writtenAt };
@@ -175,12 +171,21 @@ export function shownAt(
   );
 }
 
+type SlotField = Pick<Read, "slot" | "field">;
+
 /** Returns the value in a slot, or one field of that value. */
 export function valueAt(parts: Parts, slot: number, field: string | null): unknown {
   const part = parts[slot];
   return field !== null && isFielded(part) ? fieldOf(part, field) : part;
 }
 
-export function isEqual({ codec }: Pick<Stepper, "codec">, a: unknown, b: unknown): boolean {
-  return compareBytes(codec.encode(a), codec.encode(b)) === 0;
+/** Returns the last step up to `at` that changed a slot or field, or 0 if it still has its initial value. */
+export function writerOf(stepper: Stepper, states: readonly Parts[], at: number, read: SlotField): number {
+  let writer = at;
+  while (writer > 0 && isSameAt(stepper, states[writer - 1], states[writer], read)) writer--;
+  return writer;
+}
+
+export function isSameAt(stepper: Stepper, a: Parts, b: Parts, { slot, field }: SlotField): boolean {
+  return a[slot] === b[slot] || stepper.isEqual(valueAt(a, slot, field), valueAt(b, slot, field));
 }

@@ -222,11 +222,9 @@ export class Stepper {
     return parts.map((part) => Buffer.from(this.codec.encode(part)).toString("latin1")).join("\u0100");
   }
 
-  #isSame(one: Parts, other: Parts): boolean {
-    return one.every(
-      (part, at) =>
-        part === other[at] || Buffer.compare(this.codec.encode(part), this.codec.encode(other[at])) === 0,
-    );
+  /** Whether two values, such as parts or messages, have the same encoding. */
+  isEqual(one: unknown, other: unknown): boolean {
+    return one === other || Buffer.compare(this.codec.encode(one), this.codec.encode(other)) === 0;
   }
 
   /** Returns the invariants that are false, or throw, in a state. */
@@ -241,7 +239,7 @@ export class Stepper {
 
   /** Returns the step properties that are false, or throw, for a step. A stuttering step violates none. */
   violatedSteps(before: Parts, { instance, parts }: Successor, isAsked = ALL): PropertyInstance[] {
-    if (this.#isSame(before, parts)) return [];
+    if (before.every((part, slot) => this.isEqual(part, parts[slot]))) return [];
     return this.#answering("step", false, isAsked, before, parts, instance.action.name);
   }
 
