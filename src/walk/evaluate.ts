@@ -58,7 +58,11 @@ export function failedProperties(stepper: Stepper, path: Path): Failure[] {
     const { name, location } = question.of;
     const kind = question.kind === "invariant" || question.kind === "step" ? question.kind : "other";
     const bindings = "bindings" in question.of ? productOf(question.of.bindings) : [{}];
-    const asked = bindings.map((bound) => ({ bound, ...evaluate(question, bound, path) }));
+    const [before, after] = [path.states.at(kind === "step" ? -2 : -1)!, path.states.at(-1)!].map(readerOf);
+    const asked = bindings.map((bound) => {
+      const recorder = new Recorder();
+      return { bound, answer: ask(question, bound, before, after, recorder), reads: recorder.reads };
+    });
     const wrong = [
       ...(kind === "other" ? [] : asked.filter(({ answer }) => answer === false).slice(0, 1)),
       // A goal or premise needs only one true binding. If it has one, errors for its other bindings are ignored.
@@ -110,17 +114,6 @@ export function failedActions(stepper: Stepper, { states }: Path): Failure[] {
       });
     }
   return found;
-}
-
-function evaluate(
-  question: Question,
-  bound: Record<string, unknown>,
-  { states }: Path,
-): { answer: boolean | Error; reads: readonly Read[] } {
-  const after = states.at(-1)!;
-  const before = question.kind === "step" ? states.at(-2)! : after;
-  const recorder = new Recorder();
-  return { answer: ask(question, bound, readerOf(before), readerOf(after), recorder), reads: recorder.reads };
 }
 
 /** The kind of function that read a value: a failed action, a state predicate or a step property. */
