@@ -1,19 +1,10 @@
-import type { TraceStep, Violation, ViolationKind } from "../walk/trace.ts";
+import { OUTCOMES, type TraceStep, type Violation, type ViolationKind } from "../walk/trace.ts";
 
 /** Returns the `expect` of a scenario that replays a violation, such as `violated:ElectionSafety`; null if none. */
 export function claimOf(kind: string, property: string): string | null {
-  const claims: Readonly<Record<ViolationKind, string | null>> = {
-    invariant: `violated:${property}`,
-    step: `violated:${property}`,
-    // A replay is finite, so it cannot show that something never happens.
-    temporal: null,
-    assertion: `violated:${property}`,
-    deadlock: "deadlock",
-    "action-error": `throws:${property}`,
-    "property-error": `throws:${property}`,
-    scenario: property === "" ? null : `reached:${property}`,
-  };
-  return Object.hasOwn(claims, kind) ? claims[kind as ViolationKind] : null;
+  const outcome = Object.hasOwn(OUTCOMES, kind) ? OUTCOMES[kind as ViolationKind] : null;
+  if (outcome === null || (kind === "scenario" && property === "")) return null;
+  return kind === "deadlock" ? outcome : `${outcome}:${property}`;
 }
 
 /** Wraps a trace in which nothing fails, for the functions that format violations. */

@@ -13,6 +13,7 @@ import { expectSameFindings, expectSameStep } from "./repeatable.ts";
 import { actionName, argumentsOf } from "./step-text.ts";
 import type { Parts, Stepper, Successor } from "./stepper.ts";
 import type { Itf, ItfState, StepChoice, StepDifference, TraceStep, ValueDifference } from "./trace.ts";
+import { OUTCOMES } from "./trace.ts";
 import { operationsOf, traceStep, withRelevance } from "./trace-step.ts";
 
 export interface ScenarioStep {
@@ -299,17 +300,7 @@ export function judge(run: ScenarioRun, claim: Claim): string | null {
 }
 
 function isClaimed({ kind, name }: Failure, claim: Claim): boolean {
-  if (claim.name !== null && claim.name !== name) return false;
-  switch (claim.outcome) {
-    case "violated":
-      return kind === "invariant" || kind === "step" || kind === "assertion";
-    case "throws":
-      return kind === "action-error" || kind === "property-error";
-    case "deadlock":
-      return kind === "deadlock";
-    default:
-      return false;
-  }
+  return OUTCOMES[kind] === claim.outcome && (claim.name === null || claim.name === name);
 }
 
 function findingText({ kind, name, instance }: Failure): string {

@@ -150,6 +150,19 @@ export type ViolationKind =
   /** Not a failure: the trace is a replayed path. */
   | "scenario";
 
+/** The outcome that a scenario expects if it ends in a violation of each kind (see `CLAIMS` in scenario.ts). */
+export const OUTCOMES: Readonly<Record<ViolationKind, string | null>> = {
+  invariant: "violated",
+  step: "violated",
+  // A replay is finite, so it cannot show that something never happens.
+  temporal: null,
+  assertion: "violated",
+  deadlock: "deadlock",
+  "action-error": "throws",
+  "property-error": "throws",
+  scenario: "reached",
+};
+
 export interface Violation {
   readonly kind: ViolationKind;
   /** The name of the property, the name of the action that threw or failed an assertion, or "deadlock". */
