@@ -22,62 +22,40 @@ const ONLY_STUTTERING =
   "no enabled action changes anything. These states may be deadlocks. To disable an action, return nothing instead of the unchanged state. If the protocol should stop in these states, declare them final with m.final()";
 
 export function warningsOf({ declared, remarks = [] }: RunInfo, result: SearchResult): Warning[] {
-  const specWarnings = result.specWarnings
-    .filter(({ kind }) => kind !== "unsent")
-    .map(({ name, message, location }): Warning => ({ kind: "slip", name, message, location }));
-  const all = result.symmetryOff === undefined ? remarks : [result.symmetryOff, ...remarks];
-  specWarnings.push(...all.map((remark): Warning => ({ kind: "configuration", ...remark })));
-  // The remaining warnings say that something never happens, so they need a complete search.
-  if (!sawAll(result)) return specWarnings;
-  const neverEnabled = Object.entries(result.coverage.actions)
-    .filter(([, { enabled }]) => enabled === 0)
-    .map(
-      ([name]): Warning => ({
-        kind: "never-enabled",
-        name,
-        message:
-          result.specWarnings.find((warning) => warning.kind === "unsent" && warning.name === name)
-            ?.message ??
-          `Action ${name} is never enabled${result.whyNever?.[name] === undefined ? "" : `: ${result.whyNever[name]}`}`,
-        location: placeOf(name, declared.actions),
-      }),
-    );
-  const vacuous = result.properties
-    .filter(({ verdict }) => verdict === "vacuous")
-    .map(
-      ({ name, kind, why }): Warning => ({
-        kind: "vacuous",
-        name,
-        message: `${isTemporal(kind) ? "Temporal property" : kind === "step" ? "Step property" : "Invariant"} ${name} is vacuous: ${why ?? "its premise is never true"}`,
-        location: placeOf(name, declared.properties),
-      }),
-    );
-  const { waitingForFaults = 0, idle = 0 } = result;
-  const stuck = (states: number, text: string): Warning[] => {
-    const message = `In ${plural(states, "state")}, ${text}`;
-    return states === 0 ? [] : [{ kind: "stuck", name: "deadlock", message, location: null }];
+  const { specWarnings, symmetryOff, coverage, properties, bounds, waitingForFaults = 0, idle = 0 } = result;
+  const warnings: Warning[] = [];
+  const warn = (kind: WarningKind, name: string, message: string, among: Declared): void => {
+    warnings.push({ kind, name, message, location: placeOf(name, among) });
   };
-  return [
-    ...specWarnings,
-    ...neverEnabled,
-    ...vacuous,
-    ...unjudgedRuns(result, declared.properties),
-    ...stuck(waitingForFaults, ONLY_FAULTS),
-    ...stuck(idle, ONLY_STUTTERING),
-  ];
-}
+  for (const { kind, name, message, location } of specWarnings)
+    if (kind !== "unsent") warnings.push({ kind: "slip", name, message, location });
+  for (const remark of symmetryOff === undefined ? remarks : [symmetryOff, ...remarks])
+    warnings.push({ kind: "configuration", ...remark });
+  // The remaining warnings say that something never happens, so they need a complete search.
+  if (!sawAll(result)) return warnings;
 
-/** Warns that a TLA+ temporal formula was checked only on behaviours within the constraints, as in TLC. */
-function unjudgedRuns({ bounds, properties }: SearchResult, declared: Declared): Warning[] {
+  for (const [name, { enabled }] of Object.entries(coverage.actions)) {
+    if (enabled !== 0) continue;
+    const unsent = specWarnings.find((warning) => warning.kind === "unsent" && warning.name === name);
+    const why = result.whyNever?.[name] === undefined ? "" : `: ${result.whyNever[name]}`;
+    warn("never-enabled", name, unsent?.message ?? `Action ${name} is never enabled${why}`, declared.actions);
+  }
+  for (const { name, kind, verdict, why } of properties) {
+    const what = isTemporal(kind) ? "Temporal property" : kind === "step" ? "Step property" : "Invariant";
+    const message = `${what} ${name} is vacuous: ${why ?? "its premise is never true"}`;
+    if (verdict === "vacuous") warn("vacuous", name, message, declared.properties);
+  }
+  // As in TLC, a TLA+ temporal formula is checked only on behaviours within the constraints.
   const cutting = bounds.filter(({ name, hit }) => hit && !name.startsWith("VIEW ")).map(({ name }) => name);
-  return properties
-    .filter(({ kind, verdict }) => kind === "temporal" && verdict === "holds" && cutting.length > 0)
-    .map(({ name }) => ({
-      kind: "configuration",
-      name,
-      message: `Temporal property ${name} holds for the fair behaviours that stay within the model's bounds (${cutting.join(", ")}); other behaviours may violate it`,
-      location: placeOf(name, declared),
-    }));
+  for (const { name, kind, verdict } of properties) {
+    if (kind !== "temporal" || verdict !== "holds" || cutting.length === 0) continue;
+    const message = `Temporal property ${name} holds for the fair behaviours that stay within the model's bounds (${cutting.join(", ")}); other behaviours may violate it`;
+    warn("configuration", name, message, declared.properties);
+  }
+  if (waitingForFaults > 0)
+    warn("stuck", "deadlock", `In ${plural(waitingForFaults, "state")}, ${ONLY_FAULTS}`, []);
+  if (idle > 0) warn("stuck", "deadlock", `In ${plural(idle, "state")}, ${ONLY_STUTTERING}`, []);
+  return warnings;
 }
 
 type Declared = readonly { readonly name: string; readonly location: Place | null }[];
