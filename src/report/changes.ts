@@ -9,6 +9,7 @@ import type { Itf, ItfState, TraceMessage, TraceStep } from "../walk/trace.ts";
 import {
   commonEnds,
   commonItems,
+  copiesIn,
   type Entries,
   fieldText,
   format,
@@ -131,8 +132,7 @@ export function staysInNetwork(
   before: ItfState,
   { state, sent }: Pick<TraceStep, "state" | "sent">,
 ): boolean {
-  const countIn = (part: Itf | undefined): number =>
-    copies(part).reduce((sum, [other, count]) => (same(other, message) ? sum + count : sum), 0);
+  const countIn = (part?: Itf): number => copiesIn(part).filter((other) => same(other, message)).length;
   const parts = partsOf(network, before, state).filter((part) => part.to === to);
   const arrived = sent.filter((other) => other.network === network && same(other.message, message)).length;
   const more = parts.reduce((sum, part) => sum + countIn(part.after) - countIn(part.before), 0);
@@ -171,19 +171,11 @@ function accountedFor(
     const key = format(message);
     left.set(key, (left.get(key) ?? 0) + count);
   };
-  for (const [message, count] of copies(part.after)) add(message, count);
-  for (const [message, count] of copies(part.before)) add(message, -count);
+  for (const message of copiesIn(part.after)) add(message, 1);
+  for (const message of copiesIn(part.before)) add(message, -1);
   for (const { message } of sent) if ((left.get(format(message)) ?? 0) > 0) add(message, -1);
   for (const { message } of received) if ((left.get(format(message)) ?? 0) < 0) add(message, 1);
   return [...left.values()].every((count) => count === 0);
-}
-
-function copies(part: Itf | undefined): (readonly [Itf, number])[] {
-  if (part === undefined) return [];
-  const counted = mapEntries(part);
-  if (counted !== null)
-    return counted.map(([message, count]) => [message, typeof count === "number" ? count : 1]);
-  return (listItems(part) ?? setMembers(part) ?? []).map((message) => [message, 1]);
 }
 
 type CompareLists = (path: string, before: readonly Itf[], after: readonly Itf[]) => Change[];

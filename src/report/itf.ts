@@ -173,6 +173,13 @@ export function formatMessage(message: Itf, from: string | null, to: string): st
   return Object.keys(kept).length === 0 ? type : `${type} ${format(kept)}`;
 }
 
+/** Lists the messages in flight. A channel is a list. A mailbox maps messages to counts; 0 means sent but gone. */
+export function copiesIn(content: Itf = null): readonly Itf[] {
+  const counted = mapEntries(content);
+  if (counted === null) return listItems(content) ?? setMembers(content) ?? [];
+  return counted.flatMap(([message, count]) => Array(typeof count === "number" ? count : 1).fill(message));
+}
+
 /** Returns the path of a variable's value for one node or pair of nodes: `server[n1]`, `channel[n1->n2]`. */
 export function partPath(variable: string, owner: Itf): string {
   return `${variable}[${ownerText(owner)}]`;

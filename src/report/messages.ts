@@ -7,7 +7,7 @@
  */
 import { cached } from "../walk/cached.ts";
 import type { Itf, TraceMessage, TraceStep } from "../walk/trace.ts";
-import { commonEnds, listItems, mapEntries, nodeName, recordFields, same, tupleItems } from "./itf.ts";
+import { commonEnds, copiesIn, mapEntries, nodeName, recordFields, same, tupleItems } from "./itf.ts";
 import type { RunInfo } from "./run-info.ts";
 
 /** One copy of a message. A message that can be received repeatedly has one copy for each delivery. */
@@ -276,15 +276,6 @@ function partsOf(network: string, { state, sent, received }: TraceStep): Part[] 
     content: null,
     ordered: false,
   }));
-}
-
-/** Lists the messages in flight. A channel is a list. A mailbox maps messages to counts; 0 means sent but gone. */
-function copiesIn(content: Itf): Itf[] {
-  const counted = mapEntries(content);
-  if (counted === null) return [...(listItems(content) ?? [])];
-  return counted.flatMap(([message, count]) =>
-    Array.from({ length: typeof count === "number" ? count : 1 }, () => message),
-  );
 }
 
 function isFor(listed: TraceMessage, part: Part): boolean {
