@@ -3,6 +3,7 @@
  * stops (stutters forever), `loopTo` is the last step itself; see `Ending`.
  */
 import type { PropertyResult } from "../search/result.ts";
+import { groups } from "../walk/cached.ts";
 import type { Ending, FairProcess } from "../walk/trace.ts";
 import { listed, plural } from "./layout.ts";
 
@@ -58,14 +59,11 @@ export function fairRows({ fair }: Ending): FairRow[] {
     ...enabled.filter(isTaken),
     ...disabled,
   ];
-  const groups = new Map<string, FairProcess[]>();
-  for (const one of sorted) {
+  return groups(sorted, (one) => {
     const isAlone = enabled.length <= ROWS_MAX && one.isNeverPossible !== true;
     const kind = one.isNeverPossible === true ? "never" : String(isTaken(one));
-    const key = isAlone ? one.name : `${kind} ${one.name.replace(/\(.*$/s, "")}`;
-    groups.set(key, [...(groups.get(key) ?? []), one]);
-  }
-  return [...groups.values()].map((group) => ({ who: withOthers(group), why: whyFair(group) }));
+    return isAlone ? one.name : `${kind} ${one.name.replace(/\(.*$/s, "")}`;
+  }).map((group) => ({ who: withOthers(group), why: whyFair(group) }));
 }
 
 function isTaken({ takenAt }: FairProcess): boolean {

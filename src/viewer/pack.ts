@@ -6,7 +6,7 @@
  * Assumes that all states of a trace have the same variables, and that each variable always has the same owners.
  */
 import { MESSAGE_WORDS, mapEntries } from "../report/itf.ts";
-import { cached } from "../walk/cached.ts";
+import { addTo, cached } from "../walk/cached.ts";
 import type { Itf, ItfState, TraceMessage, TraceStep } from "../walk/trace.ts";
 import type { ShownTrace, Snapshot, Subject } from "./source.ts";
 
@@ -214,10 +214,8 @@ function stateOf(
     if (!touched.has(variable)) made[variable] = before[variable]!;
     else if (owner === undefined) made[variable] = filled[at]!;
     else {
-      const entries = maps.get(variable) ?? [];
-      if (entries.length === 0) made[variable] = { "#map": entries };
-      maps.set(variable, entries);
-      entries.push([owner, filled[at]!]);
+      addTo(maps, variable, [owner, filled[at]!]);
+      made[variable] = { "#map": maps.get(variable)! };
     }
   }
   return made;

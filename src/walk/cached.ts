@@ -16,6 +16,13 @@ export function addTo<Key, Item>(groups: Map<Key, Item[]>, key: Key, item: Item)
   cached(groups, key, () => []).push(item);
 }
 
+/** Groups items with the same key, in the order of their first appearance. */
+export function groups<T>(items: readonly T[], keyOf: (item: T, at: number) => unknown): T[][] {
+  const found = new Map<unknown, T[]>();
+  for (const [at, item] of items.entries()) addTo(found, keyOf(item, at), item);
+  return [...found.values()];
+}
+
 /** Keeps the first item for each key. */
 export function firstByKey<Item extends object>(
   items: readonly Item[],

@@ -7,6 +7,8 @@
  * A send happens before the receipt, loss or duplication of its message. Discarding a message unread creates no
  * happens-before edge. Neither does reading another node's variables, as abstract specs do.
  */
+
+import { addTo } from "../../walk/cached.ts";
 import type { TraceStep, Violation } from "../../walk/trace.ts";
 import { formatMessage, mapEntries, nodeName, same, tupleItems } from "../itf.ts";
 import { afterLast } from "../lasso.ts";
@@ -45,7 +47,7 @@ export function clockedEvents(run: RunInfo, trace: readonly TraceStep[]): Clocke
   const clocks = new Map<number, Readonly<Record<string, number>>>();
   const events: ClockedEvent[] = [];
   // Include the initial state if it is the whole trace, because ShiViz rejects a log without events.
-  const first = trace.length === 1 || [...before.values()].some((sends) => sends.has(0)) ? 0 : 1;
+  const first = trace.length === 1 || [...before.values()].some((sends) => sends.includes(0)) ? 0 : 1;
   for (let at = first; at < trace.length; at++) {
     const step = trace[at];
     const host = hosts[at];
@@ -62,15 +64,10 @@ export function clockedEvents(run: RunInfo, trace: readonly TraceStep[]): Clocke
 }
 
 /** For each step that receives, loses or duplicates messages, returns the earlier steps that sent those messages. */
-function sendsBefore(
-  copies: readonly MessageCopy[],
-  isEnvironment: (step: number) => boolean,
-): Map<number, Set<number>> {
-  const before = new Map<number, Set<number>>();
+function sendsBefore(copies: readonly MessageCopy[], isEnvironment: (step: number) => boolean) {
+  const before = new Map<number, number[]>();
   const add = (step: number | null, send: number): void => {
-    if (step === null || send >= step) return;
-    const sends = before.get(step) ?? new Set();
-    before.set(step, sends.add(send));
+    if (step !== null && send < step) addTo(before, step, send);
   };
   for (const { sentAt, receivedAt, lostAt, duplicateOf } of copies) {
     add(receivedAt, sentAt);

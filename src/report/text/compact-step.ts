@@ -1,5 +1,5 @@
 /** The compact forms of a step: rows that differ only in a node are folded, or the step is summarized in one line. */
-import { addTo } from "../../walk/cached.ts";
+import { groups } from "../../walk/cached.ts";
 import type { Itf, TraceMessage, TraceStep } from "../../walk/trace.ts";
 import { type Change, isSetChange, itemTexts } from "../changes.ts";
 import { format, formatMessage, mapEntries, recordFields } from "../itf.ts";
@@ -16,13 +16,6 @@ export function namesText(names: readonly string[]): string {
     else runs.push([name]);
   }
   return runs.flatMap((run) => (run.length < 3 ? run : `${run[0]}..${run.at(-1)}`)).join(", ");
-}
-
-/** Groups items with the same key, in the order of their first appearance. */
-export function groups<T>(items: readonly T[], keyOf: (item: T, at: number) => string): T[][] {
-  const found = new Map<string, T[]>();
-  for (const [at, item] of items.entries()) addTo(found, keyOf(item, at), item);
-  return [...found.values()];
 }
 
 /** Groups the messages of a broadcast: those that differ only in their receivers. */

@@ -1,4 +1,6 @@
 /** A counterexample as text: what each step did and changed, and why the property failed at the end. */
+
+import { groups } from "../../walk/cached.ts";
 import type {
   Ending,
   Itf,
@@ -25,7 +27,7 @@ import { logLine } from "../printable.ts";
 import type { RunInfo } from "../run-info.ts";
 import { storyOf } from "../story.ts";
 import { eventText, operationText, outcomeText, timelineOf } from "../timeline.ts";
-import { broadcasts, foldedChanges, groups, namesText, stepSummary } from "./compact-step.ts";
+import { broadcasts, foldedChanges, namesText, stepSummary } from "./compact-step.ts";
 import type { Paint } from "./style.ts";
 import { conjunctRows, narrowRow } from "./tla-rows.ts";
 

@@ -5,7 +5,7 @@
 
 import { mapEntries, recordFields, same, tupleItems } from "../../report/itf.ts";
 import { followMessages, isTransport, type MessageCopy, nodesOf } from "../../report/messages.ts";
-import { addTo } from "../../walk/cached.ts";
+import { groups } from "../../walk/cached.ts";
 import type { Itf, TraceStep } from "../../walk/trace.ts";
 import type { ShownTrace, Subject } from "../source.ts";
 import { chainOf, mostRelevant } from "./chain.ts";
@@ -132,11 +132,11 @@ function changedOwners(before: TraceStep, after: TraceStep, networks: readonly s
 }
 
 function overtakenOf(copies: readonly MessageCopy[]): Set<number> {
-  const byLink = new Map<string, MessageCopy[]>();
-  for (const copy of copies)
-    if (copy.receivedAt !== null && copy.duplicateOf === null)
-      addTo(byLink, JSON.stringify([copy.network, copy.from, copy.to]), copy);
-  const overtaken = [...byLink.values()].flatMap((link) =>
+  const received = copies.filter(
+    ({ receivedAt, duplicateOf }) => receivedAt !== null && duplicateOf === null,
+  );
+  const links = groups(received, ({ network, from, to }) => JSON.stringify([network, from, to]));
+  const overtaken = links.flatMap((link) =>
     link.filter((copy) =>
       link.some((other) => other.sentAt > copy.sentAt && other.receivedAt! < copy.receivedAt!),
     ),
