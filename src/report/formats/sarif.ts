@@ -89,7 +89,14 @@ const OWN_RULES: Readonly<Record<Exclude<RemarkKind, "violated" | "unreached" | 
 };
 
 function rule(id: string, short: string, full: string, level: "note" | "warning" | "error") {
-  return { id, short, full, level };
+  return {
+    id,
+    name: short,
+    shortDescription: { text: short },
+    fullDescription: { text: full },
+    help: { text: full },
+    defaultConfiguration: { level },
+  };
 }
 
 /**
@@ -115,8 +122,8 @@ export function sarifReport(input: ReportInput, identity: "parameters" | "spec" 
             name: "dscheck",
             version: run.version,
             semanticVersion: run.version,
-            rules: rules.map(ruleObject),
-            notifications: ownRules(notified).map(ruleObject),
+            rules,
+            notifications: ownRules(notified),
           },
         },
         // Uploads with the same id replace each other, so the id includes the spec and its parameters.
@@ -178,17 +185,6 @@ function propertyRule(spec: string, property: string): string {
 function ruleOf({ kind, name }: Remark, spec: string): string {
   const isOfProperty = kind === "violated" || kind === "unreached" || kind === "vacuous";
   return isOfProperty ? propertyRule(spec, name ?? "") : OWN_RULES[kind].id;
-}
-
-function ruleObject({ id, short, full, level }: Rule): object {
-  return {
-    id,
-    name: short,
-    shortDescription: { text: short },
-    fullDescription: { text: full },
-    help: { text: full },
-    defaultConfiguration: { level },
-  };
 }
 
 function resultObject(
