@@ -231,17 +231,10 @@ function joined(texts: readonly string[]): string {
 }
 
 /** Drops rows from the middle until the rest fit into `room`. The first and the last rows each get half of it. */
-function keep(
-  rows: readonly (readonly string[])[],
-  room: number,
-  trace: readonly TraceStep[],
-): { readonly rows: readonly (readonly string[])[]; readonly left: string } {
-  const sizes = rows.map((row) => bytesOf(rowText(row)) + 1);
-  if (sizes.reduce((sum, size) => sum + size, 0) <= room) return { rows, left: "" };
-  let [first, last] = [0, rows.length];
-  for (let used = 0; first < rows.length && used + sizes[first] <= room / 2; first++) used += sizes[first];
-  for (let used = 0; last > first && used + sizes[last - 1] <= room / 2; last--) used += sizes[last - 1];
-  if (first === last) return { rows, left: "" };
+function keep(rows: readonly (readonly string[])[], room: number, trace: readonly TraceStep[]) {
+  if (rowsWithin(rows, room, rowText).length === rows.length) return { rows, left: "" };
+  const first = rowsWithin(rows, room / 2, rowText).length;
+  const last = rows.length - rowsWithin(rows.slice(first).reverse(), room / 2, rowText).length;
   const steps = `${trace[first].step} to ${trace[last - 1].step}`;
   return {
     rows: [...rows.slice(0, first), ["", "...", `steps ${steps} are left out`, "", ""], ...rows.slice(last)],
