@@ -32,17 +32,17 @@ export function diskMarks(disk: DiskStates) {
 
   /** Drops all marks and starts at the level where the finding occurs. */
   function begin(depth: number): PhaseId {
-    for (const file of files.all(HOLDS.marks)) files.forget(file);
+    for (const file of files.all(HOLDS.marks)) file.forget();
     control[CONTROL.depth] = depth;
     return nextBase();
   }
 
   function nextBase(): PhaseId {
     disk.empty();
-    for (const file of files.sources) file.stopAsSource();
+    for (const file of files.sources) file.isSource = false;
     const [above] = markedAt(control[CONTROL.depth] + 1);
     if (above === undefined) return firstPart();
-    above.resumeAsSource();
+    above.isSource = true;
     return disk.beginTaking();
   }
 
@@ -50,8 +50,8 @@ export function diskMarks(disk: DiskStates) {
   function firstPart(): PhaseId {
     const depth = control[CONTROL.depth];
     const { roots, inner } = space.table;
-    files.base = [roots.idCount, inner.idCount];
-    for (const file of files.sources) file.stopAsSource();
+    files.base.set([roots.idCount, inner.idCount]);
+    for (const file of files.sources) file.isSource = false;
     for (const file of files.ofLevel(depth)) file.startAsSource();
     return disk.beginTaking();
   }

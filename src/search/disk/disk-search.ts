@@ -56,7 +56,7 @@ export function diskSearch(disk: DiskStates) {
     barrier.meet(() => {
       const hasRest = next < end || marks.subarray(start, end).includes(DEFERRED);
       if (!disk.isOn) {
-        files.order = disk.partsInOrder();
+        files.order.set(disk.partsInOrder());
         files.add(HOLDS.states, 0, depth);
       }
       if (hasRest) files.add(HOLDS.rest, depth, depth).startAsSource();
@@ -90,7 +90,7 @@ export function diskSearch(disk: DiskStates) {
       for (let row = STATS.distinct; row < stats.length; row += statsStride) stats[row] = 0;
       stats[STATS.distinct] = control[BFS.storedBefore];
     }
-    for (const file of files.all(HOLDS.rest)) if (file.left === 0) files.forget(file);
+    for (const file of files.all(HOLDS.rest)) if (file.left === 0) file.forget();
     control[CHECKPOINT.savepointWanted] = 0;
     disk.empty();
   }
@@ -106,8 +106,8 @@ export function diskSearch(disk: DiskStates) {
 
   /** Counts the states of the new level, and selects its file as the one from which `take` loads states. */
   function afterMerge(): void {
-    for (const file of files.all(HOLDS.candidates)) files.forget(file);
-    for (const file of files.sources) file.stopAsSource();
+    for (const file of files.all(HOLDS.candidates)) file.forget();
+    for (const file of files.sources) file.isSource = false;
     const level = files.all(HOLDS.states).at(-1)!;
     stats[STATS.distinct] += level.count;
     level.startAsSource();

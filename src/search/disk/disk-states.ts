@@ -94,7 +94,7 @@ export class DiskStates {
 
   /** Updates this worker's copy of `#order` from shared memory. Call it before reading or writing files. */
   refresh(): void {
-    this.#order = this.files.order.subarray(0, this.#ids.length);
+    this.#order = Int32Array.from(this.files.order.subarray(0, this.#ids.length));
   }
 
   /** Closes the open files, because a removed file uses disk space while it is open. */

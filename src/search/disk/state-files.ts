@@ -41,11 +41,8 @@ export interface CheckpointFiles {
   readonly files: readonly CheckpointStateFile[];
 }
 
-/**
- * `next`: the last file number used.
- * `rootCount`, `innerCount`: how many entries of the two state tables belong to the "base" (see disk-marks.ts).
- */
-const HEADER = { next: 0, rootCount: 1, innerCount: 2, end: 8 } as const;
+/** `next`: the last file number used. `base`: the two numbers of `StateFiles.base`. */
+const HEADER = { next: 0, base: 1, end: 8 } as const;
 
 const MARK_BYTES = 4;
 export const LABEL_BYTES_MAX = 4;
@@ -96,9 +93,18 @@ export class StateFile {
 
   restore(stored: CheckpointStateFile): void {
     const { number, holds, depthFirst, depthLast, isSource, isJoined, partitions } = stored;
-    this.#numbers.fill(0);
-    this.#numbers.set([number, HOLDS[holds], depthFirst, depthLast, isSource ? 1 : 0, isJoined ? 1 : 0]);
+    this.reset([number, HOLDS[holds], depthFirst, depthLast, isSource ? 1 : 0, isJoined ? 1 : 0]);
     for (const [partition, numbers] of partitions.entries()) this.#numbers.set(numbers, this.#at(partition));
+  }
+
+  /** Clears the row, and sets its first fields in the order of FILE. */
+  reset(fields: readonly number[]): void {
+    this.#numbers.fill(0).set(fields);
+  }
+
+  /** Removes the file from the list. It stays on disk until no checkpoint names it. */
+  forget(): void {
+    this.reset([]);
   }
 
   get number(): number {
@@ -132,18 +138,14 @@ export class StateFile {
     return this.#numbers[FILE.isSource] === 1;
   }
 
-  resumeAsSource(): void {
-    this.#numbers[FILE.isSource] = 1;
+  set isSource(isSource: boolean) {
+    this.#numbers[FILE.isSource] = isSource ? 1 : 0;
   }
 
   /** Selects the file for loading states, starting at the beginning of each partition. */
   startAsSource(): void {
-    this.resumeAsSource();
+    this.isSource = true;
     for (let partition = 0; partition < PARTITIONS; partition++) this.setTaken(partition, 0);
-  }
-
-  stopAsSource(): void {
-    this.#numbers[FILE.isSource] = 0;
   }
 
   get isJoined(): boolean {
@@ -211,10 +213,24 @@ export class StateFile {
 }
 
 export class StateFiles {
+  /** The order in which all files store the slots of a state. */
+  readonly order: Float64Array;
+  /** How many entries of the two state tables, roots and inner, belong to the "base" (see disk-marks.ts). */
+  readonly base: Float64Array;
   readonly #numbers: Float64Array;
+  /** All rows of the list, including the free ones. */
+  readonly #rows: readonly StateFile[];
 
   constructor({ files }: Pick<SharedMemory, "files">) {
-    this.#numbers = new Float64Array(files.buffer, files.byteOffset, Math.floor(files.length / 2));
+    const numbers = new Float64Array(files.buffer, files.byteOffset, Math.floor(files.length / 2));
+    const from = (row: number): Float64Array => numbers.subarray(HEADER.end + row * FILE_NUMBERS);
+    this.#numbers = numbers;
+    this.#rows = Array.from(
+      { length: FILES_MAX },
+      (_, at) => new StateFile(from(at).subarray(0, FILE_NUMBERS)),
+    );
+    this.order = from(FILES_MAX);
+    this.base = numbers.subarray(HEADER.base, HEADER.base + 2);
   }
 
   /** Returns the number of words that the list of files needs in shared memory. */
@@ -222,36 +238,16 @@ export class StateFiles {
     return 2 * (HEADER.end + FILES_MAX * FILE_NUMBERS + slotCount);
   }
 
-  /** The order in which all files store the slots of a state. */
-  get order(): Int32Array {
-    return Int32Array.from(this.#order);
-  }
-
-  set order(order: Int32Array) {
-    this.#order.set(order);
-  }
-
-  get #order(): Float64Array {
-    return this.#numbers.subarray(HEADER.end + FILES_MAX * FILE_NUMBERS);
-  }
-
   /** The last file number that was used. */
   get next(): number {
     return this.#numbers[HEADER.next];
   }
 
-  #place(at: number): Float64Array {
-    const start = HEADER.end + at * FILE_NUMBERS;
-    return this.#numbers.subarray(start, start + FILE_NUMBERS);
-  }
-
   /** Returns all files, or those with the given contents, the oldest first. */
   all(holds?: Holds): StateFile[] {
-    const found: StateFile[] = [];
-    for (let at = 0; at < FILES_MAX; at++) {
-      const file = new StateFile(this.#place(at));
-      if (file.number > 0 && (holds === undefined || file.holds === holds)) found.push(file);
-    }
+    const found = this.#rows.filter(
+      (file) => file.number > 0 && (holds === undefined || file.holds === holds),
+    );
     return found.sort((a, b) => a.number - b.number);
   }
 
@@ -272,29 +268,11 @@ export class StateFiles {
   }
 
   add(holds: Holds, depthFirst: number, depthLast: number): StateFile {
-    for (let at = 0; at < FILES_MAX; at++) {
-      const place = this.#place(at);
-      if (place[FILE.number] !== 0) continue;
-      place.fill(0);
-      place.set([++this.#numbers[HEADER.next], holds, depthFirst, depthLast]);
-      return new StateFile(place);
-    }
-    throw new Error("the search needs more files for states on disk than dscheck supports");
-  }
-
-  /** Removes a file from the list. It stays on disk until no checkpoint names it. */
-  forget(file: StateFile): void {
-    for (let at = 0; at < FILES_MAX; at++)
-      if (this.#place(at)[FILE.number] === file.number) return void this.#place(at).fill(0);
-  }
-
-  get base(): readonly [rootCount: number, innerCount: number] {
-    return [this.#numbers[HEADER.rootCount], this.#numbers[HEADER.innerCount]];
-  }
-
-  set base([rootCount, innerCount]: readonly [number, number]) {
-    this.#numbers[HEADER.rootCount] = rootCount;
-    this.#numbers[HEADER.innerCount] = innerCount;
+    const file = this.#rows.find(({ number }) => number === 0);
+    if (file === undefined)
+      throw new Error("the search needs more files for states on disk than dscheck supports");
+    file.reset([++this.#numbers[HEADER.next], holds, depthFirst, depthLast]);
+    return file;
   }
 
   /** Marks the files as the input of a join, and adds the output file as the newest. */
@@ -312,7 +290,7 @@ export class StateFiles {
   }
 
   endJoin(): void {
-    for (const file of this.joined) this.forget(file);
+    for (const file of this.joined) file.forget();
   }
 
   /** Makes new file numbers start after `number`, because lower numbers belong to the files of another search. */
@@ -325,15 +303,15 @@ export class StateFiles {
     const copy = new StateFiles({ files: files.slice() });
     return {
       last: copy.next,
-      order: [...copy.#order.subarray(0, slotCount)],
+      order: [...copy.order.subarray(0, slotCount)],
       files: copy.all().map((file) => file.stored),
     };
   }
 
   restore({ last, order, files }: CheckpointFiles): void {
     this.beginAfter(last);
-    this.#order.set(order);
-    for (const [at, file] of files.entries()) new StateFile(this.#place(at)).restore(file);
+    this.order.set(order);
+    for (const [at, file] of files.entries()) this.#rows[at].restore(file);
   }
 
   /** Returns the numbers of the files in a savepoint's copy of the list, and the next free number. */
