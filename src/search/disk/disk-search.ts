@@ -26,6 +26,7 @@ export type DiskSearch = ReturnType<typeof diskSearch>;
 export function diskSearch(disk: DiskStates) {
   const { files, memory, space, barrier } = disk;
   const { control, levels, marks, stats, statsStride } = memory;
+  const statesAt = disk.statesAt.bind(disk);
   return { mustWrite, nextPhase, write, afterWrite, merge, afterMerge, filesToJoin, mustTakeMore, statesAt };
 
   /** Returns whether the states in memory must be written before the search continues. */
@@ -132,16 +133,6 @@ export function diskSearch(disk: DiskStates) {
     if (disk.mustTakeMore(SOURCE_SHARE)) return true;
     takeRange(memory, 0, space.table.roots.idCount);
     return false;
-  }
-
-  /** Yields up to `count` states of a level. Partitions are by hash, so the first states read are a random sample. */
-  function* statesAt(depth: number, count: number): Iterable<Int32Array> {
-    const level = files.ofLevel(depth);
-    let left = count;
-    for (const ids of disk.statesIn(level, (file, label) => file.depthFirst + label === depth)) {
-      if (left-- <= 0) return;
-      yield ids;
-    }
   }
 }
 

@@ -332,17 +332,20 @@ export class DiskStates {
     return -1;
   }
 
-  /** Yields the part ids of the states whose label is wanted. Runs in the serial section. */
-  *statesIn(
-    files: readonly StateFile[],
-    isWanted: (file: StateFile, label: number) => boolean,
-  ): Iterable<Int32Array> {
+  /**
+   * Yields up to `count` states of a level. Partitions are by hash, so the first states read are a random sample. Runs
+   * in the serial section.
+   */
+  *statesAt(depth: number, count: number): Iterable<Int32Array> {
+    const files = this.files.ofLevel(depth);
+    let left = count;
     this.refresh();
     const ids = new Int32Array(this.#ids.length);
     for (let partition = 0; partition < PARTITIONS; partition++)
       for (const [reader, file] of this.#readers(files, partition))
         while (reader.next()) {
-          if (!isWanted(file, labelOf(reader, file.labelBytes))) continue;
+          if (file.depthFirst + labelOf(reader, file.labelBytes) !== depth) continue;
+          if (left-- <= 0) return;
           decodeState(reader.bytes, this.#order, 0, ids);
           yield ids;
         }
