@@ -189,7 +189,7 @@ export class CheckpointWriter {
         if (!savepoint.isValid(words) || this.#isOver) return false;
         crc = crc32(piece, crc);
         bytes += piece.length;
-        await writeAll(handle, piece);
+        await handle.writeFile(piece);
       }
       return true;
     });
@@ -210,7 +210,8 @@ export class CheckpointWriter {
     const partial = `${MANIFEST}.${randomUUID()}`;
     await this.#syncing(partial, "wx", (handle) => handle.writeFile(text));
     replaceFile(join(this.#directory, partial), join(this.#directory, MANIFEST));
-    await this.#syncDirectory();
+    // Makes the rename survive a power loss. Some systems cannot sync a directory, so errors are ignored.
+    await this.#syncing(".", "r", async () => {}).catch(() => {});
     return true;
   }
 
@@ -256,16 +257,4 @@ export class CheckpointWriter {
       await handle.close();
     }
   }
-
-  /** Makes the rename survive a power loss. Some systems cannot sync a directory, so errors are ignored. */
-  async #syncDirectory(): Promise<void> {
-    try {
-      const handle = await open(this.#directory, "r");
-      await handle.sync().finally(() => handle.close());
-    } catch {}
-  }
-}
-
-async function writeAll(handle: FileHandle, bytes: Uint8Array): Promise<void> {
-  for (let at = 0; at < bytes.length; ) at += (await handle.write(bytes, at, bytes.length - at)).bytesWritten;
 }
