@@ -30,7 +30,11 @@ export const callbacks: Rule = (module) => {
   const noteMethod = (
     node: Node & { key: Node; computed: boolean; value?: Node | null | undefined },
   ): void => {
-    if (node.value != null && module.isOwn(node) && isFunctionValue(module, node.value))
+    if (
+      node.value != null &&
+      module.isOwn(node) &&
+      isFunction(module.declaredValueOf(node.value) ?? node.value)
+    )
       ownMethods.add(keyName(node.key, node.computed));
   };
   return {
@@ -65,17 +69,6 @@ export const callbacks: Rule = (module) => {
     },
   };
 };
-
-function isFunctionValue(module: ParsedModule, node: Node): boolean {
-  const declared = module.variableOf(node)?.defs[0];
-  const value =
-    declared?.type === "Variable"
-      ? declared.node.init
-      : declared?.type === "FunctionName"
-        ? declared.node
-        : node;
-  return value != null && isFunction(value as Node);
-}
 
 /** Whether a function body can return a value or throw, ignoring nested functions. */
 function canAnswer(node: Node): boolean {

@@ -35,8 +35,7 @@ function isMaker(module: ParsedModule, callee: Node): boolean {
     const imported = module.importOf(node);
     return imported?.from.startsWith("file:") === true && names.includes(imported.name);
   };
-  const declared = module.variableOf(callee)?.defs[0];
-  const value = declared?.type === "Variable" ? (declared.node.init as Node | null) : null;
+  const value = module.declaredValueOf(callee);
   return value?.type === "CallExpression" ? isImported(value.callee, ["Record"]) : isImported(callee, MAKERS);
 }
 

@@ -106,6 +106,13 @@ export class ParsedModule {
     return this.#references.get(node)?.resolved ?? this.#declared.get(node) ?? null;
   }
 
+  /** Returns the initializer of the variable, or the function, that an identifier names; null if there is none. */
+  declaredValueOf(node: Node): Node | null {
+    const declared = this.variableOf(node)?.defs[0];
+    if (declared?.type === "Variable") return (declared.node.init as Node | null) ?? null;
+    return declared?.type === "FunctionName" ? (declared.node as Node) : null;
+  }
+
   /** Whether an identifier uses a variable that is declared outside of the innermost function. */
   isCaptured(node: Node): boolean {
     const reference = this.#references.get(node);
