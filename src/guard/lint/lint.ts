@@ -1,6 +1,5 @@
 /** Parses a bundle once and applies every rule to it. Runs in the bundling thread; workers only get the result. */
 import type { Point, SourceFacts } from "../../spec/source-facts.ts";
-import { callFacts } from "./call-facts.ts";
 import { callbacks } from "./callbacks.ts";
 import { comparedNew } from "./compared-new.ts";
 import { discarded } from "./discarded.ts";
@@ -23,7 +22,6 @@ const RULES: readonly Rule[] = [
   printedClocks,
   callbacks,
   comparedNew,
-  callFacts,
   names,
   sideEffects,
   watchChanges,

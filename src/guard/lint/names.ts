@@ -1,10 +1,13 @@
-/** Collects names that a spec treats as optional, source locations of field names, and imports with computed names. */
+/**
+ * Collects names that a spec treats as optional, source locations of field names, imports with computed names, and
+ * calls that pass `undefined` explicitly. The engine consults those calls when an evaluation stores `undefined`.
+ */
 import { keyName, propertyName } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";
 import type { Node } from "./syntax.ts";
 
 export const names: Rule = (module) => {
-  const { optionalNames, words, computedImports } = module.found;
+  const { optionalNames, words, computedImports, callsWithUndefined } = module.found;
   const noteWord = (word: string | null, node: Node): void => {
     if (word === null) return;
     const known = words.get(word);
@@ -36,6 +39,11 @@ export const names: Rule = (module) => {
     LogicalExpression({ operator, left }) {
       if (operator === "??" && left.type === "MemberExpression" && left.object.type === "Identifier")
         noteOptional(propertyName(left), left);
+    },
+    // esbuild prints `undefined` as `void 0`.
+    UnaryExpression(node) {
+      for (const at of node.operator === "void" ? module.ancestorsOf(node) : [])
+        if (at.type === "CallExpression" && at.callee.end <= node.start) callsWithUndefined.add(at);
     },
     ImportExpression(node) {
       if (keyName(node.source, true) === null && module.isOwn(node))
