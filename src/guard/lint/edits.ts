@@ -44,10 +44,11 @@ export class Edits {
   readonly #text: string;
   readonly #edits: Edit[] = [];
   readonly #appended: string[] = [];
-  #lineStarts: number[] | null = null;
+  readonly #lineStarts: readonly number[];
 
   constructor(text: string) {
     this.#text = text;
+    this.#lineStarts = [0, ...Array.from(text.matchAll(/\n/g), ({ index }) => index + 1)];
   }
 
   /** Puts text around a span. Of two wrappers of the same span, the one added first is the outer one. */
@@ -90,7 +91,6 @@ export class Edits {
 
   /** Returns the line and column of an offset in the original text. */
   positionOf(offset: number): Position {
-    this.#lineStarts ??= lineStartsOf(this.#text);
     const starts = this.#lineStarts;
     let [low, high] = [0, starts.length - 1];
     while (low < high) {
@@ -127,12 +127,6 @@ export class Edits {
 
 function inTextOrder(a: Edit, b: Edit): number {
   return a.start - b.start || a.role - b.role || a.rank - b.rank || a.sequence - b.sequence;
-}
-
-function lineStartsOf(text: string): number[] {
-  const starts = [0];
-  for (let at = text.indexOf("\n"); at !== -1; at = text.indexOf("\n", at + 1)) starts.push(at + 1);
-  return starts;
 }
 
 /** Maps a position in the edited text to the original. Inserted text maps to its insertion point. */
