@@ -24,13 +24,6 @@ export function createUiState(source: TraceSource, start: LinkTarget) {
   const hiddenLanes = signal<ReadonlySet<string>>(new Set());
   /** The user's choice for `causeOnly`. Null until the user chooses, so that the trace's default applies. */
   const causeChoice = signal<boolean | null>(null);
-  const search = signal("");
-  const changedOnly = signal(false);
-  const whyOpen = signal(true);
-  const theme = signal<Theme>("system");
-  const helpOpen = signal(false);
-  /** While this is true, all rows are drawn instead of only the visible rows. */
-  const printing = signal(false);
   /** A status message for screen readers. */
   const notice = signal("");
 
@@ -54,13 +47,6 @@ export function createUiState(source: TraceSource, start: LinkTarget) {
     shownSteps(steps.value, diagram.value, { hiddenLanes: hiddenLanes.value, causeOnly: causeOnly.value }),
   );
   const laneNames = computed(() => lanes.value.map(({ name }) => name));
-  const lines = computed(() => linesOf(steps.value, diagram.value, shown.value, laneNames.value));
-  /** For each lane: the row intervals in which its node is down. */
-  const down = computed(
-    () => new Map(laneNames.value.map((lane) => [lane, downRows(diagram.value, shown.value, lane)])),
-  );
-  const step = computed<TraceStep | null>(() => steps.value[position.value] ?? null);
-  const before = computed<TraceStep | null>(() => steps.value[position.value - 1] ?? null);
 
   // The listener is also called at once, so the notation is set before any value is formatted.
   source.snapshot.subscribe((now) => {
@@ -151,21 +137,25 @@ export function createUiState(source: TraceSource, start: LinkTarget) {
     steps,
     loopStart,
     position,
-    step,
-    before,
+    step: computed<TraceStep | null>(() => steps.value[position.value] ?? null),
+    before: computed<TraceStep | null>(() => steps.value[position.value - 1] ?? null),
     diagram,
     lanes,
     shown,
-    lines,
-    down,
+    lines: computed(() => linesOf(steps.value, diagram.value, shown.value, laneNames.value)),
+    /** For each lane: the row intervals in which its node is down. */
+    down: computed(
+      () => new Map(laneNames.value.map((lane) => [lane, downRows(diagram.value, shown.value, lane)])),
+    ),
     hiddenLanes,
     causeOnly,
-    search,
-    changedOnly,
-    whyOpen,
-    theme,
-    helpOpen,
-    printing,
+    search: signal(""),
+    changedOnly: signal(false),
+    whyOpen: signal(true),
+    theme: signal<Theme>("system"),
+    helpOpen: signal(false),
+    /** While this is true, all rows are drawn instead of only the visible rows. */
+    printing: signal(false),
     notice,
     select,
     move,
