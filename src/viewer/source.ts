@@ -5,7 +5,7 @@
  * Snapshots are plain, immutable data, and the viewer compares them by identity.
  */
 import type { ReadonlySignal } from "@preact/signals";
-import type { ModelAnswer, Offer } from "../explore/api.ts";
+import type { FailureNow, ModelAnswer, Offer } from "../explore/api.ts";
 import type { BoundResult, Verdict } from "../search/result.ts";
 import type { Cause, TraceStep, Violation } from "../walk/trace.ts";
 
@@ -19,7 +19,7 @@ export type Subject = ModelAnswer["run"] & {
 };
 
 /** The violation at the end of a trace. */
-export interface Failure extends ViolatedNow, Pick<Violation, "message" | "reads" | "location" | "ending"> {
+export interface Failure extends FailureNow, Pick<Violation, "ending"> {
   /** Sentences that explain the failure; see report/story.ts. Absent if the causes were not computed. */
   readonly story?: readonly string[];
   /** The earlier changes that a later step or the failure depended on. Absent if the causes were not computed. */
@@ -45,12 +45,10 @@ export interface Choice extends Pick<Offer, "action" | "actionName" | "fault" | 
   readonly notes: readonly string[];
 }
 
-/** A property that the last state or the last step violates. */
-export type ViolatedNow = Pick<Violation, "kind" | "property" | "instance">;
-
 export interface LiveSnapshot {
   readonly choices: readonly Choice[];
-  readonly violated: readonly ViolatedNow[];
+  /** The failures of the last state or the last step. */
+  readonly violated: readonly FailureNow[];
   /** Why the last state has no successor; null if it has one. */
   readonly end: "final" | "deadlock" | "bound" | null;
   /** The properties that can be passed to `LiveCommands.jump`. */

@@ -1,16 +1,7 @@
 /** Converts lanes, tracks and rows to pixel coordinates. */
 import { type Branch, type Line, type Side, trackCount } from "./lines.ts";
 
-export interface Places {
-  readonly xOf: (lane: number) => number;
-  /** Returns the y coordinate of a row's mark. */
-  readonly yOf: (row: number) => number;
-  readonly trackOf: (lane: number, side: Side, track: number) => number;
-  /** Distance between lanes. */
-  readonly gap: number;
-  readonly width: number;
-  readonly rowHeight: number;
-}
+export type Places = ReturnType<typeof placesOf>;
 
 /** A row's height, and the y offset of its mark. In the narrow layout, rows are taller to fit text above the lanes. */
 export const ROW = { height: 44, middle: 22 };
@@ -25,7 +16,7 @@ export function placesOf(
   laneCount: number,
   gap: number,
   { height, middle }: typeof ROW,
-): Places {
+) {
   const xOf = (lane: number): number => gap * (lane + 0.5);
   const rooms = new Map<string, number>();
   for (let lane = 0; lane < laneCount; lane++)
@@ -36,9 +27,11 @@ export function placesOf(
     }
   return {
     xOf,
-    yOf: (row) => row * height + middle,
-    trackOf: (lane, side, track) =>
+    /** Returns the y coordinate of a row's mark. */
+    yOf: (row: number) => row * height + middle,
+    trackOf: (lane: number, side: Side, track: number) =>
       xOf(lane) + side * (FIRST_TRACK + track * (rooms.get(`${lane} ${side}`) ?? TRACK)),
+    /** Distance between lanes. */
     gap,
     width: gap * laneCount,
     rowHeight: height,
