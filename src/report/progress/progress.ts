@@ -113,27 +113,17 @@ function plainLines(stream: ProgressStream, { estimate, name }: Required<Progres
   };
 }
 
-interface Speed {
-  /** Both speeds are in states per second. */
-  readonly generated: number;
-  readonly expanded: number;
-}
-
-/** Returns a function that takes each progress update, and returns the recent speeds. */
-function speedometer(): (progress: Progress) => Speed {
+/** Returns a function that takes each progress update, and returns the recent speeds in states per second. */
+function speedometer(): (progress: Progress) => Record<"generated" | "expanded", number> {
   const samples = [{ seconds: 0, generated: 0, expanded: 0 }];
   return ({ seconds, generated, distinct, queued }) => {
     const sample = { seconds, generated, expanded: distinct - queued };
     samples.push(sample);
     while (samples.length > 2 && samples[1].seconds <= seconds - SPEED_SECONDS) samples.shift();
-    const [first] = samples as [typeof sample];
-    const elapsed = seconds - first.seconds;
-    return elapsed <= 0
-      ? { generated: 0, expanded: 0 }
-      : {
-          generated: (generated - first.generated) / elapsed,
-          expanded: (sample.expanded - first.expanded) / elapsed,
-        };
+    const elapsed = seconds - samples[0].seconds;
+    const speed = (count: keyof typeof sample): number =>
+      elapsed <= 0 ? 0 : (sample[count] - samples[0][count]) / elapsed;
+    return { generated: speed("generated"), expanded: speed("expanded") };
   };
 }
 
