@@ -1,5 +1,3 @@
-/** The loss and the duplication of a message in flight. */
-import type { List } from "immutable";
 import { SpecError } from "../errors.ts";
 import { type Declarations, freeName } from "../model/declarations.ts";
 import { addAction, addReceive } from "../model/declare-actions.ts";
@@ -36,26 +34,17 @@ export function addTransport(
     addReceive(model, name, kind, [isLoss ? lose : duplicate, { fault: does, keep: !isLoss }]);
   } else {
     const position = (state: State, { from, to }: Position) => state.channel(network, from, to).keys();
-    const change = (state: State, at: Position): State =>
-      changeChannel(state.spend(budget), network, at, (queue) =>
-        isLoss ? queue.delete(at.position) : queue.insert(at.position + 1, queue.get(at.position)!),
-      );
+    const change = (state: State, { from, to, position: at }: Position): State => {
+      const queue = state.channel(network, from, to);
+      const changed = isLoss ? queue.delete(at) : queue.insert(at + 1, queue.get(at)!);
+      let next = state.spend(budget).clear(network, from, to);
+      // Refill the cleared channel with `send`. On a fifo-no-repeat network `send` drops a repeated message. That loses
+      // nothing here, because such a queue holds no repeats.
+      for (const message of changed) next = next.send(network, message);
+      return next;
+    };
     const [from, to] = kind.owners;
     addAction(model, name, [{ from, to }, { position }, change, { fault: does }]);
   }
   model.actions.push({ ...model.actions.pop()!, transport: { does, network: kind } });
-}
-
-function changeChannel(
-  state: State,
-  network: Network<Addressed>,
-  { from, to }: Position,
-  change: (queue: List<Addressed>) => List<Addressed>,
-): State {
-  let next = state.clear(network, from, to);
-  const queue = change(state.channel(network, from, to));
-  // Refill the cleared channel with `send`. On a fifo-no-repeat network `send` drops a repeated message. That loses
-  // nothing here, because such a queue holds no repeats.
-  for (const message of queue) next = next.send(network, message);
-  return next;
 }
