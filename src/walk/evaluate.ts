@@ -5,7 +5,6 @@ import { messagesFor, productOf } from "../engine/evaluation/instances.ts";
 import { fieldOf, isFielded, type Read, Recorder, SHAPE } from "../engine/evaluation/observe.ts";
 import { wholeReads } from "../engine/evaluation/plain-evaluations.ts";
 import { toItf } from "../engine/itf.ts";
-import { compareBytes } from "../engine/parts/codec.ts";
 import { callSite } from "../spec/call-site.ts";
 import { AssertionFailure } from "../spec/errors.ts";
 import { HIDDEN } from "../spec/values/value.ts";
@@ -59,7 +58,11 @@ export function failedProperties(stepper: Stepper, path: Path): Failure[] {
     const { name, location } = question.of;
     const kind = question.kind === "invariant" || question.kind === "step" ? question.kind : "other";
     const bindings = "bindings" in question.of ? productOf(question.of.bindings) : [{}];
-    const asked = bindings.map((bound) => ({ bound, ...evaluate(question, bound, path) }));
+    const [before, after] = [path.states.at(kind === "step" ? -2 : -1)!, path.states.at(-1)!].map(readerOf);
+    const asked = bindings.map((bound) => {
+      const recorder = new Recorder();
+      return { bound, answer: ask(question, bound, before, after, recorder), reads: recorder.reads };
+    });
     const wrong = [
       ...(kind === "other" ? [] : asked.filter(({ answer }) => answer === false).slice(0, 1)),
       // A goal or premise needs only one true binding. If it has one, errors for its other bindings are ignored.
@@ -113,17 +116,6 @@ export function failedActions(stepper: Stepper, { states }: Path): Failure[] {
   return found;
 }
 
-function evaluate(
-  question: Question,
-  bound: Record<string, unknown>,
-  { states }: Path,
-): { answer: boolean | Error; reads: readonly Read[] } {
-  const after = states.at(-1)!;
-  const before = question.kind === "step" ? states.at(-2)! : after;
-  const recorder = new Recorder();
-  return { answer: ask(question, bound, readerOf(before), readerOf(after), recorder), reads: recorder.reads };
-}
-
 /** The kind of function that read a value: a failed action, a state predicate or a step property. */
 export type ReadBy = "action" | "state" | "step";
 
@@ -143,10 +135,7 @@ export function readValues(
     .map(({ side, slot, field }): ReadValue => {
       const isBeforeStep = by === "step" && side === 0;
       const at = isBeforeStep ? last - 1 : last;
-      const value = valueAt(states[at], slot, field);
-      let writtenAt = at;
-      while (writtenAt > 0 && isEqual(stepper, valueAt(states[writtenAt - 1], slot, field), value))
-        writtenAt--;
+      const writtenAt = writerOf(stepper, states, at, { slot, field });
       const shown = shownAt(stepper, states[at], slot, field);
       const when = isBeforeStep || by === "action" ? "before" : "after";
       return { what: shown.what, side: when, value: shown.value, writtenAt };
@@ -175,12 +164,21 @@ export function shownAt(
   );
 }
 
+type SlotField = Pick<Read, "slot" | "field">;
+
 /** Returns the value in a slot, or one field of that value. */
 export function valueAt(parts: Parts, slot: number, field: string | null): unknown {
   const part = parts[slot];
   return field !== null && isFielded(part) ? fieldOf(part, field) : part;
 }
 
-export function isEqual({ codec }: Pick<Stepper, "codec">, a: unknown, b: unknown): boolean {
-  return compareBytes(codec.encode(a), codec.encode(b)) === 0;
+/** Returns the last step up to `at` that changed a slot or field, or 0 if it still has its initial value. */
+export function writerOf(stepper: Stepper, states: readonly Parts[], at: number, read: SlotField): number {
+  let writer = at;
+  while (writer > 0 && isSameAt(stepper, states[writer - 1], states[writer], read)) writer--;
+  return writer;
+}
+
+export function isSameAt(stepper: Stepper, a: Parts, b: Parts, { slot, field }: SlotField): boolean {
+  return a[slot] === b[slot] || stepper.isEqual(valueAt(a, slot, field), valueAt(b, slot, field));
 }

@@ -26,6 +26,7 @@ export type DiskSearch = ReturnType<typeof diskSearch>;
 export function diskSearch(disk: DiskStates) {
   const { files, memory, space, barrier } = disk;
   const { control, levels, marks, stats, statsStride } = memory;
+  const statesAt = disk.statesAt.bind(disk);
   return { mustWrite, nextPhase, write, afterWrite, merge, afterMerge, filesToJoin, mustTakeMore, statesAt };
 
   /** Returns whether the states in memory must be written before the search continues. */
@@ -56,7 +57,7 @@ export function diskSearch(disk: DiskStates) {
     barrier.meet(() => {
       const hasRest = next < end || marks.subarray(start, end).includes(DEFERRED);
       if (!disk.isOn) {
-        files.order = disk.partsInOrder();
+        files.order.set(disk.partsInOrder());
         files.add(HOLDS.states, 0, depth);
       }
       if (hasRest) files.add(HOLDS.rest, depth, depth).startAsSource();
@@ -90,7 +91,7 @@ export function diskSearch(disk: DiskStates) {
       for (let row = STATS.distinct; row < stats.length; row += statsStride) stats[row] = 0;
       stats[STATS.distinct] = control[BFS.storedBefore];
     }
-    for (const file of files.all(HOLDS.rest)) if (file.left === 0) files.forget(file);
+    for (const file of files.all(HOLDS.rest)) if (file.left === 0) file.forget();
     control[CHECKPOINT.savepointWanted] = 0;
     disk.empty();
   }
@@ -106,8 +107,8 @@ export function diskSearch(disk: DiskStates) {
 
   /** Counts the states of the new level, and selects its file as the one from which `take` loads states. */
   function afterMerge(): void {
-    for (const file of files.all(HOLDS.candidates)) files.forget(file);
-    for (const file of files.sources) file.stopAsSource();
+    for (const file of files.all(HOLDS.candidates)) file.forget();
+    for (const file of files.sources) file.isSource = false;
     const level = files.all(HOLDS.states).at(-1)!;
     stats[STATS.distinct] += level.count;
     level.startAsSource();
@@ -132,16 +133,6 @@ export function diskSearch(disk: DiskStates) {
     if (disk.mustTakeMore(SOURCE_SHARE)) return true;
     takeRange(memory, 0, space.table.roots.idCount);
     return false;
-  }
-
-  /** Yields up to `count` states of a level. Partitions are by hash, so the first states read are a random sample. */
-  function* statesAt(depth: number, count: number): Iterable<Int32Array> {
-    const level = files.ofLevel(depth);
-    let left = count;
-    for (const ids of disk.statesIn(level, (file, label) => file.depthFirst + label === depth)) {
-      if (left-- <= 0) return;
-      yield ids;
-    }
   }
 }
 
