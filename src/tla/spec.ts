@@ -112,6 +112,7 @@ function declare(
     fileRead: useOf([...program.formulas, program.permutations], ["read"]),
     unused: [...mistakesIn(program, modules), ...trivial, ...unusedIn(program, config)],
     slips: tla.slips,
+    encoding: tla.encoding,
     run: declareRun(tla),
   };
 }

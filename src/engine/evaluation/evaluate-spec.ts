@@ -32,7 +32,7 @@ import { Unordered } from "../../spec/values/unordered.ts";
 import { argumentsOf } from "../../spec/values/value.ts";
 import { type Copies, copyOf } from "../identity/copies.ts";
 import { haveSameOutcomes } from "../identity/outcomes.ts";
-import { call, evaluate, evaluateValue, type FunctionKind, readsOrder, Thrown } from "./call-frame.ts";
+import { call, evaluate, evaluateValue, readsOrder, Thrown } from "./call-frame.ts";
 import { type ActionOutcome, type Calls, checked, type Made, type Store } from "./error-places.ts";
 import type { Instance } from "./instances.ts";
 import { ObservedSource, type PartAt, type PartSource, type Recorder } from "./observe.ts";
@@ -45,13 +45,7 @@ export type Question =
 
 const dropMade = ({ source }: Made): void => source.drop();
 
-/** Calls a spec function for plain-evaluations.ts. Returns null if it threw or may depend on the order of ids. */
-export function plainly<T>(kind: FunctionKind, name: string, body: () => T): T | null {
-  const made = call(kind, name, [], body);
-  return made instanceof Thrown || (readsOrder() && kind !== "initial") ? null : made;
-}
-
-/** Returns the state to pass to a function inside `plainly`. */
+/** Returns the state to pass to a function in plain-evaluations.ts. */
 export function stateOver(source: Source): State {
   return new State(source);
 }

@@ -1,24 +1,33 @@
 /**
- * A fast path for models compiled from TLA+: "plain" evaluations, without field proxies and without the audit.
+ * A fast path for models compiled from TLA+: "plain" evaluations, on the front end's own values and without proxies.
  *
  * Compiled functions are pure, read and assign whole parts, and flag every choice that depends on the order of a
- * scalarset. An evaluation that makes such a choice, or throws, is abandoned and repeated on the normal path. `--audit
- * full` and the cross-check always take the normal path.
+ * scalarset. Only an evaluation with such a choice is audited (guard/audit/plain-audit.ts). If it fails that audit, or
+ * throws, it is repeated on the normal path. `--audit full` and the cross-check always take the normal path.
  */
 
 import type { Model } from "../../spec/model/model.ts";
 import { INITIAL_PREDICATE } from "../../spec/model/wording.ts";
 import { type Outcome, type Source, State } from "../../spec/state/state.ts";
 import type { PartStore } from "../parts/part-store.ts";
-import { plainly, type Question, stateOver } from "./evaluate-spec.ts";
+import type { Renaming } from "../symmetry/renamings.ts";
+import { call, type FunctionKind, readsOrder, Thrown } from "./call-frame.ts";
+import { type Question, stateOver } from "./evaluate-spec.ts";
 import type { Instance } from "./instances.ts";
 import type { Read } from "./observe.ts";
+import { PlainParts } from "./plain-parts.ts";
 
-/** Size limit of a worker's cache from values to ids. `#idOf` estimates the size of each value. */
-const CACHED_SIZE_MAX = 2 ** 24;
+export interface PlainEvaluation<Result> {
+  /** Null if the function threw. */
+  readonly result: Result | null;
+  /** Numbered as for `ActionEvaluations.idAt` or `Checks.#whatOf`. The audit appends its own reads. */
+  readonly reads: number[];
+  readonly readsOrder: boolean;
+}
 
 /** Gives a compiled function access to one state. Lists each slot read once, as the number `first + step * slot`. */
 class PlainSource implements Source {
+  readonly isPlain = true;
   isProperty = false;
   discarded = null;
   onRead = null;
@@ -26,11 +35,13 @@ class PlainSource implements Source {
   received = null;
   looksForReceived = false;
   readonly #parts: PartStore;
+  readonly #values: PlainParts;
   /** By slot: the `#reads` array that the slot was last added to. This keeps duplicates out of that array. */
   readonly #notedIn: (readonly number[] | null)[];
   readonly #first: number;
   readonly #step: number;
   #ids: Int32Array = new Int32Array(0);
+  #renaming: Renaming | null = null;
   /**
    * Set only for the state after a step. Returns whether the step left a slot unchanged. Calling `isKept` records no
    * read, because the memo key of a step property already includes the set of changed slots.
@@ -38,27 +49,39 @@ class PlainSource implements Source {
   isKept: ((slot: number) => boolean) | undefined;
   #reads: number[] = [];
 
-  constructor(parts: PartStore, first: number, step: number) {
+  constructor(parts: PartStore, values: PlainParts, first: number, step: number) {
     this.#parts = parts;
+    this.#values = values;
     this.#first = first;
     this.#step = step;
     this.#notedIn = Array.from(parts.kindAt, () => null);
   }
 
-  /** `before`: the state before the step, if `ids` is the state after a step. */
-  stateOf(ids: Int32Array, reads: number[], before?: Int32Array): State {
-    this.isKept = before && ((slot) => ids[slot] === before[slot]);
+  /**
+   * With a `renaming`, the function sees the renamed state, but `reads` gets the slots of `ids`. `before` is the state
+   * before the step, if `ids` is the state after a step.
+   */
+  stateOf(ids: Int32Array, reads: number[], renaming: Renaming | null, before?: Int32Array): State {
+    this.isKept = before && ((slot) => ids[this.#originOf(slot)] === before[this.#originOf(slot)]);
     this.#ids = ids;
     this.#reads = reads;
+    this.#renaming = renaming;
     return stateOver(this);
   }
 
+  #originOf(slot: number): number {
+    return this.#renaming === null ? slot : this.#renaming.inverse.slots[slot];
+  }
+
   read(slot: number): unknown {
-    if (this.#notedIn[slot] !== this.#reads) {
-      this.#notedIn[slot] = this.#reads;
-      this.#reads.push(this.#first + this.#step * slot);
+    const origin = this.#originOf(slot);
+    if (this.#notedIn[origin] !== this.#reads) {
+      this.#notedIn[origin] = this.#reads;
+      this.#reads.push(this.#first + this.#step * origin);
     }
-    return this.#parts.value(this.#parts.kindAt[slot], this.#ids[slot]);
+    const id = this.#ids[origin];
+    if (this.#renaming === null) return this.#values.valueOf(slot, id);
+    return this.#values.valueOf(slot, this.#parts.rename(this.#parts.kindAt[slot], id, this.#renaming));
   }
 
   hitBound(): void {}
@@ -66,57 +89,65 @@ class PlainSource implements Source {
   assertOpen(): void {}
 }
 
+const known = new WeakMap<PartStore, PlainEvaluations>();
+
 export class PlainEvaluations {
   /** False if every evaluation must be audited. */
   isOn = true;
   readonly #parts: PartStore;
+  readonly #values: PlainParts;
   readonly #ofAction: PlainSource;
   readonly #before: PlainSource;
   readonly #after: PlainSource;
-  /** By part kind: a cache from value to part id. */
-  #ids: Map<unknown, number>[] = [];
-  #cachedSize = 0;
 
-  static of(model: Model, parts: PartStore): PlainEvaluations | null {
-    return model.frontEnd === null ? null : new PlainEvaluations(parts);
+  /** Actions and checks share one instance, so that a worker decodes each part only once. */
+  static of({ frontEnd }: Model, parts: PartStore): PlainEvaluations | null {
+    if (frontEnd !== null && !known.has(parts))
+      known.set(parts, new PlainEvaluations(parts, new PlainParts(parts, frontEnd.encoding)));
+    return known.get(parts) ?? null;
   }
 
-  constructor(parts: PartStore) {
+  constructor(parts: PartStore, values: PlainParts) {
     this.#parts = parts;
-    this.#ofAction = new PlainSource(parts, 0, 1);
-    this.#before = new PlainSource(parts, 1, 2);
-    this.#after = new PlainSource(parts, 2, 2);
+    this.#values = values;
+    this.#ofAction = new PlainSource(parts, values, 0, 1);
+    this.#before = new PlainSource(parts, values, 1, 2);
+    this.#after = new PlainSource(parts, values, 2, 2);
   }
 
-  /** Returns each outcome's writes (see CompiledOutcome), or null to take the normal path. Adds to `reads`. */
-  action({ action, bound }: Instance, ids: Int32Array, reads: number[]): number[][] | null {
-    if (!this.isOn) return null;
-    const state = this.#ofAction.stateOf(ids, reads);
+  /** Evaluates an action. The result has the writes of each outcome; see CompiledOutcome. */
+  action(
+    { action, bound }: Instance,
+    ids: Int32Array,
+    renaming: Renaming | null,
+  ): PlainEvaluation<number[][]> {
+    const reads: number[] = [];
+    const state = this.#ofAction.stateOf(ids, reads, renaming);
     const made = plainly("action", action.name, () => [...statesIn(action.run(state, bound))]);
-    return made?.map((next) => this.#stepsTo(next)) ?? null;
+    return { result: made?.map((next) => this.#stepsTo(next)) ?? null, reads, readsOrder: readsOrder() };
   }
 
-  /** Evaluates a predicate; null means "take the normal path". Appends to `reads`, encoded as in `Checks.#whatOf`. */
   answer(
-    question: Question,
+    { kind, of }: Exclude<Question, { kind: "premise" }>,
     bound: Record<string, unknown>,
     before: Int32Array,
     after: Int32Array,
-    reads: number[],
-  ): boolean | null {
-    if (!this.isOn || question.kind === "premise") return null;
-    const from = this.#before.stateOf(before, reads);
-    return plainly(question.kind, question.of.name, () =>
-      question.kind === "step"
-        ? question.of.step(from, this.#after.stateOf(after, reads, before), bound)
-        : question.of.test(from, bound),
+    renaming: Renaming | null,
+  ): PlainEvaluation<boolean> {
+    const reads: number[] = [];
+    const from = this.#before.stateOf(before, reads, renaming);
+    const result = plainly(kind, of.name, () =>
+      kind === "step"
+        ? of.step(from, this.#after.stateOf(after, reads, renaming, before), bound)
+        : of.test(from, bound),
     );
+    return { result, reads, readsOrder: readsOrder() };
   }
 
   /** Returns an initializer's states as part ids, interning them one at a time; null to take the normal path. */
   initialized(ids: Int32Array, make: (state: State) => Outcome): Int32Array[] | null {
     return plainly("initial", INITIAL_PREDICATE, () =>
-      Array.from(statesIn(make(this.#ofAction.stateOf(ids, []))), (state) => {
+      Array.from(statesIn(make(this.#ofAction.stateOf(ids, [], null))), (state) => {
         const made = ids.slice();
         const steps = this.#stepsTo(state);
         for (let n = 0; n < steps.length; n += 2) made[steps[n]] = -1 - steps[n + 1];
@@ -128,26 +159,16 @@ export class PlainEvaluations {
 
   #stepsTo(state: State): number[] {
     const steps: number[] = [];
-    for (const { slot, kind, code, operand } of State.operationsOf(state))
-      steps.push(
-        slot,
-        code === "assign"
-          ? -1 - this.#idOf(kind.ordinal, operand)
-          : this.#parts.operations.intern(slot, code, operand),
-      );
+    for (const { slot, kind, operand } of State.operationsOf(state))
+      steps.push(slot, -1 - this.#values.idOf(kind.ordinal, operand));
     return steps;
   }
+}
 
-  #idOf(kind: number, value: unknown): number {
-    const known = this.#ids[kind]?.get(value);
-    if (known !== undefined) return known;
-    const id = this.#parts.intern(kind, value);
-    this.#cachedSize += 32 + (typeof value === "string" ? value.length : typeof value === "object" ? 256 : 0);
-    if (this.#cachedSize > CACHED_SIZE_MAX) [this.#ids, this.#cachedSize] = [[], 0];
-    this.#ids[kind] ??= new Map();
-    this.#ids[kind].set(value, id);
-    return id;
-  }
+/** Calls a spec function. Returns null if it threw. */
+function plainly<T>(kind: FunctionKind, name: string, body: () => T): T | null {
+  const made = call(kind, name, [], body);
+  return made instanceof Thrown ? null : made;
 }
 
 function statesIn(outcome: Outcome): Iterable<State> {

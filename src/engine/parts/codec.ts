@@ -25,28 +25,8 @@ import { RuleError, ValueError } from "../../spec/errors.ts";
 import { fieldNamesOf } from "../../spec/values/field-names.ts";
 import { type Id, type IdSet, indexOfId, isId, ModelValue, membersOf } from "../../spec/values/ids.ts";
 import { factoryOfCopy, findRecordType, recordTypeOf } from "../../spec/values/record-types.ts";
+import { TAG } from "../../spec/values/tags.ts";
 import { isPlainObject, isValueObject, unfinishedValue } from "../../spec/values/value.ts";
-
-const TAG = {
-  null: 0,
-  false: 1,
-  true: 2,
-  undefined: 3,
-  integer: 4,
-  double: 5,
-  string: 6,
-  modelValue: 7,
-  list: 8,
-  set: 9,
-  map: 10,
-  record: 11,
-  object: 12,
-  orderedSet: 13,
-  orderedMap: 14,
-  stack: 15,
-  bigint: 16,
-  orderedId: 17,
-} as const;
 
 /** Returns the number that encodes a model value: its index, its index after renaming, or its symmetry colour. */
 export type Naming = (setOrdinal: number, index: number) => number;
@@ -153,6 +133,54 @@ export class Codec {
   /** With `reversed`, inserts the members of unordered collections in the opposite order. */
   decode(bytes: Uint8Array, reversed = false): unknown {
     return new Reader(bytes, this.#sets, reversed, this.#isOfCopy).read();
+  }
+
+  /** Returns `encode(decode(bytes), naming)`, without building the value. */
+  renamed(bytes: Uint8Array, naming: Naming): Uint8Array {
+    if (this.#isWriting) return new Codec(this.#sets).renamed(bytes, naming);
+    this.#length = 0;
+    this.#naming = naming;
+    this.#copy(new Cursor(bytes));
+    return this.#bytes.slice(0, this.#length);
+  }
+
+  /** Copies the next encoded value, and applies the naming to it. */
+  #copy(from: Cursor): void {
+    const tag = from.bytes[from.at++];
+    this.#byte(tag);
+    if (tag <= TAG.undefined) return;
+    if (tag === TAG.double) return this.#copyBytes(from, 8);
+    if (tag === TAG.record) this.#copyBytes(from, this.#copyNumber(from));
+    const number = this.#copyNumber(from);
+    switch (tag) {
+      case TAG.integer:
+        return;
+      case TAG.string:
+      case TAG.bigint:
+        return this.#copyBytes(from, number);
+      case TAG.modelValue:
+        return this.#varint(this.#naming!(number, from.varint()));
+      case TAG.orderedId:
+        return this.#varint(from.varint());
+    }
+    const starts: number[] | null = number > 1 && (tag === TAG.set || tag === TAG.map) ? [] : null;
+    for (let left = number; left > 0; left--) {
+      starts?.push(this.#length);
+      if (tag === TAG.record || tag === TAG.object) this.#copyBytes(from, this.#copyNumber(from));
+      else if (tag === TAG.map || tag === TAG.orderedMap) this.#copy(from);
+      this.#copy(from);
+    }
+    if (starts !== null) this.#sort(starts);
+  }
+
+  #copyNumber(from: Cursor): number {
+    const number = from.varint();
+    this.#varint(number);
+    return number;
+  }
+
+  #copyBytes(from: Cursor, count: number): void {
+    for (let left = count; left > 0; left--) this.#byte(from.bytes[from.at++]);
   }
 
   #byte(byte: number): void {
@@ -283,11 +311,11 @@ export class Codec {
     } else if (isSet(value)) {
       const ordered = isOrdered(value);
       this.#byte(ordered ? TAG.orderedSet : TAG.set);
-      this.#members(ordered, value as unknown as Iterable<unknown>, (item) => this.#write(item));
+      this.#members(ordered, value, (item) => this.#write(item));
     } else if (isMap(value)) {
       const ordered = isOrdered(value);
       this.#byte(ordered ? TAG.orderedMap : TAG.map);
-      this.#members(ordered, value as unknown as Iterable<unknown>, (entry) => {
+      this.#members(ordered, value, (entry) => {
         const [key, item] = entry as [unknown, unknown];
         this.#write(key);
         this.#within("value", item);
@@ -299,58 +327,78 @@ export class Codec {
     }
   }
 
-  /** Writes members one after the other, sorted by their encodings unless the collection is ordered. */
-  #members(ordered: boolean, members: Iterable<unknown>, write: (member: unknown) => void): void {
-    const start = this.#length;
-    const encoded: Span[] = [];
+  /** Writes the count and the members, sorted by their encodings unless the collection is ordered. */
+  #members(ordered: boolean, members: Members, write: (member: unknown) => void): void {
+    this.#varint(members.size);
+    const starts: number[] = [];
     for (const member of members) {
-      const from = this.#length;
+      starts.push(this.#length);
       write(member);
-      encoded.push({ from, to: this.#length });
     }
+    if (!ordered) this.#sort(starts);
+  }
+
+  /** Sorts the values that were written last, which begin at the offsets `starts`, by their encodings. */
+  #sort(starts: number[]): void {
     const end = this.#length;
-    if (!ordered && encoded.length > 1) encoded.sort((a, b) => compareSpans(this.#bytes, a, b));
-    // Append the count and the sorted members, then move both over the unsorted members.
-    this.#varint(encoded.length);
-    for (const { from, to } of encoded) for (let at = from; at < to; at++) this.#byte(this.#bytes[at]);
-    const bytes = this.#bytes;
-    const length = this.#length - end;
-    for (let at = 0; at < length; at++) bytes[start + at] = bytes[end + at];
-    this.#length = start + length;
+    const order = starts.map((_, n) => n);
+    starts.push(end);
+    const compare = (a: number, b: number): number => compareSpans(this.#bytes, starts, a, b);
+    if (order.every((n) => n === 0 || compare(n - 1, n) <= 0)) return;
+    // Append the sorted values, then move them over the unsorted ones.
+    for (const n of order.sort(compare))
+      for (let at = starts[n]; at < starts[n + 1]; at++) this.#byte(this.#bytes[at]);
+    this.#bytes.copyWithin(starts[0], end, this.#length);
+    this.#length = end;
   }
 }
 
-interface Span {
-  readonly from: number;
-  readonly to: number;
-}
+type Members = Iterable<unknown> & { readonly size: number };
 
-/** Compares two spans of one array, in the order of `compareBytes`. */
-function compareSpans(bytes: Uint8Array, a: Span, b: Span): number {
-  const length = Math.min(a.to - a.from, b.to - b.from);
-  for (let at = 0; at < length; at++) {
-    const difference = bytes[a.from + at] - bytes[b.from + at];
+/** Compares two spans of one array, in the order of `compareBytes`. Span n is from `starts[n]` to `starts[n + 1]`. */
+function compareSpans(bytes: Uint8Array, starts: readonly number[], a: number, b: number): number {
+  const lengthOfA = starts[a + 1] - starts[a];
+  const lengthOfB = starts[b + 1] - starts[b];
+  for (let at = 0; at < lengthOfA && at < lengthOfB; at++) {
+    const difference = bytes[starts[a] + at] - bytes[starts[b] + at];
     if (difference !== 0) return difference;
   }
-  return a.to - a.from - (b.to - b.from);
+  return lengthOfA - lengthOfB;
 }
 
-class Reader {
-  readonly #bytes: Uint8Array;
+/** A position in an encoding. */
+class Cursor {
+  readonly bytes: Uint8Array;
+  at = 0;
+
+  constructor(bytes: Uint8Array) {
+    this.bytes = bytes;
+  }
+
+  varint(): number {
+    let number = 0;
+    for (let scale = 1; ; scale *= 0x80) {
+      const byte = this.bytes[this.at++];
+      number += (byte & 0x7f) * scale;
+      if (byte < 0x80) return number;
+    }
+  }
+}
+
+class Reader extends Cursor {
   readonly #sets: readonly IdSet[];
   readonly #reversed: boolean;
   readonly #isOfCopy: boolean;
-  #at = 0;
 
   constructor(bytes: Uint8Array, sets: readonly IdSet[], reversed: boolean, isOfCopy: boolean) {
+    super(bytes);
     this.#isOfCopy = isOfCopy;
-    this.#bytes = bytes;
     this.#sets = sets;
     this.#reversed = reversed;
   }
 
   read(): unknown {
-    const tag = this.#bytes[this.#at++];
+    const tag = this.bytes[this.at++];
     switch (tag) {
       case TAG.null:
         return null;
@@ -361,12 +409,12 @@ class Reader {
       case TAG.undefined:
         return undefined;
       case TAG.integer: {
-        const coded = this.#varint();
+        const coded = this.varint();
         return coded % 2 === 0 ? coded / 2 : -(coded + 1) / 2;
       }
       case TAG.double: {
-        const view = new DataView(this.#bytes.buffer, this.#bytes.byteOffset + this.#at, 8);
-        this.#at += 8;
+        const view = new DataView(this.bytes.buffer, this.bytes.byteOffset + this.at, 8);
+        this.at += 8;
         return view.getFloat64(0);
       }
       case TAG.string:
@@ -375,8 +423,8 @@ class Reader {
         return BigInt(this.#string());
       case TAG.modelValue:
       case TAG.orderedId: {
-        const set = this.#sets[this.#varint()];
-        return membersOf(set)[this.#varint()];
+        const set = this.#sets[this.varint()];
+        return membersOf(set)[this.varint()];
       }
       case TAG.list:
         return List(this.#items());
@@ -404,25 +452,14 @@ class Reader {
       case TAG.object:
         return Object.freeze(this.#named(unfinishedValue()));
       default:
-        throw new Error(`a stored value is damaged: unknown tag ${String(tag)} at byte ${this.#at - 1}`);
-    }
-  }
-
-  #varint(): number {
-    let number = 0;
-    let scale = 1;
-    for (;;) {
-      const byte = this.#bytes[this.#at++];
-      number += (byte & 0x7f) * scale;
-      if (byte < 0x80) return number;
-      scale *= 0x80;
+        throw new Error(`a stored value is damaged: unknown tag ${String(tag)} at byte ${this.at - 1}`);
     }
   }
 
   #string(): string {
-    const length = this.#varint();
-    const text = decodeString(this.#bytes, this.#at, length);
-    this.#at += length;
+    const length = this.varint();
+    const text = decodeString(this.bytes, this.at, length);
+    this.at += length;
     return text;
   }
 
@@ -432,18 +469,18 @@ class Reader {
 
   #items(): unknown[] {
     const items: unknown[] = [];
-    for (let left = this.#varint(); left > 0; left--) items.push(this.read());
+    for (let left = this.varint(); left > 0; left--) items.push(this.read());
     return items;
   }
 
   #entries(): [unknown, unknown][] {
     const entries: [unknown, unknown][] = [];
-    for (let left = this.#varint(); left > 0; left--) entries.push([this.read(), this.read()]);
+    for (let left = this.varint(); left > 0; left--) entries.push([this.read(), this.read()]);
     return entries;
   }
 
   #named(fields: Record<string, unknown>): Record<string, unknown> {
-    const count = this.#varint();
+    const count = this.varint();
     for (let at = 0; at < count; at++) {
       const field = this.#string();
       fields[field] = this.read();

@@ -3,22 +3,22 @@
  * because one value can be as large as a million others. When the young generation is full, it replaces the old one. So
  * even a value in constant use is recomputed now and then, which is cheaper than tracking every use.
  */
-export class PartCache<T> {
+export class PartCache<T, Key = number> {
   readonly #sizeMax: number;
   #size = 0;
-  #young: Map<number, T>[] = [];
-  #old: Map<number, T>[] = [];
+  #young: Map<Key, T>[] = [];
+  #old: Map<Key, T>[] = [];
 
   /** `sizeMax`: the size of one generation, in the unit of the `size` argument of `put`. */
   constructor(sizeMax: number) {
     this.#sizeMax = sizeMax;
   }
 
-  get(kind: number, id: number): T | undefined {
+  get(kind: number, id: Key): T | undefined {
     return this.#young[kind]?.get(id) ?? this.#old[kind]?.get(id);
   }
 
-  put(kind: number, id: number, made: T, size: number): void {
+  put(kind: number, id: Key, made: T, size: number): void {
     this.#young[kind] ??= new Map();
     this.#young[kind].set(id, made);
     this.#size += size;

@@ -109,7 +109,7 @@ export class PartStore extends PartValues {
     if (stored.form === "value")
       return this.internBytes(
         stored,
-        this.codec.encode(this.value(stored.ordinal, id), this.#namingOf(permutation)),
+        this.codec.renamed(this.bytesOf(stored.ordinal, id), this.#namingOf(permutation)),
       );
     const words = this.content(stored, id);
     const step = stored.form === "unordered" ? 2 : 1;
@@ -189,7 +189,7 @@ export class PartStore extends PartValues {
     put: (name: number, signature: number) => void,
   ): void {
     const { firstName, nameCount } = this.names;
-    const value = this.value(kind, id);
+    const encoded = this.bytesOf(kind, id);
     const owners = this.#ownerNames(slot);
     const declared = this.#declared[this.kindAt[slot]];
     let salt = Math.imul(kind + 1, 0x9e3779b1);
@@ -199,7 +199,7 @@ export class PartStore extends PartValues {
     });
     const namesHere = this.namesOf(kind, id);
     const sign = (marked: number): number => {
-      const bytes = this.codec.encode(value, (set, index) => {
+      const bytes = this.codec.renamed(encoded, (set, index) => {
         const first = firstName[set];
         if (first < 0) return index;
         const name = first + index;
@@ -208,7 +208,7 @@ export class PartStore extends PartValues {
         return base + (owner >= 0 ? 2 + owner : name === marked ? 1 : 0);
       });
       let hash = salt;
-      for (const byte of bytes) hash = Math.imul(hash ^ byte, 0x01000193);
+      for (let at = 0; at < bytes.length; at++) hash = Math.imul(hash ^ bytes[at], 0x01000193);
       return avalanche(hash);
     };
     const plain = sign(-1);

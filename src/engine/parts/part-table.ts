@@ -449,7 +449,7 @@ export class PartTable {
     if (nameCount > 31) return -1;
     let mask = 0;
     const bytes = new Uint8Array(words.buffer, words.byteOffset, length);
-    this.codec.encode(this.codec.decode(bytes), (set, index) => {
+    this.codec.renamed(bytes, (set, index) => {
       const first = firstName[set];
       if (first >= 0) mask |= 1 << (first + index);
       return index;

@@ -58,6 +58,16 @@ export class PartValues extends PartTable {
     return this.internCollection(stored, stored.form === "unordered" ? sortPairs(words) : words);
   }
 
+  /** Like `intern`, given the encoding of a value that has no fields. */
+  internEncoded(kind: number, bytes: Uint8Array): number {
+    const stored = this.kinds[kind];
+    const members = this.kinds[stored.members];
+    return this.internCollection(stored, [
+      this.#internValue(members, WHOLE),
+      this.internBytes(members, bytes),
+    ]);
+  }
+
   /** Returns a value's cached id. An object is cached only if this worker decoded it, as other objects may change. */
   #knownId(stored: StoredKind, value: unknown): number | undefined {
     return typeof value === "object" && value !== null

@@ -8,7 +8,7 @@ import { BEYOND, type DecisionTree } from "../evaluation/decision-tree.ts";
 import { ask, finalThrew, type Question } from "../evaluation/evaluate-spec.ts";
 import { productOf } from "../evaluation/instances.ts";
 import { type Read, Recorder } from "../evaluation/observe.ts";
-import { PlainEvaluations } from "../evaluation/plain-evaluations.ts";
+import { type PlainEvaluation, PlainEvaluations } from "../evaluation/plain-evaluations.ts";
 import { mapped } from "../mapped.ts";
 import type { PartStore } from "../parts/part-store.ts";
 import { StateValues } from "../parts/state-values.ts";
@@ -30,11 +30,14 @@ const ANSWER = { true: -1, false: -2, error: -3 } as const;
 /** A placeholder for the error of a memoized evaluation that threw. To get the real error, evaluate again. */
 const THREW = new Error("a property threw an error earlier, and dscheck did not store the error's text");
 
-export interface CheckEvaluation {
+export interface AskedCheck {
   readonly check: Check;
   readonly instance: CheckInstance;
   readonly before: Int32Array;
   readonly after: Int32Array;
+}
+
+export interface CheckEvaluation extends AskedCheck {
   readonly answer: CheckAnswer;
   readonly reads: readonly Read[];
 }
@@ -45,6 +48,8 @@ export class Checks {
   readonly plain: PlainEvaluations | null;
   /** The audit's hook; see ActionEvaluations.onEvaluation. It must copy any state array that it wants to keep. */
   onEvaluation: ((evaluation: CheckEvaluation) => readonly Read[]) | null = null;
+  /** See ActionEvaluations.onOrderRead. */
+  onOrderRead: (asked: AskedCheck, made: PlainEvaluation<boolean>) => boolean = () => true;
   /** Called for every observed evaluation, with the `reads` and `listed` of its Recorder. */
   onReads: ((check: Check, reads: readonly Read[], listed: readonly StateVariable[]) => void) | null = null;
   /** Called when a check causes a spec error; see ActionEvaluations.onSpecError. */
@@ -250,17 +255,21 @@ export class Checks {
     before: Int32Array,
     after: Int32Array,
   ): [CheckAnswer, number[]] {
-    const path: number[] = [];
-    const plain = this.plain?.answer(check.question, instance.bound, before, after, path) ?? null;
-    if (plain !== null) return [plain, path];
+    const { question } = check;
+    const isPlain = this.plain?.isOn === true && question.kind !== "premise";
+    const plain = isPlain ? this.plain!.answer(question, instance.bound, before, after, null) : null;
+    if (
+      plain?.result != null &&
+      (!plain.readsOrder || this.onOrderRead({ check, instance, before, after }, plain))
+    )
+      return [plain.result, plain.reads];
     const { answer, reads, listed } = this.observe(check, instance.bound, before, after);
     this.onReads?.(check, reads, listed);
     const beyond = this.onEvaluation?.({ check, instance, before, after, answer, reads }) ?? [];
     const numberOf = (read: Read): number => this.#whatOf(read, read.side === 0 ? before : after);
     const audited = mapped(beyond, (read) => BEYOND + numberOf(read));
-    // `path` holds the reads of an abandoned plain evaluation, if any. They come first, because every evaluation of
-    // this instance begins with them.
-    return [answer, [...path, ...mapped(reads, numberOf), ...audited]];
+    // The reads of a rejected plain evaluation come first, because every evaluation of this instance begins with them.
+    return [answer, [...(plain?.reads ?? []), ...mapped(reads, numberOf), ...audited]];
   }
 
   #evaluateAnew(check: Check, instance: CheckInstance, before: Int32Array, after: Int32Array): CheckAnswer {

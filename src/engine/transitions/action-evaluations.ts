@@ -17,7 +17,7 @@ import {
   type Read,
   Recorder,
 } from "../evaluation/observe.ts";
-import { PlainEvaluations, wholeReads } from "../evaluation/plain-evaluations.ts";
+import { type PlainEvaluation, PlainEvaluations, wholeReads } from "../evaluation/plain-evaluations.ts";
 import { RefusedActions } from "../evaluation/refused-actions.ts";
 import { mapped } from "../mapped.ts";
 import { PartCache } from "../parts/part-cache.ts";
@@ -86,6 +86,9 @@ export class ActionEvaluations {
         evaluation: ActionEvaluation,
       ) => readonly Read[])
     | null = null;
+  /** The audit's hook for a plain evaluation that read the order of ids. Returns whether the evaluation may be used. */
+  onOrderRead: (instance: Instance, ids: Int32Array, made: PlainEvaluation<number[][]>) => boolean = () =>
+    true;
   /** Called with the action's ordinal for every new observed evaluation. */
   onReads: ((action: number, evaluation: ActionEvaluation) => void) | null = null;
   /** Called when an action causes a spec error. If the hook returns, the search continues to the end of the level. */
@@ -196,7 +199,10 @@ export class ActionEvaluations {
     const known = this.trees.find(instance.ordinal, message, ids, this.#idAt);
     if (known !== 0) return known;
     try {
-      return this.#evaluatePlainly(instance, ids) ?? this.#evaluateObserved(instance, message, ids);
+      const plain = this.plain?.isOn === true ? this.plain.action(instance, ids, null) : null;
+      return plain?.result != null && (!plain.readsOrder || this.onOrderRead(instance, ids, plain))
+        ? this.#addPlain(instance, ids, plain.result, plain.reads)
+        : this.#evaluateObserved(instance, message, ids, plain?.reads ?? []);
     } catch (error) {
       if (!(error instanceof RuleError)) throw error;
       this.onSpecError(instance.action.ordinal, error);
@@ -204,10 +210,7 @@ export class ActionEvaluations {
     }
   }
 
-  #evaluatePlainly(instance: Instance, ids: Int32Array): number | null {
-    const reads: number[] = [];
-    const outcomes = this.plain?.action(instance, ids, reads) ?? null;
-    if (outcomes === null) return null;
+  #addPlain(instance: Instance, ids: Int32Array, outcomes: readonly number[][], reads: number[]): number {
     this.refused.note(instance.action.ordinal, outcomes, 0, false);
     this.groups.noteReads(instance, reads);
     const rows = [outcomes.length, 0, 0, 0, reads.length];
@@ -218,10 +221,11 @@ export class ActionEvaluations {
       rows.push(0, steps.length / 2);
       for (const word of steps) rows.push(word);
     }
-    return this.trees.add(instance.ordinal, -1, (at) => ids[at], rows);
+    return this.trees.add(instance.ordinal, -1, (at) => ids[at & (BEYOND - 1)], rows);
   }
 
-  #evaluateObserved(instance: Instance, message: number, ids: Int32Array): number {
+  /** `plainReads`: the reads of a rejected plain evaluation. The key begins with them, as for an accepted one. */
+  #evaluateObserved(instance: Instance, message: number, ids: Int32Array, plainReads: number[]): number {
     const evaluation = this.observe(instance, message, ids);
     const steps = mapped(evaluation.outcomes, (outcome) => outcome.steps);
     const limits = evaluation.boundsHit | this.#spentBy(evaluation);
@@ -232,6 +236,7 @@ export class ActionEvaluations {
       ...mapped(this.plain === null ? evaluation.reads : wholeReads(evaluation.reads), (read) =>
         this.#numberOf(read, ids),
       ),
+      ...plainReads.filter((read) => read >= BEYOND),
       ...mapped(beyond, (read) => BEYOND + this.#numberOf(read, ids)),
     ];
     this.groups.noteReads(instance, reads);

@@ -44,6 +44,7 @@ import type {
   Whole,
 } from "./audited-evaluation.ts";
 import { auditedIgnoring } from "./audited-ignoring.ts";
+import { plainAudit } from "./plain-audit.ts";
 
 /**
  * All renamings are tried if there are at most this many, otherwise each swap of two members. The limit is higher for
@@ -85,6 +86,7 @@ interface Different {
 export class Audit {
   /** False once the search is over, because evaluations that only explain the result need no audit. */
   isActive = true;
+  readonly plain: ReturnType<typeof plainAudit>;
   readonly #context: AuditContext;
   readonly #plan: Pick<AuditPlan, "isChosen" | "isSample">;
   readonly #specErrors: SpecErrors;
@@ -117,6 +119,9 @@ export class Audit {
       const instances = transitions.instances.filter((instance) => instance.action === action);
       return new RenamedInstances(`action ${action.name}`, instances, parts);
     });
+    this.plain = plainAudit(context, this.#renamedInstances, () =>
+      this.isActive ? this.#renamingsForOrder : [],
+    );
   }
 
   /** Audits an evaluation of an action. Returns the reads that only its renamings made, to extend its cache key. */

@@ -54,7 +54,7 @@ export class AuditHooks {
     this.#setup = setup;
     if (options.audit === false) return;
     const { model, memory, transitions, checks } = engine;
-    for (const { plain } of [transitions, checks]) if (plain !== null) plain.isOn = options.audit !== "full";
+    if (checks.plain !== null) checks.plain.isOn = options.audit !== "full";
     this.#plan = new AuditPlan(engine, {
       isSample: options.audit === "sample",
       isFull:
@@ -66,6 +66,8 @@ export class AuditHooks {
       if (audit.isActive) this.#ignored?.noteEvaluation(instance, message, ids, evaluation);
       return audit.afterAction(instance, message, ids, evaluation);
     };
+    transitions.onOrderRead = audit.plain.ofAction;
+    checks.onOrderRead = audit.plain.ofCheck;
     transitions.onAppend = (...append) => audit.afterAppend(...append);
     checks.onEvaluation = (evaluation) => audit.afterAnswer(evaluation);
     engine.ignored.onAsked = (asked) => audit.afterIgnoring(asked);

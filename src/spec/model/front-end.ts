@@ -49,6 +49,16 @@ export interface FrontEnd {
   readonly unused: readonly Remark[];
   readonly slips: Slips;
   readonly run: OfRun;
+  readonly encoding: Encoding;
+}
+
+/**
+ * Converts between the front end's own values and the canonical encodings of parts (engine/parts/codec.ts), for plain
+ * evaluations. An encoding is a string with one character for each byte.
+ */
+export interface Encoding {
+  encode(value: unknown): string;
+  decode(encoded: string, slot: number): unknown;
 }
 
 /** Likely mistakes in a TLA+ spec that can be detected only during a search. */

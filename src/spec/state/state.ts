@@ -53,6 +53,8 @@ export interface Source {
   assertOpen(): void;
   /** A property can read histories but not change the state. An action can change the state but not read histories. */
   readonly isProperty: boolean;
+  /** Whether values are read and assigned in the form of the model's front end; see `Encoding`. */
+  readonly isPlain?: boolean;
   /** The calls whose resulting state the spec ignored; null if there are none. */
   discarded: readonly Call[] | null;
   /** Called with each slot that is read, while `readsOf` is active. */

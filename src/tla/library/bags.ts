@@ -9,7 +9,7 @@ import { Product } from "../values/spaces.ts";
 import { EMPTY_TUPLE, keysOf, type Value } from "../values/value.ts";
 import { agreesInAnyOrder, TRIED_MAX } from "./any-order.ts";
 import { product, sum } from "./folds.ts";
-import { type Callback, type Host, type LibraryModule, taking } from "./native.ts";
+import { type Callback, type LibraryModule, taking } from "./native.ts";
 import { fitting } from "./numbers.ts";
 
 type Counts = readonly (readonly [Value, number])[];
@@ -86,14 +86,13 @@ function withCopies(op: Callback, base: Result, item: Result, count: number): Re
 /**
  * Implements FoldBag. TLC passes the accumulator as the first argument. It visits the members in the order in which the
  * bag was built, unless an earlier operation has sorted the bag. So the result is known only if it is the same in every
- * order.
+ * order. A known result therefore cannot break SYMMETRY.
  */
-function foldBag(this: Host, op: Callback, base: Result, given: Result, commutes: boolean): Result {
+function foldBag(op: Callback, base: Result, given: Result, commutes: boolean): Result {
   const bag = asMapping(given);
   const step = (before: Result, member: Value): Result =>
     withCopies(op, before, member, countIn(bag, member));
   const all = keysOf(bag);
-  this.readsOrder(all);
   const result = all.reduce(step, base);
   if (commutes || agreesInAnyOrder(all, base, step)) return result;
   const which =

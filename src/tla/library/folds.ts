@@ -60,10 +60,10 @@ function folding(
   function run(this: Host, op: Callback, ...args: Result[]): Result {
     const [base, set, f] = partsOf(...args);
     const all = members(set);
-    this.readsOrder(all);
+    const commutes = args[count];
+    if (!commutes) this.readsOrder(all);
     const step = (total: Result, one: Value): Result => op(f === undefined ? one : apply(f, one), total);
     const result = all.reduce(step, base);
-    const commutes = args[count];
     if (commutes) return result;
     const isHarmless = (): boolean => agreesInAnyOrder(all, base, step);
     expectOrder("a fold", this.names, set, isHarmless);

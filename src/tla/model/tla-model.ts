@@ -7,11 +7,13 @@ import type { OfRun } from "../../spec/model/ordered.ts";
 import type { StateView } from "../../spec/state/state.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 import { takeOrderRead } from "../../spec/values/order-reads.ts";
+import { cached } from "../../walk/cached.ts";
 import type { Compiled } from "../compile/compiler.ts";
 import { Frame } from "../compile/frame.ts";
 import { attempt, BeyondLimits, FalseAssertion, type Place } from "../errors.ts";
 import { type Named, type Program, searchedIn } from "../program.ts";
 import { type Access, accessing, joined, type Step, taken } from "../split/access.ts";
+import { Encoder } from "../split/encoder.ts";
 import { initialStates } from "../split/initial.ts";
 import { Layout, type Part } from "../split/layout.ts";
 import { distinct, WHOLE } from "../split/shape.ts";
@@ -46,6 +48,7 @@ export class TlaModel {
   readonly actions: readonly TlaAction[];
   readonly slips: SlipTable;
   readonly level: OfRun["level"];
+  readonly encoding: Encoder;
   readonly #layout: Layout;
   readonly #division: Division;
 
@@ -62,6 +65,7 @@ export class TlaModel {
       program.variables.map((one) => [one, split && !apart?.has(one) ? profile.shapes[one.index] : WHOLE]),
     );
     this.#layout = new Layout(model, new Store(program.names, program.orbits, sets), shapes);
+    this.encoding = new Encoder(this.#layout);
     const level = useOf(searchedIn(program), ["level"]);
     if (level !== null) this.#layout.level = placing(level.location, () => model.cell("#level", 1));
     this.level = level && { ...level, at: this.#layout.level!.kind.firstSlot };
@@ -177,18 +181,20 @@ export class TlaModel {
       columns.map(([key, values]) => [key, values.map((one) => this.toStored(one))]),
     );
     const valid = pieces.map((piece) => new Set(piece.rows.map((row) => codeOf(tupleOf(row)))));
-    const areAllValid =
-      valid.reduce((sum, { size }) => sum + size, 0) ===
-      columns.reduce((count, [, { length }]) => count * length, 1);
-    this.model.action(name, ranges, (state, bound) => {
+    const calls = new WeakMap<object, ReturnType<typeof callOf>>();
+    const callOf = (bound: Readonly<Record<string, unknown>>) => {
       const choice = itemsOf(choices.length > 1 ? this.fromStored(bound[PIECE]) : choices[0]);
       const at = choice[0] as number;
       const row = parameters.map((parameter) => this.fromStored(bound[parameter]));
       for (let n = 1; n < choice.length; n++) row.push(choice[n]);
-      if (!areAllValid && !valid[at].has(codeOf(tupleOf(row)))) return null;
+      return { run: pieces[at].run, row, isValid: valid[at].has(codeOf(tupleOf(row))) };
+    };
+    this.model.action(name, ranges, (state, bound) => {
+      const { run, row, isValid } = cached(calls, bound, () => callOf(bound));
+      if (!isValid) return null;
       const stepsFrom = (access: Access): Step[] => {
         const steps: Step[] = [];
-        pieces[at].run(access.frame, row, (built) => steps.push(access.stepTo(built.values)) < 0);
+        run(access.frame, row, (built) => steps.push(access.stepTo(built.values)) < 0);
         return steps;
       };
       const made = this.#evaluate(state, null, stepsFrom).map((step) => taken(this.#layout, state, step));

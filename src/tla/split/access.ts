@@ -20,16 +20,19 @@ import { addWrites, changedView, type Parts, viewOf, type Write } from "./views.
 /** Reads the stored values of a state by slot. */
 interface Reader {
   read(slot: number): unknown;
+  readonly isPlain?: boolean | undefined;
 }
+
+/** In a plain evaluation, the engine converts the values itself, with encoder.ts. */
+const UNCONVERTED = { encode: (value: Value): unknown => value, decode: (part: unknown) => part as Value };
 
 /** Returns a reader for a state. A state without pending writes is read directly from storage, which is faster. */
 export function readerOf(layout: Layout, state: StateView): Reader {
-  if (state instanceof State && State.operationsOf(state).length === 0) {
-    const source = State.sourceOfReturned(state);
-    if (source.onRead === null) return source;
-  }
+  const source = state instanceof State ? State.sourceOfReturned(state) : null;
+  if (source?.onRead === null && State.operationsOf(state as State).length === 0) return source;
   const untyped = state as { get(part: Pick<Part, "kind">, ...owners: readonly Id[]): unknown };
   return {
+    isPlain: source?.isPlain,
     read(slot) {
       const part = layout.bySlot.get(slot);
       if (slot === layout.level?.kind.firstSlot) return state.get(layout.level);
@@ -50,6 +53,7 @@ export class Access implements Parts {
   declare readonly frame: Frame;
   declare readonly layout: Layout;
   declare readonly state: Reader;
+  declare readonly store: typeof UNCONVERTED;
   declare readonly fallbacks: Fallbacks;
   /** The decoded values that were read so far, indexed by part. */
   declare readonly known: (Value | undefined)[];
@@ -60,6 +64,7 @@ export class Access implements Parts {
     this.frame = new Frame((index) => this.load(index));
     this.layout = layout;
     this.state = state;
+    this.store = state.isPlain === true ? UNCONVERTED : layout.store;
     this.known = [];
     this.supposed = [];
     this.fallbacks = isCareful ? this.readFallbacks() : null;
@@ -80,7 +85,7 @@ export class Access implements Parts {
       throw new BeyondLimits('TLCGet("level") is unavailable: dscheck records it only if the spec uses it');
     }
     const fallback = this.fallbacks?.get(index) ?? null;
-    if (fallback !== null) return this.layout.store.decode(fallback);
+    if (fallback !== null) return this.store.decode(fallback);
     const split = this.layout.splits[index];
     if (split.kind !== "whole" && !this.supposed.includes(index)) this.supposed.push(index);
     return viewOf(split, this);
@@ -97,7 +102,7 @@ export class Access implements Parts {
       this.supposed[at] = this.supposed.at(-1)!;
       this.supposed.pop();
     }
-    const value = this.layout.store.decode(stored);
+    const value = this.store.decode(stored);
     this.known[number] = value;
     return value;
   }
@@ -116,7 +121,7 @@ export class Access implements Parts {
       } else {
         writes.length = count;
         fallbacks ??= splits.map(() => null);
-        fallbacks[index] = store.encode(force(value));
+        fallbacks[index] = this.store.encode(force(value));
       }
     }
     // A write is normally dropped if the part was read and already has that value. Under symmetry, keep all writes,
@@ -132,6 +137,7 @@ export function assigned(
   before: State,
   writes: readonly (readonly [number, Value | null])[],
 ): State {
+  const form = State.sourceOfReturned(before).isPlain === true ? UNCONVERTED : store;
   let state = before;
   for (const write of writes) {
     const part = parts[write[0]];
@@ -141,7 +147,7 @@ export function assigned(
       part,
       part.owners[0],
       part.owners[1],
-      write[1] === null ? null : store.encode(write[1]),
+      write[1] === null ? null : form.encode(write[1]),
     );
   }
   return state;

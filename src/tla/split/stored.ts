@@ -1,5 +1,5 @@
 /**
- * Converts values to and from the form that the engine stores. The engine needs a value's structure only to permute
+ * Converts values to and from the form that the engine stores; encoder.ts is the fast path. The engine needs a value's structure only to permute
  * symmetric model values. Any value without them is stored as a compact string, its code (values/code.ts), which is
  * much faster. Numbers and booleans are stored unchanged.
  *
@@ -22,9 +22,8 @@ const ENTRY_SIZE = 32;
 export class Store {
   /** The id set of each symmetry set. */
   readonly sets: readonly IdSet[];
+  readonly orbits: readonly (readonly Atom[])[];
   readonly #names: Names;
-  readonly #ids = new Map<Atom, Id>();
-  readonly #orbits = new Map<string, readonly Atom[]>();
   readonly #ofObjects = new WeakMap<object, Value>();
   readonly #asObjects = new WeakMap<object, object>();
   #young = new Map<string, Value>();
@@ -34,14 +33,16 @@ export class Store {
   constructor(names: Names, orbits: readonly (readonly Atom[])[], sets: readonly IdSet[]) {
     this.#names = names;
     this.sets = sets;
-    for (const [at, set] of sets.entries()) {
-      this.#orbits.set(set.name, orbits[at]);
-      for (const [n, id] of membersOf(set).entries()) this.#ids.set(orbits[at][n], id);
-    }
+    this.orbits = orbits;
   }
 
   idOf(atom: Atom): Id {
-    return this.#ids.get(atom)!;
+    return membersOf(this.sets[atom.orbit])[this.orbits[atom.orbit].indexOf(atom)];
+  }
+
+  /** Returns the model value at `index` in the id set with the given ordinal or name. */
+  atomOf(set: number | string, index: number): Atom {
+    return this.orbits[this.sets.findIndex(({ ordinal, name }) => ordinal === set || name === set)][index];
   }
 
   encode(value: Value): unknown {
@@ -52,20 +53,13 @@ export class Store {
       this.#asObjects.set(value, stored);
       return stored;
     }
-    const text = codeOf(value);
-    // Reuse the string object of an equal cached value, so that the engine's lookup need not compare characters.
-    value.code = codeOf(this.#young.get(text) ?? this.#memoize(text, value));
-    return value.code;
+    return codeOf(value);
   }
 
   decode(stored: unknown): Value {
-    if (typeof stored === "string")
-      return (
-        this.#young.get(stored) ??
-        this.#memoize(stored, this.#old.get(stored) ?? valueOfCode(stored, this.#names))
-      );
+    if (typeof stored === "string") return this.cached(stored, () => valueOfCode(stored, this.#names));
     if (typeof stored !== "object") return stored as number | boolean;
-    if (isId(stored)) return this.#orbits.get(stored.set)![indexOfId(stored)];
+    if (isId(stored)) return this.atomOf(stored.set, indexOfId(stored));
     let value = this.#ofObjects.get(stored!);
     if (value === undefined) {
       value = this.#rebuilt(stored!);
@@ -108,7 +102,11 @@ export class Store {
     return fromEntries(entries);
   }
 
-  #memoize(text: string, value: Value): Value {
+  /** Returns the cached value of a code or an encoding. The two never begin with the same character. */
+  cached(text: string, decode: () => Value): Value {
+    const known = this.#young.get(text);
+    if (known !== undefined) return known;
+    const value = this.#old.get(text) ?? decode();
     this.#size += text.length + ENTRY_SIZE;
     if (this.#size > MEMOIZED_MAX) [this.#old, this.#young, this.#size] = [this.#young, new Map(), 0];
     this.#young.set(text, value);

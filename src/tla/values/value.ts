@@ -12,6 +12,8 @@ export class Atom {
   readonly rank: number;
   /** Caches `codeOf`. */
   code: string | undefined;
+  /** Caches the value's encoding; see split/encoder.ts. */
+  encoded: string | undefined;
   /** For a typed model value such as `a_1`, the character code of its first letter. Otherwise 0. */
   readonly type: number;
   /** The index of the symmetry set that contains this model value, or -1. */
@@ -37,12 +39,15 @@ export class FiniteSet {
   declare readonly members: readonly Value[];
   /** Caches `codeOf`. */
   declare code: string | undefined;
+  /** Caches the value's encoding; see split/encoder.ts. */
+  declare encoded: string | undefined;
   /** Caches a result of `isSubset`: a constant set that has this value as a member, or null. */
   declare within: object | null;
 
   constructor(members: readonly Value[]) {
     this.members = members;
     this.code = undefined;
+    this.encoded = undefined;
     this.within = null;
   }
 }
@@ -54,6 +59,8 @@ export class Mapping {
   declare readonly values: readonly Value[];
   /** Caches `codeOf`. */
   declare code: string | undefined;
+  /** Caches the value's encoding; see split/encoder.ts. */
+  declare encoded: string | undefined;
   /** Caches a result of `isSubset`: a constant set that has this value as a member, or null. */
   declare within: object | null;
 
@@ -61,6 +68,7 @@ export class Mapping {
     this.keys = keys;
     this.values = values;
     this.code = undefined;
+    this.encoded = undefined;
     this.within = null;
   }
 }

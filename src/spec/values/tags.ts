@@ -1,0 +1,21 @@
+/** The first byte of each kind of value in the canonical encoding (engine/parts/codec.ts). Checkpoints store them. */
+export const TAG = {
+  null: 0,
+  false: 1,
+  true: 2,
+  undefined: 3,
+  integer: 4,
+  double: 5,
+  string: 6,
+  modelValue: 7,
+  list: 8,
+  set: 9,
+  map: 10,
+  record: 11,
+  object: 12,
+  orderedSet: 13,
+  orderedMap: 14,
+  stack: 15,
+  bigint: 16,
+  orderedId: 17,
+} as const;
