@@ -53,6 +53,8 @@ function isSmallBudget({ role, limit }: StateVariable): boolean {
 /** A bit width is too narrow when more than this share of its ids is in use. */
 const FULL = 0.9;
 
+const ROOM_TO_GROW = 4;
+
 /** A variable gets at most this many spare bits. It gets a spare bit only if the state then needs no extra word. */
 const SPARE_MAX = 3;
 
@@ -72,9 +74,11 @@ export function growBits(
   const isNarrow = (at: number): boolean =>
     (used[at] !== 0 && before[at] === 0) || countAt(at) > 2 ** before[at] * FULL;
   if (!bits.some((_, at) => isNarrow(at) && before[at] < WORD_BITS)) return false;
+  // A TLA+ model has many variables that grow. Room to grow spares it several new layouts in each level.
+  const room = model.frontEnd === null ? 1 : ROOM_TO_GROW;
   // Start again from the minimum widths, because one variable's spare bits may now be needed by another.
   for (let at = 0; at < bits.length; at++) {
-    const needed = Math.max(used[at] === 0 ? 0 : 1, bitsNeeded(countAt(at)));
+    const needed = Math.max(used[at] === 0 ? 0 : 1, bitsNeeded(countAt(at) * (countAt(at) > 16 ? room : 1)));
     bits[at] = isKnown(at)
       ? Math.max(needed, before[at])
       : isNarrow(at)

@@ -59,11 +59,14 @@ export class StateSpace implements Batch {
   readonly from: Int32Array;
   readonly to: Int32Array;
   readonly changed: Int32Array;
+  /** The batch index of the parent in `from`, or -1. */
+  #loadedParent = -1;
 
   readonly #memory: SharedMemory;
   readonly #parts: PartStore;
   readonly #transitions: Transitions;
   readonly #checks: Checks;
+  readonly #constraints: readonly Check[];
   readonly #makeLoop: (capacityMin: number) => Loop;
   #loop: Loop;
   #batch: OpenBatch;
@@ -78,6 +81,7 @@ export class StateSpace implements Batch {
     this.#parts = parts;
     this.#transitions = transitions;
     this.#checks = checks;
+    this.#constraints = checks.all.filter(({ kind }) => kind === "constraint");
     this.table = new StateTable(memory, transitions);
     this.canonicalizer = new Canonicalizer(model, parts);
     const { table, canonicalizer } = this;
@@ -163,6 +167,7 @@ export class StateSpace implements Batch {
       this.#batch = this.#loop.batch;
     }
     this.#loop.refresh();
+    this.#loadedParent = -1;
   }
 
   /** Gives up this worker's reserved ids. Call it before a barrier, with no batch in progress. */
@@ -268,6 +273,7 @@ export class StateSpace implements Batch {
     }
     pass.clear?.();
     this.#loop.clear();
+    this.#loadedParent = -1;
   }
 
   /** Computes the batch's representatives. Returns whether they fit the bit layout and the tables. */
@@ -288,8 +294,8 @@ export class StateSpace implements Batch {
     for (let k = 0; k < this.count; k++) {
       if ((this.concerned[k] & bits) === 0) continue;
       this.loadStep(k);
-      for (const check of this.#checks.all) {
-        if (check.kind !== "constraint" || (check.bit & this.concerned[k]) === 0) continue;
+      for (const check of this.#constraints) {
+        if ((check.bit & this.concerned[k]) === 0) continue;
         const found = this.#checks.evaluate(check, this.to, this.to, this.changed);
         if (found === 0) continue;
         this.outside[k] = 1;
@@ -300,12 +306,23 @@ export class StateSpace implements Batch {
 
   /** Loads successor `k` of the batch into `from`, `to` and `changed`. */
   loadStep(k: number): void {
-    const { from, to, table } = this;
-    table.unpack(this.parentValues, this.parentOf[k] * table.valueCount, from);
-    table.unpack(this.words, k * table.wordCount, to);
-    this.changed.fill(0);
-    for (let at = 0; at < from.length; at++)
-      if (from[at] !== to[at]) this.changed[at >>> 5] |= 1 << (at & 31);
+    const { from, to, changed, table } = this;
+    const { wordCount, shiftOf, maskOf, slotAt } = table;
+    const { words, parentValues, parentOf } = this.#batch;
+    const base = parentOf[k] * table.valueCount;
+    if (this.#loadedParent !== parentOf[k]) table.unpack(parentValues, base, from);
+    this.#loadedParent = parentOf[k];
+    to.set(from);
+    for (let word = 0; word < changed.length; word++) changed[word] = 0;
+    for (let word = 0; word < wordCount; word++) {
+      const after = words[k * wordCount + word];
+      for (let difference = parentValues[base + word] ^ after; difference !== 0; ) {
+        const at = slotAt[32 * word + 31 - Math.clz32(difference)];
+        difference &= ~(maskOf[at] << shiftOf[at]);
+        to[at] = (after >>> shiftOf[at]) & maskOf[at];
+        changed[at >>> 5] |= 1 << (at & 31);
+      }
+    }
   }
 
   /** Whether successor `k` differs from its parent, before symmetry reduction. */

@@ -22,6 +22,8 @@ export class StateTable {
   /** All slots sorted by word, and the index in `byWord` at which each word starts. */
   byWord: Int32Array = new Int32Array(0);
   wordStart: Int32Array = new Int32Array(0);
+  /** For each bit of a packed state, at 32 * word + bit: the slot that the bit belongs to. */
+  slotAt: Int32Array = new Int32Array(0);
   /** Indexes into a state's values: the two children of each inner pair, and the two children of the root pair. */
   left: Int32Array = new Int32Array(0);
   right: Int32Array = new Int32Array(0);
@@ -42,6 +44,13 @@ export class StateTable {
   /** Reloads the bit layout of states and the table sizes after a barrier. */
   refresh(): void {
     const { layout } = this.#transitions;
+    if (layout.wordOf !== this.wordOf) this.#layOut(layout);
+    this.roots.refresh();
+    this.inner.refresh();
+    this.roots.chunk = this.inner.chunk = this.#memory.control[CONTROL.chunk];
+  }
+
+  #layOut(layout: Layout): void {
     this.wordCount = layout.wordCount;
     this.wordOf = layout.wordOf;
     this.shiftOf = layout.shiftOf;
@@ -59,11 +68,11 @@ export class StateTable {
     this.rootRight = tree.rootRight;
     this.valueCount = layout.wordCount + tree.left.length;
     this.#scratch = new Int32Array(this.valueCount);
-    this.roots.refresh();
-    this.inner.refresh();
-    const chunk = this.#memory.control[CONTROL.chunk];
-    this.roots.chunk = chunk;
-    this.inner.chunk = chunk;
+    this.slotAt = new Int32Array(32 * layout.wordCount);
+    layout.wordOf.forEach((word, at) => {
+      const first = 32 * word + layout.shiftOf[at];
+      this.slotAt.fill(at, first, first + 32 - Math.clz32(layout.maskOf[at]));
+    });
   }
 
   /** Gives up this worker's reserved ids before a barrier. */
@@ -125,34 +134,28 @@ export class StateTable {
 
   /** Stores a representative. Returns its id, or -1 if it does not fit. `roots.inserted` says whether it is new. */
   insert(ids: Int32Array): number {
-    const values = this.#scratch;
-    if (!this.pack(ids, values, 0)) return -1;
-    for (let n = 0; n < this.left.length; n++) {
-      const left = values[this.left[n]];
-      const right = values[this.right[n]];
-      const id = this.inner.insert(left, right, hashPair(left, right));
-      if (id < 0) return -1;
-      values[this.wordCount + n] = id;
-    }
-    const left = values[this.rootLeft];
-    const right = values[this.rootRight];
-    return this.roots.insert(left, right, hashPair(left, right));
+    return this.#rootOf(ids, true);
   }
 
   /** Returns the id of a stored representative, or -1. */
   find(ids: Int32Array): number {
+    return this.#rootOf(ids, false);
+  }
+
+  #rootOf(ids: Int32Array, stores: boolean): number {
     const values = this.#scratch;
-    if (!this.pack(ids, values, 0)) return -1;
+    if (!this.pack(ids, values, 0) || !this.#pairInner(values, stores)) return -1;
+    return idIn(this.roots, values[this.rootLeft], values[this.rootRight], stores);
+  }
+
+  /** Fills in the ids of the inner pairs of packed words. Returns false if a pair is missing or does not fit. */
+  #pairInner(values: Int32Array, stores: boolean): boolean {
     for (let n = 0; n < this.left.length; n++) {
-      const left = values[this.left[n]];
-      const right = values[this.right[n]];
-      const id = this.inner.find(left, right, hashPair(left, right));
-      if (id < 0) return -1;
+      const id = idIn(this.inner, values[this.left[n]], values[this.right[n]], stores);
+      if (id < 0) return false;
       values[this.wordCount + n] = id;
     }
-    const left = values[this.rootLeft];
-    const right = values[this.rootRight];
-    return this.roots.find(left, right, hashPair(left, right));
+    return true;
   }
 
   /** Returns a function that decodes states from copies of the pair tables, even after the bit layout has changed. */
@@ -169,7 +172,7 @@ export class StateTable {
     { innerPairs, rootPairs, slots }: { innerPairs: number; rootPairs: number; slots: number },
   ): boolean {
     const { roots, inner } = this;
-    if (!this.#isLaidOut(layout) && !this.#rewriteAll(layout, innerPairs, rootPairs, slots)) return false;
+    if (!this.#isLaidOut(layout) && !this.#rewriteFrom(layout, innerPairs, rootPairs, slots)) return false;
     return roots.restore(rootPairs, slots) && inner.restore(inner.idCount || innerPairs, slots);
   }
 
@@ -178,36 +181,54 @@ export class StateTable {
     return [wordCount, wordOf, shiftOf, maskOf].join(";") === own.join(";");
   }
 
-  #rewriteAll(layout: Layout, innerPairs: number, rootPairs: number, slots: number): boolean {
+  #rewriteFrom(layout: Layout, innerPairs: number, rootPairs: number, slots: number): boolean {
     const { roots, inner } = this;
     const read = readerOf(layout, roots.pairs.slice(0, 2 * rootPairs), inner.pairs.slice(0, 2 * innerPairs));
     inner.reset(slots);
     inner.refresh();
-    const ids = new Int32Array(layout.wordOf.length);
-    for (let state = 0; state < rootPairs; state++) {
+    return this.rewriteAll(rootPairs, read);
+  }
+
+  /**
+   * Re-encodes the first `count` states in the current layout, into an empty table of inner pairs. Returns false if they
+   * do not fit. Runs in the serial section. The caller rebuilds the root index.
+   */
+  rewriteAll(count: number, read: (state: number, ids: Int32Array) => void): boolean {
+    const ids = new Int32Array(this.wordOf.length);
+    const last = new Int32Array(this.valueCount).fill(-1);
+    for (let state = 0; state < count; state++) {
       if (!this.has(state)) continue;
       read(state, ids);
-      if (!this.pack(ids, this.#scratch, 0)) throw new Error("bug in dscheck: cannot encode a state");
-      this.rewrite(state, ids);
-      if (inner.full) return false;
-      inner.growIfWanted();
+      this.#rewrite(state, ids, last);
+      if (this.inner.full) return false;
+      this.inner.growIfWanted();
     }
-    inner.release();
+    this.inner.release();
     return true;
   }
 
-  /** Re-encodes a stored state in the current layout, in the serial section. The caller rebuilds the root index. */
-  rewrite(state: number, ids: Int32Array): void {
+  /** `last` holds the values of the state that was rewritten before. */
+  #rewrite(state: number, ids: Int32Array, last: Int32Array): void {
     const values = this.#scratch;
-    this.pack(ids, values, 0);
+    if (!this.pack(ids, values, 0)) throw new Error("bug in dscheck: cannot encode a state");
     for (let n = 0; n < this.left.length; n++) {
-      const left = values[this.left[n]];
-      const right = values[this.right[n]];
-      values[this.wordCount + n] = this.inner.insert(left, right, hashPair(left, right));
+      const l = this.left[n];
+      const r = this.right[n];
+      // Consecutive states are mostly siblings, and share most pairs.
+      const isSame = values[l] === last[l] && values[r] === last[r];
+      values[this.wordCount + n] = isSame
+        ? last[this.wordCount + n]
+        : idIn(this.inner, values[l], values[r], true);
     }
+    last.set(values);
     this.roots.pairs[2 * state] = values[this.rootLeft];
     this.roots.pairs[2 * state + 1] = values[this.rootRight];
   }
+}
+
+function idIn(table: PairTable, left: number, right: number, stores: boolean): number {
+  const hash = hashPair(left, right);
+  return stores ? table.insert(left, right, hash) : table.find(left, right, hash);
 }
 
 /** Returns a function that reads a state's part ids from tables that were filled under the given layout. */

@@ -70,15 +70,7 @@ function relayout(context: WorkerContext): void {
   const rewrite = (): void => {
     inner.clear();
     context.refresh();
-    const ids = new Int32Array(model.slotCount);
-    for (let state = 0; state < count; state++) {
-      if (states[2 * state] === -1) continue;
-      reader(state, ids);
-      space.table.rewrite(state, ids);
-      if (inner.full) throw new CapacityError("states");
-      inner.growIfWanted();
-    }
-    inner.release();
+    if (!space.table.rewriteAll(count, reader)) throw new CapacityError("states");
   };
   // With states on disk, the savepoint does not refer to any state in these tables, so the rewrite cannot affect it.
   if (savepoint === null || context.isOnDisk) rewrite();

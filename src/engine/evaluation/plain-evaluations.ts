@@ -144,6 +144,11 @@ export class PlainEvaluations {
     return { result, reads, readsOrder: readsOrder() };
   }
 
+  /** Returns a state for a compiled function whose reads do not matter. It is valid until the next evaluation. */
+  stateOf(ids: Int32Array): State {
+    return this.#before.stateOf(ids, [], null);
+  }
+
   /** Returns an initializer's states as part ids, interning them one at a time; null to take the normal path. */
   initialized(ids: Int32Array, make: (state: State) => Outcome): Int32Array[] | null {
     return plainly("initial", INITIAL_PREDICATE, () =>

@@ -14,13 +14,26 @@ export class PlainParts {
   readonly #encoding: Encoding;
   readonly #values = new PartCache<unknown>(CACHED_BYTES_MAX);
   readonly #ids = new PartCache<number, string>(CACHED_BYTES_MAX);
+  /** By slot: the part that was read last, and its value. Consecutive evaluations mostly read the same state. */
+  readonly #lastIds: Int32Array;
+  readonly #lastValues: unknown[];
 
   constructor(parts: PartStore, encoding: Encoding) {
     this.#parts = parts;
     this.#encoding = encoding;
+    this.#lastIds = new Int32Array(parts.kindAt.length).fill(-1);
+    this.#lastValues = Array.from(parts.kindAt, () => null);
   }
 
   valueOf(slot: number, id: number): unknown {
+    if (this.#lastIds[slot] !== id) {
+      this.#lastValues[slot] = this.#decoded(slot, id);
+      this.#lastIds[slot] = id;
+    }
+    return this.#lastValues[slot];
+  }
+
+  #decoded(slot: number, id: number): unknown {
     const parts = this.#parts;
     const kind = parts.kindAt[slot];
     const known = this.#values.get(kind, id);

@@ -30,8 +30,6 @@ export class BatchChecks {
   /** The premises and temporal properties, which belong to no group. */
   #otherBits = 0;
   #stepBits = 0;
-  /** For each bit of a packed state: the slot that the bit belongs to. */
-  #slotAt = new Int32Array(0);
   /** The indexes of the successors that `#checkStates` must check. */
   #listed = new Int32Array(0);
   /** The queued cache look-ups. The next two arrays hold the group and the successor of each look-up. */
@@ -57,12 +55,6 @@ export class BatchChecks {
   }
 
   refresh(): void {
-    const { wordOf, shiftOf, maskOf, wordCount } = this.#space.table;
-    if (this.#slotAt.length < 32 * wordCount) this.#slotAt = new Int32Array(32 * wordCount);
-    wordOf.forEach((word, at) => {
-      const first = 32 * word + shiftOf[at];
-      this.#slotAt.fill(at, first, first + 32 - Math.clz32(maskOf[at]));
-    });
     this.#stateGroups.refresh();
     this.#stepGroups.refresh();
     this.#recent.refresh(this.#stateGroups.all, this.#stepGroups.all);
@@ -133,14 +125,14 @@ export class BatchChecks {
   /** Queues a cache look-up for each group of properties that depends on a field changed by step `k`. */
   #askGroups(k: number, groups: CheckGroups, concerned: number, action: number): void {
     const { parentValues, parentOf, words, table } = this.#space;
-    const { wordCount, valueCount, shiftOf, maskOf } = table;
+    const { wordCount, valueCount, shiftOf, maskOf, slotAt } = table;
     const from = parentOf[k] * valueCount;
     const round = ++this.#round;
     for (let word = 0; word < wordCount; word++) {
       const before = parentValues[from + word];
       const after = words[k * wordCount + word];
       for (let difference = before ^ after; difference !== 0; ) {
-        const at = this.#slotAt[32 * word + 31 - Math.clz32(difference)];
+        const at = slotAt[32 * word + 31 - Math.clz32(difference)];
         const shift = shiftOf[at];
         const mask = maskOf[at];
         difference &= ~(mask << shift);

@@ -91,6 +91,8 @@ function measuring(variable: StateVariable, decode: (part: number) => unknown) {
   const greatest = new Map<string, number>();
   /** Maps the id of each measured value to the number of messages in that value. */
   const seen = new Map<number, number>();
+  /** By slot of the variable: the value in the previous state, and its number of messages. */
+  const last = new Int32Array(2 * slotCount).fill(-1);
   /** The objects already measured, by field path. Values share most of their objects, so this saves much work. */
   const measuredAt = new Map<string, Set<unknown>>();
   // Insert the message count first, because the report names the first quantity that grows.
@@ -104,9 +106,16 @@ function measuring(variable: StateVariable, decode: (part: number) => unknown) {
   function look(parts: ArrayLike<number>): void {
     if (role === "budget") return;
     let messages = 0;
-    for (let at = firstSlot; at < firstSlot + slotCount; at++)
-      messages += cached(seen, parts[at], () => measurePart(decode(parts[at])));
+    for (let n = 0; n < slotCount; n++) {
+      if (last[2 * n] !== parts[firstSlot + n]) last[2 * n + 1] = messagesIn(parts[firstSlot + n]);
+      last[2 * n] = parts[firstSlot + n];
+      messages += last[2 * n + 1];
+    }
     if (rules !== null) put(counted, messages);
+  }
+
+  function messagesIn(part: number): number {
+    return cached(seen, part, () => measurePart(decode(part)));
   }
 
   /** Measures the value of one slot. Returns the number of messages in it; 0 unless the variable is a network. */

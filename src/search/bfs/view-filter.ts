@@ -4,7 +4,6 @@
  * depend on the workers. A removed state has already been checked. It becomes a hole in the table, like an unused id.
  */
 import type { Engine } from "../../engine/engine.ts";
-import { look } from "../../engine/evaluation/evaluate-spec.ts";
 import { equalWords, hashWords } from "../../engine/parts/words.ts";
 import { EvaluationError, messageOf } from "../../spec/errors.ts";
 import type { View } from "../../spec/model/front-end.ts";
@@ -12,11 +11,11 @@ import { HashIndex } from "../hash-index.ts";
 import { compareByContent } from "../trace/counterexample.ts";
 
 /** Returns a key that is equal for states with equal views. */
-export function viewKey({ parts }: Pick<Engine, "parts">, view: View, ids: Int32Array): string {
+export function viewKey({ checks }: Pick<Engine, "checks">, view: View, ids: Int32Array): string {
   const { hidden } = view;
   if (hidden !== null) return ids.filter((_, slot) => !hidden.includes(slot)).join();
   try {
-    return look((slot) => parts.value(parts.kindAt[slot], ids[slot]), view.keyOf);
+    return view.keyOf(checks.plain!.stateOf(ids));
   } catch (error) {
     throw new EvaluationError("property", `VIEW ${view.name} threw: ${messageOf(error)}`, error as Error);
   }
@@ -30,6 +29,8 @@ export function viewFilter(engine: Engine, view: View): (first: number) => numbe
   let next = 0;
   /** For each slot that the VIEW hides: the id of a placeholder value that contains no scalarset member. */
   let blanks: readonly number[] | null = null;
+  // The part ids of a new state and of a stored one, and their keys. A key is valid until its array is used again.
+  const [own, others] = [new Int32Array(model.slotCount), new Int32Array(model.slotCount)];
   return thin;
 
   /** Removes duplicates from the level that starts at `first`, and returns their number. Other workers must wait. */
@@ -40,13 +41,13 @@ export function viewFilter(engine: Engine, view: View): (first: number) => numbe
     for (; next < count; next++) {
       const state = next;
       if (!table.has(state)) continue;
-      const key = keyOf(state);
+      const key = keyOf(state, own);
       const other = index.add(hashWords(key, key.length), state, (known) => {
-        const its = keyOf(known);
+        const its = keyOf(known, others);
         return its.length === key.length && equalWords(its, 0, key, key.length);
       });
       if (other === state) continue;
-      const stays = other >= first && compareByContent(engine, load(state), load(other)) < 0;
+      const stays = other >= first && compareByContent(engine, load(state, own), load(other, others)) < 0;
       if (stays) index.replace(state);
       const hole = stays ? other : state;
       table.roots.pairs.fill(-1, 2 * hole, 2 * hole + 2);
@@ -55,21 +56,24 @@ export function viewFilter(engine: Engine, view: View): (first: number) => numbe
     return removed;
   }
 
-  function load(state: number): Int32Array {
-    const ids = new Int32Array(model.slotCount);
+  function load(state: number, ids: Int32Array): Int32Array {
     space.table.load(state, ids);
     return ids;
   }
 
-  function keyOf(state: number): Int32Array {
-    const ids = load(state);
-    if (hidden === null)
-      return Int32Array.from(viewKey(engine, view, ids), (letter) => letter.codePointAt(0)!);
+  function keyOf(state: number, ids: Int32Array): Int32Array {
+    load(state, ids);
+    if (hidden === null) {
+      const text = viewKey(engine, view, ids);
+      const letters = new Int32Array(text.length);
+      for (let at = 0; at < text.length; at++) letters[at] = text.charCodeAt(at);
+      return letters;
+    }
     blanks ??= hidden.map((slot) => parts.intern(parts.kindAt[slot], 0));
     for (let at = 0; at < hidden.length; at++) ids[hidden[at]] = blanks[at];
     if (space.canonicalizer.nameCount === 0) return ids;
     // The stored representative depends on the hidden slots, so canonicalize again now that they are blank.
     parts.resizeIfNeeded();
-    return space.canonicalizer.representative(ids, memory.arena).slice();
+    return space.canonicalizer.representative(ids, memory.arena);
   }
 }

@@ -19,7 +19,7 @@ import { textOf } from "../values/text.ts";
 import { Atom, hasSymmetric, keysOf, Mapping, type Value } from "../values/value.ts";
 import { type Shape, symmetricIn } from "./shape.ts";
 import type { Store } from "./stored.ts";
-import type { Split } from "./views.ts";
+import { nothingJoined, type Split } from "./views.ts";
 
 export interface Part {
   readonly kind: StateVariable;
@@ -68,12 +68,12 @@ export class Layout {
     if (shape.kind === "whole") return { kind: "whole", part: this.#part(variable, keys, null, domain) };
     if (shape.kind === "sorted")
       return {
-        ...shape,
+        ...{ ...shape, whole: nothingJoined(), members: nothingJoined() },
         parts: shape.buckets.examples.map((label) => this.#part(variable, keys, label, domain)),
       };
     const all = keysOf(shape.example);
     return {
-      ...shape,
+      ...{ ...shape, whole: nothingJoined() },
       children: shape.children.map((child, at) =>
         this.#split(variable, child, [...keys, all[at]], domain ?? all),
       ),

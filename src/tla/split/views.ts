@@ -6,7 +6,7 @@ import { domain, entriesOf, fromEntries, lookUp, positionOf, put } from "../valu
 import { equals, force, Lazy, LazyFunction, LazySet, type Result } from "../values/lazy.ts";
 import { setOf } from "../values/order.ts";
 import { difference, isIn, members, union } from "../values/sets.ts";
-import { FiniteSet, Mapping, mappingOf, type Value } from "../values/value.ts";
+import { EMPTY_SET, FiniteSet, keysOf, Mapping, mappingOf, type Value } from "../values/value.ts";
 import type { Buckets } from "./buckets.ts";
 import { type Collection, hasKeysOf, isCount } from "./shape.ts";
 
@@ -17,6 +17,7 @@ interface Keyed {
   readonly kind: "keyed";
   readonly example: Mapping;
   readonly children: readonly Split[];
+  readonly whole: Joined;
 }
 
 interface Sorted {
@@ -24,6 +25,8 @@ interface Sorted {
   readonly collection: Collection;
   readonly buckets: Buckets;
   readonly parts: readonly number[];
+  readonly whole: Joined;
+  readonly members: Joined;
 }
 
 export interface Parts {
@@ -33,6 +36,26 @@ export interface Parts {
 export type Write = readonly [part: number, value: Value];
 
 const UNCHANGED: readonly never[] = [];
+
+export const nothingJoined = (): Joined => ({ items: [], value: false });
+
+/** The value that was last joined from a split variable's parts, and those parts. */
+interface Joined {
+  items: readonly Value[];
+  value: Value;
+}
+
+/**
+ * Returns the result of `join`, or the last result if `items` are the same objects. Several actions usually list the
+ * same collection in a state, and sorting it again would cost more than the rest of the action.
+ */
+function joinedOnce<T extends Value>(last: Joined, items: readonly Value[], join: () => T): T {
+  if (items.length !== last.items.length || items.some((item, at) => item !== last.items[at])) {
+    last.value = join();
+    last.items = items;
+  }
+  return last.value as T;
+}
 
 export function viewOf(split: Split, parts: Parts): Result {
   if (split.kind === "whole") return parts.read(split.part);
@@ -191,10 +214,10 @@ class KeyedView extends FunctionView {
   }
 
   force(): Mapping {
-    this.written ??= new Mapping(
-      this.split.example.keys,
-      this.split.children.map((_, at) => force(this.item(at))),
-    );
+    if (this.written !== null) return this.written;
+    const { example, children, whole } = this.split;
+    const values = children.map((_, at) => force(this.item(at)));
+    this.written = joinedOnce(whole, values, () => new Mapping(example.keys, values));
     return this.written;
   }
 }
@@ -270,12 +293,16 @@ class MembersView extends LazySet {
   }
 
   override sifted(mayMatter: (known: Mapping) => boolean): FiniteSet {
-    const { labels, numbers } = this.contents.split.buckets;
-    const all: Value[] = [];
-    for (const bucket of this.only ?? numbers)
-      if (bucket === labels.length || mayMatter(labels[bucket]))
-        for (const member of members(this.setAt(bucket))) all.push(member);
-    return this.only?.length === 1 ? new FiniteSet(all) : setOf(all);
+    const { contents } = this;
+    const { labels, numbers } = contents.split.buckets;
+    const items: Value[] = [];
+    for (const bucket of this.only ?? numbers) {
+      const content =
+        bucket === labels.length || mayMatter(labels[bucket]) ? contents.item(bucket) : EMPTY_SET;
+      if (membersIn(content).length > 0) items.push(content);
+    }
+    if (items.length < 2) return new FiniteSet(membersIn(items[0] ?? EMPTY_SET));
+    return joinedOnce(contents.split.members, items, () => setOf(items.flatMap(membersIn)));
   }
 
   override selected(decide: (known: Mapping) => boolean | null, test: (member: Value) => boolean): Result {
@@ -343,9 +370,14 @@ class EntriesView extends FunctionView {
 
   force(): Mapping {
     const { contents } = this;
-    this.written ??= fromEntries(
-      contents.split.parts.flatMap((_, bucket) => entriesOf(contents.item(bucket) as Mapping)),
-    );
+    if (this.written !== null) return this.written;
+    const items = contents.split.parts.map((_, bucket) => contents.item(bucket) as Mapping);
+    this.written = joinedOnce(contents.split.whole, items, () => fromEntries(items.flatMap(entriesOf)));
     return this.written;
   }
+}
+
+/** Returns the members of a bucket that is a set, or the keys of a bucket that is a function. */
+function membersIn(content: Value): readonly Value[] {
+  return content instanceof Mapping ? keysOf(content) : members(content);
 }

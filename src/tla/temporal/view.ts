@@ -9,7 +9,7 @@ import { useOf } from "../terms/effects.ts";
 import { factsOf } from "../terms/level.ts";
 import { flattened, unfolded } from "../terms/substitute.ts";
 import { childrenOf, isOperation, type Term, type TermOf, termsIn, type Variable } from "../terms/term.ts";
-import { textOf } from "../values/text.ts";
+import { codeOf } from "../values/code.ts";
 import { variablesOf } from "./closed.ts";
 
 /** Returns the variables that the VIEW omits. Returns null if there is no VIEW, or it is not a tuple of variables. */
@@ -34,7 +34,7 @@ export function viewOf(tla: TlaModel): View | null {
     doubt: showsAll ? null : hidden === null ? "the VIEW is not a variable tuple" : doubtAbout(tla, hidden),
     isCounted: useOf([...invariants, ...properties, ...postconditions], ["count"]) !== null,
     hidden: hidden && tla.slotsOf(hidden),
-    keyOf: (state) => textOf(valueIn(state)),
+    keyOf: (state) => codeOf(valueIn(state)),
   };
 }
 

@@ -19,8 +19,6 @@ HOLE.code = "*";
 const LAST_DIGIT = 48;
 const EARLIER_DIGIT = 80;
 
-const ofKeys = new WeakMap<readonly Value[], string>();
-
 export function codeOf(value: Value): string {
   if (typeof value === "number") return value < 0 ? `-${digits(-value)}` : digits(value);
   if (typeof value === "boolean") return value ? '"' : "!";
@@ -45,19 +43,13 @@ function composed(value: Atom | FiniteSet | Mapping): string {
     return (isModelValue ? "#" : "'") + digits(written.length) + written;
   }
   const { keys, values } = value;
-  if (keys === null) return listed("(", values, ")");
-  if (!(keys[0] instanceof Atom)) return listed(listed("&", keys, "|"), values, ")");
-  if (!ofKeys.has(keys)) ofKeys.set(keys, listed("&", keys, "|"));
-  return listed(ofKeys.get(keys)!, values, ")");
+  return listed(keys === null ? "(" : listed("&", keys, "|"), values, ")");
 }
 
 function listed(opening: string, values: readonly Value[], closing: string): string {
-  if (values.length <= 3)
-    return values.reduce<string>((code, value) => code + codeOf(value), opening) + closing;
-  const codes = [opening];
-  for (const value of values) codes.push(codeOf(value));
-  codes.push(closing);
-  return codes.join("");
+  let code = opening;
+  for (let at = 0; at < values.length; at++) code += codeOf(values[at]);
+  return code + closing;
 }
 
 export function valueOfCode(code: string, names: Names): Value {
