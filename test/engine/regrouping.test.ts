@@ -5,7 +5,7 @@ import { explore, modelOf } from "../support/engine.ts";
 afterEach(() => vi.restoreAllMocks());
 
 test("a group keeps its entries under another number, and one that reads more loses them", () => {
-  const sameAs = vi.spyOn(ActionGroups.prototype, "sameAs");
+  const retag = vi.spyOn(ActionGroups.prototype, "retag");
   const model = modelOf((m) => {
     const nodes = m.orderedIds("node", 2);
     const count = m.perNode("count", nodes, 0);
@@ -20,14 +20,14 @@ test("a group keeps its entries under another number, and one that reads more lo
   });
   const { distinct, generated } = explore(model, { deadlock: false });
   expect([distinct, generated]).toEqual([7000 + 10, 1 + (6300 + 9) + (6000 + 10) + 2 * 6300]);
-  const ordinals = sameAs.mock.results
-    .at(-1)!
-    .value.map((group: { ordinal: number } | null) => group?.ordinal);
-  expect(ordinals).toEqual([0, undefined, 3]);
+  const kept = retag.mock.calls.at(-1)![0].map(({ tag }) => {
+    return (retag.mock.contexts.at(-1) as ActionGroups).all.find((group) => group.tag === tag)?.ordinal;
+  });
+  expect(kept).toEqual([0, undefined, 3]);
 });
 
 test("instances that read different parts are looked up apart if together they find little", () => {
-  const sameAs = vi.spyOn(ActionGroups.prototype, "sameAs");
+  const retag = vi.spyOn(ActionGroups.prototype, "retag");
   const model = modelOf((m) => {
     for (const name of ["a", "b"]) {
       const cell = m.cell(name, 0);
@@ -36,5 +36,5 @@ test("instances that read different parts are looked up apart if together they f
   });
   const { distinct, generated } = explore(model, {});
   expect([distinct, generated]).toEqual([200 * 200, 1 + 2 * 200 * 200]);
-  expect((sameAs.mock.contexts.at(-1) as ActionGroups).all.map(({ key }) => [...key])).toEqual([[0], [1]]);
+  expect((retag.mock.contexts.at(-1) as ActionGroups).all.map(({ key }) => [...key])).toEqual([[0], [1]]);
 });

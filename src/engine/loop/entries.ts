@@ -133,10 +133,10 @@ export function createEntries(
     return left;
   }
 
-  function makeKeys({ ordinal, key, projections }: ActionGroup, count: number): void {
+  function makeKeys({ tag, key, projections }: ActionGroup, count: number): void {
     const { chosen, keys, hashes } = own;
     const { ids } = block;
-    for (let c = 0; c < count; c++) hashes[c] = ordinal + 1;
+    for (let c = 0; c < count; c++) hashes[c] = tag;
     for (let position = 0; position < key.length; position++) {
       const at = key[position];
       const projection = projections[position]!;
@@ -153,7 +153,7 @@ export function createEntries(
 
   function lookUp(group: ActionGroup, count: number): void {
     const { effects, effectIndex, chosen, bases, hashes, found, ends, readAhead } = own;
-    const { ordinal, direct } = group;
+    const { ordinal, tag, direct } = group;
     const { length } = group.key;
     const mask = transitions.entryMask;
     // Prefetch for all states first, so that their cache misses overlap.
@@ -168,7 +168,7 @@ export function createEntries(
     let hits = 0;
     for (let c = 0; c < count; c++) {
       const n = chosen[c];
-      const entry = direct ? 0 : probe(ordinal, length, c, mask);
+      const entry = direct ? 0 : probe(tag, length, c, mask);
       const end = ends[n];
       if (entry === 0) {
         found[end] = ~ordinal;
@@ -190,12 +190,12 @@ export function createEntries(
   }
 
   /** Returns the position of the cached transition for the state `chosen[c]`, or 0 if there is none. */
-  function probe(ordinal: number, length: number, c: number, mask: number): number {
+  function probe(tag: number, length: number, c: number, mask: number): number {
     const { effects, effectIndex, keys, hashes } = own;
     for (let at = hashes[c] & mask; ; at = (at + 1) & mask) {
       const entry = effectIndex[at];
       if (entry === 0) return 0;
-      if (effects[entry + ENTRY_GROUP] !== ordinal) continue;
+      if (effects[entry + ENTRY_GROUP] !== tag) continue;
       let same = 0;
       while (same < length && effects[entry + ENTRY_KEY + same] === keys[same * BLOCK_SIZE + c]) same++;
       if (same === length) return entry;

@@ -43,3 +43,9 @@ export function sortPairs(words: number[]): number[] {
   }
   return words;
 }
+
+export function hashOfText(text: string): number {
+  let hash = 0x811c9dc5;
+  for (let at = 0; at < text.length; at++) hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);
+  return avalanche(hash);
+}

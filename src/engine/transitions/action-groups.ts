@@ -49,6 +49,8 @@ const KEYED = { byParts: 0, byFields: 1, alone: 2, byReads: 3 } as const;
 
 export interface ActionGroup {
   readonly ordinal: number;
+  /** Marks the group's entries. It stays the same as long as the instances and the key do, and is never reused. */
+  tag: number;
   readonly instances: readonly Instance[];
   /** The link from which all the instances receive, or -1. The group needs no look-up while its link is empty. */
   readonly link: number;
@@ -83,10 +85,12 @@ export class ActionGroups {
   readonly #readsAt: number;
   /** Offset in `memory.tables` of the snapshot of the recorded reads, from which the current groups were formed. */
   readonly #publishedAt: number;
+  /** By a group's first instance: the group's tag, or 0 until the first regrouping changes it. Then the last tag in use. */
+  readonly #tags: Int32Array;
 
-  /** Returns the words of `memory.tables` needed for the recorded reads and for their snapshot. */
+  /** Returns the words of `memory.tables` needed for the recorded reads, their snapshot and the tags. */
   static tableWords(model: Model): number {
-    return 2 * instancesOf(model.actions).length * noteWords(model);
+    return instancesOf(model.actions).length * (2 * noteWords(model) + 1) + 1;
   }
 
   constructor({ model, parts, memory }: Basis, instances: readonly Instance[], tablesAt: number) {
@@ -102,6 +106,8 @@ export class ActionGroups {
     );
     this.#readsAt = tablesAt;
     this.#publishedAt = tablesAt + instances.length * this.#noteWords;
+    const tagsAt = this.#publishedAt + instances.length * this.#noteWords;
+    this.#tags = memory.tables.subarray(tagsAt, tagsAt + instances.length + 1);
   }
 
   get persisted(): NamedWords[] {
@@ -117,18 +123,17 @@ export class ActionGroups {
     tables.copyWithin(this.#publishedAt, this.#readsAt, this.#publishedAt);
   }
 
-  /** Returns, for each earlier group, the current group with the same instances and key, or null. */
-  sameAs(earlier: readonly ActionGroup[]): (ActionGroup | null)[] {
-    const byFirst = new Map(this.all.map((group) => [group.instances[0], group]));
-    return earlier.map(({ instances, key, projections }) => {
-      const group = byFirst.get(instances[0]);
-      if (group === undefined) return null;
-      return areSame(group.instances, instances) &&
-        areSame(group.key, key) &&
-        areSame(group.projections, projections)
-        ? group
-        : null;
-    });
+  /** Gives a new tag to each group that is not among the `earlier` ones. Runs in the serial section. */
+  retag(earlier: readonly ActionGroup[]): void {
+    const byFirst = new Map(earlier.map((group) => [group.instances[0], group]));
+    for (const group of this.all) {
+      const { instances, key, projections } = group;
+      const old = byFirst.get(instances[0]);
+      const isSame = old && areSame(old.instances, instances) && areSame(old.key, key);
+      if (isSame && areSame(old.projections, projections)) continue;
+      group.tag = ++this.#tags[this.#instances.length];
+      this.#tags[instances[0].ordinal] = group.tag;
+    }
   }
 
   /** Forms the groups from the snapshot of reads that `publish` took. Called after a barrier. */
@@ -179,6 +184,7 @@ export class ActionGroups {
       const link = instances[0].slot;
       return {
         ordinal,
+        tag: this.#tags[instances[0].ordinal] || ~instances[0].ordinal,
         instances,
         link: instances.every(({ slot }) => slot === link) ? link : -1,
         key,

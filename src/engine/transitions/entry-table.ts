@@ -58,11 +58,12 @@ export class EntryTable {
       return;
     }
     this.#header[HEADER.needsResizing] = 0;
-    if (this.#header[HEADER.entries] > slots * 0.4) this.reindex(groups, slots * 4);
+    if (this.#header[HEADER.entries] > slots * 0.4) this.#reindex(groups, slots * 4);
   }
 
-  /** Rebuilds the index. `groups` maps each old group ordinal to the new group, or to null to drop its entries. */
-  reindex(groups: readonly (ActionGroup | null)[], slots = this.slots): void {
+  /** Rebuilds the index. Drops the entries of groups that no longer exist. */
+  #reindex(groups: readonly ActionGroup[], slots: number): void {
+    const byTag = new Map(groups.map((group) => [group.tag, group]));
     const { effectIndex, effects } = this.#memory;
     const old = effectIndex.slice(0, this.#header[HEADER.slots]);
     effectIndex.fill(0, 0, slots);
@@ -70,10 +71,9 @@ export class EntryTable {
     let count = 0;
     for (let slot = 0; slot < old.length; slot++) {
       const entry = old[slot];
-      const group = entry === 0 ? null : groups[effects[entry + ENTRY_GROUP]]!;
-      if (group === null) continue;
-      effects[entry + ENTRY_GROUP] = group.ordinal;
-      let hash = group.ordinal + 1;
+      const group = entry === 0 ? undefined : byTag.get(effects[entry + ENTRY_GROUP]);
+      if (group === undefined) continue;
+      let hash = group.tag;
       for (let n = 0; n < group.key.length; n++) hash = mix(hash, effects[entry + ENTRY_KEY + n]);
       let at = finish(hash) & mask;
       while (effectIndex[at] !== 0) at = (at + 1) & mask;

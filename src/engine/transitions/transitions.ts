@@ -196,7 +196,7 @@ export class Transitions extends ActionEvaluations {
     const before = this.groups.all;
     this.groups.publish();
     this.refresh();
-    this.entries.reindex(this.groups.sameAs(before));
+    this.groups.retag(before);
   }
 
   /** Marks the entry under construction as depending on more than its key. The next barrier widens the key. */
@@ -231,7 +231,7 @@ export class Transitions extends ActionEvaluations {
         // Pairs with the compareExchange in EntryTable.add: the entry is complete.
         const entry = Atomics.load(effectIndex, at);
         if (entry === 0) break;
-        if (effects[entry] !== group.ordinal) continue;
+        if (effects[entry] !== group.tag) continue;
         let n = 0;
         while (n < count && effects[entry + ENTRY_KEY + n] === this.#keyAt(group, n, ids)) n++;
         if (n === count) return entry;
@@ -243,7 +243,7 @@ export class Transitions extends ActionEvaluations {
 
   #compute(group: ActionGroup, ids: Int32Array, hash: number): number {
     this.#lastIds = ids;
-    const words = [group.ordinal, 0, 0, 0];
+    const words = [group.tag, 0, 0, 0];
     this.#words = words;
     for (let n = 0; n < group.key.length; n++) words.push(this.#keyAt(group, n, ids));
     this.#incomplete = false;

@@ -24,7 +24,7 @@ import { type Read, Recorder } from "../../engine/evaluation/observe.ts";
 import { memoizesCalls } from "../../engine/evaluation/recorded-calls.ts";
 import type { SpecErrors } from "../../engine/evaluation/spec-errors.ts";
 import type { Asked } from "../../engine/ignore/ignored.ts";
-import { avalanche } from "../../engine/parts/words.ts";
+import { avalanche, hashOfText } from "../../engine/parts/words.ts";
 import type { CheckEvaluation } from "../../engine/properties/checks.ts";
 import { splittingOf } from "../../engine/split/split-model.ts";
 import { allRenamingsOf, RenamedInstances, Renaming, swapsOf } from "../../engine/symmetry/renamings.ts";
@@ -389,10 +389,4 @@ export class Audit {
 
 function expectRepeatable(evaluation: RepeatableEvaluation): void {
   if (!evaluation.isRepeatable()) throw impure(evaluation.name, evaluation.impurity, evaluation.culprit);
-}
-
-function hashOfText(text: string): number {
-  let hash = 0x811c9dc5;
-  for (let at = 0; at < text.length; at++) hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);
-  return avalanche(hash);
 }

@@ -4,7 +4,7 @@
  * depend on the workers. A removed state has already been checked. It becomes a hole in the table, like an unused id.
  */
 import type { Engine } from "../../engine/engine.ts";
-import { equalWords, hashWords } from "../../engine/parts/words.ts";
+import { equalWords, hashOfText, hashWords } from "../../engine/parts/words.ts";
 import { EvaluationError, messageOf } from "../../spec/errors.ts";
 import type { View } from "../../spec/model/front-end.ts";
 import { HashIndex } from "../hash-index.ts";
@@ -19,6 +19,17 @@ export function viewKey({ checks }: Pick<Engine, "checks">, view: View, ids: Int
   } catch (error) {
     throw new EvaluationError("property", `VIEW ${view.name} threw: ${messageOf(error)}`, error as Error);
   }
+}
+
+/** A VIEW's value as text or, if the VIEW only hides slots, the part ids of the other slots. */
+type Key = string | Int32Array;
+
+function hashOf(key: Key): number {
+  return typeof key === "string" ? hashOfText(key) : hashWords(key, key.length);
+}
+
+function areEqual(a: Key, b: Key): boolean {
+  return typeof a === "string" || typeof b === "string" ? a === b : equalWords(a, 0, b, b.length);
 }
 
 export function viewFilter(engine: Engine, view: View): (first: number) => number {
@@ -42,10 +53,7 @@ export function viewFilter(engine: Engine, view: View): (first: number) => numbe
       const state = next;
       if (!table.has(state)) continue;
       const key = keyOf(state, own);
-      const other = index.add(hashWords(key, key.length), state, (known) => {
-        const its = keyOf(known, others);
-        return its.length === key.length && equalWords(its, 0, key, key.length);
-      });
+      const other = index.add(hashOf(key), state, (known) => areEqual(keyOf(known, others), key));
       if (other === state) continue;
       const stays = other >= first && compareByContent(engine, load(state, own), load(other, others)) < 0;
       if (stays) index.replace(state);
@@ -61,14 +69,9 @@ export function viewFilter(engine: Engine, view: View): (first: number) => numbe
     return ids;
   }
 
-  function keyOf(state: number, ids: Int32Array): Int32Array {
+  function keyOf(state: number, ids: Int32Array): Key {
     load(state, ids);
-    if (hidden === null) {
-      const text = viewKey(engine, view, ids);
-      const letters = new Int32Array(text.length);
-      for (let at = 0; at < text.length; at++) letters[at] = text.charCodeAt(at);
-      return letters;
-    }
+    if (hidden === null) return viewKey(engine, view, ids);
     blanks ??= hidden.map((slot) => parts.intern(parts.kindAt[slot], 0));
     for (let at = 0; at < hidden.length; at++) ids[hidden[at]] = blanks[at];
     if (space.canonicalizer.nameCount === 0) return ids;

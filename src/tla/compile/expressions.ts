@@ -15,6 +15,7 @@ import {
   isFunctionTerm,
   meant,
   operatorNamedBy,
+  projectedChoiceIn,
   removalIn,
 } from "../terms/forms.ts";
 import { capturedBy, factsOf, isFixed, isRecursive, LEVEL, levelOf } from "../terms/level.ts";
@@ -42,6 +43,8 @@ const BOOLEAN: ReadonlySet<string> = new Set(
   "and or ~ => <=> = # \\in \\notin \\subseteq \\A \\E".split(" "),
 );
 const WRITTEN_OUT: ReadonlySet<string> = new Set([...BOOLEAN, "set", "map", "CHOOSE"]);
+/** The sets that may be too large to list at once; see `streamed`. */
+const SPACES: ReadonlySet<string> = new Set(["SUBSET", "functions", "records", "product"]);
 
 function formOf(term: Term): string {
   return term.kind === "operator" ? term.operator : term.kind === "binder" ? term.binder : "";
@@ -125,8 +128,12 @@ export class ExpressionWriter {
     let loops = body;
     for (const bound of term.bounds) {
       const [all, at] = [this.#unit.fresh(), this.#unit.fresh()];
-      sets += `const ${all}=${this.traced(bound.set ?? term, `members(${this.#set(term, bound)})`)};`;
-      loops = `for(let ${at}=0;${at}<${all}.length;${at}++){${this.#binding(bound, `${all}[${at}]`)}${loops}}`;
+      const isSpace = bound.set !== null && SPACES.has(formOf(meant(bound.set)));
+      const listed = `${isSpace ? "streamed" : "members"}(${this.#set(term, bound)})`;
+      sets += `const ${all}=${this.traced(bound.set ?? term, listed)};`;
+      loops = isSpace
+        ? `for(const ${at} of ${all}){${this.#binding(bound, at)}${loops}}`
+        : `for(let ${at}=0;${at}<${all}.length;${at}++){${this.#binding(bound, `${all}[${at}]`)}${loops}}`;
     }
     return `{${sets}${loops}}`;
   }
@@ -245,6 +252,8 @@ export class ExpressionWriter {
 
   #code(term: Term): string {
     const unit = this.#unit;
+    const projection = unit.linker.isSymmetric && !unit.linker.isTraced ? projectedChoiceIn(term) : null;
+    if (projection !== null) return this.#binder(projection.choice, projection.keys);
     switch (term.kind) {
       case "value":
         return unit.refer(term.value);
@@ -320,7 +329,8 @@ export class ExpressionWriter {
       : `${code}.run(s,${this.passed(term)})`;
   }
 
-  #binder(term: TermOf<"binder">): string {
+  /** For a CHOOSE, the code returns the chosen member's value at the path `keys`. */
+  #binder(term: TermOf<"binder">, keys: readonly Term[] = []): string {
     const { binder, bounds, body } = term;
     for (const { locals } of bounds) for (const local of locals) this.#members.add(local);
     switch (binder) {
@@ -339,9 +349,10 @@ export class ExpressionWriter {
         const sieve = binder === "filter" ? this.#sieve(term, bounds[0]) : null;
         if (sieve !== null) return `select(${this.result(bounds[0].set!)},${sieve},${test})`;
         const given = `${this.#set(term, bounds[0])},${test}`;
+        const use = keys.reduce((code, key) => `apply(${code},${this.value(key)})`, "chosen");
         return binder === "filter"
           ? `filter(${given})`
-          : `choose(${given},${this.#host(binder, term.place)},${isSymmetric})`;
+          : `choose(${given},${this.#host(binder, term.place)},${isSymmetric},chosen=>${use})`;
       }
       default:
         return this.failure(term, `${binder} is a temporal quantifier and cannot be evaluated in a state`);

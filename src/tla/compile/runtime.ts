@@ -10,7 +10,7 @@ import { apply, DefinedFunction, domain, itemsOf, outside, positionOf, put } fro
 import { equals, expected, force, Lazy, LazySet, type Result, truth } from "../values/lazy.ts";
 import { missed } from "../values/misses.ts";
 import { expectFirst, mayBeOpen } from "../values/open-order.ts";
-import { search, setOf } from "../values/order.ts";
+import { same, search, setOf } from "../values/order.ts";
 import * as sets from "../values/sets.ts";
 import { filter, isIn, isListable, isSubset, members } from "../values/sets.ts";
 import { functionsFrom, PowerSet, Product, STRINGS } from "../values/spaces.ts";
@@ -30,15 +30,29 @@ function at(place: Place, run: () => Result): Result {
   }
 }
 
-function choose(set: Result, test: (member: Value) => boolean, host: Host, isSymmetric: boolean): Value {
+/**
+ * Returns `use(CHOOSE x \in set : test(x))`. Under SYMMETRY, it reports an order read if another member that passes the
+ * test would give another result.
+ */
+function choose(
+  set: Result,
+  test: (member: Value) => boolean,
+  host: Host,
+  isSymmetric: boolean,
+  use: (member: Value) => Value,
+): Value {
   const all = members(set);
   const first = all.findIndex(test);
   if (first < 0) fail(`CHOOSE finds no member of ${brief(force(set))} that satisfies its condition`);
   if (mayBeOpen(host.names, set))
     expectFirst("a CHOOSE", set, first, (one) => attempt(() => test(one), true));
-  if (isSymmetric && all.some(hasSymmetric))
-    host.readsOrder(all.filter((one, n) => n === first || (n > first && attempt(() => test(one), true))));
-  return all[first];
+  const result = use(all[first]);
+  if (isSymmetric && all.some(hasSymmetric)) {
+    const tied = all.filter((one, n) => n === first || (n > first && attempt(() => test(one), true)));
+    const agrees = (one: Value): boolean => attempt(() => same(use(one), result) && test(one), false);
+    if (!tied.slice(1).every(agrees)) host.readsOrder(tied);
+  }
+  return result;
 }
 
 /** A set of functions or subsets with more members than this stays lazy inside a record or tuple. */

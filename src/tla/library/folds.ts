@@ -20,6 +20,7 @@ import {
   asSet,
   DescribedSet,
   difference,
+  expectListable,
   filter,
   isListable,
   isSubset,
@@ -30,7 +31,7 @@ import {
   unionOf,
   unsorted,
 } from "../values/sets.ts";
-import { addSubsets, functionsFrom, Product } from "../values/spaces.ts";
+import { functionsFrom, Product, subsetsOf } from "../values/spaces.ts";
 import { brief } from "../values/text.ts";
 import { FiniteSet, type Value } from "../values/value.ts";
 import { agreesInAnyOrder } from "./any-order.ts";
@@ -121,7 +122,12 @@ export const FiniteSetsExt: LibraryModule = {
     FlattenSet: (sets) => unionOf(members(sets)),
     SymDiff: (a, b) => union(difference(a, b), difference(b, a)),
     Quantify: taking([0, 1], (set, test) => members(set).filter((one) => truth(test(one))).length),
-    kSubset: (size, set) => unsorted(new FiniteSet(addSubsets(members(set), integer(size), [])), "kSubset"),
+    kSubset(size, set) {
+      const subsets: Value[] = [];
+      for (const one of subsetsOf(members(set), integer(size), integer(size)))
+        expectListable(subsets.push(one));
+      return unsorted(new FiniteSet(subsets), "kSubset");
+    },
     Max: (set) => members(set).map(integer).at(-1) ?? fail("the empty set has no Max"),
     Min: (set) => integer(members(set)[0] ?? fail("the empty set has no Min")),
     Choices: (sets) => setOf(members(new Product(null, members(sets))).map(rangeOf)),

@@ -11,7 +11,7 @@ import { TAG } from "../../spec/values/tags.ts";
 import { codeOf, HOLE } from "../values/code.ts";
 import { fromEntries } from "../values/functions.ts";
 import { setOf } from "../values/order.ts";
-import { Atom, FiniteSet, keysOf, Mapping, type Value } from "../values/value.ts";
+import { Atom, FiniteSet, Mapping, type Value } from "../values/value.ts";
 import type { Layout } from "./layout.ts";
 import type { Store } from "./stored.ts";
 
@@ -67,13 +67,13 @@ export class Encoder implements Encoding {
     if (value instanceof FiniteSet)
       return value.members.some(isSymmetric) ? listed(TAG.set, value.members.map(encoded).sort()) : AS_CODE;
     const { keys, values } = value;
-    if (keys?.some(isSymmetric))
-      return listed(
-        TAG.map,
-        keysOf(value)
-          .map((key, at) => encoded(key) + encoded(values[at]))
-          .sort(),
-      );
+    if (keys?.some(isSymmetric)) {
+      // No encoding is a prefix of another, so the keys alone decide the order of the entries.
+      const entries = keys.map((key, at) => [encoded(key), encoded(values[at])]);
+      const items = [tagged(TAG.map, keys.length)];
+      for (const entry of entries.sort((a, b) => (a[0] < b[0] ? -1 : 1))) items.push(entry[0], entry[1]);
+      return items.join("");
+    }
     const apart = values.filter(isSymmetric);
     if (apart.length === 0) return AS_CODE;
     const pattern = new Mapping(

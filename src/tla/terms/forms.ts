@@ -1,7 +1,7 @@
 /** Recognizes and decomposes common forms of terms. */
 import { compare } from "../values/order.ts";
 import type { Value } from "../values/value.ts";
-import { factsOf } from "./level.ts";
+import { factsOf, isFixed } from "./level.ts";
 import { unfold } from "./substitute.ts";
 import { isOperation, type Local, type Term, type TermOf } from "./term.ts";
 
@@ -66,4 +66,18 @@ function nameIn(term: Term): object {
     : term.kind === "local" && term.args.length === 0
       ? term.local
       : term;
+}
+
+/** Recognizes `(CHOOSE ...).a[b]` and `LET x == CHOOSE ... IN x.a[b]`, which use only a part of the chosen member. */
+export function projectedChoiceIn(term: Term): { choice: TermOf<"binder">; keys: Term[] } | null {
+  const keys: Term[] = [];
+  let base = term.kind === "let" ? term.body : term;
+  for (; isOperation(base, "apply"); base = base.args[0]) keys.unshift(base.args[1]);
+  if (term.kind === "let") {
+    const isUsedOnce = !keys.some((key) => factsOf(key).free.has(term.local));
+    if (base.kind !== "local" || base.local !== term.local || !isUsedOnce) return null;
+    base = term.local.meaning!;
+  }
+  if (keys.length === 0 || base.kind !== "binder" || base.binder !== "CHOOSE") return null;
+  return isFixed(base) || factsOf(term).hasEffect ? null : { choice: base, keys };
 }

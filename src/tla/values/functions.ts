@@ -138,7 +138,7 @@ export class DefinedFunction extends LazyFunction {
   readsOrder = false;
   readonly #domain: Result;
   readonly #rule: (key: Value) => Result;
-  readonly #known = new Map<unknown, Result>();
+  #known: Map<unknown, Result> | null = null;
   #written: Mapping | null = null;
 
   constructor(set: Result, rule: (key: Value) => Result) {
@@ -159,6 +159,7 @@ export class DefinedFunction extends LazyFunction {
     if (this.readsOrder) noteOrderRead();
     if (this.#written !== null) return lookUp(this.#written, key);
     const name = typeof key !== "object" || key instanceof Atom ? key : codeOf(key);
+    this.#known ??= new Map();
     let value = this.#known.get(name);
     if (value === undefined && this.hasKey(key)) {
       value = this.#rule(key);
@@ -178,7 +179,7 @@ export class DefinedFunction extends LazyFunction {
   force(): Mapping {
     if (this.readsOrder) noteOrderRead();
     this.#written ??= tabulate(this.#domain, (key) =>
-      this.#known.size === 0 ? this.#rule(key) : this.at(key)!,
+      this.#known === null ? this.#rule(key) : this.at(key)!,
     );
     return this.#written;
   }

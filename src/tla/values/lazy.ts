@@ -49,6 +49,11 @@ export abstract class LazySet extends Lazy {
     return this.written;
   }
 
+  /** Returns the members in order. A subclass may build them one at a time, on each traversal. */
+  stream(): Iterable<Value> {
+    return this.force().members;
+  }
+
   get size(): number {
     return this.force().members.length;
   }

@@ -101,6 +101,11 @@ export function members(set: Result): readonly Value[] {
   return set instanceof LazySet ? set.force().members : expected("a set", set);
 }
 
+/** Like `members`, but a large set of subsets or functions is not held in memory. */
+export function streamed(set: Result): Iterable<Value> {
+  return set instanceof LazySet ? set.stream() : members(set);
+}
+
 export function isIn(member: Result, set: Result): boolean {
   if (set instanceof FiniteSet) return isAmong(member, set.members);
   return set instanceof LazySet ? set.has(member) : expected("a set", set);
@@ -226,6 +231,12 @@ export function difference(a: Result, b: Result): Result {
   return changed(a, gone, false) ?? filter(a, (member) => !isIn(member, b));
 }
 
+function passing(all: Iterable<Value>, test: (member: Value) => boolean): Value[] {
+  const some: Value[] = [];
+  for (const member of all) if (test(member)) some.push(member);
+  return some;
+}
+
 export function filter(set: Result, test: (member: Value) => boolean): Result {
   const some =
     isSmall(set) || (set instanceof LazySet && set.isView)
@@ -233,7 +244,7 @@ export function filter(set: Result, test: (member: Value) => boolean): Result {
       : new DescribedSet(
           (member) => isIn(member, set) && test(force(member)),
           isListable(asSet(set))
-            ? () => new FiniteSet(members(set).filter(test))
+            ? () => new FiniteSet(passing(streamed(set), test))
             : "a subset of an infinite set",
         );
   return unsorted(some, UNSORTED.get(asSet(set)));

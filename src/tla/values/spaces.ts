@@ -1,6 +1,7 @@
 /** Lazy sets of sets and functions: `SUBSET S`, `[S -> T]`, `[a : S]`, `S \X T`, `Seq(S)`. They list in TLC's order. */
+import { noteOrderRead } from "../../spec/values/order-reads.ts";
 import { apply, asMapping, domain } from "./functions.ts";
-import { equals, isFunction, isSet, LazySet, type Result } from "./lazy.ts";
+import { equals, isFunction, isSet, LazySet, noting, type Result } from "./lazy.ts";
 import { areSame } from "./order.ts";
 import {
   asSet,
@@ -20,7 +21,33 @@ export const STRINGS = new DescribedSet(
   "STRING",
 );
 
-export class PowerSet extends LazySet {
+/** A set with at most this many members is listed once. A constant is used again, so it may be larger. */
+const LISTED_MAX = 2 ** 8;
+const LISTED_CONSTANT_MAX = 2 ** 16;
+
+/** A set whose members are generated in order. */
+abstract class Space extends LazySet {
+  /** Lists the operands, which may fail, and returns a function that generates the members. */
+  protected abstract generator(): () => Iterator<Value>;
+
+  protected list(): FiniteSet {
+    return new FiniteSet([...this.#generated()]);
+  }
+
+  override stream(): Iterable<Value> {
+    if (this.written !== null || this.size <= (this.isLasting ? LISTED_CONSTANT_MAX : LISTED_MAX))
+      return super.stream();
+    if (this.readsOrder) noteOrderRead();
+    return noting(this, () => this.#generated());
+  }
+
+  #generated(): Iterable<Value> {
+    expectListable(this.size);
+    return { [Symbol.iterator]: this.generator() };
+  }
+}
+
+export class PowerSet extends Space {
   declare readonly base: Result;
 
   constructor(base: Result) {
@@ -40,32 +67,27 @@ export class PowerSet extends LazySet {
     return 2 ** sizeOf(this.base);
   }
 
-  protected list(): FiniteSet {
-    expectListable(this.size);
+  protected generator(): () => Iterator<Value> {
     const all = members(this.base);
-    const subsets: Value[] = [];
-    for (let size = 0; size <= all.length; size++) addSubsets(all, size, subsets);
-    return new FiniteSet(subsets);
+    return () => subsetsOf(all, 0, all.length);
   }
 }
 
-/** Appends the subsets of `all` that have `size` members to `subsets`, in sorted order. */
-export function addSubsets(all: readonly Value[], size: number, subsets: Value[]): Value[] {
-  const chosen: Value[] = [];
-  const extend = (from: number): void => {
-    if (chosen.length === size) return expectListable(subsets.push(new FiniteSet(chosen.slice())));
-    for (let at = from; at <= all.length - size + chosen.length; at++) {
-      chosen.push(all[at]);
-      extend(at + 1);
-      chosen.pop();
+/** Yields the subsets of `all` that have from `sizeMin` to `sizeMax` members, in sorted order. */
+export function* subsetsOf(all: readonly Value[], sizeMin: number, sizeMax: number): Generator<Value> {
+  for (let size = Math.max(0, sizeMin); size <= Math.min(sizeMax, all.length); size++) {
+    const chosen: number[] = [];
+    for (let at = 0; at < size; at++) chosen.push(at);
+    for (let last = 0; last >= 0; ) {
+      yield new FiniteSet(chosen.map((at) => all[at]));
+      for (last = size - 1; last >= 0 && chosen[last] === all.length - size + last; ) last--;
+      if (last >= 0) for (let at = last, next = chosen[last] + 1; at < size; at++) chosen[at] = next++;
     }
-  };
-  if (size >= 0) extend(0);
-  return subsets;
+  }
 }
 
 /** The set of functions that map each key to a member of that key's set. */
-export class Product extends LazySet {
+export class Product extends Space {
   /** Sorted. Null if the domain is 1..n. */
   declare readonly keys: readonly Value[] | null;
   declare readonly sets: readonly Result[];
@@ -93,21 +115,23 @@ export class Product extends LazySet {
     return this.sets.reduce<number>((count, set) => count * sizeOf(set), 1);
   }
 
-  protected list(): FiniteSet {
-    expectListable(this.size);
+  protected generator(): () => Iterator<Value> {
     const choices = this.sets.map(members);
-    const all: Value[] = [];
-    const chosen: Value[] = [];
-    const extend = (at: number): void => {
-      if (at === choices.length) all.push(new Mapping(this.keys, chosen.slice()));
-      else
-        for (const value of choices[at]) {
-          chosen[at] = value;
-          extend(at + 1);
-        }
-    };
-    extend(0);
-    return new FiniteSet(all);
+    return () => functionsOf(this.keys, choices);
+  }
+}
+
+function* functionsOf(
+  keys: readonly Value[] | null,
+  choices: readonly (readonly Value[])[],
+): Generator<Value> {
+  const chosen = choices.map(() => 0);
+  for (let last = choices.some(({ length }) => length === 0) ? -1 : 0; last >= 0; ) {
+    yield new Mapping(
+      keys,
+      chosen.map((at, key) => choices[key][at]),
+    );
+    for (last = chosen.length - 1; last >= 0 && ++chosen[last] === choices[last].length; ) chosen[last--] = 0;
   }
 }
 
