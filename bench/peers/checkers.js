@@ -12,6 +12,7 @@ import { resolve } from "node:path";
  * @property {string} needs
  * @property {() => boolean} isInstalled
  * @property {boolean} hasSymmetry whether it stores exactly one state of each orbit, without code written for the model
+ * @property {boolean} [isFast] whether it gets the large size of a model
  * @property {(model: PeerModel) => Job} jobFor
  * @property {RegExp} distinct finds the count in the output of a search that ended without a violation
  */
@@ -95,6 +96,7 @@ export const CHECKERS = [
     name: "Spin",
     needs: "spin and cc",
     isInstalled: () => has("spin", "cc"),
+    isFast: true,
     hasSymmetry: false,
     jobFor: (model) => ({
       files: {
@@ -140,16 +142,18 @@ export const CHECKERS = [
     name: "Stateright",
     needs: "cargo",
     isInstalled: () => has("cargo"),
+    isFast: true,
     hasSymmetry: false,
     jobFor: (model) => ({
       files: {
         "Cargo.toml": read("stateright/Cargo.toml"),
+        "Cargo.lock": read("stateright/Cargo.lock"),
         "src/main.rs": read("stateright/src/main.rs"),
         "src/model.rs":
           declared(model, (name, value) => `const ${name}: usize = ${value};`) +
           read(`stateright/src/${model.file}.rs`),
       },
-      build: [["cargo", "build", "--quiet", "--release"]],
+      build: [["cargo", "build", "--quiet", "--release", "--locked"]],
       run: [`${process.env.CARGO_TARGET_DIR ?? "target"}/release/peer`],
     }),
     distinct: /^(\d+) distinct states/m,

@@ -8,17 +8,26 @@
  * @property {"commit" | "paxos" | "raft"} file
  * @property {boolean} symmetry
  * @property {Constants} constants
+ * @property {Constants} [large] these instead for the checkers that are about as fast as dscheck; each needs 20 seconds or more
  * @property {Constants} quick these instead with --quick
  */
 
 /** @type {readonly PeerModel[]} */
 export const MODELS = [
-  { name: "two-phase commit", file: "commit", symmetry: false, constants: { N: 9 }, quick: { N: 4 } },
+  {
+    name: "two-phase commit",
+    file: "commit",
+    symmetry: false,
+    constants: { N: 9 },
+    large: { N: 10 },
+    quick: { N: 4 },
+  },
   {
     name: "Paxos",
     file: "paxos",
     symmetry: false,
     constants: { N: 4, V: 2, B: 3 },
+    large: { N: 4, V: 4, B: 3 },
     quick: { N: 3, V: 2, B: 2 },
   },
   {
@@ -26,6 +35,7 @@ export const MODELS = [
     file: "raft",
     symmetry: false,
     constants: { N: 3, E: 1, R: 6 },
+    large: { N: 3, E: 2, R: 0 },
     quick: { N: 2, E: 2, R: 0 },
   },
   {

@@ -27,9 +27,10 @@ export async function compareWithPeers(repository, { runs, only, quick }, signal
   const cwd = mkdtempSync(join(tmpdir(), "dscheck-peers-"));
   try {
     for (const given of models) {
-      const model = quick ? { ...given, constants: given.quick } : given;
-      console.log(`\n${model.name}: dscheck ${ownWords(model).join(" ")}`);
+      console.log(`\n${given.name}`);
       for (const checker of installed) {
+        const full = (checker.isFast && given.large) || given.constants;
+        const model = { ...given, constants: quick ? given.quick : full };
         const isAble = checker.hasSymmetry || !model.symmetry;
         const line = isAble
           ? await contest(checker, model, { repository, cwd, runs, signal })
@@ -84,7 +85,7 @@ async function contest(checker, model, { repository, cwd, runs, signal }) {
   /** @param {{ ours: number, theirs: number }} seconds */
   const ratio = ({ ours, theirs }) =>
     `${theirs.toFixed(1)} s / ${ours.toFixed(1)} s = ${(theirs / ours).toFixed(2)}`;
-  return `${distinct.toLocaleString("en")} states in both; its time / ours: processor ${ratio(times.cpuSeconds)}, wall ${ratio(times.wallSeconds)}`;
+  return `${distinct.toLocaleString("en")} states in both; its time / ours: processor ${ratio(times.cpuSeconds)}, wall ${ratio(times.wallSeconds)}\n${" ".repeat(14)}dscheck ${ownWords(model).join(" ")}`;
 }
 
 /** @type {(command: readonly string[], cwd: string, signal: AbortSignal) => ReturnType<typeof measuredRun>} */
