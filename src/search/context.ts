@@ -104,7 +104,7 @@ export class WorkerContext {
     engine.ignored.learned = learner;
     engine.noteSpecErrors(this.specErrors);
     const hasWholeLevels = () => view === null && !this.isOnDisk && !this.resultData.isSampled;
-    const finalChecks = { copy, hasWholeLevels, learner: worker === 0 ? learner : null };
+    const finalChecks = { copy, hasWholeLevels, learner, isFirst: worker === 0 };
     this.audit = new AuditHooks(engine, options, this.specErrors, finalChecks);
   }
 

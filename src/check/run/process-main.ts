@@ -17,6 +17,8 @@ if (Number.parseInt(process.versions.node, 10) < 22) {
   setFlagsFromString("--max-inlined-bytecode-size-cumulative=450");
   setFlagsFromString("--interrupt-budget=100000");
   setFlagsFromString("--no-turbo-loop-peeling");
+  // The first values of a search are all cached, so V8 would allocate all later ones in the old generation too.
+  setFlagsFromString("--no-allocation-site-pretenuring");
 }
 
 const stopping = new AbortController();

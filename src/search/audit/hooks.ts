@@ -16,6 +16,7 @@ import { mute } from "../../guard/patches/spec-console.ts";
 import { RuleError } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { runningCopy } from "../../spec/values/record-types.ts";
+import { BFS } from "../bfs/control.ts";
 import { initialStates } from "../bfs/initial-states.ts";
 import type { SearchOptions } from "../result.ts";
 import type { Outcomes } from "../result-data.ts";
@@ -24,13 +25,18 @@ import { AUDIT } from "./control.ts";
 /** The ends of a round after which another round is possible. Other limits would stop the next round at once. */
 const REPEATABLE: ReadonlySet<number> = new Set([STOP.none, STOP.depth, STOP.states]);
 
+/** A smaller round is verified only at its end, where the most is learned from it. */
+const VERIFIED_EARLY_MIN = 2 ** 16;
+
 interface FinalChecksSetup {
   /** A second instance of the model. Only the first worker has one, and only that worker runs the cross-check. */
   readonly copy: Model | null;
   /** Returns whether all states of all levels are in memory. The cross-check runs only if they are. */
   readonly hasWholeLevels: () => boolean;
-  /** Set for one worker, if the model has an `m.ignore` without a test. That worker verifies the dropped messages. */
+  /** Set if the model has an `m.ignore` without a test. */
   readonly learner: Learner | null;
+  /** The first worker verifies the dropped messages at the end. */
+  readonly isFirst: boolean;
 }
 
 export class AuditHooks {
@@ -114,10 +120,23 @@ export class AuditHooks {
     this.#engine.parts.freezeIds();
     this.audit?.repeat();
     this.#engine.transitions.onChange = null;
-    const { copy, learner } = this.#setup;
-    if (learner !== null && !this.#verifyDrops(learner)) return;
+    const { copy, learner, isFirst } = this.#setup;
+    if (isFirst && learner !== null && !this.#verifyDrops(learner)) return;
     if (this.#ignored?.finish() === false) this.#engine.memory.control[AUDIT.unshown] = 1;
     if (this.#specErrors.first === null && this.#hasCrossCheck && copy !== null) this.#crossCheck(copy);
+  }
+
+  /**
+   * Verifies the drops from queues whenever a level has doubled the number of states. A wrong drop unblocks the rest of
+   * its queue, so the round may reach impossible states, and never end. Runs in the serial section.
+   */
+  verifyEarly(stored: number): void {
+    const { model, memory } = this.#engine;
+    const hasDoubled = Math.clz32(stored) < Math.clz32(memory.control[BFS.storedBefore]);
+    if (stored < VERIFIED_EARLY_MIN || !hasDoubled) return;
+    if (![...model.learnedNetworks].some(({ role }) => role === "channel")) return;
+    const found = this.#setup.learner!.verify(() => memory.control[CONTROL.interrupt] !== STOP.none);
+    if (found !== null && found !== "unknown") this.#specErrors.note(RESTART_PLACE, found);
   }
 
   /** Returns whether the learned test dropped only harmless messages. If not, this round gives no verdict. */

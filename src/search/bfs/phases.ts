@@ -97,6 +97,7 @@ function applyView({ stats, viewFilter }: WorkerContext, first: number): void {
 
 function afterExplore(context: WorkerContext, isLevelDone: boolean): PhaseId {
   if (isLevelDone) context.engine.checkIgnoredSteps();
+  if (isLevelDone && !context.mustStop) context.audit.verifyEarly(context.resultData.total(STATS.distinct));
   saveWithinLevel(context);
   if (context.specErrors.any && (isLevelDone || context.mustStop)) return PHASE.end;
   if (mustWrite(context, isLevelDone)) return PHASE.write;

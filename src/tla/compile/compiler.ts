@@ -8,7 +8,7 @@ import { cached } from "../../walk/cached.ts";
 import { attempt, fail, isStackOverflow, NoValue, type Place, TooDeep } from "../errors.ts";
 import type { Host } from "../library/native.ts";
 import { appliesItself, isFunctionTerm } from "../terms/forms.ts";
-import { capturedBy, factsOf, isDrawnOnce, isRecursive } from "../terms/level.ts";
+import { capturedBy, factsOf, isDrawnOnce } from "../terms/level.ts";
 import { expectSupported } from "../terms/supported.ts";
 import { type Definition, type Local, type Term, termsIn, type Variable } from "../terms/term.ts";
 import { drawing, fraction } from "../values/chance.ts";
@@ -165,9 +165,8 @@ export class Compiler implements Linker {
   }
 
   operator(definition: Definition): Code {
-    const as = isRecursive(definition) && !isFunctionTerm(definition.body) ? "result" : "defined";
     return cached(this.#operators, definition, () =>
-      this.#lazily(definition, "s", (unit) => `return ${expressionWriter(unit)[as](definition.body)}`),
+      this.#lazily(definition, "s", (unit) => `return ${expressionWriter(unit).operator(definition)}`),
     );
   }
 

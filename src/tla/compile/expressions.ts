@@ -4,7 +4,7 @@
  */
 
 import { type Place, unsupported } from "../errors.ts";
-import { commutes } from "../library/any-order.ts";
+import { commutes, commutingChoiceIn } from "../library/any-order.ts";
 import type { Host } from "../library/native.ts";
 import { asMessage } from "../library/to-string.ts";
 import {
@@ -20,7 +20,15 @@ import {
 } from "../terms/forms.ts";
 import { capturedBy, factsOf, isFixed, isRecursive, LEVEL, levelOf } from "../terms/level.ts";
 import { expand } from "../terms/substitute.ts";
-import { type Bound, isOperation, type Local, type Operator, type Term, type TermOf } from "../terms/term.ts";
+import {
+  type Bound,
+  type Definition,
+  isOperation,
+  type Local,
+  type Operator,
+  type Term,
+  type TermOf,
+} from "../terms/term.ts";
 import { hasSymmetric, isString } from "../values/value.ts";
 import { sieveOf } from "./sieve.ts";
 import type { Unit } from "./unit.ts";
@@ -56,6 +64,8 @@ export class ExpressionWriter {
   readonly #members = new Set<Local>();
   /** The function constructors that must stay lazy. */
   readonly #lazy = new Set<Term>();
+  /** The CHOOSE terms whose choice cannot affect a result. */
+  readonly #harmless = new Set<Term | null>();
   /** Returns the code for ENABLED and `\cdot`, which evaluate actions. */
   readonly #solved: (term: TermOf<"operator">) => string;
 
@@ -91,6 +101,16 @@ export class ExpressionWriter {
   defined(term: Term): string {
     for (const one of functionsGivenBy(term)) this.#lazy.add(one);
     return this.result(term);
+  }
+
+  /** Returns the code for the body of an operator. */
+  operator(definition: Definition): string {
+    const { body, parameters } = definition;
+    if (!isRecursive(definition) || isFunctionTerm(body)) return this.defined(body);
+    const argumentsOf = (one: Term) =>
+      one.kind === "call" && one.definition === definition ? one.args : null;
+    this.#harmless.add(commutingChoiceIn(body, parameters, argumentsOf));
+    return this.result(body);
   }
 
   /** Like `result`, but generates code to compute the term even if the term is a constant that could be cached. */
@@ -159,6 +179,13 @@ export class ExpressionWriter {
       this.#lazy.add(row);
       rows.push(...functionsGivenBy(row.body));
     }
+    const [{ locals, isTuple }, ...others] = term.bounds;
+    const argumentsOf = (one: Term) =>
+      isOperation(one, "apply") && one.args[0].kind === "local" && one.args[0].local === term.self
+        ? [one.args[1]]
+        : null;
+    if (!isTuple && others.length === 0)
+      this.#harmless.add(commutingChoiceIn(term.body, locals, argumentsOf));
     const rule = this.result(term.body);
     const given = `${this.domain(term)},${this.#byKey(term, rule)}`;
     const plain = `${isLazy ? "new DefinedFunction" : "functionOn"}(${given})`;
@@ -344,7 +371,7 @@ export class ExpressionWriter {
         return this.function(term, this.#lazy.has(term));
       case "filter":
       case "CHOOSE": {
-        const { isSymmetric } = this.#unit.linker;
+        const isSymmetric = this.#unit.linker.isSymmetric && !this.#harmless.has(term);
         const test = this.#byKey(term, this.truth(body));
         const sieve = binder === "filter" ? this.#sieve(term, bounds[0]) : null;
         if (sieve !== null) return `select(${this.result(bounds[0].set!)},${sieve},${test})`;

@@ -1,9 +1,9 @@
-/** Decides whether a fold has the same result in every order, for the cases in which TLC's order is not known. */
+/** Decides whether a fold has the same result in every order. Then neither TLC's order nor SYMMETRY matters to it. */
 import { attempt } from "../errors.ts";
 import { armsOf } from "../terms/forms.ts";
-import { factsOf } from "../terms/level.ts";
+import { capturedBy, factsOf } from "../terms/level.ts";
 import { unfolded } from "../terms/substitute.ts";
-import { isOperation, type Local, type Term, type TermOf } from "../terms/term.ts";
+import { childrenOf, isOperation, type Local, type Term, type TermOf } from "../terms/term.ts";
 import { force, type Result } from "../values/lazy.ts";
 import { same } from "../values/order.ts";
 import type { Value } from "../values/value.ts";
@@ -70,4 +70,57 @@ function joins(written: Term, total: Local, operators: (typeof COMMUTING)[number
   const using = term.args.filter(usesTotal);
   const fits = name === operators[0] || (name === operators[1] && using[0] === term.args[0]);
   return fits && using.length === 1 && joins(using[0], total, operators);
+}
+
+/**
+ * Recognizes a fold that is written as a recursion, and whose order does not matter. Returns its CHOOSE, or null:
+ *
+ *     Sum(f, S) == IF S = {} THEN 0 ELSE LET x == CHOOSE x \in S : TRUE IN f[x] + Sum(f, S \ {x})
+ *
+ * `argumentsOf` returns the arguments of a recursive call, and null for any other term.
+ */
+export function commutingChoiceIn(
+  body: Term,
+  parameters: readonly Local[],
+  argumentsOf: (term: Term) => readonly Term[] | null,
+): Term | null {
+  const test = withoutLets(body);
+  if (!isOperation(test, "if") || !isOperation(test.args[0], "=") || factsOf(body).hasEffect) return null;
+  const [whole, empty] = test.args[0].args;
+  const set = parameters.find((one) => names(whole, one));
+  const step = withoutLets(test.args[2]);
+  const operator = step.kind === "call" ? step.definition.body : step;
+  const name =
+    operator.kind === "native" ? operator.native.name : operator.kind === "operator" && operator.operator;
+  if (set === undefined || !isOperation(empty, "set") || empty.args.length > 0) return null;
+  if (!["+", "*", "\\cup", "\\cap"].some((one) => one === name)) return null;
+  for (const [recursion, item] of [childrenOf(step), childrenOf(step).toReversed()]) {
+    const args = argumentsOf(recursion);
+    if (args === null || !parameters.every((one, at) => one === set || names(args[at], one))) continue;
+    const rest = args[parameters.indexOf(set)];
+    if (!isOperation(rest, "\\") || !names(rest.args[0], set) || !isOperation(rest.args[1], "set")) continue;
+    const [removed, ...others] = rest.args[1].args;
+    const choice = removed?.kind === "local" && others.length === 0 ? removed.local.meaning : null;
+    if (choice?.kind !== "binder" || choice.binder !== "CHOOSE") continue;
+    const isAny = choice.body.kind === "value" && choice.body.value === true;
+    if (isAny && names(choice.bounds[0].set, set) && usesOnly(item, set, choice)) return choice;
+  }
+  return null;
+}
+
+function withoutLets(term: Term): Term {
+  return term.kind === "let" ? withoutLets(term.body) : term;
+}
+
+function names(term: Term | null, local: Local): boolean {
+  return term?.kind === "local" && term.local === local;
+}
+
+/** Whether a term depends on `set` only through `choice`. */
+function usesOnly(term: Term, set: Local, choice: Term): boolean {
+  if (term === choice || !factsOf(term).free.has(set)) return true;
+  if (term.kind === "local" && term.args.length === 0)
+    return term.local.meaning !== null && usesOnly(term.local.meaning, set, choice);
+  if (term.kind === "call" && capturedBy(term.definition).includes(set)) return false;
+  return childrenOf(term).every((child) => usesOnly(child, set, choice));
 }

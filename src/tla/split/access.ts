@@ -55,8 +55,8 @@ export class Access implements Parts {
   declare readonly state: Reader;
   declare readonly store: typeof UNCONVERTED;
   declare readonly fallbacks: Fallbacks;
-  /** The decoded values that were read so far, indexed by part. */
-  declare readonly known: (Value | undefined)[];
+  /** The parts that were read so far, each followed by its value. Null under symmetry; see `stepTo`. */
+  declare readonly known: Value[] | null;
   /** Indexes of the variables that are assumed, but not yet proven, to have no fallback value. -1 means all. */
   declare readonly supposed: number[];
 
@@ -65,7 +65,7 @@ export class Access implements Parts {
     this.layout = layout;
     this.state = state;
     this.store = state.isPlain === true ? UNCONVERTED : layout.store;
-    this.known = [];
+    this.known = layout.store.sets.length > 0 ? null : [];
     this.supposed = [];
     this.fallbacks = isCareful ? this.readFallbacks() : null;
   }
@@ -92,23 +92,22 @@ export class Access implements Parts {
   }
 
   read(number: number): Value {
-    const known = this.known[number];
-    if (known !== undefined) return known;
     const part = this.layout.parts[number];
     const stored = this.state.read(part.slot);
     if (stored === null) throw FALLBACK;
-    const at = this.supposed.indexOf(part.variable.index);
-    if (at >= 0) {
-      this.supposed[at] = this.supposed.at(-1)!;
-      this.supposed.pop();
+    const { supposed } = this;
+    for (let at = 0; at < supposed.length; at++) {
+      if (supposed[at] !== part.variable.index) continue;
+      supposed[at] = supposed[supposed.length - 1];
+      supposed.pop();
     }
     const value = this.store.decode(stored);
-    this.known[number] = value;
+    this.known?.push(number, value);
     return value;
   }
 
   stepTo(values: readonly (Assigned | undefined)[]): Step {
-    const { splits, store } = this.layout;
+    const { splits } = this.layout;
     if (!this.supposed.includes(-1)) this.supposed.push(-1);
     const writes: Write[] = [];
     let fallbacks = this.fallbacks?.toArray() ?? null;
@@ -127,8 +126,16 @@ export class Access implements Parts {
     // A write is normally dropped if the part was read and already has that value. Under symmetry, keep all writes,
     // because the audit compares the writes in a state with those in a permuted copy. The two evaluations may read
     // different parts, so they would drop different writes.
-    if (store.sets.length > 0) return { writes, fallbacks };
-    return { writes: writes.filter((write) => this.known[write[0]] !== write[1]), fallbacks };
+    return {
+      writes: this.known === null ? writes : writes.filter((write) => !this.wasRead(write)),
+      fallbacks,
+    };
+  }
+
+  wasRead([part, value]: Write): boolean {
+    const known = this.known!;
+    for (let at = 0; at < known.length; at += 2) if (known[at] === part) return known[at + 1] === value;
+    return false;
   }
 }
 
