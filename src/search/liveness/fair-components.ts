@@ -9,10 +9,10 @@
  * If a strongly fair thread is enabled but never taken, the states that enable it are removed, and the rest is searched
  * again.
  *
- * The file works only on numbers. Sources: the threaded graphs of Emerson, Sistla, "Utilizing symmetry when model
- * checking under fairness assumptions", TOPLAS 19, 1997, here without copies of states; Tarjan, "Depth-first search and
- * linear graph algorithms", SIAM Journal on Computing 1, 1972.
+ * The file works only on numbers. Source: the threaded graphs of Emerson, Sistla, "Utilizing symmetry when model
+ * checking under fairness assumptions", TOPLAS 19, 1997, here without copies of states.
  */
+import { componentFinder } from "../../spec/components.ts";
 
 /** A graph in adjacency arrays. State x's steps start at firstStep[x], and its fair processes at firstProcess[x]. */
 export interface FairGraph {
@@ -51,36 +51,32 @@ export interface Sought {
 }
 
 /** Returns the nodes of each component in which a fair behaviour can stay forever. */
-export function fairComponents(graph: FairGraph, renamings: Renamings, sought: Sought): number[][] {
+export function fairComponents(graph: FairGraph, renamings: Renamings, sought: Sought): Int32Array[] {
   const { firstStep, to, rank, by, firstProcess, process, isRefused } = graph;
   const { valueCount, region, recurring, refusedCounts, isStrong } = sought;
   const nodeCount = graph.size * valueCount;
-  /** For each node: the number of the subgraph that contains it; 0 if the node has been excluded. */
-  const part = new Int32Array(nodeCount);
-  const index = new Int32Array(nodeCount);
-  const low = new Int32Array(nodeCount);
+  const stateOf = (node: number): number => Math.floor(node / valueCount);
+  const startOf = (node: number): number => firstStep[stateOf(node)];
+  const endOf = (node: number): number => firstStep[stateOf(node) + 1];
+  const componentsOf = componentFinder({ nodeCount, startOf, endOf, targetOf });
+  /** Indexed by node. Equals `stamp` for the nodes of the current component. */
+  const marks = new Int32Array(nodeCount);
+  let stamp = 0;
   /** For each node: the rank of the composed permutations of the steps on one path from the component's first node. */
   const tau = new Int32Array(nodeCount);
   const all: number[] = [];
   for (let node = 0; node < nodeCount; node++) if (region[node] === 1) all.push(node);
-  const sets: (readonly number[])[] = [all];
-  const found: number[][] = [];
-  let last = 0;
-  for (let set = sets.pop(); set !== undefined; set = sets.pop()) {
-    const own = ++last;
-    for (const node of set) part[node] = own;
-    for (const component of split(set, own)) {
-      const number = ++last;
-      for (const node of component) part[node] = number;
+  const sets: Int32Array[] = [Int32Array.from(all)];
+  const found: Int32Array[] = [];
+  for (let set = sets.pop(); set !== undefined; set = sets.pop())
+    for (const component of componentsOf(set, () => true)) {
+      if (component.length === 1 && !hasLoop(component[0])) continue;
+      stamp++;
+      for (const node of component) marks[node] = stamp;
       const left = fairPart(component);
-      if (left.length === component.length) {
-        found.push(component);
-        continue;
-      }
-      for (const node of component) part[node] = 0;
-      if (left.length > 0) sets.push(left);
+      if (left?.length === component.length) found.push(component);
+      else if (left !== null) sets.push(left);
     }
-  }
   return found;
 
   function targetOf(node: number, step: number): number {
@@ -89,66 +85,21 @@ export function fairComponents(graph: FairGraph, renamings: Renamings, sought: S
     return to[step] * valueCount + moved;
   }
 
-  /** Returns the strongly connected components that contain a cycle. Tarjan's algorithm, without recursion. */
-  function split(nodes: readonly number[], own: number): number[][] {
-    const components: number[][] = [];
-    const open: number[] = [];
-    const path: number[] = [];
-    const next: number[] = [];
-    for (const node of nodes) index[node] = 0;
-    let count = 0;
-    const enter = (node: number): void => {
-      index[node] = low[node] = ++count;
-      open.push(node);
-      path.push(node);
-      next.push(firstStep[Math.floor(node / valueCount)]);
-    };
-    for (const root of nodes) {
-      if (index[root] !== 0) continue;
-      enter(root);
-      while (path.length > 0) {
-        const node = path.at(-1)!;
-        const step = next.at(-1)!;
-        if (step < firstStep[Math.floor(node / valueCount) + 1]) {
-          next[next.length - 1] = step + 1;
-          const target = targetOf(node, step);
-          if (part[target] !== own) continue;
-          if (index[target] === 0) enter(target);
-          else low[node] = Math.min(low[node], index[target]);
-          continue;
-        }
-        path.pop();
-        next.pop();
-        if (path.length > 0) low[path.at(-1)!] = Math.min(low[path.at(-1)!], low[node]);
-        if (low[node] !== index[node]) continue;
-        const component = open.splice(open.lastIndexOf(node));
-        // Remove the finished component from the subgraph, so that later steps into it are ignored.
-        for (const member of component) part[member] = 0;
-        if (component.length > 1 || hasLoop(node)) components.push(component);
-      }
-    }
-    return components;
-  }
-
   function hasLoop(node: number): boolean {
-    const state = Math.floor(node / valueCount);
-    for (let step = firstStep[state]; step < firstStep[state + 1]; step++)
-      if (targetOf(node, step) === node) return true;
+    for (let step = startOf(node); step < endOf(node); step++) if (targetOf(node, step) === node) return true;
     return false;
   }
 
-  /** Returns the whole component if it is fair, [] if it has no fair cycle, and else the nodes to search again. */
-  function fairPart(component: readonly number[]): readonly number[] {
-    if (recurring !== null && !component.some((node) => recurring[node] === 1)) return [];
-    const inside = part[component[0]];
+  /** Returns the whole component if it is fair, null if it has no fair cycle, and else the nodes to search again. */
+  function fairPart(component: Int32Array): Int32Array | null {
+    if (recurring !== null && !component.some((node) => recurring[node] === 1)) return null;
     const threadOf = threadsOf(component);
     const taken = new Set<number>();
     const possible = new Map<number, number>();
-    const state = (node: number): number => Math.floor(node / valueCount);
     for (const node of component) {
-      const x = state(node);
+      const x = stateOf(node);
       for (let step = firstStep[x]; step < firstStep[x + 1]; step++)
-        if (by[step] >= 0 && part[targetOf(node, step)] === inside) taken.add(threadOf(by[step], node).key);
+        if (by[step] >= 0 && marks[targetOf(node, step)] === stamp) taken.add(threadOf(by[step], node).key);
       for (let at = firstProcess[x]; at < firstProcess[x + 1]; at++) {
         if (isRefused[at] === 1 && !refusedCounts) continue;
         const { key } = threadOf(process[at], node);
@@ -160,11 +111,11 @@ export function fairComponents(graph: FairGraph, renamings: Renamings, sought: S
       if (taken.has(key)) continue;
       if (isStrong(key)) starved.add(key);
       // An untaken weakly fair thread makes the component unfair if all its processes are enabled in every node.
-      else if (count === component.length * threadOf(key, component[0]).size) return [];
+      else if (count === component.length * threadOf(key, component[0]).size) return null;
     }
     if (starved.size === 0) return component;
     return component.filter((node) => {
-      const x = state(node);
+      const x = stateOf(node);
       for (let at = firstProcess[x]; at < firstProcess[x + 1]; at++)
         if ((isRefused[at] === 0 || refusedCounts) && starved.has(threadOf(process[at], node).key))
           return false;
@@ -178,20 +129,18 @@ export function fairComponents(graph: FairGraph, renamings: Renamings, sought: S
    * the names that they have in the component's first node.
    */
   function threadsOf(
-    component: readonly number[],
+    component: Int32Array,
   ): (process: number, node: number) => { readonly key: number; readonly size: number } {
     const { composed, inverse, process: renamed } = renamings;
-    const inside = part[component[0]];
     for (const node of component) tau[node] = -1;
     tau[component[0]] = 0;
     const todo = [component[0]];
     /** The permutations that the cycles through the first node apply. */
     const rounds = new Set<number>();
     for (let node = todo.pop(); node !== undefined; node = todo.pop()) {
-      const x = Math.floor(node / valueCount);
-      for (let step = firstStep[x]; step < firstStep[x + 1]; step++) {
+      for (let step = startOf(node); step < endOf(node); step++) {
         const target = targetOf(node, step);
-        if (part[target] !== inside) continue;
+        if (marks[target] !== stamp) continue;
         const there = composed(tau[node], rank[step]);
         if (tau[target] === -1) {
           tau[target] = there;

@@ -191,7 +191,7 @@ export function fairSccCheck({ space, memory, parts }: Engine, nodes: Nodes, ste
     }
     const sought = { valueCount, region, recurring, refusedCounts, isStrong: steps.isStrong };
     return fairComponents(graph, renamingsOf(property), sought).map((component) =>
-      component.map((node) => {
+      Array.from(component, (node) => {
         const state = graph.states[Math.floor(node / valueCount)];
         return nodeOf(property, state, node % valueCount);
       }),

@@ -7,9 +7,9 @@
  * other disjuncts on the original component.
  */
 
+import { componentFinder, type EdgeTest } from "../../spec/components.ts";
 import { IntList } from "../../spec/int-list.ts";
 import type { GraphLasso, StateGraph } from "../../spec/model/formulas.ts";
-import { componentFinder, type EdgeTest } from "./components.ts";
 import { and, coreOf, type Formula, isLimit } from "./formula.ts";
 import type { Labelling } from "./labelling.ts";
 import { productOf } from "./product.ts";
@@ -46,7 +46,12 @@ export function runSatisfying(formula: Formula, graph: StateGraph, labelling: La
   const product = productOf(graph, tableau, labelling);
   const { state, parent, reachedBy, first, to, step, move } = product;
   const { moves } = tableau;
-  const componentsOf = componentFinder(product);
+  const componentsOf = componentFinder({
+    nodeCount: state.length,
+    startOf: (node) => first[node],
+    endOf: (node) => first[node + 1],
+    targetOf: (_, edge) => to[edge],
+  });
   /**
    * For each tableau state, what a cycle must satisfy. `condition` joins the state's formulas made of []<> and <>[].
    * Every tableau transition passes these formulas on to its target state, so all nodes of a component have the same

@@ -1,4 +1,15 @@
-/** Finds the strongly connected components of subgraphs, by an iterative version of Tarjan's algorithm. */
+/**
+ * Finds the strongly connected components of subgraphs, without recursion.
+ * Source: Tarjan, "Depth-first search and linear graph algorithms", SIAM Journal on Computing 1, 1972.
+ */
+
+/** A graph whose nodes are the numbers below `nodeCount`. A node's edges are numbered from `startOf` to `endOf` - 1. */
+interface Graph {
+  readonly nodeCount: number;
+  readonly startOf: (node: number) => number;
+  readonly endOf: (node: number) => number;
+  readonly targetOf: (node: number, edge: number) => number;
+}
 
 export type EdgeTest = (node: number, edge: number) => boolean;
 
@@ -9,10 +20,10 @@ const DONE = 2 ** 31 - 1;
  * Returns a function that yields the components of the subgraph formed by `nodes` and the edges that `passes` accepts.
  * The nodes of each component are sorted. The function is reentrant: the caller may split a component while iterating.
  */
-export function componentFinder({ first, to }: { readonly first: Int32Array; readonly to: Int32Array }) {
-  const index = new Int32Array(first.length).fill(DONE);
-  const low = new Int32Array(first.length);
-  const nextEdge = new Int32Array(first.length);
+export function componentFinder({ nodeCount, startOf, endOf, targetOf }: Graph) {
+  const index = new Int32Array(nodeCount).fill(DONE);
+  const low = new Int32Array(nodeCount);
+  const nextEdge = new Int32Array(nodeCount);
 
   function split(nodes: Int32Array, passes: EdgeTest): { members: Int32Array; ends: number[] } {
     const members = new Int32Array(nodes.length);
@@ -22,7 +33,7 @@ export function componentFinder({ first, to }: { readonly first: Int32Array; rea
     let [entered, done] = [0, 0];
     const enter = (node: number): void => {
       index[node] = low[node] = ++entered;
-      nextEdge[node] = first[node];
+      nextEdge[node] = startOf(node);
       open.push(node);
       path.push(node);
     };
@@ -32,8 +43,8 @@ export function componentFinder({ first, to }: { readonly first: Int32Array; rea
       while (path.length > 0) {
         const node = path[path.length - 1];
         const edge = nextEdge[node]++;
-        if (edge < first[node + 1]) {
-          const target = to[edge];
+        if (edge < endOf(node)) {
+          const target = targetOf(node, edge);
           if (index[target] === DONE || !passes(node, edge)) continue;
           if (index[target] === 0) enter(target);
           else low[node] = Math.min(low[node], index[target]);
