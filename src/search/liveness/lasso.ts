@@ -144,23 +144,19 @@ export function lassoOf({ start, steps }: Path, context: TraceContext, decided: 
    */
   function search(from: Place, isGoal: (place: Place) => boolean, isExact = true): Place | null {
     const seen = new Set([keyOf(from, isExact)]);
-    let level = [from];
-    while (level.length > 0) {
-      const next: Place[] = [];
-      for (const place of level) {
-        const changes = place.outgoing.changes.filter(({ to }) => isInside(to));
-        changes.sort((a, b) => compareSteps(context, a, b));
-        for (const change of changes) {
-          const made = enter(place, change, change.to);
-          if (isGoal(made)) return made;
-          const key = keyOf(made, isExact);
-          if (seen.has(key)) continue;
-          seen.add(key);
-          next.push(made);
-          if (isExact && seen.size > PLACES_MAX) return null;
-        }
+    const queue = [from];
+    for (const place of queue) {
+      const changes = place.outgoing.changes.filter(({ to }) => isInside(to));
+      changes.sort((a, b) => compareSteps(context, a, b));
+      for (const change of changes) {
+        const made = enter(place, change, change.to);
+        if (isGoal(made)) return made;
+        const key = keyOf(made, isExact);
+        if (seen.has(key)) continue;
+        seen.add(key);
+        queue.push(made);
+        if (isExact && seen.size > PLACES_MAX) return null;
       }
-      level = next;
     }
     return null;
   }

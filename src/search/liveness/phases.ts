@@ -55,7 +55,10 @@ export function livenessPhases(context: WorkerContext): Phases {
       () => endExploration(context),
     ),
     [PHASE.lasso]: tracing(
-      () => reportLasso(context),
+      alone(() => {
+        const violation = temporal.violationOf(target(), traceContext(context));
+        context.reporter.violation(control[TRACE.targetIndex], violation);
+      }),
       () => nextTarget(context),
     ),
   };
@@ -112,11 +115,4 @@ function continueSweep(context: WorkerContext): PhaseId {
   if (depth === 0) return context.control[LIVENESS.gotNearer] === 0 ? PHASE.begin : beginSweep(context);
   takeLevel(context.engine, depth - 1);
   return PHASE.distances;
-}
-
-function reportLasso(context: WorkerContext): void {
-  const { temporal, barrier, control } = context;
-  if (barrier.rank !== 0) return;
-  const violation = temporal.violationOf(targetOf(context), traceContext(context));
-  context.reporter.violation(control[TRACE.targetIndex], violation);
 }

@@ -14,20 +14,16 @@ export function knownRenamings(names: ScalarsetMembers, steps: FairSteps, nodes:
   const processes = new Map<number, Map<number, number>>();
   const permutationOf = (rank: number): Permutation =>
     cached(permutations, rank, () => names.permutationOf(rank));
-  const rankOf = (permutation: Permutation): number => {
-    permutations.set(permutation.rank, permutation);
-    return permutation.rank;
-  };
   return (property: TemporalProperty): Renamings => ({
     composed(first, second) {
       if (first === 0) return second;
       if (second === 0) return first;
       const row = cached(products, first, newRow);
-      return cached(row, second, () => rankOf(names.composed(permutationOf(first), permutationOf(second))));
+      return cached(row, second, () => names.composed(permutationOf(first), permutationOf(second)).rank);
     },
     inverse(rank) {
       if (rank === 0) return 0;
-      return cached(inverses, rank, () => rankOf(names.inverseOf(permutationOf(rank))));
+      return cached(inverses, rank, () => names.inverseOf(permutationOf(rank)).rank);
     },
     process(process, rank) {
       if (rank === 0) return process;
