@@ -1,12 +1,11 @@
 /** Builds the outcomes of a finished search from the workers' counters and findings. Runs in the serial section. */
 
 import type { Engine } from "../engine/engine.ts";
-import { type SpecWarning, specWarningsIn, VALUES_MAX } from "../engine/evaluation/spec-warnings.ts";
+import { specWarningsIn, VALUES_MAX } from "../engine/evaluation/spec-warnings.ts";
 import { handlesMessages, IgnoreOffWanted, off, reducedNetworks } from "../engine/ignore/ignore-off.ts";
 import { FIRST_ROUND } from "../engine/ignore/learner.ts";
 import type { Check } from "../engine/properties/check.ts";
 import { storedValuesOf } from "../engine/split/stored-values.ts";
-import type { WholeReader } from "../engine/split/whole-reads.ts";
 import { STOP } from "../engine/stop.ts";
 import { CONTROL, coverageOf, STATS, total } from "../engine/store/memory.ts";
 import type { AuditedShare } from "../guard/audit/audit-plan.ts";
@@ -36,8 +35,15 @@ const SLOW_EVALUATIONS_MIN = 5000;
 /** Collecting the values of a split variable reads all states, so it is skipped above this number of states. */
 const JOINED_STATES_MAX = 100_000;
 
-/** The data that the serial section sends to the main thread. SearchResult describes most fields. */
-export interface Outcomes extends StateCounts {
+/** The fields that the main thread copies into the SearchResult, unless they are empty. */
+type Copied = Required<
+  Pick<SearchResult, "levels" | "properties" | "bounds" | "reached" | "symmetry" | "whyNever">
+> &
+  Required<Pick<SearchResult, "slowVariables" | "crowdedVariables" | "splitVariables" | "wholeReaders">> &
+  Pick<SearchResult, "ignoreLearned" | "inOrder" | "specWarnings">;
+
+/** The data that the serial section sends to the main thread. */
+export interface Outcomes extends StateCounts, Copied {
   readonly stop: number;
   /** Names the variables that kept growing, if a limit ended the search; see bfs/unbounded.ts. */
   readonly growing: string;
@@ -45,11 +51,7 @@ export interface Outcomes extends StateCounts {
   readonly faultTerminal: number;
   /** The number of non-final states with only stuttering steps; 0 unless some action has returned its input state. */
   readonly idle: number;
-  readonly levels: number[];
-  readonly properties: PropertyResult[];
-  readonly bounds: BoundResult[];
   readonly undecided: readonly Undecided[];
-  readonly reached: { property: string; steps: number | null }[];
   readonly actions: Record<string, { enabled: number; generated: number }>;
   readonly storedBytes: number;
   readonly isOnDisk: boolean;
@@ -57,22 +59,13 @@ export interface Outcomes extends StateCounts {
   readonly audit: AuditedShare | null;
   /** The number of states that the cross-check tested; null if it did not run. */
   readonly crossChecked: number | null;
-  readonly symmetry: string[];
-  readonly specWarnings: SpecWarning[];
-  readonly whyNever: Readonly<Record<string, string>>;
-  readonly slowVariables: readonly string[];
-  readonly crowdedVariables: readonly string[];
-  readonly wholeReaders: readonly WholeReader[];
-  readonly splitVariables: readonly string[];
   readonly isTla: boolean;
   readonly ties: { seen: number; tried: number };
   readonly isSampled: boolean;
   /** The networks whose `m.ignore` the audit had not finished checking when the search had to stop. */
   readonly unshown: readonly string[];
-  readonly ignoreLearned?: NonNullable<SearchResult["ignoreLearned"]>;
   readonly walkCount?: number;
   readonly hasFindings: boolean;
-  readonly inOrder?: string;
   readonly failure?: SearchFailure;
 }
 

@@ -9,26 +9,8 @@ import type { StateGraph } from "../../spec/model/formulas.ts";
 import type { Labelling, Truth } from "./labelling.ts";
 import type { Tableau } from "./tableau.ts";
 
-export interface Product {
-  /** Indexed by node: its graph state (`state`) and its tableau state (`acceptanceConditions`). */
-  readonly state: Int32Array;
-  readonly acceptanceConditions: Int32Array;
-  /** Indexed by node: the node and the step by which it was first reached; -1 for an initial node. */
-  readonly parent: Int32Array;
-  readonly reachedBy: Int32Array;
-  /**
-   * Node n has the edges `first[n]` to `first[n + 1] - 1`. A node whose tableau state cannot be on an accepted cycle
-   * (`Tableau.isPassing`) gets no edges.
-   */
-  readonly first: Int32Array;
-  /** Indexed by edge: its target node, graph step and tableau move. */
-  readonly to: Int32Array;
-  readonly step: Int32Array;
-  readonly move: Int32Array;
-}
-
-export function productOf(graph: StateGraph, tableau: Tableau, labelling: Labelling): Product {
-  const [states, acceptanceConditions, parents, reachedBy] = [
+export function productOf(graph: StateGraph, tableau: Tableau, labelling: Labelling) {
+  const [states, conditions, parents, reachedBy] = [
     new IntList(),
     new IntList(),
     new IntList(),
@@ -49,7 +31,7 @@ export function productOf(graph: StateGraph, tableau: Tableau, labelling: Labell
     if (known[state] !== 0) return known[state] - 1;
     const node = states.push(state);
     known[state] = node + 1;
-    acceptanceConditions.push(condition);
+    conditions.push(condition);
     parents.push(parent);
     reachedBy.push(step);
     const stutter = graph.first[state];
@@ -62,7 +44,7 @@ export function productOf(graph: StateGraph, tableau: Tableau, labelling: Labell
     graph.heed();
     first.push(targets.length);
     const state = states.items[node];
-    const condition = acceptanceConditions.items[node];
+    const condition = conditions.items[node];
     isPassing[condition] ??= tableau.isPassing(condition);
     const [stutter, end] = [graph.first[state], graph.first[state + 1]];
     for (const move of tableau.movesFrom(condition)) {
@@ -81,11 +63,18 @@ export function productOf(graph: StateGraph, tableau: Tableau, labelling: Labell
   }
   first.push(targets.length);
   return {
+    /** Indexed by node: its graph state (`state`) and its tableau state (`acceptanceConditions`). */
     state: states.toArray(),
-    acceptanceConditions: acceptanceConditions.toArray(),
+    acceptanceConditions: conditions.toArray(),
+    /** Indexed by node: the node and the step by which it was first reached; -1 for an initial node. */
     parent: parents.toArray(),
     reachedBy: reachedBy.toArray(),
+    /**
+     * Node n has the edges `first[n]` to `first[n + 1] - 1`. A node whose tableau state cannot be on an accepted cycle
+     * (`Tableau.isPassing`) gets no edges.
+     */
     first: first.toArray(),
+    /** Indexed by edge: its target node, graph step and tableau move. */
     to: targets.toArray(),
     step: steps.toArray(),
     move: moves.toArray(),
