@@ -50,14 +50,9 @@ function byPlace(a: PlacedRefusal, b: PlacedRefusal): number {
   return a.place - b.place || (a.failure.message < b.failure.message ? -1 : 1);
 }
 
-/** The first worker could not load the spec. `why` is the reason that `prepare` returned. */
+/** The first worker could not load the spec. The `cause` is the reason that `prepare` returned. */
 export class RefusedSpec extends Error {
   override readonly name = "RefusedSpec";
-  readonly why: unknown;
-  constructor(why: unknown) {
-    super("a worker thread could not load the spec");
-    this.why = why;
-  }
 }
 
 /** The spec's module awaits a promise that never settles. */
@@ -219,7 +214,7 @@ export async function search(
         watch.growing = message.growing;
         return;
       case "refused":
-        return end(new RefusedSpec(message.why));
+        return end(new RefusedSpec("a worker thread could not load the spec", { cause: message.why }));
       case "split":
         return end(new SplitWanted(message.plans));
       case "outcomes":

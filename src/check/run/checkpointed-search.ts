@@ -1,5 +1,5 @@
 /** Prepares a search that writes checkpoints. */
-import type { CheckpointOptions, SearchHooks } from "../../search/result.ts";
+import type { SearchHooks } from "../../search/result.ts";
 import { checkpointIn, expectNoCheckpoint, expectSameSearch, writtenIn } from "../checkpoints/checkpoints.ts";
 import { searchedSpec } from "../checkpoints/same-spec.ts";
 import { ownDirectory } from "../checkpoints/versions.ts";
@@ -14,8 +14,8 @@ export async function prepareCheckpointing(
   path: string,
   bundled: Bundle,
   options: CheckedOptions,
-  checkpoint: CheckpointOptions,
-): Promise<{ readonly hooks: SearchHooks; readonly checkpoint: CheckpointOptions }> {
+): Promise<{ readonly options: CheckedOptions; readonly hooks: SearchHooks }> {
+  const checkpoint = options.search.checkpoint!;
   const { directory, isDisk } = checkpoint;
   const own = ownDirectory(directory);
   // Hash the source files now: after a later edit they would describe a different spec.
@@ -47,5 +47,6 @@ export async function prepareCheckpointing(
         `${isOver ? "could not write the final checkpoint, so the progress since the last checkpoint is lost" : "could not write a checkpoint, but the search continues"}: ${oneLine(why)}`,
       ),
   };
-  return { hooks, checkpoint: { ...checkpoint, directory: own, resume } };
+  const search = { ...options.search, checkpoint: { ...checkpoint, directory: own, resume } };
+  return { options: { ...options, search }, hooks };
 }

@@ -9,7 +9,6 @@ import type { ReportInput } from "../../report/formats/kinds.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import { warningsOf } from "../../report/warnings.ts";
 import type {
-  CheckpointOptions,
   SearchFailure,
   SearchHooks,
   SearchOptions,
@@ -67,24 +66,18 @@ export async function checkHere(
   searchWith: SearchWith = isTla(path) ? search : splitSearch,
 ): Promise<FinishedRun> {
   const file = displayPath(path);
-  const { checkpoint } = options.search;
   const bundling = bundleSpec(path, options.files);
   try {
-    const checkpointing =
-      checkpoint === undefined
-        ? null
-        : await bundling.then(async (bundled) =>
-            (await import("./checkpointed-search.ts")).prepareCheckpointing(
-              path,
-              bundled,
-              options,
-              checkpoint,
-            ),
-          );
+    let checkpointing = { options, hooks: {} };
+    if (options.search.checkpoint !== undefined) {
+      const bundled = await bundling;
+      const { prepareCheckpointing } = await import("./checkpointed-search.ts");
+      checkpointing = await prepareCheckpointing(path, bundled, options);
+    }
     const search = (given: CheckedOptions, searchHooks: SearchHooks) =>
-      searched(file, bundling, given, { ...searchHooks, ...checkpointing?.hooks }, searchWith);
+      searched(file, bundling, given, { ...searchHooks, ...checkpointing.hooks }, searchWith);
     const { loadedInfo, found } = await (options.seed === null
-      ? search(checkpointing === null ? options : withCheckpoint(options, checkpointing.checkpoint), hooks)
+      ? search(checkpointing.options, hooks)
       : simulate(options, options.seed, hooks, search));
     const bundled = await bundling;
     const info =
@@ -119,10 +112,6 @@ export async function checkHere(
   }
 }
 
-function withCheckpoint(options: CheckedOptions, checkpoint: CheckpointOptions): CheckedOptions {
-  return { ...options, search: { ...options.search, checkpoint } };
-}
-
 /** Runs the search. The RunInfo is null if the first worker never loaded the spec. Locations refer to the bundle. */
 async function searched(
   file: string,
@@ -150,7 +139,7 @@ async function searched(
 
 /** Converts an error from loading or searching the spec into the error to show to the user. */
 function refusal(file: string, error: unknown): unknown {
-  if (error instanceof RefusedSpec) return thrownFrom(error.why as ErrorData);
+  if (error instanceof RefusedSpec) return thrownFrom(error.cause as ErrorData);
   return error instanceof NeverLoaded ? neverLoaded(file) : strayError(error);
 }
 
