@@ -3,6 +3,7 @@ import type { Remark } from "../spec/model/front-end.ts";
 import { pluscalRemark } from "./pluscal.ts";
 import type { Program } from "./program.ts";
 import type { SourceText } from "./sources.ts";
+import type { Name } from "./syntax/tree.ts";
 import { LEVEL, levelOf } from "./terms/level.ts";
 import { flattened } from "./terms/substitute.ts";
 import { textOf } from "./values/text.ts";
@@ -10,27 +11,21 @@ import { FiniteSet } from "./values/value.ts";
 
 export function mistakesIn(program: Program, modules: readonly SourceText[]): Remark[] {
   const { invariants, properties } = program;
-  const constant = [...invariants, ...properties]
-    .filter(({ term }) => levelOf(term) === LEVEL.constant)
-    .map(({ name, place }) => ({
-      name,
-      location: place,
-      message: `${name} mentions no variable, so it says nothing about any state; use ASSUME for a fact about constants`,
-    }));
-  const initial = properties
-    .filter(({ term }) => levelOf(term) === LEVEL.state)
-    .map(({ name, place }) => ({
-      name,
-      location: place,
-      message: `PROPERTY ${name} is a state predicate, so it is checked in the initial states only; list it under INVARIANT to check it in every state`,
-    }));
-  const twice = [...program.modules.conflicts.values()].map(({ name, place }) => ({
-    name,
-    location: place,
-    message: `${name} is defined twice, and dscheck ignores this definition; rename one of the two`,
-  }));
-  const pluscal = modules.flatMap((module) => pluscalRemark(module) ?? []);
-  return [...pluscal, ...twice, ...constant, ...initial, ...smallSymmetrySets(program)];
+  const remarks = modules.flatMap((module) => pluscalRemark(module) ?? []);
+  const warn = ({ name, place }: Name, message: string) => remarks.push({ name, location: place, message });
+  for (const one of program.modules.conflicts.values())
+    warn(one, `${one.name} is defined twice, and dscheck ignores this definition; rename one of the two`);
+  for (const one of [...invariants, ...properties].filter(({ term }) => levelOf(term) === LEVEL.constant))
+    warn(
+      one,
+      `${one.name} mentions no variable, so it says nothing about any state; use ASSUME for a fact about constants`,
+    );
+  for (const one of properties.filter(({ term }) => levelOf(term) === LEVEL.state))
+    warn(
+      one,
+      `PROPERTY ${one.name} is a state predicate, so it is checked in the initial states only; list it under INVARIANT to check it in every state`,
+    );
+  return [...remarks, ...smallSymmetrySets(program)];
 }
 
 function smallSymmetrySets(program: Program): Remark[] {

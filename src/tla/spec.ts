@@ -25,12 +25,7 @@ import { isDeclared, unusedIn } from "./unused.ts";
 
 export type TlaSources = Omit<ProgramInput, "constants" | "print">;
 
-export interface TlaOptions {
-  readonly split?: boolean;
-  readonly properties?: boolean;
-}
-
-export function specOfTla(sources: TlaSources, options: TlaOptions = {}): Spec {
+export function specOfTla(sources: TlaSources, { split = true } = {}): Spec {
   const { file } = sources.modules[0];
   const parameters = parametersOf(sources.modules, sources.config);
   const model = (declared: Model, values: Readonly<Record<string, ParameterValue>>): void => {
@@ -39,12 +34,8 @@ export function specOfTla(sources: TlaSources, options: TlaOptions = {}): Spec {
     );
     const constants = Object.fromEntries(changed.map((name) => [name, valueText(name, values[name])]));
     try {
-      declare(
-        declared,
-        programOf({ ...sources, seed: SEED in values ? Number(values[SEED]) : undefined }, constants),
-        sources,
-        options,
-      );
+      const seed = SEED in values ? Number(values[SEED]) : undefined;
+      declare(declared, programOf({ ...sources, seed }, constants), sources, split);
     } catch (error) {
       if (isStackOverflow(error)) throw tooDeep(sources.modules);
       if (error instanceof BeyondLimits) throw new UnsupportedError(error.message, error.at);
@@ -86,17 +77,12 @@ function loaded(sources: TlaSources, constants: Readonly<Record<string, string>>
   throw refusal;
 }
 
-function declare(
-  model: Model,
-  program: Program,
-  { modules, config }: TlaSources,
-  { split = true, properties = true }: TlaOptions,
-): void {
+function declare(model: Model, program: Program, { modules, config }: TlaSources, split: boolean): void {
   const tla = new TlaModel(model, program, {
     split: split && orderIn(program, false) === null,
     apart: new Set(hiddenVariables(program)),
   });
-  const trivial = properties ? declareProperties(tla) : [];
+  const trivial = declareProperties(tla);
   completeConstraints(tla);
   if (!program.checksDeadlock) model.final("CHECK_DEADLOCK FALSE", () => true);
   model.frontEnd = {
