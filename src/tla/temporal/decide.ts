@@ -8,7 +8,7 @@ import type { Decide, GraphLasso, StateGraph } from "../../spec/model/formulas.t
 import type { Place } from "../errors.ts";
 import { type Lasso, runSatisfying } from "./fair-cycle.ts";
 import { type Atom, and, type Fairness, type Formula, fair, not, truthAlong } from "./formula.ts";
-import { Labelling } from "./labelling.ts";
+import { type Labelling, labellingOf } from "./labelling.ts";
 import { TooLarge } from "./tableau.ts";
 
 /** The conjuncts of a specification besides Init and [][Next]_v. */
@@ -27,7 +27,7 @@ export interface Claim {
 export function decider({ fairness, others }: Assumed, claims: readonly Claim[]): Decide {
   const assumed = and([...fairness.map(fair), ...others]);
   return (graph) => {
-    const labelling = new Labelling(graph);
+    const labelling = labellingOf(graph);
     let best: GraphLasso | null = null;
     for (const { formula, place, message } of claims) {
       const lasso = search(and([assumed, not(formula)]), graph, labelling, place);

@@ -134,7 +134,7 @@ export function runSatisfying(formula: Formula, graph: StateGraph, labelling: La
 
   /** Returns an edge test for the p of []<>p or <>[]p. */
   function testOf(limit: Formula): EdgeTest {
-    const truth = labelling.of(coreOf(limit));
+    const truth = labelling(coreOf(limit));
     return (node, edge) => truth(state[node], step[edge]);
   }
 

@@ -18,27 +18,25 @@ const NODES_MAX = 400_000;
 /** A shortcut's first few true results, and first few false ones, are cross-checked by evaluating the atom itself. */
 const COMPARED = 4;
 
-export class Labelling {
-  readonly #graph: StateGraph;
-  readonly #known = new Map<Formula | Atom, Truth>();
-  #nodeCount = 0;
+/** Returns the predicate for an atom, or for a formula without temporal operators. */
+export type Labelling = (asked: Formula | Atom) => Truth;
 
-  constructor(graph: StateGraph) {
-    this.#graph = graph;
+export function labellingOf({ first, made, by, standsFor, instances, partAt, ask }: StateGraph): Labelling {
+  const truths = new Map<Formula | Atom, Truth>();
+  let nodeCount = 0;
+  return truthOf;
+
+  function truthOf(asked: Formula | Atom): Truth {
+    return cached(truths, asked, () => ("op" in asked ? ofFormula(asked) : ofAtom(asked)));
   }
 
-  /** Returns the predicate for an atom, or for a formula without temporal operators. */
-  of(asked: Formula | Atom): Truth {
-    return cached(this.#known, asked, () => ("op" in asked ? this.#ofFormula(asked) : this.#ofAtom(asked)));
-  }
-
-  #ofFormula(formula: Formula): Truth {
+  function ofFormula(formula: Formula): Truth {
     if ("body" in formula) throw new Error("bug in dscheck: a temporal formula was applied to one step");
     if (formula.op === "atom") {
-      const truth = this.of(formula.atom);
+      const truth = truthOf(formula.atom);
       return formula.is ? truth : (state, step) => !truth(state, step);
     }
-    const all = formula.of.map((one) => this.of(one));
+    const all = formula.of.map((one) => truthOf(one));
     const decisive = formula.op === "or";
     return (state, step) => {
       for (const one of all) if (one(state, step) === decisive) return decisive;
@@ -46,13 +44,10 @@ export class Labelling {
     };
   }
 
-  #ofAtom(atom: Atom): Truth {
-    const { by, standsFor, instances } = this.#graph;
+  function ofAtom(atom: Atom): Truth {
     const { isStep, shortcut } = atom;
     const compute =
-      shortcut === undefined || instances.length === 0
-        ? this.#memoizing(atom)
-        : this.#bySteps(atom, shortcut);
+      shortcut === undefined || instances.length === 0 ? memoizing(atom) : bySteps(atom, shortcut);
     const known = new Uint8Array(isStep ? by.length : standsFor.length);
     return (state, step) => {
       if (isStep && by[step] < 0) return false;
@@ -66,12 +61,11 @@ export class Labelling {
    * Evaluates <<A>>_v or ENABLED <<A>>_v from the graph's edges. A step satisfies A if some edge of action A connects
    * the same two states.
    */
-  #bySteps({ isStep, test }: Atom, { isOfAction, changes }: Shortcut): Truth {
-    const { first, made, by, instances, partAt, ask } = this.#graph;
+  function bySteps({ isStep, test }: Atom, { isOfAction, changes }: Shortcut): Truth {
     const isOwn = instances.map(isOfAction);
     const isChange: Truth =
       "test" in changes
-        ? this.of(changes)
+        ? truthOf(changes)
         : (state, step) => changes.some((slot) => partAt(state, slot) !== partAt(made[step], slot));
     const compared = [0, 0];
     return (state, step) => {
@@ -84,8 +78,7 @@ export class Labelling {
     };
   }
 
-  #memoizing({ test }: Atom): Truth {
-    const { made, partAt, ask } = this.#graph;
+  function memoizing({ test }: Atom): Truth {
     const root = new Map<number, Tree>();
     return (state, step) => {
       const after = made[step];
@@ -93,14 +86,14 @@ export class Labelling {
       let node = root.get(0);
       while (typeof node === "object") node = node.next.get(found(node.read));
       if (node !== undefined) return node;
-      if (this.#nodeCount > NODES_MAX) return ask(test, state, after);
+      if (nodeCount > NODES_MAX) return ask(test, state, after);
       const reads = new Set<number>();
       const answer = ask(test, state, after, (slot, side) => reads.add(2 * slot + side));
       let [edges, key] = [root, 0];
       for (const read of reads) {
         if (!edges.has(key)) {
           edges.set(key, { read, next: new Map() });
-          this.#nodeCount++;
+          nodeCount++;
         }
         const next = edges.get(key)!;
         if (typeof next !== "object" || next.read !== read)
@@ -108,7 +101,7 @@ export class Labelling {
         [edges, key] = [next.next, found(read)];
       }
       edges.set(key, answer);
-      this.#nodeCount++;
+      nodeCount++;
       return answer;
     };
   }

@@ -22,7 +22,7 @@ export function productOf(graph: StateGraph, tableau: Tableau, labelling: Labell
   const guards: Truth[] = [];
   const isPassing: boolean[] = [];
   const allows = (move: number, state: number, step: number): boolean => {
-    guards[move] ??= labelling.of(tableau.moves[move].guard);
+    guards[move] ??= labelling(tableau.moves[move].guard);
     return guards[move](state, step);
   };
   const nodeOf = (state: number, condition: number, parent: number, step: number): number => {

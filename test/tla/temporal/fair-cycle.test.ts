@@ -12,7 +12,7 @@ import {
   not,
   or,
 } from "../../../src/tla/temporal/formula.ts";
-import { Labelling } from "../../../src/tla/temporal/labelling.ts";
+import { labellingOf } from "../../../src/tla/temporal/labelling.ts";
 
 const STATES = 4;
 const LENGTH_MAX = 7;
@@ -119,7 +119,7 @@ test("a run that is found satisfies the formula, and where none is found no shor
       true,
     );
     const graph = graphOf(successors);
-    const lasso = runSatisfying(formula, graph, new Labelling(graph));
+    const lasso = runSatisfying(formula, graph, labellingOf(graph));
     if (lasso === null) {
       expect(
         [...runsOf(successors)].find((run) => meaning(run)[0]),
