@@ -8,16 +8,7 @@
  * constants, but their writes are visible only to themselves.
  */
 import { createHash, randomUUID } from "node:crypto";
-import {
-  appendFileSync,
-  closeSync,
-  constants,
-  existsSync,
-  mkdirSync,
-  openSync,
-  readFileSync,
-  writeFileSync,
-} from "node:fs";
+import { appendFileSync, constants, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { decoded } from "../../report/decoded.ts";
 import { jsonMistake } from "../../report/json-mistake.ts";
@@ -144,15 +135,9 @@ export class FilesOfBundle implements DataFiles {
     this.#written.set(path, null);
     try {
       if (options.includes("DIRECTORIES")) mkdirSync(dirname(path), { recursive: true });
-      const opened = openSync(
-        path,
-        options.reduce((flags, one) => flags | (FLAGS[one] ?? 0), constants.O_WRONLY),
-      );
-      try {
-        writeFileSync(opened, text);
-      } finally {
-        closeSync(opened);
-      }
+      const flag = options.reduce((flags, one) => flags | (FLAGS[one] ?? 0), constants.O_WRONLY);
+      // Node.js accepts a number for every file system flag, although its types say otherwise here.
+      writeFileSync(path, text, { flag: flag as unknown as string });
       return null;
     } catch (error) {
       return String((error as NodeJS.ErrnoException).code);
