@@ -82,6 +82,9 @@ test.each([
   ["const now = () => Date.now(); use(now());", false],
   ["const box = {}; box.at = Date.now(); use(box);", false],
   ["function f(box) { box.at = Date.now(); }", false],
+  ["function f(x, cb) { const t = Date.now(); cb(t); console.log(x); }", false],
+  ["const draw = (label, use) => use(Math.random());", false],
+  ["const log = (x) => console.log(x); log(Date.now());", true],
   ["const all = []; all.push(Math.random()); use(all);", false],
   ["Math.random() < 0.5 && use();", false],
 ])("in %s the value is only printed: %s", (code, isPrinted) => {

@@ -122,16 +122,14 @@ function flowsOnlyToPrints(module: ParsedModule, clock: Node): boolean {
     if (isPrint(call)) return true;
     const root = rootNameOf(module, callee) ?? "";
     if (CONVERSIONS.includes(root) || isClock(module, call)) return isOnlyPrinted(call);
-    const variable = module.variableOf(callee);
-    const declared = variable?.defs[0]?.node as Node | undefined;
-    const called = declared?.type === "VariableDeclarator" ? declared.init : declared;
+    const called = module.declaredValueOf(callee);
     if (
       !called ||
       !isFunction(called) ||
       (called.type !== "ArrowFunctionExpression" && usesArguments(called))
     )
       return false;
-    if (variable!.references.some((one) => one.isWrite() && !one.init)) return false;
+    if (module.variableOf(callee)!.references.some((one) => one.isWrite() && !one.init)) return false;
     if (call.arguments.some(({ type }) => type === "SpreadElement")) return false;
     const parameter = called.params[call.arguments.indexOf(node as never)] ?? called.params.at(-1);
     return (
