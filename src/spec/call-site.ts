@@ -1,5 +1,7 @@
 /** Reads source locations from stack traces. This is slow, so use it only for declarations and errors. */
+
 import { pathOf } from "./file-url.ts";
+import { Scoped } from "./scoped.ts";
 
 /** `line` and `column` count from 1. */
 export interface SourceLocation {
@@ -18,17 +20,11 @@ const IMMUTABLE = /[\\/]node_modules[\\/]immutable[\\/]/;
 /** Matches `at name (path)` or `at path`. The path may have brackets or be a Windows path, but not `<anonymous>`. */
 const FRAME = /(?:\(|^at (?:async )?)((?:file:\/\/|\/|[A-Za-z]:[\\/]|\\\\)[^<>]*?):(\d+):(\d+)\)?$/;
 
-let placed: SourceLocation | null = null;
+const placed = new Scoped<SourceLocation | null>(null);
 
 /** Calls `declare` and gives its declarations this location. A TLA+ spec has no stack frames to take one from. */
 export function placing<T>({ file, line, column }: SourceLocation, declare: () => T): T {
-  const outer = placed;
-  placed = { file, line, column };
-  try {
-    return declare();
-  } finally {
-    placed = outer;
-  }
+  return placed.during({ file, line, column }, declare);
 }
 
 /** Returns the location in the field `at` of an error, or null. */
@@ -39,7 +35,7 @@ export function ownPlaceOf(thrown: unknown): SourceLocation | null {
 
 /** Returns the innermost location in a spec on the stack of `error` (default: the current stack), or null. */
 export function callSite(error?: Error): SourceLocation | null {
-  const known = error === undefined ? placed : ownPlaceOf(error);
+  const known = error === undefined ? placed.value : ownPlaceOf(error);
   if (known !== null) return known;
   for (const line of (error ?? new Error()).stack?.split("\n").slice(1) ?? []) {
     const match = FRAME.exec(line.trim());

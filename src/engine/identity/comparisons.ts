@@ -10,11 +10,13 @@
  * object. Its result is final if it compares no equal values. Otherwise the function is called once for each sequence
  * of answers, on copies of the values (copies.ts). So no result depends on which objects a worker happens to share.
  */
+
 import { isImmutable } from "immutable";
 import { callSite } from "../../spec/call-site.ts";
 import { watchEqualDefaults } from "../../spec/equal-defaults.ts";
 import { RuleError } from "../../spec/errors.ts";
 import { requirePatches } from "../../spec/patch-hooks.ts";
+import { Scoped } from "../../spec/scoped.ts";
 import { proxyOf } from "../evaluation/record-proxy.ts";
 import { Copies } from "./copies.ts";
 import { haveSameContent, isCompound } from "./same.ts";
@@ -69,27 +71,22 @@ const REMEDY = "use same(a, b) to compare contents, or compare ids or positions"
 const AMBIGUOUS = `compares two equal values by object identity (such as ===), and the answer affects the result; states do not preserve object identity, so ${REMEDY}`;
 const TOO_MANY = `compares equal values by object identity (such as ===) so often that dscheck cannot test whether these comparisons affect the result; ${REMEDY}`;
 
-let current: Attempt | null = null;
+const current = new Scoped<Attempt | null>(null);
 
 /** Returns the attempt that is running in this thread; null outside of evaluations. */
 export function currentAttempt(): Attempt | null {
-  return current;
+  return current.value;
 }
 
 /** Calls code that is no part of the spec, such as a real library. Its `===` keeps the JavaScript meaning. */
 export function outsideEvaluation<T>(call: () => T): T {
-  const outer = current;
-  current = null;
-  try {
-    return call();
-  } finally {
-    current = outer;
-  }
+  return current.during(null, call);
 }
 
 /** Asks for the evaluation to be repeated on copies of the values, since the engine shares equal objects. */
 function requireCopies(): void {
-  if (current !== null && current.copies === null) current.cause ??= new Error();
+  const attempt = current.value;
+  if (attempt !== null && attempt.copies === null) attempt.cause ??= new Error();
 }
 
 // Immutable's `update` adds no key if its callback returns the very default object. That also compares identities.
@@ -107,7 +104,7 @@ export function isValue(value: unknown): value is object {
 
 /** Returns the answer to `a === b`. `isMoot`: whether the caller would behave the same after either answer. */
 export function identical(a: unknown, b: unknown, isMoot?: () => boolean): boolean {
-  const attempt = current;
+  const attempt = current.value;
   if (attempt === null || !isValue(a) || !isValue(b)) return a === b;
   if (!haveSameContent(a, b)) return false;
   if (isUpdatedProxy(a, b) || isUpdatedProxy(b, a)) return true;
@@ -140,15 +137,7 @@ export interface Evaluation<T> {
 
 /** Returns the result of an evaluation. Throws if it depends on the answer to an ambiguous comparison. */
 export function unambiguous<T>({ attempt, agree, drop, canCopy, refusal }: Evaluation<T>): T {
-  const perform = (one: Attempt): T => {
-    const outer = current;
-    current = one;
-    try {
-      return attempt(one.copies);
-    } finally {
-      current = outer;
-    }
-  };
+  const perform = (one: Attempt): T => current.during(one, () => attempt(one.copies));
   const first = new Attempt(null, []);
   const shared = perform(first);
   if (first.cause === null) return shared;

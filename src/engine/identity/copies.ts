@@ -21,8 +21,7 @@ import { isUncertain } from "../../spec/state/uncertain-link.ts";
 import { isValueObject, unfinishedValue } from "../../spec/values/value.ts";
 import { fieldOf, type ObservedParts, type PartAt, partsOf } from "../evaluation/observe.ts";
 import { proxyOf } from "../evaluation/record-proxy.ts";
-import { allowingMistakenKeys } from "./mistaken-keys.ts";
-import { haveSameContent, isCompound, storedKeys } from "./same.ts";
+import { allowsMistakenKeys, haveSameContent, isCompound, storedKeys } from "./same.ts";
 
 type Entry = [key: unknown, item: unknown];
 
@@ -92,7 +91,7 @@ export class Copies {
       if (copies.has(slot)) return copies.get(slot);
       const part = parts.value(slot);
       const earlier = isCompound(part) ? this.#earlier.get(slot)?.(part) : undefined;
-      const copy = allowingMistakenKeys(() => copyOf(part, earlier));
+      const copy = allowsMistakenKeys.during(true, () => copyOf(part, earlier));
       copies.set(slot, copy);
       if (isCompound(copy) && !isUncertain(copy)) {
         this.#earlier.set(slot, () => copy);

@@ -2,6 +2,7 @@
  * Equality by content: two values are the same if they have the same encoding. Unlike Immutable's `is`, it tells record
  * types apart, and a List from a Stack. It stops at the first difference, and never depends on set order.
  */
+
 import {
   type Collection,
   Map as ImmutableMap,
@@ -15,16 +16,22 @@ import {
   isStack,
 } from "immutable";
 import { RuleError } from "../../spec/errors.ts";
+import { Scoped } from "../../spec/scoped.ts";
 import { isId } from "../../spec/values/ids.ts";
 import { recordTypeOf } from "../../spec/values/record-types.ts";
 import { isValueObject } from "../../spec/values/value.ts";
 import { proxyOf } from "../evaluation/record-proxy.ts";
 import { sameByChanges } from "../split/collection-proxy.ts";
-import { allowingMistakenKeys } from "./mistaken-keys.ts";
 
 type AnyRecord = ImmutableRecord<Record<string, unknown>>;
 type AnyCollection = Collection<unknown, unknown>;
 type Equality = (a: unknown, b: unknown) => boolean;
+
+/**
+ * Lets the engine's own look-ups bypass the guard against equal keys of different types (patches/mistaken-keys.ts).
+ * Code that sets it must itself compare the types of the keys that it finds.
+ */
+export const allowsMistakenKeys = new Scoped(false);
 
 export const isObject = (value: unknown): value is object => typeof value === "object" && value !== null;
 
@@ -56,7 +63,9 @@ function compare(a: object, b: object, areSame: Equality): boolean {
   if (isRecord(a) || isRecord(b))
     return isRecord(a) && isRecord(b) && compareRecords(a as never, b as never, areSame);
   if (isCollection(a) && isCollection(b))
-    return sameByChanges(a, b, areSame) ?? allowingMistakenKeys(() => compareCollections(a, b, areSame));
+    return (
+      sameByChanges(a, b, areSame) ?? allowsMistakenKeys.during(true, () => compareCollections(a, b, areSame))
+    );
   if (!isValueObject(a) || !isValueObject(b)) return false;
   const fields = Object.keys(a);
   return (

@@ -3,20 +3,17 @@
  * evaluated for one key at a time. While `selecting` calls the range function, `keySeq` of a proxy returns a
  * placeholder. The function must return that placeholder as it is. Any other use of it throws a RuleError.
  */
-import { RuleError } from "../../spec/errors.ts";
 
-let isSelecting = false;
+import { RuleError } from "../../spec/errors.ts";
+import { Scoped } from "../../spec/scoped.ts";
+
+const isSelecting = new Scoped(false);
 
 /** Maps each placeholder to the collection whose keys it stands for. */
 const selections = new WeakMap<object, object>();
 
 export function selecting<T>(range: () => T): T {
-  isSelecting = true;
-  try {
-    return range();
-  } finally {
-    isSelecting = false;
-  }
+  return isSelecting.during(true, range);
 }
 
 export function keysOwner(value: unknown): object | undefined {
@@ -25,7 +22,7 @@ export function keysOwner(value: unknown): object | undefined {
 
 /** Returns a placeholder for the keys of a collection; undefined outside of `selecting`. */
 export function keysOf(collection: object): object | undefined {
-  if (!isSelecting) return undefined;
+  if (!isSelecting.value) return undefined;
   const proxy = new Proxy({}, { get: refuse, has: refuse, ownKeys: refuse, getPrototypeOf: refuse });
   selections.set(proxy, collection);
   return proxy;

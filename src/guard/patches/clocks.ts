@@ -5,10 +5,12 @@
  * A call whose value is only printed is accepted (lint/printed-clocks.ts). So are calls by Node.js itself, and calls
  * that a package makes for itself while the spec loads.
  */
+
 import crypto from "node:crypto";
 import { syncBuiltinESMExports } from "node:module";
 import { currentAttempt } from "../../engine/identity/comparisons.ts";
 import { RuleError } from "../../spec/errors.ts";
+import { Scoped } from "../../spec/scoped.ts";
 
 type Method = (...given: never[]) => unknown;
 
@@ -16,10 +18,10 @@ type Method = (...given: never[]) => unknown;
 type IsOwnFrame = (frame: string) => boolean;
 
 const loading: IsOwnFrame[] = [];
-let printing = 0;
+const isPrinting = new Scoped(false);
 let isWatching = false;
 /** The state of the random source while a real library runs; otherwise null. */
-let seed: number | null = null;
+const seed = new Scoped<number | null>(null);
 
 /** Marks that a spec is loading, until the returned function is called. */
 export function beginLoading(isOwnFrame: IsOwnFrame): () => void {
@@ -33,29 +35,19 @@ export function isLoading(): boolean {
 
 /** Calls `call` with the guard disabled, because its value is only printed. */
 export function printed<T>(call: () => T): T {
-  printing++;
-  try {
-    return call();
-  } finally {
-    printing--;
-  }
+  return isPrinting.during(true, call);
 }
 
 /** Calls a real library. For it, the time is always 0, and `Math.random()` repeats one sequence for each `start`. */
 export function withFixedClock<T>(start: number, call: () => T): T {
   // Spread the seeds, because nearby ones would give nearly the same first number.
-  seed = Math.imul(start, 0x9e3779b1);
-  try {
-    return call();
-  } finally {
-    seed = null;
-  }
+  return seed.during(Math.imul(start, 0x9e3779b1), call);
 }
 
 /** A linear congruential generator with the constants of Numerical Recipes. */
 function fixedRandom(): number {
-  seed = (Math.imul(seed!, 1664525) + 1013904223) >>> 0;
-  return seed / 2 ** 32;
+  seed.value = (Math.imul(seed.value!, 1664525) + 1013904223) >>> 0;
+  return seed.value / 2 ** 32;
 }
 
 /** Patches the clocks and random functions in this thread. Call it before the spec loads and can alias them. */
@@ -76,8 +68,8 @@ export function watchClocks(): void {
   for (const [owner, prefix, names] of sources)
     for (const name of names) {
       const apply = (target: Method, self: unknown, given: never[]): unknown => {
-        if (seed !== null && name === "now") return 0;
-        if (seed !== null && name === "random") return fixedRandom();
+        if (seed.value !== null && name === "now") return 0;
+        if (seed.value !== null && name === "random") return fixedRandom();
         refuse(`${prefix}.${name}()`, apply);
         return Reflect.apply(target, self, given);
       };
@@ -90,7 +82,7 @@ export function watchClocks(): void {
 
 function watchedDate(): DateConstructor {
   const construct = (target: DateConstructor, given: never[], of: unknown): object => {
-    const time = given.length === 0 && seed !== null ? [0] : given;
+    const time = given.length === 0 && seed.value !== null ? [0] : given;
     if (time.length === 0) refuse("new Date()", construct);
     return Reflect.construct(target, time, of === watched ? target : (of as typeof Date));
   };
@@ -103,8 +95,8 @@ function watchedDate(): DateConstructor {
 }
 
 function refuse(call: string, trap: Method): void {
-  const isEvaluating = currentAttempt() !== null || seed !== null;
-  if (printing > 0 || (!isEvaluating && loading.length === 0)) return;
+  const isEvaluating = currentAttempt() !== null || seed.value !== null;
+  if (isPrinting.value || (!isEvaluating && loading.length === 0)) return;
   const trace: { stack?: string } = {};
   Error.captureStackTrace(trace, trap);
   // Skip the frames of built-in functions such as Array.from, which have no location.

@@ -4,7 +4,7 @@
  * or report a member that it lacks. Only a spec's look-ups are refused; `is(a, b)` and `equals` are unchanged.
  */
 import { Map as ImmutableMap, isList, isRecord, isStack, List, Record, Stack } from "immutable";
-import { areMistakenKeysAllowed } from "../../engine/identity/mistaken-keys.ts";
+import { allowsMistakenKeys } from "../../engine/identity/same.ts";
 import { RuleError } from "../../spec/errors.ts";
 import { recordTypeOf } from "../../spec/values/record-types.ts";
 
@@ -58,7 +58,7 @@ export function refuseMistakenKeys(isInSpec: () => boolean): void {
           const isEqual = original.call(this, other);
           if (isEqual !== true || !isLookingUp) return isEqual;
           const [ours, theirs] = [typeOf(this), typeOf(other)];
-          if (ours === theirs || ours === null || theirs === null || areMistakenKeysAllowed() || !isInSpec())
+          if (ours === theirs || ours === null || theirs === null || allowsMistakenKeys.value || !isInSpec())
             return true;
           const [a, b] = [ours, theirs].map(nameOf).sort();
           throw new RuleError(

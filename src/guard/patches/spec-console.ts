@@ -2,7 +2,7 @@
 import { Console } from "node:console";
 import { Collection, isKeyed, isList, isRecord, isSet, isStack, Record } from "immutable";
 import { SpecError } from "../../spec/errors.ts";
-import { INSPECT, printing } from "../../spec/values/printing.ts";
+import { INSPECT, isPrinting } from "../../spec/values/printing.ts";
 
 type Inspect = (value: unknown, options: unknown) => string;
 
@@ -21,7 +21,7 @@ export function replaceConsole(): void {
       const member: unknown = Reflect.get(target, name, target);
       if (typeof member !== "function") return member;
       return (...given: readonly unknown[]) =>
-        isMuted ? undefined : printing(() => Reflect.apply(member, target, given));
+        isMuted ? undefined : isPrinting.during(true, () => Reflect.apply(member, target, given));
     },
   });
 }

@@ -1,8 +1,10 @@
 /** The data of a Model. Its members are marked internal, so the package's types and a user's editor omit them. */
+
 import { RuleError } from "../errors.ts";
 import type { AppliedFault } from "../faults/applied.ts";
 import type { Clocks, Environment, OwnVariable } from "../faults/environment.ts";
 import type { StandardFaultName } from "../faults/index.ts";
+import { Scoped } from "../scoped.ts";
 import type { IgnoreOff } from "../state/ignoring.ts";
 import type { Outcome, State } from "../state/state.ts";
 import type { StateVariable } from "../state/state-variable.ts";
@@ -28,7 +30,7 @@ class Building {
   isOver = false;
   /** Whether a fault can erase a node's memory, which makes the `m.ignore` rules unsafe. */
   forgets = false;
-  feature: string | null = null;
+  readonly feature = new Scoped<string | null>(null);
   readonly owned: OwnVariable[] = [];
   /** The id set of each id's name, and whether the spec chose that name. */
   readonly members = new Map<string, { readonly set: string; readonly isNamed: boolean }>();

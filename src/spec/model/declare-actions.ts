@@ -90,7 +90,7 @@ function add(
     meaning: meaning ?? "",
     ...(by === undefined ? {} : { by: actors }),
     location: callSite(),
-    feature: model.building.feature,
+    feature: model.building.feature.value,
     transport: null,
     ordinal: model.actions.length,
   });

@@ -68,7 +68,7 @@ export function addProperty(
     throw new SpecError(`two properties are named ${definition.name}`);
   model.properties.push({
     ...PROPERTY_DEFAULTS,
-    feature: model.building.feature,
+    feature: model.building.feature.value,
     ...definition,
     bindings,
     meaning: options?.meaning ?? "",

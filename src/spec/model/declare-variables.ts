@@ -66,7 +66,7 @@ export function addVariable(
     throw new SpecError(`two state variables are named ${options.name}`);
   const variable = new StateVariable(model.variables.length, model.slotCount, {
     ...options,
-    feature: model.building.feature,
+    feature: model.building.feature.value,
     place: callSite(),
   });
   model.variables.push(variable);

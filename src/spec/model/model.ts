@@ -202,13 +202,7 @@ export class Model extends PropertyMethods {
 
   /** Groups the declarations that `declare` makes, so that `dscheck describe` shows them together. */
   feature<T>(name: string, declare: () => T): T {
-    const outer = this.building.feature;
-    this.building.feature = name;
-    try {
-      return declare();
-    } finally {
-      this.building.feature = outer;
-    }
+    return this.building.feature.during(name, declare);
   }
 
   /** Drops the messages that can never again affect their receiver. The search learns which messages these are. */

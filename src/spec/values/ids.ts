@@ -6,31 +6,27 @@
  * A scalarset's own methods do not single out a member either (unordered.ts). Ids that need an order form an ordered id
  * set, which has no symmetry.
  */
+
 import { didYouMean } from "../did-you-mean.ts";
 import { ModelValueMisuse, RuleError, SpecError } from "../errors.ts";
+import { Scoped } from "../scoped.ts";
 import { INSPECT, printedId } from "./printing.ts";
 import { NoSubsets, Unordered } from "./unordered.ts";
 
 /** Whether model values convert to their names at the moment (see `withNames`). */
-let isNamed = false;
+const isNamed = new Scoped(false);
 
 /**
  * Calls `run` with string conversion of model values on or off. It is on for a user's expression about one state, in
  * which `server[n1]` means the server n1. It must be off in functions of the spec, even if the expression calls them.
  */
 export function withNames<T>(named: boolean, run: () => T): T {
-  const before = isNamed;
-  isNamed = named;
-  try {
-    return run();
-  } finally {
-    isNamed = before;
-  }
+  return isNamed.during(named, run);
 }
 
 /** Returns whether a user's expression is being evaluated, and not a function of the spec. */
 export function areIdsNamed(): boolean {
-  return isNamed;
+  return isNamed.value;
 }
 
 /** One member of a scalarset. `Name` is the scalarset's name, so that members of two sets do not mix. */
@@ -57,7 +53,7 @@ export class ModelValue<Name extends string = string> {
   }
 
   [Symbol.toPrimitive](hint: string): string {
-    if (isNamed) return this.#name;
+    if (isNamed.value) return this.#name;
     throw new ModelValueMisuse(
       this.set,
       hint === "number" ? "as a number or with <" : hint === "string" ? "as a string" : "with + or ==",

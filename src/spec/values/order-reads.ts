@@ -7,27 +7,23 @@
  * (guard/audit/audit-plan.ts). Reads are noted by the patched methods of Immutable.js (guard/patches/order-reads.ts)
  * and by the arrays of unordered.ts.
  */
+
 import type { OrderSite } from "../errors.ts";
+import { Scoped } from "../scoped.ts";
 
 /** The state of this thread. Only this file and guard/patches/order-reads.ts touch it. */
 export const orderReads = { wasRead: false, traversalCount: 0 };
 
 export function noteOrderRead(site?: OrderSite): void {
   orderReads.wasRead = true;
-  if (site !== undefined) sites?.add(site);
+  if (site !== undefined) sites.value?.add(site);
 }
 
-let sites: Set<OrderSite> | null = null;
+const sites = new Scoped<Set<OrderSite> | null>(null);
 
 /** Calls `run`, and adds to `into` the TLA+ constructs that read an order during the call. */
 export function collectingOrderSites<T>(into: Set<OrderSite>, run: () => T): T {
-  const outer = sites;
-  sites = into;
-  try {
-    return run();
-  } finally {
-    sites = outer;
-  }
+  return sites.during(into, run);
 }
 
 /** Returns whether an order was read since the last call. */

@@ -3,8 +3,10 @@
  * type is identified by its name and fields. The wrapped `Record` (immutable.ts) registers each type when it is
  * created.
  */
+
 import { Record as ImmutableRecord, isCollection, isRecord, List, type RecordOf } from "immutable";
 import { RuleError, SpecError, ValueError } from "../errors.ts";
+import { Scoped } from "../scoped.ts";
 import { isValueObject } from "./value.ts";
 
 type AnyRecord = RecordOf<Record<string, unknown>>;
@@ -28,7 +30,7 @@ const byConstructor = new Map<unknown, RecordType>();
 const allFields = new Set<string>();
 
 const isInstance = Function.prototype[Symbol.hasInstance];
-let isCopying = false;
+const isCopying = new Scoped(false);
 
 /** The factories of the second copy of the spec's module, which the cross-check loads. */
 const copies = new Map<RecordType, Factory>();
@@ -40,22 +42,17 @@ export function factoryOfCopy(type: RecordType): Factory {
 
 /** Loads a second copy of a spec. Its record types count as the same types as those of the first copy. */
 export async function copyingTypes<T>(load: () => Promise<T>): Promise<T> {
-  isCopying = true;
+  isCopying.value = true;
   try {
     return await load();
   } finally {
-    isCopying = false;
+    isCopying.value = false;
   }
 }
 
 /** Calls `run`, which evaluates the cross-check's copy of the spec. Record types created meanwhile belong to it. */
 export function runningCopy<T>(run: () => T): T {
-  isCopying = true;
-  try {
-    return run();
-  } finally {
-    isCopying = false;
-  }
+  return isCopying.during(true, run);
 }
 
 function keyOf(name: string, fields: readonly string[]): string {
@@ -84,7 +81,7 @@ export function registerRecordType(sample: AnyRecord): RecordType {
     type = { name, fields, fieldSet: new Set(fields), make, sample: make({}) };
     byKey.set(key, type);
     for (const field of fields) allFields.add(field);
-  } else if (isCopying) {
+  } else if (isCopying.value) {
     if (!copies.has(type)) copies.set(type, sample.constructor as unknown as Factory);
   } else if (!sameDefaults(type, sample)) {
     throw new SpecError(
