@@ -44,7 +44,7 @@ export class StateValues {
       const split = this.#splits.get(slot);
       if (split === undefined) return undefined;
       if (!this.#readers.has(source))
-        this.#readers.set(source, new StateReader(this.#parts, ids, isReversed, source));
+        this.#readers.set(source, stateReader(this.#parts, ids, isReversed, source));
       return split.proxy(this.#readers.get(source)!);
     };
     return { ...parts, split: { proxy, firstPart: this.declared.slotCount } };
@@ -52,7 +52,7 @@ export class StateValues {
 
   /** Returns a reader of the state `ids` by slot of the declared model. It reassembles split variables. */
   whole(ids: Int32Array, isReversed = false): PartAt {
-    const reader = new StateReader(this.#parts, ids, isReversed, null);
+    const reader = stateReader(this.#parts, ids, isReversed, null);
     const joined = new Map<number, unknown>();
     return (slot) => {
       const split = this.#splits.get(slot);
@@ -159,72 +159,60 @@ const lastEntries = new WeakMap<
 >();
 
 /** Reads the parts of split variables in a state, and reports each read to `source` unless that is null. */
-class StateReader implements PartReader {
-  readonly isReversed: boolean;
-  readonly #parts: PartStore;
-  readonly #ids: Int32Array;
-  readonly #source: ObservedSource | null;
+function stateReader(
+  parts: PartStore,
+  ids: Int32Array,
+  isReversed: boolean,
+  source: ObservedSource | null,
+): PartReader {
+  return { isReversed, part, entry, size, entries, assertOpen: () => source?.assertOpen() };
 
-  constructor(parts: PartStore, ids: Int32Array, isReversed: boolean, source: ObservedSource | null) {
-    this.#parts = parts;
-    this.#ids = ids;
-    this.isReversed = isReversed;
-    this.#source = source;
+  function part(slot: number): unknown {
+    return source === null ? parts.value(parts.kindAt[slot], ids[slot], isReversed) : source.read(slot);
   }
 
-  part(slot: number): unknown {
-    if (this.#source !== null) return this.#source.read(slot);
-    return this.#parts.value(this.#parts.kindAt[slot], this.#ids[slot], this.isReversed);
-  }
-
-  entry(slot: number, key: unknown): Entry | null {
-    const parts = this.#parts;
+  function entry(slot: number, key: unknown): Entry | null {
     const kind = parts.kindAt[slot];
-    const id = this.#idOfKey(kind, key);
-    this.#source?.note(slot, fieldOfKey(id));
-    const found = parts.member(kind, this.#ids[slot], KEY_POSITION + id);
-    return found === 0 ? null : (parts.value(parts.messageKindAt(slot), found - 1, this.isReversed) as Entry);
+    const id = idOfKey(kind, key);
+    source?.note(slot, fieldOfKey(id));
+    const found = parts.member(kind, ids[slot], KEY_POSITION + id);
+    return found === 0 ? null : (parts.value(parts.messageKindAt(slot), found - 1, isReversed) as Entry);
   }
 
-  #idOfKey(kind: number, key: unknown): number {
+  function idOfKey(kind: number, key: unknown): number {
     try {
-      return this.#parts.intern(this.#parts.keyKindOf(kind), key);
+      return parts.intern(parts.keyKindOf(kind), key);
     } catch (error) {
       // Use a RuleError: a `try` in the spec cannot suppress it, and it is not reported as an exception of the spec.
       throw error instanceof CapacityError ? new RuleError(`finds ${error.message}`) : error;
     }
   }
 
-  size(slot: number): number {
-    this.#source?.note(slot, SIZE);
-    return this.#parts.member(this.#parts.kindAt[slot], this.#ids[slot], SIZE_POSITION);
+  function size(slot: number): number {
+    source?.note(slot, SIZE);
+    return parts.member(parts.kindAt[slot], ids[slot], SIZE_POSITION);
   }
 
-  entries(slots: readonly number[]): readonly Entry[] {
-    for (const slot of slots) this.#source?.note(slot, null);
-    if (this.isReversed) return this.#sorted(slots);
-    const buckets = slots.map((slot) => this.#ids[slot]).join();
+  function entries(slots: readonly number[]): readonly Entry[] {
+    for (const slot of slots) source?.note(slot, null);
+    if (isReversed) return sorted(slots);
+    const buckets = slots.map((slot) => ids[slot]).join();
     const last = lastEntries.get(slots);
-    if (last?.parts === this.#parts && last.buckets === buckets) return last.entries;
-    const entries = this.#sorted(slots);
-    lastEntries.set(slots, { parts: this.#parts, buckets, entries });
-    return entries;
+    if (last?.parts === parts && last.buckets === buckets) return last.entries;
+    const all = sorted(slots);
+    lastEntries.set(slots, { parts, buckets, entries: all });
+    return all;
   }
 
-  #sorted(slots: readonly number[]): Entry[] {
-    const parts = this.#parts;
+  function sorted(slots: readonly number[]): Entry[] {
     const all = slots.flatMap((slot) => {
       const kind = parts.kindAt[slot];
-      const entries = parts.messageKindAt(slot);
-      return parts.messagesIn(kind, this.#ids[slot], false).map((entry) => ({
-        entry: parts.value(entries, entry, this.isReversed) as Entry,
-        bytes: parts.bytesOf(parts.keyKindOf(kind), parts.member(entries, entry, KEY_OF_ENTRY)),
+      const entryKind = parts.messageKindAt(slot);
+      return parts.messagesIn(kind, ids[slot], false).map((id) => ({
+        value: parts.value(entryKind, id, isReversed) as Entry,
+        bytes: parts.bytesOf(parts.keyKindOf(kind), parts.member(entryKind, id, KEY_OF_ENTRY)),
       }));
     });
-    return all.sort((a, b) => compareBytes(a.bytes, b.bytes)).map(({ entry }) => entry);
-  }
-
-  assertOpen(): void {
-    this.#source?.assertOpen();
+    return all.sort((a, b) => compareBytes(a.bytes, b.bytes)).map(({ value }) => value);
   }
 }
