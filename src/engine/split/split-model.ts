@@ -35,39 +35,21 @@ export function splittingOf(model: Model): Splitting {
 
 export function splitModel(declared: Model, plans: Plans = {}): Model {
   if (Object.keys(plans).length === 0) return declared;
-  const parts = addedParts(declared);
+  const all = [...declared.variables];
+  let { slotCount } = declared;
   const splits = new Map<number, Split>();
   for (const variable of declared.variables) {
     const plan = plans[variable.ordinal];
     if (plan !== undefined && plan.by !== "nothing")
-      splits.set(variable.firstSlot, parts.splitOf(variable, variable.name, plan));
+      splits.set(variable.firstSlot, splitOf(variable, variable.name, plan));
   }
   const model = Object.assign(copyOf(declared), {
-    variables: parts.variables,
-    slotCount: parts.slotCount(),
+    variables: all,
+    slotCount,
     actions: declared.actions.map((action) => forEachMember(action, splits)),
   });
   splittings.set(model, { declared, plans, splits });
   return model;
-}
-
-/** Returns a mutable object with the fields and methods of a sealed model. */
-function copyOf(model: Model): Model {
-  const namesIn = (prototype: object): string[] =>
-    prototype === Object.prototype
-      ? []
-      : [...Object.getOwnPropertyNames(prototype), ...namesIn(Object.getPrototypeOf(prototype))];
-  const members = namesIn(Model.prototype).map((name) => {
-    const member: unknown = Reflect.get(model, name);
-    return [name, typeof member === "function" ? member.bind(model) : member];
-  });
-  return { ...model, ...Object.fromEntries(members) };
-}
-
-function addedParts(declared: Model) {
-  const all = [...declared.variables];
-  let slotCount = declared.slotCount;
-  return { splitOf, variables: all, slotCount: () => slotCount };
 
   /** Adds the slots that store one value inside the variable `of`. `name` is the path to that value. */
   function splitOf(of: StateVariable, name: string, plan: Plan): Split {
@@ -76,8 +58,7 @@ function addedParts(declared: Model) {
         return inOnePart(add(of, name, []));
       case "id": {
         const kind = add(of, name, [plan.set]);
-        const slots = membersOf(kind.owners[0]).map((key) => ({ key, kind, slot: kind.locate([key]) }));
-        return sortedByKey(slots);
+        return sortedByKey(membersOf(kind.owners[0]).map((key) => ({ key, kind, slot: kind.locate([key]) })));
       }
       case "key": {
         const slots = plan.keys.map((key) => {
@@ -129,4 +110,17 @@ function addedParts(declared: Model) {
     slotCount += variable.slotCount;
     return variable;
   }
+}
+
+/** Returns a mutable object with the fields and methods of a sealed model. */
+function copyOf(model: Model): Model {
+  const namesIn = (prototype: object): string[] =>
+    prototype === Object.prototype
+      ? []
+      : [...Object.getOwnPropertyNames(prototype), ...namesIn(Object.getPrototypeOf(prototype))];
+  const members = namesIn(Model.prototype).map((name) => {
+    const member: unknown = Reflect.get(model, name);
+    return [name, typeof member === "function" ? member.bind(model) : member];
+  });
+  return { ...model, ...Object.fromEntries(members) };
 }
