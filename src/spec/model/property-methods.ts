@@ -1,17 +1,14 @@
 /** The methods of a Model that declare properties. */
+
+import { SpecError } from "../errors.ts";
 import { addLinearizable, type Operations } from "../linearizable/declare.ts";
 import type { AnyObject } from "../linearizable/monitor.ts";
 import type { SequentialObject } from "../linearizable/objects.ts";
 import type { StateView } from "../state/state.ts";
-import { Declarations } from "./declarations.ts";
-import {
-  addInvariant,
-  addProperty,
-  addReduction,
-  addStepProperty,
-  addTemporal,
-} from "./declare-properties.ts";
+import { Declarations, expectDeclaring } from "./declarations.ts";
+import { addProperty } from "./declare-properties.ts";
 import { checkDeclaration } from "./declared.ts";
+import type { PropertyDefinition, TemporalKind } from "./definitions.ts";
 import type { InvariantOptions, PremiseOptions, ReachableOptions, StepOptions } from "./options.ts";
 import type { OneOfEach, Ranges } from "./ranges.ts";
 
@@ -25,7 +22,9 @@ export class PropertyMethods extends Declarations {
     options?: PremiseOptions<R>,
   ): void;
   invariant(name: string, ...rest: readonly unknown[]): void {
-    addInvariant(this, name, rest);
+    const [ranges, test, options] = withRanges<[Test, PremiseOptions<Ranges>?]>(rest);
+    checkDeclaration({ method: "invariant", name, run: test, options, known: ["premise", "meaning"] });
+    addProperty(this, { name, kind: "invariant", test, premise: options?.premise ?? null }, ranges, options);
   }
 
   /**
@@ -53,7 +52,13 @@ export class PropertyMethods extends Declarations {
     options?: StepOptions,
   ): void;
   stepProperty(name: string, ...rest: readonly unknown[]): void {
-    addStepProperty(this, name, rest);
+    const [ranges, step, options] = withRanges<[PropertyDefinition["step"], StepOptions?]>(rest);
+    const known = ["except", "only", "meaning"];
+    checkDeclaration({ method: "stepProperty", name, run: step, options, known });
+    if (options?.except !== undefined && options.only !== undefined)
+      throw new SpecError(`${name}: the option "except" cannot be combined with "only"; remove one`);
+    const steps = { except: options?.except ?? [], only: options?.only ?? null };
+    addProperty(this, { name, kind: "step", step, ...steps }, ranges, options);
   }
 
   /** Declares a test that must hold in at least one reachable state. */
@@ -122,6 +127,32 @@ export class PropertyMethods extends Declarations {
    * states. They are always checked, even if not selected, because other verdicts are unreliable if one of them fails.
    */
   restsOn(reduction: string, properties: readonly string[]): void {
-    addReduction(this, reduction, properties);
+    expectDeclaring(this, `m.restsOn("${reduction}")`);
+    if (typeof reduction !== "string" || reduction === "")
+      throw new SpecError(
+        'the first argument of m.restsOn() must be the name of a reduction, as in m.restsOn("entries", ["OneLeader"])',
+      );
+    if (!Array.isArray(properties) || properties.some((name) => typeof name !== "string"))
+      throw new SpecError(`m.restsOn("${reduction}"): the second argument must be a list of property names`);
+    if (properties.length === 0)
+      throw new SpecError(`m.restsOn("${reduction}") names no property, and has no effect; remove it`);
+    const isKnown = this.reductions.some(
+      ({ name, restsOn }) => name === reduction && properties.every((one) => restsOn.includes(one)),
+    );
+    if (!isKnown) this.reductions.push({ name: reduction, restsOn: properties });
   }
+}
+
+type Test = PropertyDefinition["test"];
+
+/** `rest` holds a method's arguments after the name. Returns them, with empty ranges in front if there are none. */
+function withRanges<Others extends unknown[]>(rest: readonly unknown[]): [Ranges, ...Others] {
+  return (typeof rest[0] === "function" ? [{}, ...rest] : rest) as [Ranges, ...Others];
+}
+
+function addTemporal(model: Declarations, kind: TemporalKind, name: string, rest: readonly unknown[]): void {
+  const [ranges, first, ...others] = withRanges<[Test, ...unknown[]]>(rest);
+  const [test, options] = (kind === "leadsTo" ? others : [first, ...others]) as [Test, InvariantOptions?];
+  for (const run of [first, test]) checkDeclaration({ method: kind, name, run, options, known: ["meaning"] });
+  addProperty(model, { name, kind, test, premise: kind === "leadsTo" ? first : null }, ranges, options);
 }
