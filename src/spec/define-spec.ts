@@ -123,11 +123,7 @@ export class Spec<P extends Parameters = Parameters, Variables = unknown> {
   /** Declares the model for parameter values as `resolve` returns them. */
   instantiate(values: Readonly<Record<string, ParameterValue>>): Model {
     const guesses: Answers = (question, name) => question === "hasProperty" || Number(values[name]) > 0;
-    const sealed = declareWithLookahead(
-      guesses,
-      (answers) => this.#declare(values, answers),
-      (model) => model.declared,
-    ).seal();
+    const sealed = declareWithLookahead(guesses, (answers) => this.#declare(values, answers)).seal();
     this.#amend?.(sealed, values);
     return sealed;
   }

@@ -11,22 +11,21 @@ export type Answers = (question: Question, name: string) => boolean;
 const ROUNDS_MAX = 8;
 
 /** Calls `declare` repeatedly, until its result confirms every answer that it was given. */
-export function declareWithLookahead<T>(
+export function declareWithLookahead<T extends { readonly declared: Answers }>(
   guesses: Answers,
   declare: (answers: Answers) => T,
-  answersOf: (declared: T) => Answers,
 ): T {
   let answers = guesses;
   for (let round = 1; ; round++) {
     const given = answers;
     const asked: (readonly [Question, string])[] = [];
-    const declared = declare((question, name) => {
+    const model = declare((question, name) => {
       asked.push([question, name]);
       return given(question, name);
     });
-    answers = answersOf(declared);
+    answers = model.declared;
     const wrong = asked.find((one) => given(...one) !== answers(...one));
-    if (wrong === undefined) return declared;
+    if (wrong === undefined) return model;
     if (round === ROUNDS_MAX)
       throw new SpecError(
         `m.${wrong[0]}("${wrong[1]}") is circular: the call asks whether ${wrong[1]} is declared, but the spec uses the answer to decide whether to declare ${wrong[1]}; declare ${wrong[1]} independently of this call`,
