@@ -77,8 +77,8 @@ export function saysUndefined(place: SourceLocation | null): boolean {
   return calls.some(([at, first, last]) => at === line && first <= column && column <= last);
 }
 
-/** Returns the first location of a word in the bundle that contains `inBundle`; null if the word is not there. */
-export function placeOfWord(word: string, inBundle: SourceLocation | null): SourceLocation | null {
-  const at = factsAt(inBundle)?.words.find(([known]) => known === word)?.[1];
-  return at === undefined ? null : { file: inBundle!.file, line: at[0], column: at[1] };
+/** Returns the first location of a word in the bundle that contains `near`; `near` itself if the word is not there. */
+export function placeOfWord(word: string, near: SourceLocation | null): SourceLocation | null {
+  const at = factsAt(near)?.words.find(([known]) => known === word)?.[1];
+  return at === undefined ? near : { file: near!.file, line: at[0], column: at[1] };
 }

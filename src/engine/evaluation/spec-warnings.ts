@@ -43,8 +43,7 @@ export function specWarningsIn(
   const valuesIn = new Map(
     model.variables.map((variable) => [variable, variable.role === "budget" ? null : valuesOf(variable)]),
   );
-  const specWarnings = model.variables.flatMap((variable) => {
-    const values = valuesIn.get(variable)!;
+  const specWarnings = [...valuesIn].flatMap(([variable, values]) => {
     if (values === null) return [];
     if (variable.network === null) return fieldSlips(variable, values);
     return [...fieldSlips(variable, values), ...messageSlips(model, variable, values, isRead(variable))];
@@ -85,7 +84,7 @@ function missedFields(
     if (missed === undefined) return [];
     const { name } = kindAt(missed.slot);
     const message = `${of.name} reads the field ${missed.field} of ${name}, but no value of ${name} has that field`;
-    const location = placeOfWord(missed.field, of.location) ?? of.location;
+    const location = placeOfWord(missed.field, of.location);
     return [{ kind: "field" as const, name, message, location }];
   });
 }
@@ -111,7 +110,7 @@ function fieldSlips(variable: StateVariable, values: readonly unknown[]): SpecWa
       for (const other of shapes.slice(at + 1)) {
         const warning = slipBetween(one, other);
         if (warning === null) continue;
-        const location = placeOfWord(warning.word, variable.place) ?? variable.place;
+        const location = placeOfWord(warning.word, variable.place);
         const message = `${place}: ${warning.message}`;
         specWarnings.push({ kind: "field", name: variable.name, message, location });
       }
@@ -203,9 +202,7 @@ function messageSlips(
         type === null
           ? `A message without a type is sent on ${variable.name}, but no action receives it: every m.receive() on ${variable.name} requires a type`
           : `Messages of type ${type} are sent on ${variable.name}, but no action receives them${near === undefined ? "" : `; did you mean ${near}?`}`,
-      location:
-        (type === null ? null : placeOfWord(`type: ${JSON.stringify(type)}`, variable.place)) ??
-        variable.place,
+      location: type === null ? variable.place : placeOfWord(`type: ${JSON.stringify(type)}`, variable.place),
     });
   }
   return specWarnings;
