@@ -32,6 +32,12 @@ test("an error in a state that only a wrong drop reaches is not reported", () =>
   expect([verdict, ignoreOff[0].because]).toEqual(["holds", expect.stringContaining("the spec failed")]);
 });
 
+test("a round that a wrong drop makes endless is refuted before its end", () => {
+  const { verdict, states } = JSON.parse(check("endless after a wrong drop", "--format=json").stdout);
+  // The initial state, the state after sending, and one after each of the three deliveries.
+  expect([verdict, states.distinct]).toEqual(["holds", 5]);
+});
+
 test("a checkpoint of a later round resumes in that round", () => {
   const directory = join(scratch.directory, "checkpoint");
   const stopped = JSON.parse(

@@ -63,6 +63,7 @@ export const CORRECTIONS: Readonly<Record<number, readonly Correction[]>> = {
   7: [{ subject: "the detection of mistakes in TypeScript specs", affects: ({ tla }) => tla === null }],
   8: [{ subject: "the detection of discarded state changes", affects: ({ tla }) => tla === null }],
   9: [{ subject: "m.ignore on queues, and states that && drops", affects: ({ tla }) => tla === null }],
+  10: [{ subject: "the detection of clocks and random numbers", affects: ({ tla }) => tla === null }],
 };
 
 function hasOption(words: readonly string[], name: string, value: string): boolean {

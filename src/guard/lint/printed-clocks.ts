@@ -4,7 +4,7 @@
  * other use may affect a result.
  */
 import { RUNTIME } from "./identity.ts";
-import { type ParsedModule, propertyName, type Variable } from "./parsed-module.ts";
+import { keyName, type ParsedModule, propertyName, type Variable } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";
 import { isFunction, type Node, type NodeOf, partsOf } from "./syntax.ts";
 
@@ -49,6 +49,18 @@ function rootNameOf(module: ParsedModule, node: Node): string | null {
   if (imported !== null) return imported.name;
   return (
     module.globalNameOf(node) ?? (node.type === "MemberExpression" ? rootNameOf(module, node.object) : null)
+  );
+}
+
+/** Whether a variable always holds the object of its own literal, and writing a field of that object calls no setter. */
+function ownsObject({ defs, references }: Variable): boolean {
+  const declared = defs[0]?.node as Node | undefined;
+  if (declared?.type !== "VariableDeclarator" || declared.id.type !== "Identifier") return false;
+  if (declared.init?.type !== "ObjectExpression" || references.filter((one) => one.isWrite()).length > 1)
+    return false;
+  return declared.init.properties.every(
+    (one) =>
+      one.type !== "Property" || (one.kind === "init" && keyName(one.key, one.computed) !== "__proto__"),
   );
 }
 
@@ -151,10 +163,7 @@ function flowsOnlyToPrints(module: ParsedModule, clock: Node): boolean {
   function isPrintedVariable(target: Node): boolean {
     const variable = module.variableOf(target.type === "MemberExpression" ? target.object : target);
     if (variable === null) return false;
-    if (target.type === "MemberExpression") {
-      const declared = variable.defs[0]?.node as Node | undefined;
-      if (declared?.type !== "VariableDeclarator" || declared.init?.type !== "ObjectExpression") return false;
-    }
+    if (target.type === "MemberExpression" && !ownsObject(variable)) return false;
     if (followed.has(variable)) return true;
     followed.add(variable);
     return variable.references.every((one) => one.isWriteOnly() || isOnlyPrinted(one.identifier as Node));

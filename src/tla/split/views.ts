@@ -4,7 +4,7 @@
  */
 import { domain, entriesOf, fromEntries, lookUp, positionOf, put } from "../values/functions.ts";
 import { equals, force, Lazy, LazyFunction, LazySet, type Result } from "../values/lazy.ts";
-import { setOf } from "../values/order.ts";
+import { isTolerant, setOf } from "../values/order.ts";
 import { difference, isIn, members, union } from "../values/sets.ts";
 import { EMPTY_SET, FiniteSet, keysOf, Mapping, mappingOf, type Value } from "../values/value.ts";
 import type { Buckets } from "./buckets.ts";
@@ -50,6 +50,8 @@ interface Joined {
  * same collection in a state, and sorting it again would cost more than the rest of the action.
  */
 function joinedOnce<T extends Value>(last: Joined, items: readonly Value[], join: () => T): T {
+  // An evaluation must fail on incomparable members, so it cannot reuse a value that was joined for printing.
+  if (isTolerant.value) return join();
   if (items.length !== last.items.length || items.some((item, at) => item !== last.items[at])) {
     last.value = join();
     last.items = items;

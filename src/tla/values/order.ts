@@ -2,6 +2,7 @@
  * Compares values in TLC's order. TLA+ does not say whether 1 equals "a", so comparing them is an error, as in TLC. A
  * model value can be compared with any value. The exception is a typed model value, which has a name such as `a_1`.
  */
+import { Scoped } from "../../spec/scoped.ts";
 import { fail } from "../errors.ts";
 import { brief, textOf } from "./text.ts";
 import { Atom, FiniteSet, isModelValue, keysOf, Mapping, type Value } from "./value.ts";
@@ -40,21 +41,16 @@ function compareAll(some: readonly Value[], others: readonly Value[]): number {
   return 0;
 }
 
-let isTolerant = false;
+export const isTolerant = new Scoped(false);
 
 /** Calls `run` with incomparable values ordered by their text, so that a set that mixes them can still be printed. */
 export function tolerantly<T>(run: () => T): T {
-  isTolerant = true;
-  try {
-    return run();
-  } finally {
-    isTolerant = false;
-  }
+  return isTolerant.during(true, run);
 }
 
 function compareUnlike(a: Value, b: Value): number {
   if (!isUntyped(a) && !isUntyped(b))
-    return isTolerant
+    return isTolerant.value
       ? textOf(a) < textOf(b)
         ? -1
         : 1

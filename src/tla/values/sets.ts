@@ -1,4 +1,5 @@
 /** The operators on sets. A result stays lazy where an operand may be too large to list. */
+import { Scoped } from "../../spec/scoped.ts";
 import { noteOrderRead } from "../../spec/values/order-reads.ts";
 import { BeyondLimits, NoValue } from "../errors.ts";
 import { expected, force, isSet, LazySet, noting, type Result } from "./lazy.ts";
@@ -8,20 +9,15 @@ import { Atom, FiniteSet, type Value } from "./value.ts";
 /** The most members that a set may have to be listed. Listing a larger set would exhaust a thread's memory. */
 const LISTED_MAX = 10_000_000;
 
-let listedMax = LISTED_MAX;
+const listedMax = new Scoped(LISTED_MAX);
 
 /** Calls `run` with a lower limit on the size of listed sets. Listing more than `count` members throws. */
 export function listingAtMost<T>(count: number, run: () => T): T {
-  listedMax = count;
-  try {
-    return run();
-  } finally {
-    listedMax = LISTED_MAX;
-  }
+  return listedMax.during(count, run);
 }
 
 export function expectListable(count: number): void {
-  if (count > listedMax)
+  if (count > listedMax.value)
     throw new BeyondLimits(
       `enumerating a set of ${count} members is not supported; use a set of at most ${LISTED_MAX} members`,
     );
