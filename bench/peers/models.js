@@ -27,7 +27,7 @@ export const MODELS = [
     file: "paxos",
     symmetry: false,
     constants: { N: 4, V: 2, B: 3 },
-    large: { N: 4, V: 4, B: 3 },
+    large: { N: 4, V: 5, B: 3 },
     quick: { N: 3, V: 2, B: 2 },
   },
   {

@@ -20,6 +20,9 @@ const PROGRESS_MS = 250;
 /** The search gets one more worker per this many seconds of remaining work. Less work would not repay the start-up. */
 const WORKER_SECONDS = 4;
 
+/** A search whose levels still grow is assumed to need this many times the time that it has used so far. */
+const GROWTH = 8;
+
 /** The approximate JIT warm-up time of a search. It is left out when the remaining work is estimated. */
 const WARM_SECONDS = 3;
 
@@ -146,7 +149,7 @@ export class Watch {
 
   /**
    * Estimates the remaining processor time from the number of queued states. While levels are wide and growing, far
-   * more states will follow, so the time spent so far is added to the estimate. Processor time is used because, unlike
+   * more states will follow, so a multiple of the time so far is added to the estimate. Processor time is used because, unlike
    * wall time, it does not depend on the load on the machine.
    */
   #secondsLeft(memory: SharedMemory): number {
@@ -159,7 +162,7 @@ export class Watch {
     const queued = total(memory, STATS.distinct) - expanded;
     const width = memory.levels[2 * Math.max(0, memory.control[CONTROL.depth]) + 1];
     const isGrowing = queued >= Math.max(WIDE, width);
-    return (queued * seconds) / expanded + (isGrowing ? Math.max(0, seconds - WARM_SECONDS) : 0);
+    return (queued * seconds) / expanded + (isGrowing ? GROWTH * Math.max(0, seconds - WARM_SECONDS) : 0);
   }
 
   get #isAuditing(): boolean {
