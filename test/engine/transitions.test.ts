@@ -1,10 +1,20 @@
 /** Under what the effects of actions are remembered. */
 import { Record } from "immutable";
-import { expect, test } from "vitest";
-import { headerOf } from "../../src/engine/store/memory.ts";
+import { expect, test, vi } from "vitest";
+import { headerOf, type SharedMemory } from "../../src/engine/store/memory.ts";
+import { ActionGroups } from "../../src/engine/transitions/action-groups.ts";
 import type { ModelValue } from "../../src/spec/values/ids.ts";
 import { expectAgreement } from "../support/agreement.ts";
 import { explore, memoryFor, modelOf } from "../support/engine.ts";
+
+const form = vi.spyOn(ActionGroups.prototype, "form");
+
+/** Counts the cached transitions of the last search that belong to its final groups. */
+function entriesInUse(memory: SharedMemory): number {
+  const tags = (form.mock.contexts.at(-1) as ActionGroups).all.map(({ tag }) => tag);
+  const index = memory.effectIndex.subarray(0, headerOf(memory, "effects")[1]);
+  return index.filter((entry) => entry !== 0 && tags.includes(memory.effects[entry]!)).length;
+}
 
 test("where parts are often new together, effects are remembered under the fields that are read", () => {
   const last = 149;
@@ -31,7 +41,7 @@ test("where parts are often new together, effects are remembered under the field
     depth: 2 * last + 1,
   });
   // One for each node and number, and few for both nodes, which have 22,500 pairs of numbers.
-  expect(headerOf(memory, "effects")[2]).toBeLessThan(1000);
+  expect(entriesInUse(memory)).toBeLessThan(1000);
 });
 
 test("and under what one process reads, where it reads more of its own variables than of the others'", () => {
@@ -51,7 +61,7 @@ test("and under what one process reads, where it reads more of its own variables
     depth: 3 * last,
   });
   // One for each node and number; for all nodes together there would be one for each state.
-  expect(headerOf(memory, "effects")[2]).toBeLessThan(1000);
+  expect(entriesInUse(memory)).toBeLessThan(1000);
 });
 
 interface Ask {

@@ -3,7 +3,7 @@ import { afterEach, describe, expect, test, vi } from "vitest";
 import { IgnoredMessages } from "../../src/engine/ignore/ignored.ts";
 import { KeySet } from "../../src/engine/key-set.ts";
 import { CapacityError } from "../../src/engine/parts/capacity-error.ts";
-import { PartStore } from "../../src/engine/parts/part-store.ts";
+import { StateValues } from "../../src/engine/parts/state-values.ts";
 import type { IdSet, Model, ModelValue, Network, PerNode } from "../../src/spec/index.ts";
 import { explore, modelOf } from "../support/engine.ts";
 
@@ -58,7 +58,7 @@ describe("a search that says the same as the spec's functions", () => {
 
 test("a search that had room for its values ends well, though the second opinion has none for more", () => {
   const before = explore(counting(), { keepGoing: true });
-  vi.spyOn(PartStore.prototype, "bytesOf").mockImplementation(() => {
+  vi.spyOn(StateValues.prototype, "bytesAt").mockImplementation(() => {
     throw new CapacityError("values");
   });
   expect(explore(counting(), { keepGoing: true })).toEqual({ ...before, crossChecked: 0 });

@@ -269,7 +269,9 @@ export class Checks {
     const numberOf = (read: Read): number => this.#whatOf(read, read.side === 0 ? before : after);
     const audited = mapped(beyond, (read) => BEYOND + numberOf(read));
     // The reads of a rejected plain evaluation come first, because every evaluation of this instance begins with them.
-    return [answer, [...(plain?.reads ?? []), ...mapped(reads, numberOf), ...audited]];
+    // Unless it threw, they decide the answer, and the other reads matter only to the audit.
+    const repeated = mapped(reads, (read) => (plain?.result == null ? 0 : BEYOND) + numberOf(read));
+    return [answer, [...(plain?.reads ?? []), ...repeated, ...audited]];
   }
 
   #evaluateAnew(check: Check, instance: CheckInstance, before: Int32Array, after: Int32Array): CheckAnswer {
