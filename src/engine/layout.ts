@@ -53,7 +53,9 @@ function isSmallBudget({ role, limit }: StateVariable): boolean {
 /** A bit width is too narrow when more than this share of its ids is in use. */
 const FULL = 0.9;
 
+/** In a new layout, a TLA+ variable with more than FEW values gets room for ROOM_TO_GROW times as many. */
 const ROOM_TO_GROW = 4;
+const FEW = 16;
 
 /** A variable gets at most this many spare bits. It gets a spare bit only if the state then needs no extra word. */
 const SPARE_MAX = 3;
@@ -78,7 +80,7 @@ export function growBits(
   const room = model.frontEnd === null ? 1 : ROOM_TO_GROW;
   // Start again from the minimum widths, because one variable's spare bits may now be needed by another.
   for (let at = 0; at < bits.length; at++) {
-    const needed = Math.max(used[at] === 0 ? 0 : 1, bitsNeeded(countAt(at) * (countAt(at) > 16 ? room : 1)));
+    const needed = Math.max(used[at] === 0 ? 0 : 1, bitsNeeded(countAt(at) * (countAt(at) > FEW ? room : 1)));
     bits[at] = isKnown(at)
       ? Math.max(needed, before[at])
       : isNarrow(at)

@@ -3,6 +3,7 @@ import { Record } from "immutable";
 import { expect, test, vi } from "vitest";
 import { headerOf, type SharedMemory } from "../../src/engine/store/memory.ts";
 import { ActionGroups } from "../../src/engine/transitions/action-groups.ts";
+import { EntryTable } from "../../src/engine/transitions/entry-table.ts";
 import type { ModelValue } from "../../src/spec/values/ids.ts";
 import { expectAgreement } from "../support/agreement.ts";
 import { explore, memoryFor, modelOf } from "../support/engine.ts";
@@ -85,4 +86,13 @@ test("an action that is not possible for what it changes is asked again when tha
     m.receive("Answer", net, "Ask", (s) => (s.get(answers) < 3 ? s.update(answers, (n) => n + 1) : null));
   });
   expectAgreement(model, 100);
+});
+
+test("an index of cached transitions that cannot grow keeps its size", () => {
+  const memory = { ...memoryFor(modelOf((m) => void m.cell("a", 0))), effectIndex: new Int32Array(2 ** 14) };
+  const table = new EntryTable(memory, 0, 1);
+  table.reset();
+  for (let n = 0; n < 0.45 * 2 ** 14; n++) table.add([1, 0, 0, 0, n], n, 2 ** 14 - 1, true);
+  table.makeRoom([]);
+  expect(table.slots).toBe(2 ** 14);
 });

@@ -4,7 +4,8 @@
  * because V8 would reload such fields in every iteration.
  */
 
-// Word offsets in an entry. The entry's effects come after its key, and ENTRY_EFFECTS holds their number.
+// Word offsets in an entry. ENTRY_GROUP holds the tag of its group.
+// The entry's effects come after its key, and ENTRY_EFFECTS holds their number.
 // ENTRY_DISABLED_BY holds 1 + the slot whose value alone disables the group. It holds 0 if there is no such slot, and
 // -1 if the group is always disabled.
 export const ENTRY_GROUP = 0;

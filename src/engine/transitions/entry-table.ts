@@ -53,12 +53,13 @@ export class EntryTable {
     const { effectIndex, effects } = this.#memory;
     const { slots } = this;
     const arenaFull = this.#header[HEADER.top] > effects.length * 0.9;
-    if (arenaFull || (this.#header[HEADER.entries] > slots * 0.5 && slots * 4 > effectIndex.length)) {
+    const canGrow = slots * 4 <= effectIndex.length;
+    if (arenaFull || (!canGrow && this.#header[HEADER.entries] > slots * 0.5)) {
       this.reset(slots);
       return;
     }
     this.#header[HEADER.needsResizing] = 0;
-    if (this.#header[HEADER.entries] > slots * 0.4) this.#reindex(groups, slots * 4);
+    if (canGrow && this.#header[HEADER.entries] > slots * 0.4) this.#reindex(groups, slots * 4);
   }
 
   /** Rebuilds the index. Drops the entries of groups that no longer exist. */

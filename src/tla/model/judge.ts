@@ -39,6 +39,7 @@ export function judgesOf(
   const ids = all.map((writes) => writes.map((write) => cached(known, codeOf(write[1]), () => known.size)));
   /** A few sampled states, each as a map from part to value. */
   const states = spread(all, STATES_MAX).map((writes) => new Map(writes));
+  const inputCounts = new Map<string, number>();
   const costs = new WeakMap<Piece, number>();
   return (kind) => {
     const costOf = (piece: Piece): number => cached(costs, piece, () => runs(piece, kind));
@@ -72,7 +73,7 @@ export function judgesOf(
         const frame = new Frame((index) => (index === LEVEL_INDEX ? 1 : viewOf(splits[index], parts)));
         attempt(() => run(frame, row, write), false);
       }
-      const inputs = inputCount([...read]);
+      const inputs = cached(inputCounts, [...read].join(), () => inputCount([...read]));
       // If nearly every sampled state is a distinct input, the search has far more inputs than the sample shows.
       sum += INSTANCE_COST + inputs ** GROWTH * Math.sqrt(ids.length / (ids.length - inputs + 1));
     }

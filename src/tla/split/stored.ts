@@ -1,7 +1,7 @@
 /**
- * Converts values to and from the form that the engine stores; encoder.ts is the fast path. The engine needs a value's structure only to permute
- * symmetric model values. Any value without them is stored as a compact string, its code (values/code.ts), which is
- * much faster. Numbers and booleans are stored unchanged.
+ * Converts values to and from the form that the engine stores; encoder.ts is the fast path. The engine needs a value's
+ * structure only to permute symmetric model values. Any value without them is stored as a compact string, its code
+ * (values/code.ts), which is much faster. Numbers and booleans are stored unchanged.
  *
  * A symmetric model value is stored as an id. A set that contains ids is a Set, and a function with ids in its keys is
  * a Map. A function with ids only in its values is a List. The first item is the function's code, with a placeholder

@@ -37,13 +37,13 @@ export type Write = readonly [part: number, value: Value];
 
 const UNCHANGED: readonly never[] = [];
 
-export const nothingJoined = (): Joined => ({ items: [], value: false });
-
 /** The value that was last joined from a split variable's parts, and those parts. */
 interface Joined {
   items: readonly Value[];
   value: Value;
 }
+
+export const nothingJoined = (): Joined => ({ items: [], value: false });
 
 /**
  * Returns the result of `join`, or the last result if `items` are the same objects. Several actions usually list the
