@@ -38,6 +38,6 @@ export const FORMATS = {
  * 7: engine 6 accepted specs that lose a change or spread a record, and did not sort the fields of a new value object.
  * 8: engine 7 accepted changes that were lost in helpers, loops and optional chains, and `equals` of some literals.
  * 9: engine 8 accepted a state that `&&` drops, and applied `m.ignore` to queues in which a fault blocks only some messages.
- * 10: engine 9 accepted a clock whose value reached a callback parameter, or an object of the spec through an alias.
+ * 10: engine 9 took some clocks for only printed, and missed a TLA+ asymmetry in a lazy constant or in TLCModelValue.
  */
 export const ENGINE = 10;

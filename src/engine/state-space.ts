@@ -49,7 +49,7 @@ export interface Pass extends LoopEvents {
   readonly clear?: () => void;
 }
 
-export class StateSpace implements Batch {
+export class StateSpace {
   readonly table: StateTable;
   readonly canonicalizer: Canonicalizer;
   /** The states whose expansion is deferred until after a barrier; ~state if the pass has already accepted it. */
@@ -94,68 +94,8 @@ export class StateSpace implements Batch {
     this.changed = new Int32Array(Math.floor(model.slotCount / 32) + 1);
   }
 
-  get parentCount(): number {
-    return this.#batch.parentCount;
-  }
-
-  get parents(): Int32Array {
-    return this.#batch.parents;
-  }
-
-  get parentValues(): Int32Array {
-    return this.#batch.parentValues;
-  }
-
-  get count(): number {
-    return this.#batch.count;
-  }
-
-  get words(): Int32Array {
-    return this.#batch.words;
-  }
-
-  get values(): Int32Array {
-    return this.#batch.values;
-  }
-
-  get parentOf(): Int32Array {
-    return this.#batch.parentOf;
-  }
-
-  get flags(): Int32Array {
-    return this.#batch.flags;
-  }
-
-  get concerned(): Int32Array {
-    return this.#batch.concerned;
-  }
-
-  get outside(): Uint8Array {
-    return this.#batch.outside;
-  }
-
-  get ranks(): Int32Array {
-    return this.#batch.ranks;
-  }
-
-  get targets(): Int32Array {
-    return this.#batch.targets;
-  }
-
-  get isNew(): Uint8Array {
-    return this.#batch.isNew;
-  }
-
-  get boundsHit(): number {
-    return this.#batch.boundsHit;
-  }
-
-  get enabled(): Int32Array {
-    return this.#batch.enabled;
-  }
-
-  get generated(): Int32Array {
-    return this.#batch.generated;
+  get batch(): Batch {
+    return this.#batch;
   }
 
   /** Reloads the layout and the tables after a barrier. */
@@ -194,7 +134,7 @@ export class StateSpace implements Batch {
     const again = this.deferred.splice(0);
     this.#at = this.#end = 0;
     for (;;) {
-      const first = this.parentCount;
+      const first = this.#batch.parentCount;
       let taken = 0;
       for (; taken < BLOCK_SIZE; taken++) {
         const state = again.length > 0 ? again.pop()! : this.#next(chunk);
@@ -207,7 +147,7 @@ export class StateSpace implements Batch {
         this.#prepare(~other, pass);
       }
       // Do not return while the batch has parents, because processing them may make `pass.next` return more states.
-      if (taken === 0 && this.parentCount === 0) return;
+      if (taken === 0 && this.#batch.parentCount === 0) return;
       if (!this.#expandBlock(pass, first, taken < BLOCK_SIZE)) continue;
       for (const state of again) this.deferred.push(state);
       for (; this.#at < this.#end; this.#at++) this.deferred.push(this.#at);
@@ -241,7 +181,10 @@ export class StateSpace implements Batch {
   #expandBlock(pass: Pass, first: number, isLast: boolean): boolean {
     this.#loop.expandFrom(first, pass);
     const isFull =
-      this.count >= BATCH_SIZE || this.parentCount >= BATCH_SIZE || this.#transitions.overflow || isLast;
+      this.#batch.count >= BATCH_SIZE ||
+      this.#batch.parentCount >= BATCH_SIZE ||
+      this.#transitions.overflow ||
+      isLast;
     if (!isFull) return false;
     this.#flush(pass);
     return this.#mustPause(pass);
@@ -263,10 +206,10 @@ export class StateSpace implements Batch {
 
   /** Processes the batch, or defers its states if they need a wider bit layout or larger tables. */
   #flush(pass: Pass): void {
-    if (this.parentCount > 0) {
+    if (this.#batch.parentCount > 0) {
       if (this.#isPossible(pass)) pass.work();
       else {
-        for (let n = 0; n < this.parentCount; n++) this.deferred.push(~this.parents[n]);
+        for (let n = 0; n < this.#batch.parentCount; n++) this.deferred.push(~this.#batch.parents[n]);
         this.#transitions.overflow = false;
         Atomics.store(this.#memory.control, CONTROL.pause, 1);
       }
@@ -289,16 +232,16 @@ export class StateSpace implements Batch {
   /** Sets `outside` for each successor that a constraint excludes. */
   #noteOutside(pass: Pass): void {
     const bits = this.#checks.bitsOf("constraint");
-    this.outside.fill(0, 0, this.count);
+    this.#batch.outside.fill(0, 0, this.#batch.count);
     if (bits === 0) return;
-    for (let k = 0; k < this.count; k++) {
-      if ((this.concerned[k] & bits) === 0) continue;
+    for (let k = 0; k < this.#batch.count; k++) {
+      if ((this.#batch.concerned[k] & bits) === 0) continue;
       this.loadStep(k);
       for (const check of this.#constraints) {
-        if ((check.bit & this.concerned[k]) === 0) continue;
+        if ((check.bit & this.#batch.concerned[k]) === 0) continue;
         const found = this.#checks.evaluate(check, this.to, this.to, this.changed);
         if (found === 0) continue;
-        this.outside[k] = 1;
+        this.#batch.outside[k] = 1;
         pass.onExcluded?.(check, found);
       }
     }
@@ -328,10 +271,10 @@ export class StateSpace implements Batch {
   /** Whether successor `k` differs from its parent, before symmetry reduction. */
   isChange(k: number): boolean {
     const { wordCount, valueCount } = this.table;
-    const before = this.parentOf[k] * valueCount;
+    const before = this.#batch.parentOf[k] * valueCount;
     const after = k * wordCount;
     for (let w = 0; w < wordCount; w++)
-      if (this.words[after + w] !== this.parentValues[before + w]) return true;
+      if (this.#batch.words[after + w] !== this.#batch.parentValues[before + w]) return true;
     return false;
   }
 
@@ -351,10 +294,10 @@ export class StateSpace implements Batch {
   }
 
   isFault(k: number): boolean {
-    return (this.flags[k] & FAULT_FLAG) !== 0;
+    return (this.#batch.flags[k] & FAULT_FLAG) !== 0;
   }
 
   actionOf(k: number): number {
-    return this.flags[k] & ACTION_MASK;
+    return this.#batch.flags[k] & ACTION_MASK;
   }
 }

@@ -5,7 +5,7 @@
  */
 import type { ActionDefinition } from "../spec/model/definitions.ts";
 import type { Shown } from "../spec/model/formulas.ts";
-import { NO_STATE } from "./compile/compiler.ts";
+import { NO_STATE } from "./compile/frame.ts";
 import { attempt, type Place } from "./errors.ts";
 import type { TlaAction } from "./model/split.ts";
 import type { TlaModel } from "./model/tla-model.ts";

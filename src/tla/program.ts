@@ -1,8 +1,8 @@
 /** A specification with its configuration: the formulas to check, and a compiler to evaluate terms. */
 
 import { noteOrderRead } from "../spec/values/order-reads.ts";
-import { Compiler, NO_STATE } from "./compile/compiler.ts";
-import { Frame } from "./compile/frame.ts";
+import { Compiler } from "./compile/compiler.ts";
+import { Frame, NO_STATE } from "./compile/frame.ts";
 import {
   BeyondLimits,
   misconfigured,

@@ -45,7 +45,7 @@ export const CORRECTIONS: Readonly<Record<number, readonly Correction[]>> = {
       affects: ({ search, words, tla }) =>
         !words.includes("--no-audit") &&
         !hasOption(words, "--audit", "full") &&
-        (tla === null || search.model.sets.some(([, , isRenamed]) => isRenamed)),
+        (tla === null || isSymmetric(search)),
     },
     { subject: "ranges that use filter", affects: ({ search }) => search.model.plans !== undefined },
     { subject: "m.ignore", affects: ({ search }) => "ignoring reads fields" in search.tables },
@@ -63,8 +63,19 @@ export const CORRECTIONS: Readonly<Record<number, readonly Correction[]>> = {
   7: [{ subject: "the detection of mistakes in TypeScript specs", affects: ({ tla }) => tla === null }],
   8: [{ subject: "the detection of discarded state changes", affects: ({ tla }) => tla === null }],
   9: [{ subject: "m.ignore on queues, and states that && drops", affects: ({ tla }) => tla === null }],
-  10: [{ subject: "the detection of clocks and random numbers", affects: ({ tla }) => tla === null }],
+  10: [
+    { subject: "the detection of clocks and random numbers", affects: ({ tla }) => tla === null },
+    {
+      subject: "the test of SYMMETRY",
+      affects: ({ search, words, tla }) =>
+        tla !== null && isSymmetric(search) && !words.includes("--trust-symmetry"),
+    },
+  ],
 };
+
+function isSymmetric({ model }: Evidence["search"]): boolean {
+  return model.sets.some(([, , isRenamed]) => isRenamed);
+}
 
 function hasOption(words: readonly string[], name: string, value: string): boolean {
   return words.some((word, at) => word === name && words[at + 1] === value);

@@ -123,8 +123,10 @@ export class PlainEvaluations {
   ): PlainEvaluation<number[][]> {
     const reads: number[] = [];
     const state = this.#ofAction.stateOf(ids, reads, renaming);
-    const made = plainly("action", action.name, () => [...statesIn(action.run(state, bound))]);
-    return { result: made?.map((next) => this.#stepsTo(next)) ?? null, reads, readsOrder: readsOrder() };
+    const result = plainly("action", action.name, () =>
+      [...statesIn(action.run(state, bound))].map((next) => this.#stepsTo(next)),
+    );
+    return { result, reads, readsOrder: readsOrder() };
   }
 
   answer(

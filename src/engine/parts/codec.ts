@@ -139,6 +139,7 @@ export class Codec {
   renamed(bytes: Uint8Array, naming: Naming): Uint8Array {
     if (this.#isWriting) return new Codec(this.#sets).renamed(bytes, naming);
     this.#length = 0;
+    this.#nesting = 0;
     this.#naming = naming;
     this.#copy(new Cursor(bytes));
     return this.#bytes.slice(0, this.#length);
@@ -163,6 +164,7 @@ export class Codec {
       case TAG.orderedId:
         return this.#varint(from.varint());
     }
+    this.#nest();
     const starts: number[] | null = number > 1 && (tag === TAG.set || tag === TAG.map) ? [] : null;
     for (let left = number; left > 0; left--) {
       starts?.push(this.#length);
@@ -170,6 +172,7 @@ export class Codec {
       else if (tag === TAG.map || tag === TAG.orderedMap) this.#copy(from);
       this.#copy(from);
     }
+    this.#nesting--;
     if (starts !== null) this.#sort(starts);
   }
 
@@ -227,17 +230,21 @@ export class Codec {
         return this.#string(value.toString());
       case "object":
         if (value === null) return this.#byte(TAG.null);
-        // Throw a RuleError, because the message of a ValueError would list a path with a thousand levels.
-        if (++this.#nesting > NESTING_MAX)
-          throw new RuleError(
-            `is nested more than ${NESTING_MAX} levels deep; use a List instead of a chain of nested values`,
-          );
+        this.#nest();
         this.#object(value);
         this.#nesting--;
         return;
       default:
         throw new ValueError(`is a ${typeof value}, which cannot be part of a state`);
     }
+  }
+
+  #nest(): void {
+    // Throw a RuleError, because the message of a ValueError would list a path with a thousand levels.
+    if (++this.#nesting > NESTING_MAX)
+      throw new RuleError(
+        `is nested more than ${NESTING_MAX} levels deep; use a List instead of a chain of nested values`,
+      );
   }
 
   #number(number: number): void {

@@ -134,10 +134,6 @@ export class RenamedInstances<Instance extends Bound> {
   }
 }
 
-/** Returns a string with one character per byte. Works in chunks, because a call's argument count is limited. */
 function textOf(bytes: Uint8Array): string {
-  let text = "";
-  for (let at = 0; at < bytes.length; at += 4096)
-    text += String.fromCharCode(...bytes.subarray(at, at + 4096));
-  return text;
+  return Buffer.from(bytes).toString("latin1");
 }

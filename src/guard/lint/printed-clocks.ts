@@ -24,6 +24,11 @@ const OWNERS = ["Date", "Math", "performance", "process", "crypto"];
 /** Functions without effects, which only convert a value. */
 const CONVERSIONS = ["Math", "Number", "String", "Date", "JSON", "BigInt"];
 
+/** Methods that only read or format their object. */
+const READING = /^(get\w*|to[A-Z]\w*|has|count|join|slice|pad\w+)$/;
+
+const PRIMITIVES = ["Literal", "TemplateLiteral", "BinaryExpression", "UnaryExpression"];
+
 const CONSTANTS = ["Literal", "UnaryExpression", "ObjectExpression"];
 
 export const printedClocks: Rule = (module) => {
@@ -52,15 +57,20 @@ function rootNameOf(module: ParsedModule, node: Node): string | null {
   );
 }
 
-/** Whether a variable always holds the object of its own literal, and writing a field of that object calls no setter. */
+/** Whether a variable always holds the object of its own literal. */
 function ownsObject({ defs, references }: Variable): boolean {
   const declared = defs[0]?.node as Node | undefined;
   if (declared?.type !== "VariableDeclarator" || declared.id.type !== "Identifier") return false;
-  if (declared.init?.type !== "ObjectExpression" || references.filter((one) => one.isWrite()).length > 1)
-    return false;
-  return declared.init.properties.every(
+  const isConstant = references.filter((one) => one.isWrite()).length === 1;
+  return isConstant && declared.init?.type === "ObjectExpression" && isPlainLiteral(declared.init);
+}
+
+/** Whether an object has no method, getter, setter or prototype, which could reach its fields through `this`. */
+function isPlainLiteral({ properties }: NodeOf<"ObjectExpression">): boolean {
+  return properties.every(
     (one) =>
-      one.type !== "Property" || (one.kind === "init" && keyName(one.key, one.computed) !== "__proto__"),
+      one.type !== "Property" ||
+      (one.value.type !== "FunctionExpression" && keyName(one.key, one.computed) !== "__proto__"),
   );
 }
 
@@ -78,10 +88,12 @@ function flowsOnlyToPrints(module: ParsedModule, clock: Node): boolean {
       case "UnaryExpression":
       case "TemplateLiteral":
       case "ArrayExpression":
-      case "ObjectExpression":
+      case "SpreadElement":
       case "ChainExpression":
       case "UpdateExpression":
         return isOnlyPrinted(parent);
+      case "ObjectExpression":
+        return isPlainLiteral(parent) && isOnlyPrinted(parent);
       case "Property":
         return module.parentOf(parent)!.type === "ObjectExpression" && isOnlyPrinted(parent);
       case "MemberExpression":
@@ -96,12 +108,12 @@ function flowsOnlyToPrints(module: ParsedModule, clock: Node): boolean {
       case "ConditionalExpression":
         return parent.test !== node && isOnlyPrinted(parent);
       case "LogicalExpression":
-        return (parent.right === node || isPrintOrNote(parent.right)) && isOnlyPrinted(parent);
+        return (parent.right === node || isInert(parent.right)) && isOnlyPrinted(parent);
       // A busy-wait loop may test the value, as long as its body only prints.
       case "WhileStatement":
-        return onlyPrints(parent.body);
+        return isInert(parent.test) && onlyPrints(parent.body);
       case "ForStatement":
-        return !parent.update && onlyPrints(parent.body);
+        return !parent.update && isInert(node) && onlyPrints(parent.body);
       case "IfStatement":
         return onlyPrints(parent.consequent) && (!parent.alternate || onlyPrints(parent.alternate));
       case "ReturnStatement":
@@ -141,7 +153,8 @@ function flowsOnlyToPrints(module: ParsedModule, clock: Node): boolean {
       (called.type !== "ArrowFunctionExpression" && usesArguments(called))
     )
       return false;
-    if (module.variableOf(callee)!.references.some((one) => one.isWrite() && !one.init)) return false;
+    const { defs, references } = module.variableOf(callee)!;
+    if (defs.length > 1 || references.some((one) => one.isWrite() && !one.init)) return false;
     if (call.arguments.some(({ type }) => type === "SpreadElement")) return false;
     const parameter = called.params[call.arguments.indexOf(node as never)] ?? called.params.at(-1);
     return (
@@ -174,7 +187,7 @@ function flowsOnlyToPrints(module: ParsedModule, clock: Node): boolean {
     if (statement.type === "EmptyStatement") return true;
     if (statement.type === "BlockStatement") return statement.body.every(onlyPrints);
     if (statement.type === "ReturnStatement") return !statement.argument && skipsOnlyPrints(statement);
-    return statement.type === "ExpressionStatement" && isPrintOrNote(statement.expression);
+    return statement.type === "ExpressionStatement" && isInert(statement.expression);
   }
 
   /** Whether an `if (...) return;` directly in a function body skips only statements that print. */
@@ -185,8 +198,22 @@ function flowsOnlyToPrints(module: ParsedModule, clock: Node): boolean {
     return body.body.slice(body.body.indexOf(test as never) + 1).every(onlyPrints);
   }
 
-  function isPrintOrNote(expression: Node): boolean {
-    if (expression.type === "AssignmentExpression") return isPrintedVariable(expression.left);
-    return expression.type === "CallExpression" && isPrint(expression);
+  /** Whether an expression changes nothing but variables that are only printed, so that a clock may decide if it runs. */
+  function isInert(node: Node): boolean {
+    if (node.type === "UpdateExpression") return isPrintedVariable(node.argument);
+    if (node.type === "AssignmentExpression")
+      return isPrintedVariable(node.left) && isNoAlias(node.right) && isInert(node.right);
+    if (node.type === "CallExpression" || node.type === "NewExpression") {
+      const converts = CONVERSIONS.includes(rootNameOf(module, node.callee) ?? "") || isClock(module, node);
+      if (!converts && !isPrint(node) && !READING.test(propertyName(node.callee) ?? "")) return false;
+    }
+    const deletes = node.type === "UnaryExpression" && node.operator === "delete";
+    return !deletes && node.type !== "TaggedTemplateExpression" && partsOf(node).every(isInert);
+  }
+
+  /** Whether a value cannot be an object or function of the spec, through which a later statement could have effects. */
+  function isNoAlias(value: Node): boolean {
+    if (value.type === "Identifier") return followed.has(module.variableOf(value)!);
+    return value.type === "CallExpression" ? isClock(module, value) : PRIMITIVES.includes(value.type);
   }
 }

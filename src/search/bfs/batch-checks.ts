@@ -74,7 +74,7 @@ export class BatchChecks {
   }
 
   #checkStates(): void {
-    const { count, concerned, isNew, outside } = this.#space;
+    const { count, concerned, isNew, outside } = this.#space.batch;
     const bits = this.#stateBits;
     if (this.#listed.length < count) this.#listed = new Int32Array(2 * count);
     const listed = this.#listed;
@@ -102,7 +102,7 @@ export class BatchChecks {
     const space = this.#space;
     const bits = this.#stepBits;
     const always = bits & this.#checks.irreflexiveBits;
-    const { count, concerned: concernedBy } = space;
+    const { count, concerned: concernedBy } = space.batch;
     for (let k = 0; k < count; k++) {
       const concerned = concernedBy[k] & bits;
       if ((concerned | always) === 0) continue;
@@ -124,7 +124,8 @@ export class BatchChecks {
 
   /** Queues a cache look-up for each group of properties that depends on a field changed by step `k`. */
   #askGroups(k: number, groups: CheckGroups, concerned: number, action: number): void {
-    const { parentValues, parentOf, words, table } = this.#space;
+    const { parentValues, parentOf, words } = this.#space.batch;
+    const { table } = this.#space;
     const { wordCount, valueCount, shiftOf, maskOf, slotAt } = table;
     const from = parentOf[k] * valueCount;
     const round = ++this.#round;
@@ -182,7 +183,7 @@ export class BatchChecks {
 
   /** Evaluates the checks of a group that step `k` may affect, and returns whether they all hold. */
   #askMembers({ checks }: CheckGroup, groups: CheckGroups, k: number): boolean {
-    const concerned = this.#space.concerned[k];
+    const concerned = this.#space.batch.concerned[k];
     const isOfStep = groups === this.#stepGroups;
     const known = this.#ofMembers;
     known.count = 0;

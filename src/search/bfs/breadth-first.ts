@@ -170,7 +170,7 @@ export class BreadthFirst implements Pass {
 
   #commit(): void {
     const stats = this.#stats;
-    const { parentCount, enabled, generated, boundsHit } = this.#space;
+    const { parentCount, enabled, generated, boundsHit } = this.#space.batch;
     stats[STATS.expanded] += parentCount;
     stats[STATS.boundTerminal] += this.#boundTerminal;
     stats[STATS.faultTerminal] += this.#faultTerminal;

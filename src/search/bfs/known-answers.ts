@@ -23,7 +23,8 @@ export class KnownAnswers {
 
   /** Adds the look-up for successor `k`, or for the step to it. */
   add({ slots, projections, isClosed, known }: Memoized, k: number, isOfStep: boolean): void {
-    const { parentValues, parentOf, words, values, table } = this.#space;
+    const { parentValues, parentOf, words, values } = this.#space.batch;
+    const { table } = this.#space;
     const { wordCount, valueCount, wordOf, shiftOf, maskOf } = table;
     const keys = this.#keys;
     const first = this.count * this.#stride;

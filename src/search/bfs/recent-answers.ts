@@ -58,7 +58,8 @@ export class RecentAnswers {
    * stores that answer first.
    */
   holds(packed: Int32Array, k: number, isOfStep: boolean, isConfirmed: boolean): boolean {
-    const { words, parentValues, parentOf, table } = this.#space;
+    const { words, parentValues, parentOf } = this.#space.batch;
+    const { table } = this.#space;
     const slots = this.#slots;
     const base = k * table.wordCount;
     const tag = packed[0];

@@ -20,10 +20,10 @@ export class StepsHash {
   add(space: StateSpace, parts: PartStore): void {
     let parent = -1;
     let [fromLow, fromHigh] = [0, 0];
-    for (let k = 0; k < space.count; k++) {
+    for (let k = 0; k < space.batch.count; k++) {
       space.loadStep(k);
-      if (space.parentOf[k] !== parent) {
-        parent = space.parentOf[k];
+      if (space.batch.parentOf[k] !== parent) {
+        parent = space.batch.parentOf[k];
         [fromLow, fromHigh] = this.#ofState(space.from, parts);
       }
       const [low, high] = this.#ofState(space.to, parts);

@@ -26,7 +26,7 @@ export class Distances extends TemporalPass {
     const { nodes, space } = this;
     const property = this.property!;
     const { instances } = property.check;
-    const at = space.parentCount * instances.length;
+    const at = space.batch.parentCount * instances.length;
     if (at + instances.length > this.#open.length) this.#open = grown(this.#open, at + instances.length);
     this.#open.fill(0, at, at + instances.length);
     // Under symmetry, which instance of the property is pending depends on the path to this state. So if any instance
@@ -50,16 +50,16 @@ export class Distances extends TemporalPass {
     const property = this.property!;
     const valueCount = property.check.instances.length;
     space.lookUp();
-    for (let k = 0; k < space.count; k++) {
-      const target = space.targets[k];
+    for (let k = 0; k < space.batch.count; k++) {
+      const target = space.batch.targets[k];
       if (target < 0 || !space.isChange(k)) continue;
-      const slot = space.parentOf[k];
-      const moved = space.ranks[k] === 0 ? null : nodes.moved(property, space.ranks[k]);
+      const slot = space.batch.parentOf[k];
+      const moved = space.batch.ranks[k] === 0 ? null : nodes.moved(property, space.batch.ranks[k]);
       const cost = STEP_COST + (space.isFault(k) ? FAULT_COST : 0);
       for (let value = 0; value < valueCount; value++) {
         if (this.#open[slot * valueCount + value] === 0) continue;
         const there = words[nodes.distanceAt(target, moved === null ? value : moved[value])];
-        const at = nodes.distanceAt(space.parents[slot], value);
+        const at = nodes.distanceAt(space.batch.parents[slot], value);
         if (there === 0 || (words[at] !== 0 && words[at] <= there + cost)) continue;
         words[at] = there + cost;
         this.memory.control[LIVENESS.gotNearer] = 1;

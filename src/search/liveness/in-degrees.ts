@@ -24,17 +24,18 @@ export class InDegrees extends TemporalPass {
   work(): void {
     const { space, nodes } = this;
     const { marks } = this.memory;
-    if (this.#hasFairStep.length < space.parents.length)
-      this.#hasFairStep = new Uint8Array(space.parents.length);
-    const hasFairStep = this.#hasFairStep.fill(0, 0, space.parentCount);
+    if (this.#hasFairStep.length < space.batch.parents.length)
+      this.#hasFairStep = new Uint8Array(space.batch.parents.length);
+    const hasFairStep = this.#hasFairStep.fill(0, 0, space.batch.parentCount);
     space.lookUp();
-    for (let k = 0; k < space.count; k++) {
-      const target = space.targets[k];
+    for (let k = 0; k < space.batch.count; k++) {
+      const target = space.batch.targets[k];
       if (target < 0 || !space.isChange(k)) continue;
       Atomics.add(nodes.words, nodes.countAt(target), 1);
-      if (this.#isFair[space.actionOf(k)] === 1 && !space.isFault(k)) hasFairStep[space.parentOf[k]] = 1;
+      if (this.#isFair[space.actionOf(k)] === 1 && !space.isFault(k))
+        hasFairStep[space.batch.parentOf[k]] = 1;
     }
-    for (let slot = 0; slot < space.parentCount; slot++)
-      if (hasFairStep[slot] === 0) marks[space.parents[slot]] = 1;
+    for (let slot = 0; slot < space.batch.parentCount; slot++)
+      if (hasFairStep[slot] === 0) marks[space.batch.parents[slot]] = 1;
   }
 }

@@ -14,7 +14,7 @@ export class Obligations extends TemporalPass {
   wants(state: number): boolean {
     const { nodes, space } = this;
     const { bitWords } = nodes;
-    const at = space.parentCount * bitWords;
+    const at = space.batch.parentCount * bitWords;
     if (at + bitWords > this.#open.length) this.#open = grown(this.#open, at + bitWords);
     const open = this.#open;
     for (let word = 0; word < bitWords; word++) open[at + word] = 0;
@@ -44,13 +44,16 @@ export class Obligations extends TemporalPass {
     const { space, nodes } = this;
     const { words, bitWords } = nodes;
     space.lookUp();
-    for (let k = 0; k < space.count; k++) {
-      const target = space.targets[k];
+    for (let k = 0; k < space.batch.count; k++) {
+      const target = space.batch.targets[k];
       if (target < 0 || !space.isChange(k)) continue;
-      const from = space.parentOf[k] * bitWords;
+      const from = space.batch.parentOf[k] * bitWords;
       let isNew = false;
       for (let word = 0; word < bitWords; word++) {
-        const bits = space.ranks[k] === 0 ? this.#open[from + word] : this.#moved(from, word, space.ranks[k]);
+        const bits =
+          space.batch.ranks[k] === 0
+            ? this.#open[from + word]
+            : this.#moved(from, word, space.batch.ranks[k]);
         if (bits === 0) continue;
         const at = nodes.bitsAt(target) + word;
         if ((words[at] & bits) === bits) continue;

@@ -18,8 +18,8 @@ export class Trimming extends TemporalPass {
   work(): void {
     const { space, nodes } = this;
     space.lookUp();
-    for (let k = 0; k < space.count; k++) {
-      const target = space.targets[k];
+    for (let k = 0; k < space.batch.count; k++) {
+      const target = space.batch.targets[k];
       if (target < 0 || !space.isChange(k)) continue;
       if (Atomics.sub(nodes.words, nodes.countAt(target), 1) !== 1) continue;
       // If the pass has not reached the target yet, `wants` will claim it. Otherwise this worker must do so.

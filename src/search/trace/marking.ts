@@ -51,11 +51,11 @@ export class Marking implements Pass {
     const { check } = target;
     if (check === null) return;
     const always = check.kind === "step" ? checks.irreflexiveBits : 0;
-    for (let k = 0; k < space.count; k++) {
-      if (((space.concerned[k] | always) & check.bit) === 0) continue;
+    for (let k = 0; k < space.batch.count; k++) {
+      if (((space.batch.concerned[k] | always) & check.bit) === 0) continue;
       space.loadStep(k);
       if (findings.violates(target, space.actionOf(k), space.from, space.to))
-        this.#mark(space.parentOf[k], space.isFault(k) ? 1 : 0);
+        this.#mark(space.batch.parentOf[k], space.isFault(k) ? 1 : 0);
     }
   }
 
@@ -66,11 +66,11 @@ export class Marking implements Pass {
     const end = control[CONTROL.levelEnd];
     const isOnDisk = control[DISK.onDisk] === 1;
     space.lookUp();
-    for (let k = 0; k < space.count; k++) {
-      const found = space.targets[k];
+    for (let k = 0; k < space.batch.count; k++) {
+      const found = space.batch.targets[k];
       // Only successors in the next level count. That level has higher state ids than this one; with --disk, lower ids.
       if (found < 0 || (isOnDisk ? found >= first : found < end) || marks[found] === 0) continue;
-      this.#mark(space.parentOf[k], marks[found] - 1 + (space.isFault(k) ? 1 : 0));
+      this.#mark(space.batch.parentOf[k], marks[found] - 1 + (space.isFault(k) ? 1 : 0));
     }
   }
 
@@ -82,7 +82,7 @@ export class Marking implements Pass {
 
   #mark(slot: number, cost: number): void {
     const { marks } = this.#engine.memory;
-    const state = this.#engine.space.parents[slot];
+    const state = this.#engine.space.batch.parents[slot];
     const mark = Math.min(cost, COST_MAX) + 1;
     if (marks[state] === 0 || marks[state] > mark) marks[state] = mark;
   }

@@ -20,7 +20,7 @@ import { isListable, sizeOf } from "../values/sets.ts";
 import type { Symmetry } from "../values/symmetry.ts";
 import { tupleOf, type Value } from "../values/value.ts";
 import { ActionWriter, expressionWriter } from "./actions.ts";
-import { Frame, LEVEL_INDEX } from "./frame.ts";
+import { Frame, NO_STATE } from "./frame.ts";
 import type { Continuation } from "./runtime.ts";
 import { type Linker, type Mode, Unit } from "./unit.ts";
 
@@ -40,10 +40,6 @@ type Code = { run: (...args: unknown[]) => unknown };
 const TABULATED_MAX = 4096;
 
 const MODES = { initial: { kind: "initial", own: [] }, next: { kind: "next", own: [] } } as const;
-
-export const NO_STATE = new Frame((index) =>
-  index === LEVEL_INDEX ? 0 : fail("expected a constant expression, found a variable"),
-);
 
 export class Compiler implements Linker {
   readonly host: Host;

@@ -1,7 +1,8 @@
 /** The run-time data of compiled terms: the variables of one state (Frame) and lazily evaluated arguments (Thunk). */
+import { noteOrderRead } from "../../spec/values/order-reads.ts";
 import { fail, NoValue } from "../errors.ts";
 import type { Variable } from "../terms/term.ts";
-import { equals, Lazy, type Result } from "../values/lazy.ts";
+import { equals, Lazy, noting, type Result } from "../values/lazy.ts";
 
 /** Marks a variable of the next state as unchanged, without reading its value. */
 export const KEPT = Symbol("kept");
@@ -153,6 +154,10 @@ export class Frame {
   }
 }
 
+export const NO_STATE = new Frame((index) =>
+  index === LEVEL_INDEX ? 0 : fail("expected a constant expression, found a variable"),
+);
+
 /** A lazy argument or LET definition. It is evaluated in the state where it is used, because the use may be primed. */
 export class Thunk {
   declare readonly compute: (frame: Frame) => Result;
@@ -161,6 +166,8 @@ export class Thunk {
   declare frame: Frame | null;
   declare stamp: number;
   declare value: Result;
+  /** Set only in a constant. A lazy constant keeps its thunks, so their values outlive the evaluation; see `noting`. */
+  declare readsOrder: boolean;
 
   constructor(compute: (frame: Frame) => Result, isUnprimed: boolean) {
     this.compute = compute;
@@ -168,6 +175,7 @@ export class Thunk {
     this.frame = null;
     this.stamp = 0;
     this.value = false;
+    this.readsOrder = false;
   }
 
   /** Disables memoization, so that each use evaluates the thunk again. */
@@ -181,10 +189,10 @@ export class Thunk {
 
   get(frame: Frame): Result {
     if (!this.isKnown(frame)) {
-      this.value = this.compute(frame);
+      this.value = frame === NO_STATE ? noting(this, () => this.compute(frame)) : this.compute(frame);
       this.frame = frame;
       this.stamp = frame.stamp;
-    }
+    } else if (this.readsOrder) noteOrderRead();
     return this.value;
   }
 }

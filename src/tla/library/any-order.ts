@@ -1,7 +1,7 @@
 /** Decides whether a fold has the same result in every order. Then neither TLC's order nor SYMMETRY matters to it. */
 import { attempt } from "../errors.ts";
 import { armsOf } from "../terms/forms.ts";
-import { capturedBy, factsOf } from "../terms/level.ts";
+import { capturedBy, factsOf, LEVEL } from "../terms/level.ts";
 import { unfolded } from "../terms/substitute.ts";
 import { childrenOf, isOperation, type Local, type Term, type TermOf } from "../terms/term.ts";
 import { force, type Result } from "../values/lazy.ts";
@@ -89,11 +89,16 @@ export function commutingChoiceIn(
   const [whole, empty] = test.args[0].args;
   const set = parameters.find((one) => names(whole, one));
   const step = withoutLets(test.args[2]);
-  const operator = step.kind === "call" ? step.definition.body : step;
+  const operator =
+    step.kind === "call" && step.definition.body.kind === "native" ? step.definition.body : step;
   const name =
     operator.kind === "native" ? operator.native.name : operator.kind === "operator" && operator.operator;
   if (set === undefined || !isOperation(empty, "set") || empty.args.length > 0) return null;
-  if (!["+", "*", "\\cup", "\\cap"].some((one) => one === name)) return null;
+  if (!["+", "*", "\\cup", "\\cap"].some((one) => one === name) || childrenOf(step).length !== 2) return null;
+  // An argument is passed by name, so under a prime `set` may be another set.
+  const { level, hasEnabled, free } = factsOf(body);
+  const mayPrime = level > LEVEL.state || hasEnabled || [...free].some(({ arity }) => arity > 0);
+  if (set.role === "parameter" && mayPrime) return null;
   for (const [recursion, item] of [childrenOf(step), childrenOf(step).toReversed()]) {
     const args = argumentsOf(recursion);
     if (args === null || !parameters.every((one, at) => one === set || names(args[at], one))) continue;

@@ -61,9 +61,12 @@ export const TLCExt: LibraryModule = {
     TLCNoOp: (value) => value,
     TLCCache: (value, _closure) => value,
     TLCModelValue(name) {
-      return isString(name) && /^(?!TRUE$|FALSE$)\w*[a-zA-Z]\w*$/.test(name.text)
-        ? this.names.modelValue(name.text)
-        : expected("a string that is a valid model value name", name);
+      if (!isString(name) || !/^(?!TRUE$|FALSE$)\w*[a-zA-Z]\w*$/.test(name.text))
+        return expected("a string that is a valid model value name", name);
+      const atom = this.names.modelValue(name.text);
+      // Naming a symmetric model value breaks symmetry. `readsOrder` ignores a list of one value, so pass it twice.
+      this.readsOrder([atom, atom]);
+      return atom;
     },
   },
 };

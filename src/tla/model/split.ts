@@ -1,5 +1,5 @@
 /** Finds the actions in a next-state relation, as TLC does. */
-import { NO_STATE } from "../compile/compiler.ts";
+import { NO_STATE } from "../compile/frame.ts";
 import { attempt, type Place } from "../errors.ts";
 import type { Program } from "../program.ts";
 import { distinct } from "../split/shape.ts";

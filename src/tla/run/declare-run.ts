@@ -1,7 +1,7 @@
 /** Declares the features that use TLC's run-time state: the ordered search, Print, POSTCONDITION and ALIAS. */
 import { AssertionFailure, EvaluationError, UnsupportedError } from "../../spec/errors.ts";
 import type { OfRun } from "../../spec/model/ordered.ts";
-import { NO_STATE } from "../compile/compiler.ts";
+import { NO_STATE } from "../compile/frame.ts";
 import { BeyondLimits, FalseAssertion, NoValue } from "../errors.ts";
 import type { TlaModel } from "../model/tla-model.ts";
 import { type Program, searchedIn } from "../program.ts";

@@ -5,8 +5,8 @@
 import { type OrderSite, UnsupportedError } from "../../spec/errors.ts";
 import type { OrderedFinding, OrderedOptions, OrderedResult, Walks } from "../../spec/model/ordered.ts";
 import { collectingOrderSites, takeOrderRead } from "../../spec/values/order-reads.ts";
-import { type Compiled, NO_STATE, type Solver } from "../compile/compiler.ts";
-import type { Frame } from "../compile/frame.ts";
+import type { Compiled, Solver } from "../compile/compiler.ts";
+import { type Frame, NO_STATE } from "../compile/frame.ts";
 import { BeyondLimits, FalseAssertion, NoValue } from "../errors.ts";
 import { valuesIn } from "../model/sample.ts";
 import type { TlaModel } from "../model/tla-model.ts";
