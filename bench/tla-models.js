@@ -6,7 +6,7 @@ import { fileURLToPath } from "node:url";
 import { BenchError } from "./measured-run.js";
 
 /**
- * @typedef {{ library?: string, depth?: number, skipsDeadlock?: boolean, environment?: string[] }} TlaOptions
+ * @typedef {{ library?: string, depth?: number, skipsDeadlock?: boolean, trustsView?: boolean, environment?: string[] }} TlaOptions
  * @typedef {TlaOptions & { name: string, module: string, config: string }} TlaModel
  * @typedef {TlaModel & { seconds: number, result: string, distinct?: number, generated?: number }} Example
  */
@@ -46,9 +46,9 @@ export function examplesIn(checkout) {
  * @param {TlaModel} model
  * @param {string} secondsMax
  */
-export function commandFor({ module, config, library, depth, skipsDeadlock }, secondsMax) {
+export function commandFor({ module, config, library, depth, skipsDeadlock, trustsView }, secondsMax) {
   const bin = fileURLToPath(new URL("../bin/dscheck.js", import.meta.url));
-  const view = /^\s*VIEW\b/m.test(readFileSync(config, "utf8")) ? ["--trust-view"] : [];
+  const view = (trustsView ?? /^\s*VIEW\b/m.test(readFileSync(config, "utf8"))) ? ["--trust-view"] : [];
   const options = ["--workers", "1", "--format", "json", "--max-seconds", secondsMax];
   if (library !== undefined) options.push("--library", library);
   if (depth !== undefined) options.push("--max-depth", String(depth));

@@ -14,18 +14,21 @@ const HERE = fileURLToPath(new URL(".", import.meta.url));
 export function systemsIn(checkouts) {
   const lines = readFileSync(join(HERE, "systems.tsv"), "utf8").split(/\r?\n/);
   const [, ...rows] = lines.filter((line) => /^[^#]/.test(line)).map((line) => line.split("\t"));
-  return rows.map(([name, , depth, repository, commit, directory, module, config, flags, environment]) => {
-    const library = resolve(checkouts, repository, directory);
-    if (!existsSync(library))
-      throw new BenchError(`check out commit ${commit} in ${join(checkouts, repository)}`);
-    /** @param {string} file */
-    const path = (file) => (file.startsWith("@") ? join(HERE, file.slice(1)) : join(library, file));
-    return {
-      ...{ name, module: path(module), config: path(config), library, depth: Number(depth) },
-      skipsDeadlock: flags === "-deadlock",
-      environment: environment?.split(" ") ?? [],
-    };
-  });
+  return rows.map(
+    ([name, , depth, repository, commit, directory, module, config, flags = "", environment]) => {
+      const library = resolve(checkouts, repository, directory);
+      if (!existsSync(library))
+        throw new BenchError(`check out commit ${commit} in ${join(checkouts, repository)}`);
+      /** @param {string} file */
+      const path = (file) => (file.startsWith("@") ? join(HERE, file.slice(1)) : join(library, file));
+      return {
+        ...{ name, module: path(module), config: path(config), library, depth: Number(depth) },
+        skipsDeadlock: flags.includes("-deadlock"),
+        trustsView: flags.includes("--trust-view"),
+        environment: environment?.split(" ") ?? [],
+      };
+    },
+  );
 }
 
 /**

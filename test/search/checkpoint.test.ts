@@ -267,7 +267,7 @@ test("a search goes on from before a batch that was stored in part, though a tim
     const storing = vi.spyOn(StateSpace.prototype, "store").mockImplementation(function (this: StateSpace) {
       if (control[CONTROL.depth] !== 5) return store.call(this);
       // The table has no room for the last successor of the batch.
-      this.outside[this.count - 1] = 1;
+      this.batch.outside[this.batch.count - 1] = 1;
       const stored = store.call(this);
       this.table.roots.full = true;
       control[CONTROL.interrupt] = STOP.seconds;

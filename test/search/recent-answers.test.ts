@@ -6,7 +6,10 @@ test.each([0, 1, 2, 3])(
   "an answer is found for its own key alone, where word %d of the key differs",
   (at) => {
     const key = Int32Array.of(1, 1, 1, 1);
-    const recent = new RecentAnswers({ words: key.subarray(1), table: { wordCount: 3 } } as StateSpace);
+    const recent = new RecentAnswers({
+      batch: { words: key.subarray(1) },
+      table: { wordCount: 3 },
+    } as StateSpace);
     const holds = (isConfirmed: boolean) =>
       recent.holds(Int32Array.of(key[0]!, 0, -1, 1, -1, 2, -1), 0, false, isConfirmed);
     holds(true);
