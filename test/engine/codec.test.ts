@@ -271,6 +271,28 @@ describe("any value", () => {
     );
   });
 
+  test("is renamed in its bytes as it is when decoded and encoded again", () => {
+    // A naming need not be a permutation: a signature gives several ids the same number, which may need two bytes.
+    const namings = fc.array(fc.constantFrom(0, 1, 2, 300), { minLength: 3, maxLength: 3 });
+    const ids = fc.constantFrom(n1, n2, n3);
+    const rows = fc.array(fc.tuple(ids, any), { maxLength: 4 });
+    const withIds = fc.oneof(
+      any,
+      rows.map((pairs) => ImmutableMap(pairs)),
+      rows.map((pairs) => OrderedMap(pairs)),
+      rows.map((pairs) => ImmutableSet(pairs.map(([to, item]) => value({ item: List([item]), to })))),
+      rows.map((pairs) => Server({ log: List([ImmutableSet(pairs.flat()), OrderedSet(pairs.flat())]) })),
+    );
+    fc.assert(
+      fc.property(withIds, namings, (original, numbers) => {
+        const naming = (set: number, index: number): number => set + numbers[index];
+        const bytes = codec.encode(original);
+        expect(codec.renamed(bytes, naming)).toEqual(codec.encode(codec.decode(bytes), naming));
+      }),
+      { seed: 1, numRuns: 500 },
+    );
+  });
+
   test("has the bytes of another only if they are equal", () => {
     fc.assert(
       fc.property(any, any, (a, b) => {
