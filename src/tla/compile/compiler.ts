@@ -8,7 +8,7 @@ import { cached } from "../../walk/cached.ts";
 import { attempt, fail, isStackOverflow, NoValue, type Place, TooDeep } from "../errors.ts";
 import type { Host } from "../library/native.ts";
 import { appliesItself, isFunctionTerm } from "../terms/forms.ts";
-import { capturedBy, factsOf, isDrawnOnce, isRecursive } from "../terms/level.ts";
+import { capturedBy, factsOf, isDrawnOnce } from "../terms/level.ts";
 import { expectSupported } from "../terms/supported.ts";
 import { type Definition, type Local, type Term, termsIn, type Variable } from "../terms/term.ts";
 import { drawing, fraction } from "../values/chance.ts";
@@ -20,7 +20,7 @@ import { isListable, sizeOf } from "../values/sets.ts";
 import type { Symmetry } from "../values/symmetry.ts";
 import { tupleOf, type Value } from "../values/value.ts";
 import { ActionWriter, expressionWriter } from "./actions.ts";
-import { Frame, LEVEL_INDEX } from "./frame.ts";
+import { Frame, NO_STATE } from "./frame.ts";
 import type { Continuation } from "./runtime.ts";
 import { type Linker, type Mode, Unit } from "./unit.ts";
 
@@ -40,10 +40,6 @@ type Code = { run: (...args: unknown[]) => unknown };
 const TABULATED_MAX = 4096;
 
 const MODES = { initial: { kind: "initial", own: [] }, next: { kind: "next", own: [] } } as const;
-
-export const NO_STATE = new Frame((index) =>
-  index === LEVEL_INDEX ? 0 : fail("expected a constant expression, found a variable"),
-);
 
 export class Compiler implements Linker {
   readonly host: Host;
@@ -165,9 +161,8 @@ export class Compiler implements Linker {
   }
 
   operator(definition: Definition): Code {
-    const as = isRecursive(definition) && !isFunctionTerm(definition.body) ? "result" : "defined";
     return cached(this.#operators, definition, () =>
-      this.#lazily(definition, "s", (unit) => `return ${expressionWriter(unit)[as](definition.body)}`),
+      this.#lazily(definition, "s", (unit) => `return ${expressionWriter(unit).operator(definition)}`),
     );
   }
 

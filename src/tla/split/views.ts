@@ -4,7 +4,7 @@
  */
 import { domain, entriesOf, fromEntries, lookUp, positionOf, put } from "../values/functions.ts";
 import { equals, force, Lazy, LazyFunction, LazySet, type Result } from "../values/lazy.ts";
-import { setOf } from "../values/order.ts";
+import { isTolerant, setOf } from "../values/order.ts";
 import { difference, isIn, members, union } from "../values/sets.ts";
 import { EMPTY_SET, FiniteSet, keysOf, Mapping, mappingOf, type Value } from "../values/value.ts";
 import type { Buckets } from "./buckets.ts";
@@ -37,19 +37,21 @@ export type Write = readonly [part: number, value: Value];
 
 const UNCHANGED: readonly never[] = [];
 
-export const nothingJoined = (): Joined => ({ items: [], value: false });
-
 /** The value that was last joined from a split variable's parts, and those parts. */
 interface Joined {
   items: readonly Value[];
   value: Value;
 }
 
+export const nothingJoined = (): Joined => ({ items: [], value: false });
+
 /**
  * Returns the result of `join`, or the last result if `items` are the same objects. Several actions usually list the
  * same collection in a state, and sorting it again would cost more than the rest of the action.
  */
 function joinedOnce<T extends Value>(last: Joined, items: readonly Value[], join: () => T): T {
+  // An evaluation must fail on incomparable members, so it cannot reuse a value that was joined for printing.
+  if (isTolerant.value) return join();
   if (items.length !== last.items.length || items.some((item, at) => item !== last.items[at])) {
     last.value = join();
     last.items = items;
