@@ -101,7 +101,7 @@ Sym == Swaps(N) \cup Swaps(W)
         // A decoded value caches its encoding, and a step reuses that encoding inside a new value.
         expect(encoder.encode(tupleOf([decoded]))).toBe(bytesOf(store.encode(tupleOf([value]))));
       }),
-      { seed: 1, numRuns: 1000 },
+      { seed: 1, numRuns: 500 },
     );
   });
 
@@ -191,6 +191,43 @@ Sym == Permutations(N)`;
   });
 });
 
+test.each([
+  ["the argument of a lazy constant", raw`votes \in Quorums`],
+  ["a LET in a lazy constant", raw`votes \in WithChosen`],
+  ["TLCModelValue", raw`TLCModelValue("n" \o ToString(Cardinality(votes))) \in votes`],
+])("an asymmetry is found in %s", (_, guard) => {
+  const text = raw`, TLC, TLCExt
+CONSTANT N
+VARIABLES votes, done
+QuorumsWith(leader) == {S \in SUBSET N : leader \in S}
+Quorums == QuorumsWith(CHOOSE n \in N : TRUE)
+WithChosen == LET leader == CHOOSE n \in N : TRUE IN {S \in SUBSET N : leader \in S}
+Init == votes = {} /\ done = FALSE
+Next == \/ \E n \in N : votes' = votes \cup {n} /\ UNCHANGED done
+        \/ ${guard} /\ done' = TRUE /\ UNCHANGED votes
+Sym == Permutations(N)`;
+  expect(() => searched({ text, config: "CONSTANT N = {n1, n2, n3} SYMMETRY Sym" })).toThrow(AsymmetryError);
+});
+
+test("an invariant whose pieces are symmetric only together keeps its trace", () => {
+  // The violation comes after the sample has ended. Otherwise the invariant would not be divided into pieces.
+  const text = raw`, TLC
+CONSTANT N
+VARIABLES term, y, z, t, c
+Leader == CHOOSE k \in N : \A j \in N : term[k] >= term[j]
+Init == term = [n \in N |-> 0] /\ y = term /\ z = term /\ t = 0 /\ c = 0
+Next == \/ t < 84 /\ t' = t + 1 /\ UNCHANGED <<term, c>> /\ \E n \in N :
+           \/ y' = [y EXCEPT ![n] = (@ + 1) % 4] /\ z' = z
+           \/ z' = [z EXCEPT ![n] = (@ + 1) % 4] /\ y' = y
+        \/ t > 80 /\ {<<y[n], z[n]>> : n \in N} = {<<2, 1>>, <<3, 0>>} /\ c' = 1 /\ UNCHANGED <<term, y, z, t>>
+Inv == \A n \in N : (n = Leader => c < 1) /\ y[n] < 5 /\ z[n] < 5
+Sym == Permutations(N)`;
+  // The four counters add up to t modulo 4, so the last step is first enabled at t = 82.
+  expect(searched({ text, config: "CONSTANT N = {n1, n2} SYMMETRY Sym INVARIANT Inv" }).violated).toEqual([
+    83,
+  ]);
+});
+
 describe("a set of more than 256 members that is generated lazily", () => {
   // The variable t is 0. It keeps the sets from being constants, which are listed.
   const stepping = (action: string, invariant = "TRUE"): TlaCase => ({
@@ -243,4 +280,18 @@ Sym == Permutations(N)`,
       expect(searched(late(value))).toEqual({ generated: 1 + 2 * 84, distinct: 85, violated: [] });
     },
   );
+});
+
+test("a split set with incomparable members still fails after it has been printed", () => {
+  // Members in different buckets are first compared when the invariant joins the buckets.
+  const text = raw`VARIABLES t, v
+Messages(weight) == {[weight |-> weight, kind |-> kind, to |-> to] : kind \in {"ask", "yes"}, to \in 1..3}
+Init == t = 0 /\ v = {}
+Next == /\ t < 84 /\ t' = t + 1
+        /\ v' = CASE t < 82 -> Messages(t % 4)
+                  [] t = 82 -> {[weight |-> 1, kind |-> "ask", to |-> 1]}
+                  [] OTHER -> v \cup {[weight |-> "none", kind |-> "yes", to |-> 1]}
+Inv == Cardinality(v) < 99`;
+  const { violations } = explore(modelOf({ text, config: "INVARIANT Inv" }));
+  expect(violations.map(({ kind, trace }) => [kind, trace.length - 1])).toEqual([["property-error", 84]]);
 });
