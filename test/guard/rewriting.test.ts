@@ -99,6 +99,10 @@ test.each([
   ["const log = (x) => console.log(x); log(Date.now());", true],
   ["const all = []; all.push(Math.random()); use(all);", false],
   ["Math.random() < 0.5 && use();", false],
+  ["function* steps(lost) { if (Math.random() < 0.1) yield lost; }", false],
+  ["if (Math.random() < 0.1) node.toLeader();", false],
+  ["const victim = (Math.random() < 0.1 && primary) || backup; victim.up = false;", false],
+  ["let link = inbox; if (Math.random() < 0.1) link = null; link?.push(1);", false],
 ])("in %s the value is only printed: %s", (code, isPrinted) => {
   const linted = lint(code, []);
   expect("text" in linted && linted.text.includes(`${RUNTIME}.printed(`)).toBe(isPrinted);

@@ -4,9 +4,11 @@ import { List } from "immutable";
 import { describe, expect, test } from "vitest";
 import { Codec } from "../../src/engine/parts/codec.ts";
 import { AsymmetryError } from "../../src/spec/errors.ts";
+import { commutes } from "../../src/tla/library/any-order.ts";
 import { Encoder } from "../../src/tla/split/encoder.ts";
 import { Layout } from "../../src/tla/split/layout.ts";
 import { Store } from "../../src/tla/split/stored.ts";
+import { termsIn } from "../../src/tla/terms/term.ts";
 import { fromEntries } from "../../src/tla/values/functions.ts";
 import { same, setOf } from "../../src/tla/values/order.ts";
 import { textOf } from "../../src/tla/values/text.ts";
@@ -207,6 +209,20 @@ Next == \/ \E n \in N : votes' = votes \cup {n} /\ UNCHANGED done
         \/ ${guard} /\ done' = TRUE /\ UNCHANGED votes
 Sym == Permutations(N)`;
   expect(() => searched({ text, config: "CONSTANT N = {n1, n2, n3} SYMMETRY Sym" })).toThrow(AsymmetryError);
+});
+
+test("a fold whose lambda writes a register depends on the order", () => {
+  const commutesWith = (item: string): boolean => {
+    const text = raw`---- MODULE M ----
+EXTENDS Integers, FiniteSetsExt, TLC
+VARIABLE x
+Init == x = 0
+Next == x' = FoldSet(LAMBDA n, sum : sum + ${item}, 0, {x})
+====`;
+    const terms = [...termsIn(...programOf(text, "INIT Init NEXT Next").formulas)];
+    return commutes(terms.find((term) => term.kind === "lambda")!, 1);
+  };
+  expect([commutesWith("n"), commutesWith("(IF TLCSet(1, n) THEN n ELSE 0)")]).toEqual([true, false]);
 });
 
 test("an invariant whose pieces are symmetric only together keeps its trace", () => {

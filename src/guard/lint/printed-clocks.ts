@@ -8,17 +8,7 @@ import { keyName, type ParsedModule, propertyName, type Variable } from "./parse
 import type { Rule } from "./rule.ts";
 import { isFunction, type Node, type NodeOf, partsOf } from "./syntax.ts";
 
-const CLOCKS = [
-  "Date",
-  "now",
-  "random",
-  "hrtime",
-  "bigint",
-  "uptime",
-  "cpuUsage",
-  "memoryUsage",
-  "randomUUID",
-];
+const CLOCKS = /^(Date|now|random|hrtime|bigint|uptime|cpuUsage|memoryUsage|randomUUID)$/;
 const OWNERS = ["Date", "Math", "performance", "process", "crypto"];
 
 /** Functions without effects, which only convert a value. */
@@ -28,7 +18,7 @@ const CONVERSIONS = ["Math", "Number", "String", "Date", "JSON", "BigInt"];
 const READING = /^(get\w*|to[A-Z]\w*|has|count|join|slice|pad\w+)$/;
 
 const PRIMITIVES = ["Literal", "TemplateLiteral", "BinaryExpression", "UnaryExpression"];
-
+const WITH_EFFECT = ["TaggedTemplateExpression", "YieldExpression"];
 const CONSTANTS = ["Literal", "UnaryExpression", "ObjectExpression"];
 
 export const printedClocks: Rule = (module) => {
@@ -42,7 +32,7 @@ export const printedClocks: Rule = (module) => {
 function isClock(module: ParsedModule, call: NodeOf<"CallExpression" | "NewExpression">): boolean {
   const name = propertyName(call.callee) ?? rootNameOf(module, call.callee);
   return (
-    CLOCKS.includes(name ?? "") &&
+    CLOCKS.test(name ?? "") &&
     OWNERS.includes(rootNameOf(module, call.callee) ?? "") &&
     call.arguments.every(({ type }) => type === "Identifier")
   );
@@ -108,12 +98,11 @@ function flowsOnlyToPrints(module: ParsedModule, clock: Node): boolean {
       case "ConditionalExpression":
         return parent.test !== node && isOnlyPrinted(parent);
       case "LogicalExpression":
-        return (parent.right === node || isInert(parent.right)) && isOnlyPrinted(parent);
+        return (parent.right === node || isPrintOrNote(parent.right)) && isOnlyPrinted(parent);
       // A busy-wait loop may test the value, as long as its body only prints.
       case "WhileStatement":
-        return isInert(parent.test) && onlyPrints(parent.body);
       case "ForStatement":
-        return !parent.update && isInert(node) && onlyPrints(parent.body);
+        return !("update" in parent && parent.update) && isInert(node) && onlyPrints(parent.body);
       case "IfStatement":
         return onlyPrints(parent.consequent) && (!parent.alternate || onlyPrints(parent.alternate));
       case "ReturnStatement":
@@ -141,18 +130,17 @@ function flowsOnlyToPrints(module: ParsedModule, clock: Node): boolean {
   function isPrintedByCall(call: NodeOf<"CallExpression" | "NewExpression">, node: Node): boolean {
     const { callee } = call;
     // The call is a method of the value itself, such as toFixed(1).
-    if (callee === node)
-      return call.arguments.every(({ type }) => CONSTANTS.includes(type)) && isOnlyPrinted(call);
+    if (callee === node) {
+      // A method whose result is not used is called for its effect.
+      const isUsed = !["ExpressionStatement", "ChainExpression"].includes(module.parentOf(call)!.type);
+      return isUsed && call.arguments.every(({ type }) => CONSTANTS.includes(type)) && isOnlyPrinted(call);
+    }
     if (isPrint(call)) return true;
     const root = rootNameOf(module, callee) ?? "";
     if (CONVERSIONS.includes(root) || isClock(module, call)) return isOnlyPrinted(call);
     const called = module.declaredValueOf(callee);
-    if (
-      !called ||
-      !isFunction(called) ||
-      (called.type !== "ArrowFunctionExpression" && usesArguments(called))
-    )
-      return false;
+    if (!called || !isFunction(called)) return false;
+    if (called.type !== "ArrowFunctionExpression" && usesArguments(called)) return false;
     const { defs, references } = module.variableOf(callee)!;
     if (defs.length > 1 || references.some((one) => one.isWrite() && !one.init)) return false;
     if (call.arguments.some(({ type }) => type === "SpreadElement")) return false;
@@ -187,7 +175,7 @@ function flowsOnlyToPrints(module: ParsedModule, clock: Node): boolean {
     if (statement.type === "EmptyStatement") return true;
     if (statement.type === "BlockStatement") return statement.body.every(onlyPrints);
     if (statement.type === "ReturnStatement") return !statement.argument && skipsOnlyPrints(statement);
-    return statement.type === "ExpressionStatement" && isInert(statement.expression);
+    return statement.type === "ExpressionStatement" && isPrintOrNote(statement.expression);
   }
 
   /** Whether an `if (...) return;` directly in a function body skips only statements that print. */
@@ -196,6 +184,11 @@ function flowsOnlyToPrints(module: ParsedModule, clock: Node): boolean {
     const body = module.parentOf(test)!;
     if (body.type !== "BlockStatement" || !isFunction(module.parentOf(body)!)) return false;
     return body.body.slice(body.body.indexOf(test as never) + 1).every(onlyPrints);
+  }
+
+  function isPrintOrNote(node: Node): boolean {
+    const isNote = node.type === "AssignmentExpression" || node.type === "UpdateExpression";
+    return (isNote || (node.type === "CallExpression" && isPrint(node))) && isInert(node);
   }
 
   /** Whether an expression changes nothing but variables that are only printed, so that a clock may decide if it runs. */
@@ -208,12 +201,14 @@ function flowsOnlyToPrints(module: ParsedModule, clock: Node): boolean {
       if (!converts && !isPrint(node) && !READING.test(propertyName(node.callee) ?? "")) return false;
     }
     const deletes = node.type === "UnaryExpression" && node.operator === "delete";
-    return !deletes && node.type !== "TaggedTemplateExpression" && partsOf(node).every(isInert);
+    return !deletes && !WITH_EFFECT.includes(node.type) && partsOf(node).every(isInert);
   }
 
   /** Whether a value cannot be an object or function of the spec, through which a later statement could have effects. */
   function isNoAlias(value: Node): boolean {
     if (value.type === "Identifier") return followed.has(module.variableOf(value)!);
-    return value.type === "CallExpression" ? isClock(module, value) : PRIMITIVES.includes(value.type);
+    if (value.type !== "CallExpression" && value.type !== "NewExpression")
+      return PRIMITIVES.includes(value.type);
+    return isClock(module, value) || rootNameOf(module, value.callee) === "Math";
   }
 }

@@ -51,7 +51,7 @@ const COMMUTING: readonly (readonly [any: string, left: string])[] = [
 
 /** Whether a fold's lambda updates the accumulator, its parameter `at`, only with operators of one COMMUTING row. */
 export function commutes({ parameters, body }: TermOf<"lambda">, at: number): boolean {
-  return COMMUTING.some((operators) => joins(body, parameters[at], operators));
+  return !factsOf(body).hasEffect && COMMUTING.some((operators) => joins(body, parameters[at], operators));
 }
 
 function joins(written: Term, total: Local, operators: (typeof COMMUTING)[number]): boolean {
