@@ -108,7 +108,8 @@ export const CHECKERS = [
         ["spin", "-a", "model.pml"],
         ["cc", "-w", "-O2", "-DSAFETY", "-DNOREDUCE", "-DNOBOUNDCHECK", "-DNOFAIR", "-o", "pan", "pan.c"],
       ],
-      run: ["./pan", "-n"],
+      // The default hash table has 2^24 slots. Growing it to a large size would cost Spin much of its time.
+      run: ["./pan", "-n", ...(model.constants === model.large ? ["-w27"] : [])],
     }),
     distinct: /errors: 0\s+(\d+) states, stored/,
   },
