@@ -1,8 +1,10 @@
 /** The commands, on a spec with `m.ignore(network)` without a test. */
+import { mkdtempSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { ignoringSearch } from "../../src/check/restart/ignoring-search.ts";
-import { bundledText, DEFAULTS } from "../support/engine.ts";
+import { bundled, bundledText, DEFAULTS } from "../support/engine.ts";
+import { keeping } from "../support/resumption.ts";
 import { withAndWithoutLearning, writtenSpec } from "../support/written/written-spec.ts";
 import { dscheck, Scratch, specText } from "./binary.ts";
 
@@ -63,7 +65,7 @@ test("a search that grows too large suggests m.ignore only for the networks that
   expect(inOneLine(stdout)).toContain("Smaller Add m.ignore(plain) to drop messages");
 });
 
-// This test is last, because a process may be unable to start another once it has reserved memory for a search.
+// These tests are last, because a process may be unable to start another once it has reserved memory for a search.
 test("three workers learn the same as one", async () => {
   const spec = await bundledText(withAndWithoutLearning(writtenSpec(14), 14).learning);
   const properties = ["Inv0", "Inv1", "Reach0"];
@@ -78,6 +80,22 @@ test("three workers learn the same as one", async () => {
     const alone = await search(1);
     expect(alone.ignoreLearned?.rounds).toBe(2);
     expect(await search(3)).toEqual(alone);
+  } finally {
+    spec.dispose();
+  }
+});
+
+test("an endless round is also refuted when its states are on disk", async () => {
+  const spec = await bundled("learned-ignore");
+  const checkpoint = { ...keeping(20_000), directory: mkdtempSync(join(scratch.directory, "disk-")) };
+  try {
+    const options = { deadlock: false, checkpoint, statesMax: 200_000 };
+    const { failure, states } = await spec.search(options, {
+      form: "endless after a wrong drop",
+      learn: true,
+    });
+    expect(failure?.learned).toMatchObject({ rounds: 2, earlyRounds: 1 });
+    expect(states.distinct).toBeLessThan(100_000);
   } finally {
     spec.dispose();
   }

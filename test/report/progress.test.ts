@@ -59,6 +59,14 @@ test("it says so when all states are known, and how runs end is being decided", 
   );
 });
 
+test("the speed is not negative after the search has restarted", () => {
+  const { line, written } = stream(false);
+  line.show(progress({ seconds: 29, generated: 900_000 }));
+  line.show(progress({ seconds: 29.5, generated: 100 }));
+  line.show(progress({ seconds: 31.5, generated: 300 }));
+  expect(written.join("")).toContain("  100/s");
+});
+
 test("what keeps growing is told where no end is in sight, once each time", async () => {
   const growing = "still growing: x (6, 7, 8)";
   const moving = stream(true);

@@ -28,6 +28,9 @@ export const FIRST_ROUND: Learned = { rounds: 1, kept: [], keptTypes: [] };
 /** From this round on, a wrong drop keeps all messages of its type. Otherwise each message could cost a round. */
 const TYPES_FROM_ROUND = 3;
 
+/** A round that is refuted before its end has learned less, so this many such rounds do not count. */
+const EARLY_ROUNDS_MAX = 8;
+
 /** The tags of notes (see `saveNote`): [change, slot, after, before] and [drop, ordinal of the link, message, value]. */
 const NOTE = { change: -6, drop: -7 } as const;
 
@@ -87,8 +90,8 @@ export class Learner implements LearnedTest {
     this.#engine.parts.saveNote([tag, at, first, second]);
   }
 
-  /** Tests all drops at the end of a round. Returns null if none is refuted, and "unknown" if `mustEnd` cut it short. */
-  verify(mustEnd: () => boolean): RoundRefuted | "unknown" | null {
+  /** Tests all drops of the round so far. Returns null if none is refuted, and "unknown" if `mustEnd` cut it short. */
+  verify(mustEnd: () => boolean, isEarly = false): RoundRefuted | "unknown" | null {
     const { parts, ignored } = this.#engine;
     const earlier = this.#closed(NOTE.change, mustEnd, ([slot, after, before], swap) => {
       const kind = parts.kindAt[slot];
@@ -100,7 +103,8 @@ export class Learner implements LearnedTest {
       return [link.ordinal, parts.renameMessage(slot, message, swap), parts.rename(by.ordinal, value, swap)];
     });
     if (earlier === null || drops === null) return "unknown";
-    const { rounds } = this.#learned;
+    const { rounds, earlyRounds = 0 } = this.#learned;
+    const early = Math.min(earlyRounds + Number(isEarly), EARLY_ROUNDS_MAX);
     const [kept, keptTypes] = [new Set(this.#kept), new Set(this.#learned.keptTypes)];
     let isRefuted = false;
     for (const link of ignored.links)
@@ -113,11 +117,12 @@ export class Learner implements LearnedTest {
         for (const value of needing) for (const before of graph.get(value) ?? []) needing.add(before);
         if (![...dropped].some((value) => needing.has(value))) continue;
         isRefuted = true;
-        if (rounds >= TYPES_FROM_ROUND) keptTypes.add(this.#typeOf(link, message));
+        if (rounds - early >= TYPES_FROM_ROUND) keptTypes.add(this.#typeOf(link, message));
         else for (const value of needing) if (isIgnored(value)) kept.add(this.#hashOf(link, message, value));
       }
     if (!isRefuted) return null;
-    return new RoundRefuted({ rounds: rounds + 1, kept: [...kept], keptTypes: [...keptTypes].sort() });
+    const keeps = { kept: [...kept], keptTypes: [...keptTypes].sort() };
+    return new RoundRefuted({ rounds: rounds + 1, earlyRounds: early, ...keeps });
   }
 
   /** Returns the notes with a tag, and all their renamings; null if `mustEnd` cut that short. */

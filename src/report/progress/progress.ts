@@ -118,6 +118,8 @@ function speedometer(): (progress: Progress) => Record<"generated" | "expanded",
   const samples = [{ seconds: 0, generated: 0, expanded: 0 }];
   return ({ seconds, generated, distinct, queued }) => {
     const sample = { seconds, generated, expanded: distinct - queued };
+    // The counts fall when the search restarts.
+    if (generated < samples.at(-1)!.generated) samples.length = 0;
     samples.push(sample);
     while (samples.length > 2 && samples[1].seconds <= seconds - SPEED_SECONDS) samples.shift();
     const elapsed = seconds - samples[0].seconds;

@@ -135,7 +135,7 @@ export class AuditHooks {
     const hasDoubled = Math.clz32(stored) < Math.clz32(memory.control[BFS.storedBefore]);
     if (stored < VERIFIED_EARLY_MIN || !hasDoubled) return;
     if (![...model.learnedNetworks].some(({ role }) => role === "channel")) return;
-    const found = this.#setup.learner!.verify(() => memory.control[CONTROL.interrupt] !== STOP.none);
+    const found = this.#setup.learner!.verify(() => memory.control[CONTROL.interrupt] !== STOP.none, true);
     if (found !== null && found !== "unknown") this.#specErrors.note(RESTART_PLACE, found);
   }
 

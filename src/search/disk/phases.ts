@@ -2,7 +2,7 @@
  * The phases that move states between memory and files. They serve the search (disk-search.ts) until the exploration
  * ends, and the marking of traces (disk-marks.ts) afterwards.
  */
-import { CONTROL } from "../../engine/store/memory.ts";
+import { CONTROL, STATS } from "../../engine/store/memory.ts";
 import { endExploration } from "../audit/phases.ts";
 import { nextLevel, setChunk } from "../bfs/phases.ts";
 import type { WorkerContext } from "../context.ts";
@@ -44,6 +44,8 @@ export function diskPhases(context: WorkerContext): Phases {
   };
   const afterMerge = (): PhaseId => {
     search.afterMerge();
+    if (!context.mustStop) context.audit.verifyEarly(context.resultData.total(STATS.distinct));
+    if (context.specErrors.any) return PHASE.end;
     const next = nextLevel(context);
     context.enter(next);
     context.engine.forgetOutdated();

@@ -24,6 +24,8 @@ export interface IgnoreOff {
 export interface Learned {
   /** The number of rounds, including this one. */
   readonly rounds: number;
+  /** How many of them were refuted before their end. */
+  readonly earlyRounds?: number;
   /** Hashes of a message and a receiver's value at which it is kept. A collision can only keep another message. */
   readonly kept: readonly number[];
   /** The types of message that are never dropped, such as `Vote on net`. */
