@@ -108,7 +108,7 @@ test("a terminal's lines are rewritten a few times a second and cleared at the e
   expect(on.written).toEqual([]);
   on.line.show(progress({ seconds: 1, generated: 1000, queued: 345_678 }));
   on.time.now = 50;
-  on.line.show(progress({ seconds: 1.05 }));
+  on.line.show(progress({ seconds: 1.05, generated: 1050 }));
   on.time.now = 1000;
   on.line.show(progress({ seconds: 2, generated: 3000 }));
   expect(on.written).toHaveLength(2);
