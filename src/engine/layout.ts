@@ -136,6 +136,31 @@ export function layoutFor(model: Model, bits: Int32Array): Layout {
   return { wordCount: Math.max(2, used.length), wordOf, shiftOf, maskOf };
 }
 
+/**
+ * Returns a function that unpacks the words of a state into part ids. It reuses its result array and unpacks only the
+ * words that differ from the previous call, because consecutive states share most of their words.
+ */
+export function unpackerOf({
+  wordCount,
+  wordOf,
+  shiftOf,
+  maskOf,
+}: Layout): (words: Int32Array) => Int32Array {
+  const slotsIn = Array.from({ length: wordCount }, (): number[] => []);
+  for (const [slot, word] of wordOf.entries()) slotsIn[word].push(slot);
+  const last = new Int32Array(wordCount);
+  const ids = new Int32Array(wordOf.length);
+  return (words) => {
+    for (let word = 0; word < wordCount; word++) {
+      const bits = words[word];
+      if (bits === last[word]) continue;
+      last[word] = bits;
+      for (const slot of slotsIn[word]) ids[slot] = (bits >>> shiftOf[slot]) & maskOf[slot];
+    }
+    return ids;
+  };
+}
+
 /** Serializes a layout: the word count of a state, then the word, shift and mask of each slot. */
 export function placesOf({ wordCount, wordOf, shiftOf, maskOf }: Layout): number[] {
   return [wordCount, ...Array.from(wordOf, (word, at) => [word, shiftOf[at], maskOf[at]]).flat()];

@@ -236,6 +236,8 @@ export class StateSpace {
     if (bits === 0) return;
     for (let k = 0; k < this.#batch.count; k++) {
       if ((this.#batch.concerned[k] & bits) === 0) continue;
+      // A recently stored state has already met the constraints.
+      if (pass.skipsKnown === true && this.#loop.representatives.isRecent(k)) continue;
       this.loadStep(k);
       for (const check of this.#constraints) {
         if ((check.bit & this.#batch.concerned[k]) === 0) continue;

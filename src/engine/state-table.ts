@@ -4,7 +4,7 @@
  * share inner pairs (Laarman, van de Pol, Weber, "Parallel recursive state compression for free", SPIN 2011).
  */
 
-import type { Layout } from "./layout.ts";
+import { type Layout, unpackerOf } from "./layout.ts";
 import { CONTROL, headerOf, type SharedMemory } from "./store/memory.ts";
 import { hashPair, PairTable } from "./store/pair-table.ts";
 import type { Transitions } from "./transitions/transitions.ts";
@@ -33,6 +33,7 @@ export class StateTable {
   readonly #memory: SharedMemory;
   readonly #transitions: Transitions;
   #scratch: Int32Array = new Int32Array(0);
+  #unpacked = (words: Int32Array): Int32Array => words;
 
   constructor(memory: SharedMemory, transitions: Transitions) {
     this.#memory = memory;
@@ -68,6 +69,7 @@ export class StateTable {
     this.rootRight = tree.rootRight;
     this.valueCount = layout.wordCount + tree.left.length;
     this.#scratch = new Int32Array(this.valueCount);
+    this.#unpacked = unpackerOf(layout);
     this.slotAt = new Int32Array(32 * layout.wordCount);
     layout.wordOf.forEach((word, at) => {
       const first = 32 * word + layout.shiftOf[at];
@@ -129,7 +131,7 @@ export class StateTable {
   /** Writes the part ids of a stored state to `ids`. */
   load(state: number, ids: Int32Array): void {
     this.decode(state, this.#scratch, 0);
-    this.unpack(this.#scratch, 0, ids);
+    ids.set(this.#unpacked(this.#scratch));
   }
 
   /** Stores a representative. Returns its id, or -1 if it does not fit. `roots.inserted` says whether it is new. */
@@ -233,10 +235,12 @@ function idIn(table: PairTable, left: number, right: number, stores: boolean): n
 
 /** Returns a function that reads a state's part ids from tables that were filled under the given layout. */
 export function readerOf(
-  { wordCount, wordOf, shiftOf, maskOf }: Layout,
+  layout: Layout,
   states: Int32Array,
   innerPairs: Int32Array,
 ): (state: number, ids: Int32Array) => void {
+  const { wordCount } = layout;
+  const unpacked = unpackerOf(layout);
   const { left, right, rootLeft, rootRight } = pairing(wordCount);
   const values = new Int32Array(wordCount + left.length);
   return (state, ids) => {
@@ -247,7 +251,7 @@ export function readerOf(
       values[left[n]] = innerPairs[2 * id];
       values[right[n]] = innerPairs[2 * id + 1];
     }
-    for (let at = 0; at < ids.length; at++) ids[at] = (values[wordOf[at]] >>> shiftOf[at]) & maskOf[at];
+    ids.set(unpacked(values));
   };
 }
 

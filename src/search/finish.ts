@@ -2,6 +2,7 @@
 import { STOP } from "../engine/stop.ts";
 import { CONTROL } from "../engine/store/memory.ts";
 import { appliedView } from "../spec/model/front-end.ts";
+import { TAG } from "../spec/values/tags.ts";
 import { growing } from "./bfs/unbounded.ts";
 import type { WorkerContext } from "./context.ts";
 import { concluded } from "./ordered/conclusion.ts";
@@ -36,7 +37,11 @@ export function growingVariables(context: WorkerContext, isExact: boolean): stri
       depth: context.control[CONTROL.levelCount] - 1,
       width: (at) => memory.levels[2 * at + 1],
       statesAt: (at, count) => context.statesAt(at, count),
-      value: (kind, part) => parts.value(kind, part),
+      value(kind, part) {
+        const bytes = frontEnd && parts.viewOf(kind, part);
+        // A TLA+ value other than a number is measured by the length of its encoding, because decoding it is slow.
+        return bytes === null || bytes[0] === TAG.integer ? parts.value(kind, part) : bytes.length;
+      },
     },
     isExact,
     frontEnd && {

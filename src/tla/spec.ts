@@ -80,7 +80,8 @@ function loaded(sources: TlaSources, constants: Readonly<Record<string, string>>
 function declare(model: Model, program: Program, { modules, config }: TlaSources, split: boolean): void {
   const tla = new TlaModel(model, program, {
     split: split && orderIn(program, false) === null,
-    apart: new Set(hiddenVariables(program)),
+    // The checkpoints of a spec without SYMMETRY store each hidden variable whole, and must stay readable.
+    apart: new Set(program.symmetry === null ? hiddenVariables(program) : []),
   });
   const trivial = declareProperties(tla);
   completeConstraints(tla);

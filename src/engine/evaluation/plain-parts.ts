@@ -13,7 +13,8 @@ export class PlainParts {
   readonly #parts: PartStore;
   readonly #encoding: Encoding;
   readonly #values = new PartCache<unknown>(CACHED_BYTES_MAX);
-  readonly #ids = new PartCache<number, string>(CACHED_BYTES_MAX);
+  /** By hash: the last value with that hash, and its id. */
+  readonly #ids = new PartCache<{ readonly value: unknown; readonly id: number }>(CACHED_BYTES_MAX);
   /** By slot: the part that was read last, and its value. Consecutive evaluations mostly read the same state. */
   readonly #lastIds: Int32Array;
   readonly #lastValues: unknown[];
@@ -38,18 +39,19 @@ export class PlainParts {
     const kind = parts.kindAt[slot];
     const known = this.#values.get(kind, id);
     if (known !== undefined) return known;
-    const bytes = parts.bytesOf(parts.kinds[kind].members, parts.member(kind, id, 1));
-    const value = this.#encoding.decode(Buffer.from(bytes).toString("latin1"), slot);
-    this.#values.put(kind, id, value, VALUE_BYTES + bytes.length);
+    const { buffer, byteOffset, length } = parts.viewOf(kind, id);
+    const value = this.#encoding.decode(Buffer.from(buffer, byteOffset, length).toString("latin1"), slot);
+    this.#values.put(kind, id, value, VALUE_BYTES + length);
     return value;
   }
 
   idOf(kind: number, value: unknown): number {
+    const hash = this.#encoding.hashOf(value);
+    const known = this.#ids.get(kind, hash);
+    if (known !== undefined && this.#encoding.areSame(known.value, value)) return known.id;
     const encoded = this.#encoding.encode(value);
-    const known = this.#ids.get(kind, encoded);
-    if (known !== undefined) return known;
     const id = this.#parts.internEncoded(kind, Buffer.from(encoded, "latin1"));
-    this.#ids.put(kind, encoded, id, VALUE_BYTES + encoded.length);
+    this.#ids.put(kind, hash, { value, id }, VALUE_BYTES + encoded.length);
     return id;
   }
 }

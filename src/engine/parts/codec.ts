@@ -6,8 +6,6 @@
  * fields. Model values go through a Naming, which renames them for symmetry or hides them for signatures.
  */
 import {
-  Map as ImmutableMap,
-  Set as ImmutableSet,
   isCollection,
   isList,
   isMap,
@@ -16,32 +14,24 @@ import {
   isSeq,
   isSet,
   isStack,
-  List,
-  OrderedMap,
-  OrderedSet,
-  Stack,
+  type List,
 } from "immutable";
 import { RuleError, ValueError } from "../../spec/errors.ts";
 import { fieldNamesOf } from "../../spec/values/field-names.ts";
-import { type Id, type IdSet, indexOfId, isId, ModelValue, membersOf } from "../../spec/values/ids.ts";
-import { factoryOfCopy, findRecordType, recordTypeOf } from "../../spec/values/record-types.ts";
+import { type Id, type IdSet, indexOfId, isId, ModelValue } from "../../spec/values/ids.ts";
+import { recordTypeOf } from "../../spec/values/record-types.ts";
 import { TAG } from "../../spec/values/tags.ts";
-import { isPlainObject, isValueObject, unfinishedValue } from "../../spec/values/value.ts";
+import { isPlainObject, isValueObject } from "../../spec/values/value.ts";
+import { Cursor, Reader, STRING_LENGTH_MAX, STRINGS_MAX } from "./reader.ts";
 
 /** Returns the number that encodes a model value: its index, its index after renaming, or its symmetry colour. */
 export type Naming = (setOrdinal: number, index: number) => number;
 
 const utf8 = new TextEncoder();
-/** A leading byte order mark is part of the string, so the decoder must keep it. */
-const fromUtf8 = new TextDecoder("utf-8", { ignoreBOM: true });
 
 const LONE_SURROGATE = /\p{Surrogate}/u;
 
-/** Limits of the caches of encoded and decoded strings. Field names and string constants recur often. */
-const STRINGS_MAX = 10_000;
-export const STRING_LENGTH_MAX = 256;
 const bytesOfString = new Map<string, Uint8Array>();
-const stringsByHash = new Map<number, { readonly bytes: Uint8Array; readonly text: string }>();
 
 function encodeString(text: string): Uint8Array {
   let bytes = bytesOfString.get(text);
@@ -53,22 +43,6 @@ function encodeString(text: string): Uint8Array {
     if (text.length <= STRING_LENGTH_MAX && bytesOfString.size < STRINGS_MAX) bytesOfString.set(text, bytes);
   }
   return bytes;
-}
-
-function decodeString(bytes: Uint8Array, from: number, length: number): string {
-  if (length > STRING_LENGTH_MAX) return fromUtf8.decode(bytes.subarray(from, from + length));
-  let hash = length;
-  for (let at = from; at < from + length; at++) hash = Math.imul(hash ^ bytes[at], 0x01000193);
-  const known = stringsByHash.get(hash);
-  if (known !== undefined && known.bytes.length === length) {
-    let at = 0;
-    while (at < length && known.bytes[at] === bytes[from + at]) at++;
-    if (at === length) return known.text;
-  }
-  const own = bytes.slice(from, from + length);
-  const text = fromUtf8.decode(own);
-  if (stringsByHash.size < STRINGS_MAX) stringsByHash.set(hash, { bytes: own, text });
-  return text;
 }
 
 /** Larger integers are written as doubles: zigzag encoding multiplies by 2, and the result would not be exact. */
@@ -101,6 +75,8 @@ export class Codec {
   #bytes = new Uint8Array(256);
   #length = 0;
   #nesting = 0;
+  /** While renaming: the number of source bytes that have been copied or replaced. */
+  #copied = 0;
   #isWriting = false;
   #naming: Naming | null = null;
   readonly #double = new DataView(new ArrayBuffer(8));
@@ -135,63 +111,67 @@ export class Codec {
     return new Reader(bytes, this.#sets, reversed, this.#isOfCopy).read();
   }
 
-  /** Returns `encode(decode(bytes), naming)`, without building the value. */
+  /** Returns `encode(decode(bytes), naming)`, without building the value. The next call overwrites the result. */
   renamed(bytes: Uint8Array, naming: Naming): Uint8Array {
     if (this.#isWriting) return new Codec(this.#sets).renamed(bytes, naming);
     this.#length = 0;
     this.#nesting = 0;
+    this.#copied = 0;
     this.#naming = naming;
-    this.#copy(new Cursor(bytes));
-    return this.#bytes.slice(0, this.#length);
+    const from = new Cursor(bytes);
+    this.#rename(from);
+    this.#copyUpTo(from.at, bytes);
+    return this.#bytes.subarray(0, this.#length);
   }
 
-  /** Copies the next encoded value, and applies the naming to it. */
-  #copy(from: Cursor): void {
+  /** Skips the next encoded value. Where the naming changes an id, copies the skipped bytes and writes the new id. */
+  #rename(from: Cursor): void {
+    const start = from.at;
     const tag = from.bytes[from.at++];
-    this.#byte(tag);
     if (tag <= TAG.undefined) return;
-    if (tag === TAG.double) return this.#copyBytes(from, 8);
-    if (tag === TAG.record) this.#copyBytes(from, this.#copyNumber(from));
-    const number = this.#copyNumber(from);
-    switch (tag) {
-      case TAG.integer:
-        return;
-      case TAG.string:
-      case TAG.bigint:
-        return this.#copyBytes(from, number);
-      case TAG.modelValue:
-        return this.#varint(this.#naming!(number, from.varint()));
-      case TAG.orderedId:
-        return this.#varint(from.varint());
+    if (tag === TAG.double) return from.skip(8);
+    if (tag === TAG.record) from.skip(from.varint());
+    const number = from.varint();
+    if (tag === TAG.integer) return;
+    if (tag === TAG.string || tag === TAG.bigint) return from.skip(number);
+    if (tag === TAG.modelValue || tag === TAG.orderedId) {
+      const { at } = from;
+      const index = from.varint();
+      const renamed = tag === TAG.modelValue ? this.#naming!(number, index) : index;
+      if (renamed === index) return;
+      this.#copyUpTo(at, from.bytes);
+      this.#copied = from.at;
+      return this.#varint(renamed);
     }
     this.#nest();
     const starts: number[] | null = number > 1 && (tag === TAG.set || tag === TAG.map) ? [] : null;
     for (let left = number; left > 0; left--) {
-      starts?.push(this.#length);
-      if (tag === TAG.record || tag === TAG.object) this.#copyBytes(from, this.#copyNumber(from));
-      else if (tag === TAG.map || tag === TAG.orderedMap) this.#copy(from);
-      this.#copy(from);
+      starts?.push(this.#length + from.at - this.#copied);
+      if (tag === TAG.record || tag === TAG.object) from.skip(from.varint());
+      else if (tag === TAG.map || tag === TAG.orderedMap) this.#rename(from);
+      this.#rename(from);
     }
     this.#nesting--;
-    if (starts !== null) this.#sort(starts);
+    // If no id has changed in a collection, it is still sorted.
+    if (starts === null || this.#copied <= start) return;
+    this.#copyUpTo(from.at, from.bytes);
+    this.#sort(starts);
   }
 
-  #copyNumber(from: Cursor): number {
-    const number = from.varint();
-    this.#varint(number);
-    return number;
+  #copyUpTo(end: number, source: Uint8Array): void {
+    this.#raw(source, this.#copied, end);
+    this.#copied = end;
   }
 
-  #copyBytes(from: Cursor, count: number): void {
-    for (let left = count; left > 0; left--) this.#byte(from.bytes[from.at++]);
+  #reserve(count: number): void {
+    if (this.#length + count <= this.#bytes.length) return;
+    const larger = new Uint8Array(2 * (this.#length + count));
+    larger.set(this.#bytes);
+    this.#bytes = larger;
   }
 
   #byte(byte: number): void {
-    if (this.#length === this.#bytes.length) {
-      const larger = new Uint8Array(this.#bytes.length * 2);
-      larger.set(this.#bytes);
-      this.#bytes = larger;
-    }
+    this.#reserve(1);
     this.#bytes[this.#length++] = byte;
   }
 
@@ -204,14 +184,18 @@ export class Codec {
     this.#byte(rest);
   }
 
-  #raw(bytes: Uint8Array): void {
-    for (let at = 0; at < bytes.length; at++) this.#byte(bytes[at]);
+  #raw(source: Uint8Array, start: number, end: number): void {
+    this.#reserve(end - start);
+    const bytes = this.#bytes;
+    let to = this.#length;
+    for (let at = start; at < end; at++) bytes[to++] = source[at];
+    this.#length = to;
   }
 
   #string(text: string): void {
     const bytes = encodeString(text);
     this.#varint(bytes.length);
-    this.#raw(bytes);
+    this.#raw(bytes, 0, bytes.length);
   }
 
   #write(value: unknown): void {
@@ -353,8 +337,7 @@ export class Codec {
     const compare = (a: number, b: number): number => compareSpans(this.#bytes, starts, a, b);
     if (order.every((n) => n === 0 || compare(n - 1, n) <= 0)) return;
     // Append the sorted values, then move them over the unsorted ones.
-    for (const n of order.sort(compare))
-      for (let at = starts[n]; at < starts[n + 1]; at++) this.#byte(this.#bytes[at]);
+    for (const n of order.sort(compare)) this.#raw(this.#bytes, starts[n], starts[n + 1]);
     this.#bytes.copyWithin(starts[0], end, this.#length);
     this.#length = end;
   }
@@ -371,127 +354,4 @@ function compareSpans(bytes: Uint8Array, starts: readonly number[], a: number, b
     if (difference !== 0) return difference;
   }
   return lengthOfA - lengthOfB;
-}
-
-/** A position in an encoding. */
-class Cursor {
-  readonly bytes: Uint8Array;
-  at = 0;
-
-  constructor(bytes: Uint8Array) {
-    this.bytes = bytes;
-  }
-
-  varint(): number {
-    let number = 0;
-    for (let scale = 1; ; scale *= 0x80) {
-      const byte = this.bytes[this.at++];
-      number += (byte & 0x7f) * scale;
-      if (byte < 0x80) return number;
-    }
-  }
-}
-
-class Reader extends Cursor {
-  readonly #sets: readonly IdSet[];
-  readonly #reversed: boolean;
-  readonly #isOfCopy: boolean;
-
-  constructor(bytes: Uint8Array, sets: readonly IdSet[], reversed: boolean, isOfCopy: boolean) {
-    super(bytes);
-    this.#isOfCopy = isOfCopy;
-    this.#sets = sets;
-    this.#reversed = reversed;
-  }
-
-  read(): unknown {
-    const tag = this.bytes[this.at++];
-    switch (tag) {
-      case TAG.null:
-        return null;
-      case TAG.false:
-        return false;
-      case TAG.true:
-        return true;
-      case TAG.undefined:
-        return undefined;
-      case TAG.integer: {
-        const coded = this.varint();
-        return coded % 2 === 0 ? coded / 2 : -(coded + 1) / 2;
-      }
-      case TAG.double: {
-        const view = new DataView(this.bytes.buffer, this.bytes.byteOffset + this.at, 8);
-        this.at += 8;
-        return view.getFloat64(0);
-      }
-      case TAG.string:
-        return this.#string();
-      case TAG.bigint:
-        return BigInt(this.#string());
-      case TAG.modelValue:
-      case TAG.orderedId: {
-        const set = this.#sets[this.varint()];
-        return membersOf(set)[this.varint()];
-      }
-      case TAG.list:
-        return List(this.#items());
-      case TAG.stack:
-        return Stack(this.#items());
-      case TAG.set:
-        return ImmutableSet(this.#unordered(this.#items()));
-      case TAG.orderedSet:
-        return OrderedSet(this.#items());
-      case TAG.map:
-        return ImmutableMap(this.#unordered(this.#entries()));
-      case TAG.orderedMap:
-        return OrderedMap(this.#entries());
-      case TAG.record: {
-        const name = this.#string();
-        // The object has no prototype, so that __proto__ is an ordinary field.
-        const fields = this.#named(Object.create(null));
-        const type = findRecordType(name, Object.keys(fields));
-        if (type === undefined)
-          throw new ValueError(
-            `unknown record type ${name}; call Record() when the spec is loaded, not inside an action`,
-          );
-        return (this.#isOfCopy ? factoryOfCopy(type) : type.make)(fields);
-      }
-      case TAG.object:
-        return Object.freeze(this.#named(unfinishedValue()));
-      default:
-        throw new Error(`a stored value is damaged: unknown tag ${String(tag)} at byte ${this.at - 1}`);
-    }
-  }
-
-  #string(): string {
-    const length = this.varint();
-    const text = decodeString(this.bytes, this.at, length);
-    this.at += length;
-    return text;
-  }
-
-  #unordered<T>(members: T[]): T[] {
-    return this.#reversed ? members.reverse() : members;
-  }
-
-  #items(): unknown[] {
-    const items: unknown[] = [];
-    for (let left = this.varint(); left > 0; left--) items.push(this.read());
-    return items;
-  }
-
-  #entries(): [unknown, unknown][] {
-    const entries: [unknown, unknown][] = [];
-    for (let left = this.varint(); left > 0; left--) entries.push([this.read(), this.read()]);
-    return entries;
-  }
-
-  #named(fields: Record<string, unknown>): Record<string, unknown> {
-    const count = this.varint();
-    for (let at = 0; at < count; at++) {
-      const field = this.#string();
-      fields[field] = this.read();
-    }
-    return fields;
-  }
 }

@@ -109,7 +109,7 @@ export class PartStore extends PartValues {
     if (stored.form === "value")
       return this.internBytes(
         stored,
-        this.codec.renamed(this.bytesOf(stored.ordinal, id), this.#namingOf(permutation)),
+        this.codec.renamed(this.viewOf(stored.ordinal, id), this.#namingOf(permutation)),
       );
     const words = this.content(stored, id);
     const step = stored.form === "unordered" ? 2 : 1;
@@ -189,7 +189,7 @@ export class PartStore extends PartValues {
     put: (name: number, signature: number) => void,
   ): void {
     const { firstName, nameCount } = this.names;
-    const encoded = this.bytesOf(kind, id);
+    const encoded = this.viewOf(kind, id);
     const owners = this.#ownerNames(slot);
     const declared = this.#declared[this.kindAt[slot]];
     let salt = Math.imul(kind + 1, 0x9e3779b1);

@@ -246,10 +246,6 @@ export class PartTable {
     return words;
   }
 
-  protected bytesAt(word: number, length: number): Uint8Array {
-    return new Uint8Array(this.memory.arena.buffer, word * 4, length).slice();
-  }
-
   /**
    * Returns an id for the projection of a part onto the members at `positions` (null: the whole part). Two projections
    * get the same id only if they have the same part kind, the same positions and the same members.
@@ -405,8 +401,7 @@ export class PartTable {
       let row = Atomics.load(partIndex, at);
       if (row === 0) {
         if (ours === 0) {
-          const made = content.slice(0, wordCount);
-          const mask = names === -2 ? this.#namesIn(made, length) : names;
+          const mask = names === -2 ? this.#namesIn() : names;
           ours = this.#allocate(offset + wordCount);
           id = stored.freeIds.pop() ?? Atomics.add(this.memory.partCounts, stored.ordinal, 1);
           if (id >= PART_CHUNK * PART_CHUNKS_MAX) throw new CapacityError("values of one variable");
@@ -416,10 +411,8 @@ export class PartTable {
           arena[ours + ROW.hashHigh] = high;
           arena[ours + ROW.length] = length;
           arena[ours + ROW.names] = mask;
-          arena.set(made, ours + offset);
+          for (let n = 0; n < wordCount; n++) arena[ours + offset + n] = content[n];
           this.enter(stored.ordinal, id, ours);
-          // #namesIn may have overwritten the content buffer.
-          content.set(made);
         }
         row = Atomics.compareExchange(partIndex, at, 0, ours);
         if (row === 0) {
@@ -442,14 +435,13 @@ export class PartTable {
     }
   }
 
-  /** Returns the scalarset members in an encoded value, as bits; all bits if the model has more than 31 members. */
-  #namesIn(words: Int32Array, length: number): number {
+  /** Returns the scalarset members in the encoding in #bytes, as bits; all bits if the model has over 31 members. */
+  #namesIn(): number {
     const { nameCount, firstName } = this.names;
     if (nameCount === 0) return 0;
     if (nameCount > 31) return -1;
     let mask = 0;
-    const bytes = new Uint8Array(words.buffer, words.byteOffset, length);
-    this.codec.renamed(bytes, (set, index) => {
+    this.codec.renamed(this.#bytes, (set, index) => {
       const first = firstName[set];
       if (first >= 0) mask |= 1 << (first + index);
       return index;

@@ -5,10 +5,11 @@ import { findRecordType, type RecordType, recordTypeOf } from "../../spec/values
 import { isValueObject, unfinishedValue } from "../../spec/values/value.ts";
 import { type ObservedParts, SHAPE } from "../evaluation/observe.ts";
 import { KEY_POSITION, keyOfField, SIZE, SIZE_POSITION } from "../split/key-reads.ts";
-import { atPath, compareBytes, STRING_LENGTH_MAX } from "./codec.ts";
+import { atPath, compareBytes } from "./codec.ts";
 import { PartCache } from "./part-cache.ts";
 import type { Shape, StoredKind } from "./part-kinds.ts";
 import { PartTable, ROW } from "./part-table.ts";
+import { STRING_LENGTH_MAX } from "./reader.ts";
 import { sortPairs } from "./words.ts";
 
 /** Size of each of the two generations of the value cache, in encoded bytes. Decoded, they take about 4 times more. */
@@ -203,7 +204,7 @@ export class PartValues extends PartTable {
     const { arena } = this.memory;
     const length = arena[row + ROW.length];
     const start = row + this.contentOffset(stored);
-    if (stored.form === "value") return this.codec.decode(this.bytesAt(start, length), reversed);
+    if (stored.form === "value") return this.codec.decode(this.bytesOf(stored.ordinal, id), reversed);
     const { members } = stored;
     const memberAt = (at: number): unknown => this.value(members, arena[start + at], reversed);
     if (stored.form === "fields") {
@@ -224,11 +225,19 @@ export class PartValues extends PartTable {
   }
 
   bytesOf(kind: number, id: number): Uint8Array {
+    return this.viewOf(kind, id).slice();
+  }
+
+  /** Returns the encoding of a part. Unlike the result of `bytesOf`, it may be a view of shared memory. */
+  viewOf(kind: number, id: number): Uint8Array {
     const stored = this.kinds[kind];
+    // A value without fields is the only member of its part, and has the same encoding.
+    if (stored.form === "fields" && this.shapeAt(stored, id).fields === null)
+      return this.viewOf(stored.members, this.member(kind, id, 1));
     if (stored.form !== "value") return this.codec.encode(this.value(kind, id));
     const row = this.rowOf(kind, id);
-    const length = this.memory.arena[row + ROW.length];
-    return this.bytesAt(row + this.contentOffset(stored), length);
+    const { arena } = this.memory;
+    return new Uint8Array(arena.buffer, 4 * (row + this.contentOffset(stored)), arena[row + ROW.length]);
   }
 
   /** Returns all values of a variable, or all messages of a network, in any order; null if there are over `max`. */
@@ -272,7 +281,7 @@ export class PartValues extends PartTable {
     if (low !== 0) return low;
     const high = arena[ra + ROW.hashHigh] - arena[rb + ROW.hashHigh];
     if (high !== 0) return high;
-    return compareBytes(this.bytesOf(kind, a), this.bytesOf(kind, b));
+    return compareBytes(this.viewOf(kind, a), this.viewOf(kind, b));
   }
 
   /** Returns the id of a link without its ignored messages. */

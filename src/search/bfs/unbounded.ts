@@ -80,42 +80,45 @@ function greatestAt(states: StoredStates, depth: number, isExact: boolean): Map<
     measuring(variable, (part) => states.value(variable.ordinal, part)),
   );
   const count = isExact ? Number.POSITIVE_INFINITY : SAMPLE;
-  for (const parts of states.statesAt(depth, count)) for (const variable of variables) variable.look(parts);
+  const variableAt = states.variables.flatMap(({ slotCount }, at) =>
+    Array.from({ length: slotCount }, () => variables[at]),
+  );
+  const networks = variables.filter((_, at) => states.variables[at].rules !== null);
+  // Consecutive states differ in few slots, so only those are measured.
+  const last = new Int32Array(variableAt.length).fill(-1);
+  for (const parts of states.statesAt(depth, count)) {
+    for (let slot = 0; slot < last.length; slot++) {
+      if (last[slot] !== parts[slot]) variableAt[slot].replace(last[slot], parts[slot]);
+      last[slot] = parts[slot];
+    }
+    for (const network of networks) network.countMessages();
+  }
   return variables.map(({ greatest }) => greatest);
 }
 
 /** Tracks the greatest value of each number and size in a variable. */
 function measuring(variable: StateVariable, decode: (part: number) => unknown) {
-  const { name, role, rules, partOf, owners, firstSlot, slotCount, isBucket } = variable;
+  const { name, role, rules, partOf, owners, isBucket } = variable;
   const counted = `${isBucket ? "members of" : "messages in"} ${name}`;
   const greatest = new Map<string, number>();
   /** Maps the id of each measured value to the number of messages in that value. */
-  const seen = new Map<number, number>();
-  /** By slot of the variable: the value in the previous state, and its number of messages. */
-  const last = new Int32Array(2 * slotCount).fill(-1);
+  const seen = new Map<number, number>([[-1, 0]]);
+  let messages = 0;
   /** The objects already measured, by field path. Values share most of their objects, so this saves much work. */
   const measuredAt = new Map<string, Set<unknown>>();
   // Insert the message count first, because the report names the first quantity that grows.
   if (rules !== null) put(counted, 0);
-  return { greatest, look };
+  return { greatest, replace, countMessages: () => put(counted, messages) };
 
   function put(what: string, value: number): void {
     if (value > (greatest.get(what) ?? -1)) greatest.set(what, value);
   }
 
-  function look(parts: ArrayLike<number>): void {
+  /** Measures the new value of a slot. `before` is its value in the previous state, or -1. */
+  function replace(before: number, part: number): void {
     if (role === "budget") return;
-    let messages = 0;
-    for (let n = 0; n < slotCount; n++) {
-      if (last[2 * n] !== parts[firstSlot + n]) last[2 * n + 1] = messagesIn(parts[firstSlot + n]);
-      last[2 * n] = parts[firstSlot + n];
-      messages += last[2 * n + 1];
-    }
-    if (rules !== null) put(counted, messages);
-  }
-
-  function messagesIn(part: number): number {
-    return cached(seen, part, () => measurePart(decode(part)));
+    if (!seen.has(part)) seen.set(part, measurePart(decode(part)));
+    if (rules !== null) messages += seen.get(part)! - seen.get(before)!;
   }
 
   /** Measures the value of one slot. Returns the number of messages in it; 0 unless the variable is a network. */

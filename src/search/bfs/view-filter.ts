@@ -4,42 +4,32 @@
  * depend on the workers. A removed state has already been checked. It becomes a hole in the table, like an unused id.
  */
 import type { Engine } from "../../engine/engine.ts";
-import { equalWords, hashOfText, hashWords } from "../../engine/parts/words.ts";
-import { EvaluationError, messageOf } from "../../spec/errors.ts";
+import { avalanche, equalWords, hashWords } from "../../engine/parts/words.ts";
 import type { View } from "../../spec/model/front-end.ts";
 import { HashIndex } from "../hash-index.ts";
 import { compareByContent } from "../trace/counterexample.ts";
+import { type Item, viewKeys } from "./view-keys.ts";
 
-/** Returns a key that is equal for states with equal views. */
-export function viewKey({ checks }: Pick<Engine, "checks">, view: View, ids: Int32Array): string {
-  const { hidden } = view;
-  if (hidden !== null) return ids.filter((_, slot) => !hidden.includes(slot)).join();
-  try {
-    return view.keyOf(checks.plain!.stateOf(ids));
-  } catch (error) {
-    throw new EvaluationError("property", `VIEW ${view.name} threw: ${messageOf(error)}`, error as Error);
-  }
-}
-
-/** A VIEW's value as text or, if the VIEW only hides slots, the part ids of the other slots. */
-type Key = string | Int32Array;
+/** The items of a VIEW or, if the VIEW only hides slots, the part ids of the other slots. */
+type Key = Item[] | Int32Array;
 
 function hashOf(key: Key): number {
-  return typeof key === "string" ? hashOfText(key) : hashWords(key, key.length);
+  return Array.isArray(key)
+    ? key.reduce((all, { hash }) => avalanche(all ^ hash), 1)
+    : hashWords(key, key.length);
 }
 
 function areEqual(a: Key, b: Key): boolean {
-  return typeof a === "string" || typeof b === "string" ? a === b : equalWords(a, 0, b, b.length);
+  if (Array.isArray(a)) return a.every(({ text }, at) => text === (b as Item[])[at].text);
+  return equalWords(a, 0, b as Int32Array, b.length);
 }
 
 export function viewFilter(engine: Engine, view: View): (first: number) => number {
   const { model, memory, parts, space } = engine;
-  const { hidden } = view;
+  const { blank, itemsIn } = viewKeys(engine, view);
   const index = new HashIndex();
   /** All states with ids below this one have been added to `index`. */
   let next = 0;
-  /** For each slot that the VIEW hides: the id of a placeholder value that contains no scalarset member. */
-  let blanks: readonly number[] | null = null;
   // The part ids of a new state and of a stored one, and their keys. A key is valid until its array is used again.
   const [own, others] = [new Int32Array(model.slotCount), new Int32Array(model.slotCount)];
   return thin;
@@ -71,9 +61,8 @@ export function viewFilter(engine: Engine, view: View): (first: number) => numbe
 
   function keyOf(state: number, ids: Int32Array): Key {
     load(state, ids);
-    if (hidden === null) return viewKey(engine, view, ids);
-    blanks ??= hidden.map((slot) => parts.intern(parts.kindAt[slot], 0));
-    for (let at = 0; at < hidden.length; at++) ids[hidden[at]] = blanks[at];
+    if (view.hidden === null) return itemsIn(ids);
+    blank(ids);
     if (space.canonicalizer.nameCount === 0) return ids;
     // The stored representative depends on the hidden slots, so canonicalize again now that they are blank.
     parts.resizeIfNeeded();

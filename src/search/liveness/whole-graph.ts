@@ -15,7 +15,7 @@ import type { GraphLasso, StateGraph } from "../../spec/model/formulas.ts";
 import type { View } from "../../spec/model/front-end.ts";
 import { cached } from "../../walk/cached.ts";
 import { initialStates } from "../bfs/initial-states.ts";
-import { viewKey } from "../bfs/view-filter.ts";
+import { viewKeys } from "../bfs/view-keys.ts";
 import { HashIndex } from "../hash-index.ts";
 import { isInside, type Step } from "../trace/counterexample.ts";
 
@@ -38,6 +38,7 @@ export function wholeGraph(engine: Engine, view: View | null, only: FirstLevels 
   const allIds = new IntList();
   const index = new HashIndex();
   const views = new Map<string, number>();
+  const keyOf = view === null ? (ids: Int32Array): string => ids.join() : viewKeys(engine, view).textOf;
   const standsFor = new IntList();
   const first = new IntList();
   const made = new IntList();
@@ -95,7 +96,6 @@ export function wholeGraph(engine: Engine, view: View | null, only: FirstLevels 
     readonly states: readonly Int32Array[];
     readonly steps: readonly Step[];
   } {
-    const keyOf = (ids: Int32Array): string => (view === null ? ids.join() : viewKey(engine, view, ids));
     const states = [idsOf(path.start)];
     const steps = path.steps.map((step) => {
       const wanted = keyOf(idsOf(made.items[step]));
@@ -159,6 +159,6 @@ export function wholeGraph(engine: Engine, view: View | null, only: FirstLevels 
 
   function firstWithView(ids: Int32Array, state: number): number {
     if (view === null) return state;
-    return cached(views, viewKey(engine, view, ids), () => state);
+    return cached(views, keyOf(ids), () => state);
   }
 }

@@ -57,6 +57,9 @@ export interface FrontEnd {
  * evaluations. An encoding is a string with one character for each byte.
  */
 export interface Encoding {
+  /** These two methods find a value in a cache without encoding it. The hash has 30 bits. */
+  hashOf(value: unknown): number;
+  areSame(one: unknown, other: unknown): boolean;
   encode(value: unknown): string;
   decode(encoded: string, slot: number): unknown;
 }
@@ -89,8 +92,17 @@ export interface View {
   readonly isCounted?: boolean;
   /** The slots that the view omits. Null if the view does more than omit slots. */
   readonly hidden: readonly number[] | null;
-  /** Returns a text that is equal for equal views, and for no others. */
-  readonly keyOf: (state: StateView) => string;
+  /** A slot that stores omitted variables together with others. `shown` removes the omitted ones from its value. */
+  readonly shared?: { readonly slot: number; readonly shown: (part: unknown) => unknown } | undefined;
+  /** Two views are equal if all their items are. */
+  readonly items: readonly ViewItem[];
+}
+
+export interface ViewItem {
+  /** The slots that the item may read. Null if it has a side effect, so that its text must not be cached. */
+  readonly slots: readonly number[] | null;
+  /** Returns a text that is equal only for equal values, and that is no prefix of another such text. */
+  readonly textIn: (state: StateView) => string;
 }
 
 /** Returns the view that a search applies, or null. */
@@ -105,5 +117,5 @@ export function searchedView(frontEnd: FrontEnd | null, isTrusted = false): View
   const level = frontEnd?.run.level ?? null;
   if (level === null || view?.hidden === null) return view;
   const { name, location, at } = level;
-  return { name, location, doubt: null, keyOf: () => "", ...view, hidden: [...(view?.hidden ?? []), at] };
+  return { name, location, doubt: null, items: [], ...view, hidden: [...(view?.hidden ?? []), at] };
 }

@@ -29,6 +29,7 @@ import {
   type Term,
   type TermOf,
 } from "../terms/term.ts";
+import { sharedFields } from "../values/code.ts";
 import { hasSymmetric, isString } from "../values/value.ts";
 import { sieveOf } from "./sieve.ts";
 import type { Unit } from "./unit.ts";
@@ -436,11 +437,17 @@ export class ExpressionWriter {
       case "record":
       case "records": {
         const fields = fieldsOf(term);
-        const keys = this.#unit.refer(this.#unit.linker.host.names.shared(fields.map(([key]) => key)));
+        const keys = this.#unit.refer(
+          sharedFields(
+            this.#unit.linker.host.names,
+            fields.map(([key]) => key),
+          ),
+        );
         const terms = fields.map(([, one]) => one);
-        return operator === "record"
-          ? `compound(${keys},[${results(terms)}])`
-          : `new Product(${keys},[${results(terms)}])`;
+        if (operator === "records") return `new Product(${keys},[${results(terms)}])`;
+        // A record of variables is often passed to an operator that uses only a few of its fields.
+        const isOfVariables = terms.length > 1 && terms.every((one) => meant(one).kind === "variable");
+        return `${isOfVariables ? "(s.isObserved?lazyCompound:compound)" : "compound"}(${keys},[${results(terms)}])`;
       }
       case "apply":
         return `${b.kind === "value" && isString(b.value) ? "field" : "apply"}(${this.defined(a)},${this.value(b)})`;

@@ -29,8 +29,11 @@ export class Frame {
   declare own: readonly Variable[] | null;
   /** The memoized values of definitions in this state. */
   declare known: Map<object, Result> | null;
+  /** Whether the search caches the evaluation under the parts that it reads, so that each avoided read saves work. */
+  declare isObserved: boolean;
 
   constructor(load: Load | null, missing = 0) {
+    this.isObserved = false;
     this.values = [];
     this.load = load;
     this.next = null;

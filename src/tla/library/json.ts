@@ -1,5 +1,6 @@
 /** The module Json. Arrays are sequences, and objects are records. */
 import { fail } from "../errors.ts";
+import { sharedFields } from "../values/code.ts";
 import { asMapping, fromEntries, itemsOf } from "../values/functions.ts";
 import { force, type Result } from "../values/lazy.ts";
 import type { Names } from "../values/names.ts";
@@ -64,7 +65,7 @@ function converted(names: Names, json: unknown): Value {
   const { keys, values } = fromEntries(
     Object.entries(json!).map(([key, one]) => [names.string(key), converted(names, one)]),
   );
-  return new Mapping(keys && names.shared(keys), values);
+  return new Mapping(keys && sharedFields(names, keys), values);
 }
 
 /** Returns the low 32 bits of the integer part of `digits * 10^exponent`. */

@@ -2,10 +2,10 @@
 
 import { placing } from "../../spec/call-site.ts";
 import { AssertionFailure, UnsupportedError } from "../../spec/errors.ts";
+import type { View } from "../../spec/model/front-end.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { OfRun } from "../../spec/model/ordered.ts";
 import type { StateView } from "../../spec/state/state.ts";
-import type { StateVariable } from "../../spec/state/state-variable.ts";
 import { takeOrderRead } from "../../spec/values/order-reads.ts";
 import { cached } from "../../walk/cached.ts";
 import type { Compiled } from "../compile/compiler.ts";
@@ -15,7 +15,7 @@ import { type Named, type Program, searchedIn } from "../program.ts";
 import { type Access, accessing, joined, type Step, taken } from "../split/access.ts";
 import { Encoder } from "../split/encoder.ts";
 import { initialStates } from "../split/initial.ts";
-import { Layout, type Part } from "../split/layout.ts";
+import { type Fallbacks, fallbacksOf, Layout, type Part } from "../split/layout.ts";
 import { distinct, WHOLE } from "../split/shape.ts";
 import { Store } from "../split/stored.ts";
 import { useOf } from "../terms/effects.ts";
@@ -127,24 +127,31 @@ export class TlaModel {
     return joined(this.#layout, partAt);
   }
 
-  /** Returns the slots that hold `variables`, or null if those slots also hold other variables. */
-  slotsOf(variables: readonly Variable[]): number[] | null {
-    const kinds = new Set(variables.flatMap((variable) => this.#kindsOf(variable)));
-    const others = this.program.variables.filter((variable) => !variables.includes(variable));
-    if (others.some((variable) => this.#kindsOf(variable).some((kind) => kinds.has(kind)))) return null;
-    return [...kinds].flatMap(({ firstSlot, slotCount }) =>
-      Array.from({ length: slotCount }, (_, at) => firstSlot + at),
-    );
+  /** Returns the slots of the parts of `variables`. The fallback cell, which all split variables share, is optional. */
+  slotsOf(variables: readonly Variable[], withFallbacks: boolean): number[] {
+    const { parts, fallbacks } = this.#layout;
+    const slots = parts.filter(({ variable }) => variables.includes(variable)).map(({ slot }) => slot);
+    return withFallbacks && fallbacks !== null ? [...slots, fallbacks.kind.firstSlot] : slots;
   }
 
-  /**
-   * Returns the engine's state variables that store a TLA+ variable. The result may include storage that other TLA+
-   * variables share, unless `variable` is listed in `DeclareOptions.apart`.
-   */
-  #kindsOf(variable: Variable): StateVariable[] {
-    const { parts, splits, fallbacks } = this.#layout;
-    const own = new Set(parts.filter((part) => part.variable === variable).map(({ kind }) => kind));
-    return splits[variable.index].kind === "whole" ? [...own] : [...own, fallbacks!.kind];
+  /** Returns the slots that store `variables`, or null if one of these slots also stores other variables. */
+  ownSlotsOf(variables: readonly Variable[]): number[] | null {
+    const split = this.program.variables.filter(({ index }) => this.#layout.splits[index].kind !== "whole");
+    const own = split.filter((variable) => variables.includes(variable));
+    return own.length === 0 || own.length === split.length ? this.slotsOf(variables, own.length > 0) : null;
+  }
+
+  /** Returns the fallback cell, and a function that removes `variables` from it. Undefined if none of them is split. */
+  fallbacksWithout(variables: readonly Variable[]): View["shared"] {
+    const { splits, fallbacks } = this.#layout;
+    if (variables.every(({ index }) => splits[index].kind === "whole")) return undefined;
+    const shown = (part: unknown): Fallbacks => {
+      const values = (part as Fallbacks)?.toArray() ?? [];
+      return fallbacksOf(
+        values.map((value, at) => (variables.some(({ index }) => index === at) ? null : value)),
+      );
+    };
+    return { slot: fallbacks!.kind.firstSlot, shown };
   }
 
   /** Returns the variable and the keys that a slot belongs to, or null if the slot belongs to no single variable. */

@@ -62,6 +62,7 @@ export class Access implements Parts {
 
   constructor(layout: Layout, state: Reader, isCareful: boolean) {
     this.frame = new Frame((index) => this.load(index));
+    this.frame.isObserved = true;
     this.layout = layout;
     this.state = state;
     this.store = state.isPlain === true ? UNCONVERTED : layout.store;

@@ -10,7 +10,8 @@ import type { Encoding } from "../../spec/model/front-end.ts";
 import { TAG } from "../../spec/values/tags.ts";
 import { codeOf, HOLE } from "../values/code.ts";
 import { fromEntries } from "../values/functions.ts";
-import { setOf } from "../values/order.ts";
+import { hashOf } from "../values/hash.ts";
+import { same, setOf } from "../values/order.ts";
 import { Atom, FiniteSet, Mapping, type Value } from "../values/value.ts";
 import type { Layout } from "./layout.ts";
 import type { Store } from "./stored.ts";
@@ -37,6 +38,14 @@ export class Encoder implements Encoding {
     if (part === null) return tagged(TAG.null);
     if (!isList(part)) return this.#encoded(part as Value);
     return tagged(TAG.list, part.size) + part.map((one) => this.encode(one)).join("");
+  }
+
+  hashOf(part: unknown): number {
+    return part === null || isList(part) ? 0 : hashOf(part as Value);
+  }
+
+  areSame(one: unknown, other: unknown): boolean {
+    return same(one as Value, other as Value);
   }
 
   #encoded(value: Value): string {

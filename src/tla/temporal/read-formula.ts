@@ -154,7 +154,7 @@ export function formulaReader(tla: TlaModel) {
     const isOfAction = instancesOf(action);
     if (isOfAction === null) return { isStep: true, test };
     const variables = variablesOf(subscript);
-    const changes: Shortcut["changes"] = (variables && tla.slotsOf(variables)) ?? {
+    const changes: Shortcut["changes"] = (variables && tla.ownSlotsOf(variables)) ?? {
       isStep: true,
       test: tla.stepPredicate(change),
     };

@@ -6,6 +6,7 @@ import type { View } from "../../spec/model/front-end.ts";
 import type { TlaModel } from "../model/tla-model.ts";
 import type { Program } from "../program.ts";
 import { useOf } from "../terms/effects.ts";
+import { fieldsOf } from "../terms/forms.ts";
 import { factsOf } from "../terms/level.ts";
 import { flattened, unfolded } from "../terms/substitute.ts";
 import { childrenOf, isOperation, type Term, type TermOf, termsIn, type Variable } from "../terms/term.ts";
@@ -27,15 +28,30 @@ export function viewOf(tla: TlaModel): View | null {
   const shown = flattened(view.term, "tuple").flatMap((item) => variablesOf(item) ?? []);
   const showsAll = tla.program.variables.every((variable) => shown.includes(variable));
   if (showsAll && !factsOf(view.term).hasEffect) return null;
-  const valueIn = tla.stateFunction(view.term);
   return {
     name: view.name,
     location: view.place,
     doubt: showsAll ? null : hidden === null ? "the VIEW is not a variable tuple" : doubtAbout(tla, hidden),
     isCounted: useOf([...invariants, ...properties, ...postconditions], ["count"]) !== null,
-    hidden: hidden && tla.slotsOf(hidden),
-    keyOf: (state) => codeOf(valueIn(state)),
+    hidden: hidden && tla.slotsOf(hidden, false),
+    shared: hidden === null ? undefined : tla.fallbacksWithout(hidden),
+    items: itemsOf(view.term).map((item) => {
+      const valueIn = tla.stateFunction(item);
+      const { hasEffect, draws } = factsOf(item);
+      return {
+        slots: hasEffect || draws ? null : tla.slotsOf(mentioned(item, tla.program.variables), true),
+        textIn: (state) => codeOf(valueIn(state)),
+      };
+    }),
   };
+}
+
+/** Divides a VIEW that is a tuple or a record into its items. Each reads fewer variables, and is cached separately. */
+function itemsOf(written: Term): readonly Term[] {
+  const term = unfolded(written);
+  if (factsOf(term).hasEffect || factsOf(term).draws) return [written];
+  if (isOperation(term, "record")) return fieldsOf(term).flatMap(([, field]) => itemsOf(field));
+  return isOperation(term, "tuple") ? term.args.flatMap(itemsOf) : [written];
 }
 
 function doubtAbout({ program, actions }: TlaModel, hidden: readonly Variable[]): string | null {

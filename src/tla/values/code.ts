@@ -9,6 +9,7 @@
  * - `$` precedes the rank of a string, and `%` the rank of a model value.
  * - `'` precedes the length and text of a string without a rank; `#` does so for a model value.
  */
+import { cached } from "../../walk/cached.ts";
 import { COMPUTED, type Names } from "./names.ts";
 import { Atom, FiniteSet, Mapping, tupleOf, type Value } from "./value.ts";
 
@@ -52,6 +53,11 @@ function listed(opening: string, values: readonly Value[], closing: string): str
   return code + closing;
 }
 
+/** Interns a list of field names; see `Names.fieldLists`. */
+export function sharedFields({ fieldLists }: Names, fields: readonly Value[]): readonly Value[] {
+  return cached(fieldLists, listed("", fields, ""), () => fields);
+}
+
 export function valueOfCode(code: string, names: Names): Value {
   let at = 0;
   const number = (): number => {
@@ -69,14 +75,25 @@ export function valueOfCode(code: string, names: Names): Value {
     at++;
     return items;
   };
+  const keys = (): readonly Value[] => {
+    const end = code.indexOf("|", at);
+    const fields = names.fieldLists.get(code.slice(at, end));
+    if (fields !== undefined) at = end + 1;
+    return fields ?? until("|");
+  };
+  /** Caches a collection's code, because a step usually changes few members, and encodes the others again. */
+  const coded = (start: number, value: FiniteSet | Mapping): Value => {
+    value.code = code.slice(start, at);
+    return value;
+  };
   const read = (): Value => {
     switch (code[at++]) {
       case "{":
-        return new FiniteSet(until("}"));
+        return coded(at - 1, new FiniteSet(until("}")));
       case "(":
-        return tupleOf(until(")"));
+        return coded(at - 1, tupleOf(until(")")));
       case "&":
-        return new Mapping(until("|"), until(")"));
+        return coded(at - 1, new Mapping(keys(), until(")")));
       case "!":
         return false;
       case '"':

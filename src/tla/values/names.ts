@@ -3,7 +3,6 @@
  * picks the first in that order. Here, computed strings come after all others, ordered by length and text.
  * open-order.ts refuses results that depend on the order of computed strings.
  */
-import { textOf } from "./text.ts";
 import { Atom, type Value } from "./value.ts";
 
 /** The rank, in TLC's order, given to every string that is computed rather than written in the spec. */
@@ -20,11 +19,12 @@ export function isUnplaced(text: string): boolean {
 export class Names {
   /** Whether this thread has created a string whose rank in TLC's order is unknown. */
   hasOpenOrder = false;
+  /** The field names of the records in the spec, by their codes. Records share these lists, which speeds up comparing. */
+  readonly fieldLists = new Map<string, readonly Value[]>();
   readonly #texts: readonly string[];
   readonly #ranks = new Map<string, number>();
   readonly #strings = new Map<string, Atom>();
   readonly #modelValues = new Map<string, Atom>();
-  readonly #fieldLists = new Map<string, readonly Value[]>();
 
   /** `texts` must be in the order in which TLC reads them. */
   constructor(texts: Iterable<string>) {
@@ -46,13 +46,6 @@ export class Names {
 
   get modelValues(): string[] {
     return [...this.#modelValues.keys()];
-  }
-
-  /** Interns a list of field names, so that the keys of records can be compared by identity. */
-  shared(fields: readonly Value[]): readonly Value[] {
-    const key = fields.map(textOf).join();
-    if (!this.#fieldLists.has(key)) this.#fieldLists.set(key, fields);
-    return this.#fieldLists.get(key)!;
   }
 
   #add(atoms: Map<string, Atom>, text: string, isModelValue: boolean): Atom {

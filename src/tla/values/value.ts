@@ -4,12 +4,15 @@
  */
 export type Value = boolean | number | Atom | FiniteSet | Mapping;
 
+let atomCount = 0;
+
 /** A string or a model value. Atoms are interned (names.ts), so `===` compares them. */
 export class Atom {
   readonly text: string;
   readonly isModelValue: boolean;
   /** Position in TLC's order. */
   readonly rank: number;
+  readonly hash = Math.imul(++atomCount, 0x9e3779b1) >>> 2;
   /** Caches `codeOf`. */
   code: string | undefined;
   /** Caches the value's encoding; see split/encoder.ts. */
@@ -41,6 +44,8 @@ export class FiniteSet {
   declare code: string | undefined;
   /** Caches the value's encoding; see split/encoder.ts. */
   declare encoded: string | undefined;
+  /** Caches `hashOf`; 0 until it is computed. */
+  declare hash: number;
   /** Caches a result of `isSubset`: a constant set that has this value as a member, or null. */
   declare within: object | null;
 
@@ -48,6 +53,7 @@ export class FiniteSet {
     this.members = members;
     this.code = undefined;
     this.encoded = undefined;
+    this.hash = 0;
     this.within = null;
   }
 }
@@ -61,6 +67,8 @@ export class Mapping {
   declare code: string | undefined;
   /** Caches the value's encoding; see split/encoder.ts. */
   declare encoded: string | undefined;
+  /** Caches `hashOf`; 0 until it is computed. */
+  declare hash: number;
   /** Caches a result of `isSubset`: a constant set that has this value as a member, or null. */
   declare within: object | null;
 
@@ -69,6 +77,7 @@ export class Mapping {
     this.values = values;
     this.code = undefined;
     this.encoded = undefined;
+    this.hash = 0;
     this.within = null;
   }
 }
