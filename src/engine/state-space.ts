@@ -37,6 +37,8 @@ export interface Pass extends LoopEvents {
   readonly next?: () => number;
   /** Called when a constraint excludes a successor or throws. `found`: the FOUND bits. */
   readonly onExcluded?: (check: Check, found: number) => void;
+  /** A cache in front of the constraints. `has` tests whether successor `k` is known to meet them; `add` stores that. */
+  readonly inside?: { readonly has: (k: number) => boolean; readonly add: (k: number) => void };
   /** Whether the pass needs a barrier. */
   readonly mustPause: () => boolean;
   /** Whether the pass must stop now. */
@@ -235,9 +237,7 @@ export class StateSpace {
     this.#batch.outside.fill(0, 0, this.#batch.count);
     if (bits === 0) return;
     for (let k = 0; k < this.#batch.count; k++) {
-      if ((this.#batch.concerned[k] & bits) === 0) continue;
-      // A recently stored state has already met the constraints.
-      if (pass.skipsKnown === true && this.#loop.representatives.isRecent(k)) continue;
+      if ((this.#batch.concerned[k] & bits) === 0 || pass.inside?.has(k) === true) continue;
       this.loadStep(k);
       for (const check of this.#constraints) {
         if ((check.bit & this.#batch.concerned[k]) === 0) continue;
@@ -246,6 +246,7 @@ export class StateSpace {
         this.#batch.outside[k] = 1;
         pass.onExcluded?.(check, found);
       }
+      if (this.#batch.outside[k] === 0) pass.inside?.add(k);
     }
   }
 

@@ -27,8 +27,6 @@ export interface Representatives {
    * Returns false if a representative does not fit the bit layout, or if the search must end.
    */
   readonly make: (skipsRecent: boolean, pass: { readonly isOver: () => boolean }) => boolean;
-  /** Whether successor `k` is in the table of recent states. */
-  readonly isRecent: (k: number) => boolean;
   /** Empties the table of recent states. */
   readonly forget: () => void;
 }
@@ -76,31 +74,17 @@ export function createRepresentatives(
     slots.generation++;
   }
 
-  /** Returns the offset in `recent` for the state whose words begin at `base`. */
-  function slotOf(of: Int32Array, base: number): number {
-    const { wordCount, shift } = slots;
-    let hash = 0;
-    for (let at = base, end = at + wordCount; at < end; at++)
-      hash = Math.imul(hash ^ (hash >>> 15) ^ of[at], 0x9e3779b1);
-    return Math.imul(hash >>> shift, wordCount + 1);
-  }
-
-  function isRecent(k: number): boolean {
-    const { words } = batch;
-    const { recent } = own;
-    const { wordCount, generation } = slots;
-    const base = Math.imul(k, wordCount);
-    const slot = slotOf(words, base);
-    let difference = recent[slot] ^ generation;
-    for (let w = 0; w < wordCount; w++) difference |= recent[slot + 1 + w] ^ words[base + w];
-    return difference === 0;
-  }
-
   /** For each of the first `count` fresh successors, finds its slot in `recent` and prefetches that slot. */
   function findSlots(of: Int32Array, stride: number, count: number): void {
     const { fresh } = batch;
     const { recent, places } = own;
-    for (let f = 0; f < count; f++) places[f] = slotOf(of, Math.imul(fresh[f], stride));
+    const { wordCount, shift } = slots;
+    for (let f = 0; f < count; f++) {
+      let hash = 0;
+      for (let at = Math.imul(fresh[f], stride), end = at + wordCount; at < end; at++)
+        hash = Math.imul(hash ^ (hash >>> 15) ^ of[at], 0x9e3779b1);
+      places[f] = Math.imul(hash >>> shift, wordCount + 1);
+    }
     let ahead = 0;
     for (let f = 0; f < count; f++) ahead ^= recent[places[f]];
     places[count] = ahead;
@@ -257,5 +241,5 @@ export function createRepresentatives(
     return false;
   }
 
-  return { make, isRecent, forget };
+  return { make, forget };
 }

@@ -12,7 +12,7 @@
 
 import { KeySet } from "../key-set.ts";
 import type { Projection } from "../parts/projection.ts";
-import type { Check, CheckInstance, CheckMember } from "./check.ts";
+import type { Check, CheckInstance, CheckKind, CheckMember } from "./check.ts";
 import type { Checks } from "./checks.ts";
 
 /** For a set of property instances (the "members"): caches the state values for which all of them are known to hold. */
@@ -63,15 +63,17 @@ export class CheckGroups {
   /** By slot: the groups that read it. */
   readersAt: readonly (readonly Readers[])[] = [];
   readonly #checks: Checks;
+  readonly #kinds: readonly CheckKind[];
   readonly #isOfSteps: boolean;
   /** The caches, keyed by their instances, slots and fields. A cache survives regrouping if its key is unchanged. */
   #memoized = new Map<string, Memoized>();
   #stamp: number | null = null;
   #active = -1;
 
-  /** With `isOfSteps`, groups the properties that are evaluated on steps; otherwise those evaluated on states. */
-  constructor(checks: Checks, isOfSteps: boolean) {
+  /** Groups the checks of the given kinds. With `isOfSteps`, they are evaluated on steps; otherwise on states. */
+  constructor(checks: Checks, kinds: readonly CheckKind[], isOfSteps = false) {
     this.#checks = checks;
+    this.#kinds = kinds;
     this.#isOfSteps = isOfSteps;
   }
 
@@ -82,13 +84,13 @@ export class CheckGroups {
 
   /** Rebuilds the groups if the reads or the active checks have changed. Called after a barrier. */
   refresh(): void {
-    const kinds = this.#isOfSteps ? (["step"] as const) : (["invariant", "step", "reachable"] as const);
+    const kinds = this.#kinds;
     const active = this.#checks.bitsOf(...kinds);
     if (this.isCurrent && this.#active === active) return;
     this.#stamp = this.#checks.reads.readsStamp;
     this.#active = active;
     const members = this.#checks.all
-      .filter((check) => check.active && kinds.some((kind) => kind === check.kind))
+      .filter((check) => check.active && kinds.includes(check.kind))
       .flatMap((check) =>
         check.instances.map((instance) => ({ check, instance, reads: this.#checks.reads.slotsOf(instance) })),
       );

@@ -47,8 +47,8 @@ export class BatchChecks {
     this.#space = space;
     this.#checks = checks;
     this.#findings = findings;
-    this.#stateGroups = new CheckGroups(checks, false);
-    this.#stepGroups = new CheckGroups(checks, true);
+    this.#stateGroups = new CheckGroups(checks, ["invariant", "step", "reachable"]);
+    this.#stepGroups = new CheckGroups(checks, ["step"], true);
     this.#recent = new RecentAnswers(space);
     this.#waiting = new KnownAnswers(space, WAITING_MAX);
     this.#ofMembers = new KnownAnswers(space, checks.all.length);
