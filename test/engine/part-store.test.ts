@@ -64,3 +64,12 @@ test("what is seen of a part has a number of its own for each kind, and for each
   // Of each kind: nine parts, nothing, three values of each field, and nine pairs of them.
   expect(seen.size).toBe(2 * (9 + 1 + 3 + 3 + 9));
 });
+
+test("the worker that has grown the index still finds every part", () => {
+  const parts = storeOf(modelOf((m) => m.cell("x", 0)));
+  // The index grows at 40% of its 65,536 slots.
+  const internAll = () => Array.from({ length: 27_000 }, (_, n) => parts.intern(0, n));
+  const ids = internAll();
+  parts.makeRoom();
+  expect(internAll().filter((id, n) => id !== ids[n])).toHaveLength(0);
+});

@@ -136,6 +136,8 @@ export class PartTable {
     partIndex.fill(0, 0, old.length);
     this.#header[HEADER.slots] = slots;
     this.#header[HEADER.spilled] = 0;
+    // The rest of the serial section may intern parts. With the old size, it would give a known part a second id.
+    this.refresh();
     const probe = this.#probe;
     for (const row of old) {
       if (row === 0) continue;
@@ -148,9 +150,7 @@ export class PartTable {
 
   /** Grows the tables in serial code that has no barriers, such as the enumeration of initial states. */
   resizeIfNeeded(): void {
-    if (!this.needsResizing) return;
-    this.makeRoom();
-    this.refresh();
+    if (this.needsResizing) this.makeRoom();
   }
 
   #noteSpill({ tableEnd }: Probe): void {
