@@ -129,6 +129,52 @@ Next == \E p \in Peer : x' = x \cup {p} /\ y' = y`,
   expect(checked(tied, { trustsSymmetry: true }).code).toBe(0);
 });
 
+/** One of two peers sets its flag. Under SYMMETRY the search would keep only the state in which the first peer did. */
+function flagging(definitions: string, config: string): TlaCase {
+  const text = raw`, TLC, TLCExt, FiniteSetsExt
+CONSTANT Peer
+VARIABLES flag, seen
+ASSUME \A i \in 1..2 : TLCSet(i, 0)
+Alike == Permutations(Peer)
+Init == flag = [p \in Peer |-> 0] /\ seen = 0
+Raise == \E p \in Peer : (\A q \in Peer : flag[q] = 0) /\ flag' = [flag EXCEPT ![p] = 1] /\ UNCHANGED seen
+Look == seen' = TLCGet(1) /\ UNCHANGED flag
+Unseen == seen = 0
+${definitions}`;
+  return { text, config: `CONSTANT Peer = {a, b} SYMMETRY Alike ${config}` };
+}
+
+test.each([
+  ["a quantifier", raw`Next == Raise \/ ((\A p \in Peer : TLCSet(1, flag[p])) = TRUE /\ Look)`],
+  [
+    "a fold whose lambda calls an operator argument",
+    raw`Total(Op(_)) == FoldSet(LAMBDA p, sum : sum + Op(p), 0, Peer)
+Next == Raise \/ (Total(LAMBDA p : IF TLCSet(1, flag[p]) THEN 1 ELSE 0) = 2 /\ Look)`,
+  ],
+  [
+    "a conjunct that follows a quantifier",
+    raw`Next == Raise \/ ((\E p \in Peer : seen' = flag[p]) /\ TLCSet(1, seen') /\ FALSE) \/ Look`,
+  ],
+])("SYMMETRY is not applied if the search reads a register that %s writes", (_, next) => {
+  const one = flagging(next, "INVARIANT Unseen");
+  const { code, symmetry, specWarnings } = checked(one);
+  expect([code, symmetry]).toEqual([12, []]);
+  expect(specWarnings.find(({ name }) => name === "SYMMETRY")?.message).toMatch(
+    /TLC[GS]et.* may distinguish/,
+  );
+  expect(checked(one, { trustsSymmetry: true }).code).toBe(0);
+});
+
+test("a register that only the postcondition reads keeps SYMMETRY, unless a quantifier writes it", () => {
+  const summary = (write: string) => {
+    const definitions = `Next == Raise Note == ${write} Zero == TLCGet(1) = 0`;
+    const { code, states } = checked(flagging(definitions, "INVARIANT Note POSTCONDITION Zero"));
+    return [code, states.distinct];
+  };
+  expect(summary("TLCSet(1, TLCGet(1) + seen)")).toEqual([0, 2]);
+  expect(summary(raw`\A p \in Peer : TLCSet(1, flag[p])`)).toEqual([10, 3]);
+});
+
 test("a postcondition is not decided by a search that stops at a limit", () => {
   for (const name of ["a false postcondition", "a step that is not possible"]) {
     const { code, properties } = checked(RUNS[name]!, { depthMax: 2 });

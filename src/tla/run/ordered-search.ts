@@ -18,6 +18,7 @@ import { chooser } from "../values/chance.ts";
 import { type Move, movesOf } from "./moves.ts";
 import { OrderedGraph } from "./ordered-graph.ts";
 import { noteMet } from "./possible.ts";
+import { registerOrderIn } from "./register-order.ts";
 import { LIVE } from "./run.ts";
 import { frameOf, type Node, pathTo, Seen } from "./seen.ts";
 import { StateDump } from "./state-dump.ts";
@@ -42,9 +43,11 @@ export function searchInOrder(tla: TlaModel, options: OrderedOptions): OrderedRe
   const mayTry = options.symmetry === "trusted" || !useOf(searchedIn(tla.program), ["print", "write"], true);
   const isSymmetric =
     symmetry !== null && options.symmetry && !options.properties.some(({ decide }) => decide);
+  const register = isSymmetric && options.symmetry !== "trusted" ? registerOrderIn(tla.program) : null;
   const sites = new Set<OrderSite>();
-  const reduced = isSymmetric && mayTry ? collectingOrderSites(sites, () => searched(true)) : null;
-  return reduced ?? { ...searched(false)!, asymmetry: [...sites][0] ?? null };
+  const reduced =
+    isSymmetric && mayTry && !register ? collectingOrderSites(sites, () => searched(true)) : null;
+  return reduced ?? { ...searched(false)!, asymmetry: register ?? [...sites][0] ?? null };
 }
 
 class OrderedSearch {
