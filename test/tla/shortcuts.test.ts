@@ -298,6 +298,34 @@ Sym == Permutations(N)`,
   );
 });
 
+describe.each([
+  ["the engine", "TRUE"],
+  ["the ordered search", 'TLCGet("distinct") > 0'],
+])("in %s, a chain of nested values", (_, guard) => {
+  const failuresOf = (steps: number, levels: number) => {
+    const text = raw`, TLC, SequencesExt
+VARIABLES t, v
+Init == t = 0 /\ v = {}
+Next == ${guard} /\ t < ${steps} /\ t' = t + 1 /\ v' = FoldLeft(LAMBDA inner, n : {inner}, v, [n \in 1..${levels} |-> n])
+Inv == t < ${steps}`;
+    const { violations } = explore(modelOf({ text, config: "INVARIANT Inv" }, false));
+    return violations.map(({ kind, trace, message }) => [kind, trace.length - 1, message]);
+  };
+
+  test("may be 1,000 levels deep", () => {
+    expect(failuresOf(1, 999)).toEqual([["invariant", 1, expect.any(String)]]);
+  });
+
+  test.each([
+    [1, 1000, 0],
+    [40, 750, 1],
+  ])("fails the action that makes it deeper (%i steps of %i levels)", (steps, levels, length) => {
+    expect(failuresOf(steps, levels)).toEqual([
+      ["action-error", length, expect.stringContaining("nested more than 1000 levels deep")],
+    ]);
+  });
+});
+
 test("a split set with incomparable members still fails after it has been printed", () => {
   // Members in different buckets are first compared when the invariant joins the buckets.
   const text = raw`VARIABLES t, v

@@ -2,7 +2,7 @@
 import { Frame } from "../compile/frame.ts";
 import type { Program } from "../program.ts";
 import { factsOf } from "../terms/level.ts";
-import { codeOf } from "../values/code.ts";
+import { storedCodeOf } from "../values/code.ts";
 import { Mapping, type Value } from "../values/value.ts";
 import type { Move } from "./moves.ts";
 
@@ -68,7 +68,7 @@ export class Seen {
   }
 
   #numberOf(value: Value): number {
-    const code = codeOf(value);
+    const code = storedCodeOf(value);
     if (!this.#numbers.has(code)) this.#numbers.set(code, this.#values.push(value) - 1);
     return this.#numbers.get(code)!;
   }

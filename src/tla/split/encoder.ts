@@ -8,7 +8,7 @@
 import { isList, List } from "immutable";
 import type { Encoding } from "../../spec/model/front-end.ts";
 import { TAG } from "../../spec/values/tags.ts";
-import { codeOf, HOLE } from "../values/code.ts";
+import { HOLE, storedCodeOf } from "../values/code.ts";
 import { fromEntries } from "../values/functions.ts";
 import { setOf } from "../values/order.ts";
 import { Atom, FiniteSet, Mapping, type Value } from "../values/value.ts";
@@ -44,7 +44,7 @@ export class Encoder implements Encoding {
     if (typeof value === "boolean") return tagged(value ? TAG.true : TAG.false);
     const structure = this.#structure(value);
     if (structure !== AS_CODE) return structure;
-    const code = codeOf(value);
+    const code = storedCodeOf(value);
     const bytes = BEYOND_ASCII.test(code) ? Buffer.from(code).toString("latin1") : code;
     return tagged(TAG.string, bytes.length) + bytes;
   }

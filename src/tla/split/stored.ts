@@ -9,7 +9,7 @@
  */
 import { Map as ImmutableMap, Set as ImmutableSet, isList, isSet, List } from "immutable";
 import { type Id, type IdSet, indexOfId, isId, membersOf } from "../../spec/values/ids.ts";
-import { codeOf, HOLE, valueOfCode } from "../values/code.ts";
+import { codeOf, HOLE, storedCodeOf, valueOfCode } from "../values/code.ts";
 import { entriesOf, fromEntries } from "../values/functions.ts";
 import type { Names } from "../values/names.ts";
 import { setOf } from "../values/order.ts";
@@ -53,7 +53,7 @@ export class Store {
       this.#asObjects.set(value, stored);
       return stored;
     }
-    return codeOf(value);
+    return storedCodeOf(value);
   }
 
   decode(stored: unknown): Value {

@@ -9,6 +9,7 @@
  * - `$` precedes the rank of a string, and `%` the rank of a model value.
  * - `'` precedes the length and text of a string without a rank; `#` does so for a model value.
  */
+import { fail } from "../errors.ts";
 import { COMPUTED, type Names } from "./names.ts";
 import { Atom, FiniteSet, Mapping, tupleOf, type Value } from "./value.ts";
 
@@ -24,6 +25,25 @@ export function codeOf(value: Value): string {
   if (typeof value === "boolean") return value ? '"' : "!";
   value.code ??= composed(value);
   return value.code;
+}
+
+/** A stored value is decoded and printed by recursion, so its depth is limited, as in engine/parts/codec.ts. */
+const NESTING_MAX = 1000;
+
+/** Like `codeOf`, for a value that becomes part of a state. */
+export function storedCodeOf(value: Value): string {
+  if (isDeeperThan(NESTING_MAX, value))
+    fail(
+      `a variable's value is nested more than ${NESTING_MAX} levels deep; use a sequence instead of a chain of nested values`,
+    );
+  return codeOf(value);
+}
+
+/** Each level takes two characters of a code, so this enters only the few values whose code is long enough. */
+function isDeeperThan(levels: number, value: Value): boolean {
+  if (typeof value !== "object" || codeOf(value).length <= 2 * levels || value instanceof Atom) return false;
+  const inner = value instanceof FiniteSet ? value.members : value.values.concat(value.keys ?? []);
+  return levels === 0 || inner.some((one) => isDeeperThan(levels - 1, one));
 }
 
 function digits(number: number): string {
