@@ -27,23 +27,15 @@ export function codeOf(value: Value): string {
   return value.code;
 }
 
-/** A stored value is decoded and printed by recursion, so its depth is limited, as in engine/parts/codec.ts. */
-const NESTING_MAX = 1000;
-
-/** Like `codeOf`, for a value that becomes part of a state. */
-export function storedCodeOf(value: Value): string {
-  if (isDeeperThan(NESTING_MAX, value))
-    fail(
-      `a variable's value is nested more than ${NESTING_MAX} levels deep; use a sequence instead of a chain of nested values`,
-    );
-  return codeOf(value);
-}
-
-/** Each level takes two characters of a code, so this enters only the few values whose code is long enough. */
-function isDeeperThan(levels: number, value: Value): boolean {
-  if (typeof value !== "object" || codeOf(value).length <= 2 * levels || value instanceof Atom) return false;
-  const inner = value instanceof FiniteSet ? value.members : value.values.concat(value.keys ?? []);
-  return levels === 0 || inner.some((one) => isDeeperThan(levels - 1, one));
+/** Like `codeOf`, for a part of a state. States are decoded and printed by recursion, so their depth is limited. */
+export function storedCodeOf(value: Value, levelsLeft = 1000): string {
+  const code = codeOf(value);
+  // Each level takes two characters, so only the few values with a long code are entered.
+  if (code.length <= 2 * levelsLeft || typeof value !== "object" || value instanceof Atom) return code;
+  if (levelsLeft === 0) fail("a value is nested more than 1000 levels deep; use a sequence instead");
+  const items = value instanceof FiniteSet ? value.members : value.values.concat(value.keys ?? []);
+  for (const item of items) storedCodeOf(item, levelsLeft - 1);
+  return code;
 }
 
 function digits(number: number): string {
