@@ -103,6 +103,35 @@ test.each([
   ["if (Math.random() < 0.1) node.toLeader();", false],
   ["const victim = (Math.random() < 0.1 && primary) || backup; victim.up = false;", false],
   ["let link = inbox; if (Math.random() < 0.1) link = null; link?.push(1);", false],
+  ['const dt = Date.now() - t0; console.log(dt > 1000 ? "slow" : "fast");', true],
+  ["const victim = Math.random() < 0.5 ? primary : backup; victim.up = false;", false],
+  ["Math.random() < 0.5 ? cluster.join(n) : null;", false],
+  ["const seconds = (t) => (t / 1000).toFixed(digits); console.log(seconds(Date.now()));", true],
+  ["const chance = (p) => Math.random() < p; if (chance(RATE)) console.log(1);", true],
+  ["const chance = (p) => Math.random() < p; if (chance(RATE)) use();", false],
+  ["const { heapUsed } = process.memoryUsage(); console.log(heapUsed);", true],
+  ["const { lost } = { lost: Math.random() < 0.1 }; use(lost);", false],
+  ["const log = console.log; log(Date.now());", true],
+  ["let log = console.log; log = use; log(Date.now());", false],
+  [
+    'function f() { if (Math.random() < 0.5) { return; } const line = "a" + x; if (verbose) console.log(line); }',
+    true,
+  ],
+  ["function f() { if (verbose) { if (Math.random() < 0.5) return; console.log(1); } use(); }", false],
+  ["function f() { for (const x of all) { use(x); if (Math.random() < 0.5) return; } }", false],
+  ["if (Math.random() < 0.1) { if (msgs.pop()) console.log(1); }", false],
+  ["if (Math.random() < 0.1) { const lost = msgs.pop(); console.log(lost); }", false],
+  ["const notes = {}; let next = 0; if (Math.random() < 0.1) notes[next++] = 1; use(next);", false],
+  ["const counts = {}; if (Math.random() < 0.1) counts[msgs.pop()]++;", false],
+  ["const first = [[Math.random(), a], [Math.random(), b]].toSorted()[0][1]; first.up = false;", false],
+  [
+    "let victim = a, spare = b; if (Math.random() < 0.1) { spare = 0; victim = spare; } victim.term++;",
+    false,
+  ],
+  [
+    "const order = [[Math.random(), a], [Math.random(), b]].toSorted(); console.log(order[0][1].pop());",
+    false,
+  ],
 ])("in %s the value is only printed: %s", (code, isPrinted) => {
   const linted = lint(code, []);
   expect("text" in linted && linted.text.includes(`${RUNTIME}.printed(`)).toBe(isPrinted);

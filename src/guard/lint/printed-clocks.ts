@@ -1,25 +1,24 @@
 /**
  * Finds calls of clocks and random generators whose value is only printed, and exempts them from the guard in
  * guard/patches/clocks.ts. The analysis follows a value through arithmetic, formatting, variables and parameters. Any
- * other use may affect a result.
+ * other use may affect a result. So may a write through such a variable, unless it holds its own object literal.
  */
 import { RUNTIME } from "./identity.ts";
 import { keyName, type ParsedModule, propertyName, type Variable } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";
-import { isFunction, type Node, type NodeOf, partsOf } from "./syntax.ts";
+import { isFunction, type Node, type NodeOf, partsOf, targetsOf } from "./syntax.ts";
 
 const CLOCKS = /^(Date|now|random|hrtime|bigint|uptime|cpuUsage|memoryUsage|randomUUID)$/;
 const OWNERS = ["Date", "Math", "performance", "process", "crypto"];
 
 /** Functions without effects, which only convert a value. */
-const CONVERSIONS = ["Math", "Number", "String", "Date", "JSON", "BigInt"];
+const CONVERSIONS = ["Math", "Number", "String", "Date", "JSON", "BigInt", "parseInt", "parseFloat"];
 
 /** Methods that only read or format their object. */
-const READING = /^(get\w*|to[A-Z]\w*|has|count|join|slice|pad\w+)$/;
+const READING = /^((get|to[A-Z]|pad|substr|replace)\w*|has|count|join|slice|split|valueOf)$/;
 
 const PRIMITIVES = ["Literal", "TemplateLiteral", "BinaryExpression", "UnaryExpression"];
 const WITH_EFFECT = ["TaggedTemplateExpression", "YieldExpression"];
-const CONSTANTS = ["Literal", "UnaryExpression", "ObjectExpression"];
 
 export const printedClocks: Rule = (module) => {
   const visit = (call: NodeOf<"CallExpression" | "NewExpression">): void => {
@@ -47,17 +46,18 @@ function rootNameOf(module: ParsedModule, node: Node): string | null {
   );
 }
 
-/** Whether a variable always holds the object of its own literal. */
-function ownsObject({ defs, references }: Variable): boolean {
-  const declared = defs[0]?.node as Node | undefined;
-  if (declared?.type !== "VariableDeclarator" || declared.id.type !== "Identifier") return false;
-  const isConstant = references.filter((one) => one.isWrite()).length === 1;
-  return isConstant && declared.init?.type === "ObjectExpression" && isPlainLiteral(declared.init);
+/** Returns the initializer or function that an identifier always stands for, or null. */
+function constantValueOf(module: ParsedModule, node: Node): Node | null {
+  const { defs = [], references = [] } = module.variableOf(node) ?? {};
+  const isConstant = defs.length === 1 && references.every((one) => !one.isWrite() || one.init);
+  const isDestructured = defs[0]?.type === "Variable" && defs[0].node.id.type !== "Identifier";
+  return isConstant && !isDestructured ? module.declaredValueOf(node) : null;
 }
 
 /** Whether an object has no method, getter, setter or prototype, which could reach its fields through `this`. */
-function isPlainLiteral({ properties }: NodeOf<"ObjectExpression">): boolean {
-  return properties.every(
+function isPlainLiteral(node: Node | null): boolean {
+  if (node?.type !== "ObjectExpression") return false;
+  return node.properties.every(
     (one) =>
       one.type !== "Property" ||
       (one.value.type !== "FunctionExpression" && keyName(one.key, one.computed) !== "__proto__"),
@@ -80,8 +80,9 @@ function flowsOnlyToPrints(module: ParsedModule, clock: Node): boolean {
       case "ArrayExpression":
       case "SpreadElement":
       case "ChainExpression":
-      case "UpdateExpression":
         return isOnlyPrinted(parent);
+      case "UpdateExpression":
+        return isPrintedVariable(node) && isOnlyPrinted(parent);
       case "ObjectExpression":
         return isPlainLiteral(parent) && isOnlyPrinted(parent);
       case "Property":
@@ -89,14 +90,20 @@ function flowsOnlyToPrints(module: ParsedModule, clock: Node): boolean {
       case "MemberExpression":
         return parent.object === node && isOnlyPrinted(parent);
       case "VariableDeclarator":
-        return isPrintedVariable(parent.id);
-      case "AssignmentExpression":
-        return (parent.left === node || isPrintedVariable(parent.left)) && isPrintedWrite(parent, node);
+        return targetsOf(parent.id).every(isPrintedVariable);
+      case "AssignmentExpression": {
+        // In `a ||= f()`, `a` decides whether `f` runs.
+        const decides = parent.left === node && ["||=", "&&=", "??="].includes(parent.operator);
+        return !decides && isPrintedVariable(parent.left) && isOnlyPrinted(parent);
+      }
       case "CallExpression":
       case "NewExpression":
         return isPrintedByCall(parent, node);
       case "ConditionalExpression":
-        return parent.test !== node && isOnlyPrinted(parent);
+        return (
+          (parent.test !== node || [parent.consequent, parent.alternate].every(isHarmless)) &&
+          isOnlyPrinted(parent)
+        );
       case "LogicalExpression":
         return (parent.right === node || isPrintOrNote(parent.right)) && isOnlyPrinted(parent);
       // A busy-wait loop may test the value, as long as its body only prints.
@@ -104,7 +111,7 @@ function flowsOnlyToPrints(module: ParsedModule, clock: Node): boolean {
       case "ForStatement":
         return !("update" in parent && parent.update) && isInert(node) && onlyPrints(parent.body);
       case "IfStatement":
-        return onlyPrints(parent.consequent) && (!parent.alternate || onlyPrints(parent.alternate));
+        return partsOf(parent).slice(1).every(onlyPrints);
       case "ReturnStatement":
       case "ArrowFunctionExpression":
         return isPrintedResult(parent);
@@ -121,28 +128,20 @@ function flowsOnlyToPrints(module: ParsedModule, clock: Node): boolean {
     return parent.type === "VariableDeclarator" && isPrintedVariable(parent.id);
   }
 
-  /** Whether an operand of an assignment is only printed. In `a ||= f()`, `a` is not: it decides whether `f` runs. */
-  function isPrintedWrite(assignment: NodeOf<"AssignmentExpression">, node: Node): boolean {
-    const decides = assignment.left === node && ["||=", "&&=", "??="].includes(assignment.operator);
-    return !decides && isOnlyPrinted(assignment);
-  }
-
   function isPrintedByCall(call: NodeOf<"CallExpression" | "NewExpression">, node: Node): boolean {
     const { callee } = call;
-    // The call is a method of the value itself, such as toFixed(1).
+    const called = constantValueOf(module, callee);
     if (callee === node) {
+      // The callee is a function that returns the value, or else a method of the value, such as toFixed(1).
+      if (called && isFunction(called)) return isOnlyPrinted(call);
       // A method whose result is not used is called for its effect.
       const isUsed = !["ExpressionStatement", "ChainExpression"].includes(module.parentOf(call)!.type);
-      return isUsed && call.arguments.every(({ type }) => CONSTANTS.includes(type)) && isOnlyPrinted(call);
+      return isUsed && READING.test(propertyName(callee) ?? "") && isOnlyPrinted(call);
     }
     if (isPrint(call)) return true;
-    const root = rootNameOf(module, callee) ?? "";
-    if (CONVERSIONS.includes(root) || isClock(module, call)) return isOnlyPrinted(call);
-    const called = module.declaredValueOf(callee);
+    if (isConversion(call)) return isOnlyPrinted(call);
     if (!called || !isFunction(called)) return false;
     if (called.type !== "ArrowFunctionExpression" && usesArguments(called)) return false;
-    const { defs, references } = module.variableOf(callee)!;
-    if (defs.length > 1 || references.some((one) => one.isWrite() && !one.init)) return false;
     if (call.arguments.some(({ type }) => type === "SpreadElement")) return false;
     const parameter = called.params[call.arguments.indexOf(node as never)] ?? called.params.at(-1);
     return (
@@ -156,15 +155,20 @@ function flowsOnlyToPrints(module: ParsedModule, clock: Node): boolean {
   }
 
   function isPrint({ callee }: NodeOf<"CallExpression" | "NewExpression">): boolean {
-    const root = rootNameOf(module, callee);
+    const root = rootNameOf(module, constantValueOf(module, callee) ?? callee);
     return root === "console" || (root === "process" && propertyName(callee) === "write");
+  }
+
+  function isConversion(call: NodeOf<"CallExpression" | "NewExpression">): boolean {
+    return CONVERSIONS.includes(rootNameOf(module, call.callee) ?? "") || isClock(module, call);
   }
 
   /** Whether a variable is only printed. `a.b` qualifies if `a` holds an object literal and is only printed. */
   function isPrintedVariable(target: Node): boolean {
     const variable = module.variableOf(target.type === "MemberExpression" ? target.object : target);
     if (variable === null) return false;
-    if (target.type === "MemberExpression" && !ownsObject(variable)) return false;
+    if (target.type === "MemberExpression" && !isPlainLiteral(constantValueOf(module, target.object)))
+      return false;
     if (followed.has(variable)) return true;
     followed.add(variable);
     return variable.references.every((one) => one.isWriteOnly() || isOnlyPrinted(one.identifier as Node));
@@ -174,16 +178,23 @@ function flowsOnlyToPrints(module: ParsedModule, clock: Node): boolean {
   function onlyPrints(statement: Node): boolean {
     if (statement.type === "EmptyStatement") return true;
     if (statement.type === "BlockStatement") return statement.body.every(onlyPrints);
+    if (statement.type === "IfStatement")
+      return isInert(statement.test) && partsOf(statement).slice(1).every(onlyPrints);
+    if (statement.type === "VariableDeclaration")
+      return statement.declarations.every(
+        ({ id, init }) => isPrintedVariable(id) && (!init || isHarmless(init)),
+      );
     if (statement.type === "ReturnStatement") return !statement.argument && skipsOnlyPrints(statement);
     return statement.type === "ExpressionStatement" && isPrintOrNote(statement.expression);
   }
 
-  /** Whether an `if (...) return;` directly in a function body skips only statements that print. */
-  function skipsOnlyPrints(exit: Node): boolean {
-    const test = module.parentOf(exit)!;
-    const body = module.parentOf(test)!;
-    if (body.type !== "BlockStatement" || !isFunction(module.parentOf(body)!)) return false;
-    return body.body.slice(body.body.indexOf(test as never) + 1).every(onlyPrints);
+  /** Whether the rest of the function after a statement only prints. */
+  function skipsOnlyPrints(statement: Node): boolean {
+    const parent = module.parentOf(statement)!;
+    if (parent.type === "IfStatement") return skipsOnlyPrints(parent);
+    if (parent.type !== "BlockStatement") return isFunction(parent);
+    const rest = parent.body.slice(parent.body.indexOf(statement as never) + 1);
+    return rest.every(onlyPrints) && skipsOnlyPrints(parent);
   }
 
   function isPrintOrNote(node: Node): boolean {
@@ -193,22 +204,21 @@ function flowsOnlyToPrints(module: ParsedModule, clock: Node): boolean {
 
   /** Whether an expression changes nothing but variables that are only printed, so that a clock may decide if it runs. */
   function isInert(node: Node): boolean {
-    if (node.type === "UpdateExpression") return isPrintedVariable(node.argument);
-    if (node.type === "AssignmentExpression")
-      return isPrintedVariable(node.left) && isNoAlias(node.right) && isInert(node.right);
-    if (node.type === "CallExpression" || node.type === "NewExpression") {
-      const converts = CONVERSIONS.includes(rootNameOf(module, node.callee) ?? "") || isClock(module, node);
-      if (!converts && !isPrint(node) && !READING.test(propertyName(node.callee) ?? "")) return false;
-    }
+    if (node.type === "UpdateExpression" && !isPrintedVariable(node.argument)) return false;
+    if (node.type === "AssignmentExpression" && !(isPrintedVariable(node.left) && isHarmless(node.right)))
+      return false;
+    if (node.type === "CallExpression" || node.type === "NewExpression")
+      if (!isConversion(node) && !isPrint(node) && !READING.test(propertyName(node.callee) ?? ""))
+        return false;
     const deletes = node.type === "UnaryExpression" && node.operator === "delete";
     return !deletes && !WITH_EFFECT.includes(node.type) && partsOf(node).every(isInert);
   }
 
-  /** Whether a value cannot be an object or function of the spec, through which a later statement could have effects. */
-  function isNoAlias(value: Node): boolean {
+  /** Whether a value is inert, and is no object or function of the spec, through which later code could have effects. */
+  function isHarmless(value: Node): boolean {
     if (value.type === "Identifier") return followed.has(module.variableOf(value)!);
     if (value.type !== "CallExpression" && value.type !== "NewExpression")
-      return PRIMITIVES.includes(value.type);
-    return isClock(module, value) || rootNameOf(module, value.callee) === "Math";
+      return PRIMITIVES.includes(value.type) && isInert(value);
+    return (isClock(module, value) || rootNameOf(module, value.callee) === "Math") && isInert(value);
   }
 }
