@@ -14,6 +14,8 @@ const REFUSED = [
   ["was-altered", "dd74878", "use same(before, after)"],
   ["record-types", "dd74878", "add a field that distinguishes the two types"],
   ["clock", "dd74878", "calls Date.now()"],
+  // The lint cannot tell whether format() has effects. A call that reads the state by chance would also break the cache.
+  ["sampled-print", "dd74878", "To print only sometimes, build the text before the condition"],
   ["literal", "dd74878", "write the literal as value({ ... })"],
   ["spread", "dd74878", "write me.merge({ ... })"],
   ["keys", "dd74878", "call toObject() or toArray() first"],
@@ -29,8 +31,8 @@ beforeAll(async () => {
 });
 afterAll(() => spec.dispose());
 
-test("the spec holds without these forms", async () => {
-  const { failure, violations } = await spec.search({}, { form: "none" });
+test.each(["none", "sampled-text"])("the spec holds with the form %s", async (form) => {
+  const { failure, violations } = await spec.search({}, { form });
   expect([failure, violations]).toEqual([null, []]);
 });
 

@@ -108,7 +108,7 @@ function refuse(call: string, trap: Method): void {
   const callers = isDrawn ? frames : [caller];
   if (isEvaluating && !/[( ]node:/.test(caller))
     throw new RuleError(
-      `calls ${call}, but the spec's functions must depend only on the state; return every possible outcome instead of a random one, and model time with a state variable or m.clock()`,
+      `calls ${call}, but the spec's functions must depend only on the state; return every possible outcome instead of a random one, and model time with a state variable or m.clock(). To print only sometimes, build the text before the condition`,
     );
   if (!isEvaluating && loading.some((isOwnFrame) => callers.some(isOwnFrame)))
     throw new RuleError(
