@@ -10,6 +10,7 @@
  * - `'` precedes the length and text of a string without a rank; `#` does so for a model value.
  */
 import { cached } from "../../walk/cached.ts";
+import { fail } from "../errors.ts";
 import { COMPUTED, type Names } from "./names.ts";
 import { Atom, FiniteSet, Mapping, tupleOf, type Value } from "./value.ts";
 
@@ -25,6 +26,17 @@ export function codeOf(value: Value): string {
   if (typeof value === "boolean") return value ? '"' : "!";
   value.code ??= composed(value);
   return value.code;
+}
+
+/** Like `codeOf`, for a part of a state. States are decoded and printed by recursion, so their depth is limited. */
+export function storedCodeOf(value: Value, levelsLeft = 1000): string {
+  const code = codeOf(value);
+  // Each level takes two characters, so only the few values with a long code are entered.
+  if (code.length <= 2 * levelsLeft || typeof value !== "object" || value instanceof Atom) return code;
+  if (levelsLeft === 0) fail("a value is nested more than 1000 levels deep; use a sequence instead");
+  const items = value instanceof FiniteSet ? value.members : value.values.concat(value.keys ?? []);
+  for (const item of items) storedCodeOf(item, levelsLeft - 1);
+  return code;
 }
 
 function digits(number: number): string {
