@@ -192,18 +192,18 @@ describe("replay()", () => {
   test.each<[string, string, number, string]>(
     sampleOf(2, [
       ["an unknown option", "{ step: [] }", 151, "replay() has no option step; did you mean steps?"],
-      ["no steps", "{ initial: 1 }", 151, "steps: undefined is not a list of actions"],
+      ["no steps", "{ initial: 1 }", 151, 'the field "steps" is missing'],
       [
         "a wrong step",
         "{ initial: 1, steps: [3] }",
         151,
-        'steps[0]: 3 is not an action, such as "Timeout(n1)"',
+        "steps[0]: a step must be an action such as Timeout(n1), or a map { action: ..., message: ... }; got 3",
       ],
       [
         "a wrong choice",
         '{ initial: 1, steps: [{ action: "A", choice: "x" }] }',
         151,
-        'steps[0].choice: expected a whole number of 1 or more, got "x"',
+        "steps[0]: choice: expected a whole number >= 1, got x",
       ],
       [
         "an unknown parameter",
@@ -215,7 +215,7 @@ describe("replay()", () => {
         "a wrong claim",
         '{ steps: [], expect: "wins" }',
         151,
-        'expect: "wins" is not a valid outcome; use holds, violated[:NAME], reached:NAME, deadlock or throws[:NAME]',
+        "expect: invalid value wins; write holds, violated[:NAME], reached:NAME, deadlock or throws[:NAME]",
       ],
       [
         "a step that is not enabled",

@@ -35,6 +35,12 @@ describe("a scenario is refused with its line", () => {
       "s.yaml:4: invalid YAML: Flow sequence in block collection must be sufficiently indented and end with a ]",
     ],
     ["a field twice", "steps: []\nsteps: []", "s.yaml:4: invalid YAML: Map keys must be unique"],
+    ["an alias without an anchor", "steps:\n  - *Put", "s.yaml:4: invalid YAML: *Put refers to no anchor"],
+    [
+      "a number that is not finite",
+      "steps:\n  - action: Take(n1->n2)\n    message: { value: .inf }",
+      "s.yaml:5: Infinity is not a supported value in a scenario",
+    ],
     ["an unknown field", "step: []", "s.yaml:3: a scenario has no field step; did you mean steps?"],
     ["no steps", "expect: holds", 's.yaml:1: the field "steps" is missing'],
     [
