@@ -1,9 +1,12 @@
 /** The entry point of the `dscheck explore` page: the viewer with a live source, and a status bar above it. */
+
 import { render } from "preact";
 import { AskError, type LiveSource, openLiveSource } from "./live.ts";
 import { start } from "./page/app.tsx";
 import { ExploreBar } from "./page/explore-bar.tsx";
+import { KEYS, liveKeys } from "./page/keys.ts";
 import { LivePanel } from "./page/live-panel.tsx";
+import { createUiState } from "./ui-state.ts";
 
 /** The interval between status requests, normally and while a search runs. */
 const POLL_MS = 2000;
@@ -18,7 +21,8 @@ async function open(): Promise<void> {
   try {
     const source = await openLiveSource();
     addEventListener("popstate", () => source.followAddress());
-    start(source, root, LivePanel);
+    const ui = createUiState(source.snapshot, null);
+    start(ui, root, [...KEYS, ...liveKeys(source)], <LivePanel ui={ui} source={source} />);
     render(<ExploreBar source={source} />, bar);
     poll(source);
   } catch (error) {
@@ -32,7 +36,7 @@ async function open(): Promise<void> {
 
 /** Polls the status, with one request at a time and none while the page is hidden. */
 function poll(source: LiveSource): void {
-  const delay = source.bar.value.status.search.state === "running" ? POLL_SEARCH_MS : POLL_MS;
+  const delay = source.state.value.status.search.state === "running" ? POLL_SEARCH_MS : POLL_MS;
   setTimeout(async () => {
     if (document.visibilityState === "visible") await source.poll().catch(() => {});
     poll(source);

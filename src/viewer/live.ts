@@ -22,7 +22,7 @@ import { useNotation } from "../report/notation.ts";
 import { addTo } from "../walk/cached.ts";
 import type { TraceStep } from "../walk/trace.ts";
 import { changeText } from "./diagram/lanes.ts";
-import type { Choice, LiveCommands, Snapshot, TraceSource } from "./source.ts";
+import type { Snapshot } from "./source.ts";
 import { messageText } from "./words.ts";
 
 /** An error to show to the user, usually from the server. */
@@ -38,15 +38,6 @@ async function ask<Answer>(what: string, init: RequestInit = {}): Promise<Answer
 
 const POST = { method: "POST" };
 
-/** The data that the explore bar shows. */
-export interface ExploreSnapshot extends Pick<StateAnswer, "reached" | "outside" | "isCut"> {
-  readonly status: StatusAnswer;
-  /** Whether the server responds. */
-  readonly isThere: boolean;
-  /** A one-line notice about the path, or null. */
-  readonly notice: string | null;
-}
-
 const DEADLOCK = "deadlock";
 
 export type LiveSource = ReturnType<typeof liveSource>;
@@ -61,24 +52,37 @@ export async function openLiveSource(): Promise<LiveSource> {
   return liveSource(model, answer, notice);
 }
 
+/** `notice` is one line about the path. The source's commands never throw, but set `lastError`. */
 function liveSource({ run, status }: ModelAnswer, here: StateAnswer, notice: string | null) {
   let steps = withRelevance(here.steps, here.relevant);
   /** The path as it was before the user went back. It is used to mark a choice as "taken before". */
   let farthest = here.path;
+  /** Whether a request is pending. Commands are ignored meanwhile. */
   let isBusy = false;
+  /** Whether the server responds. */
   let isThere = true;
   let lastError: string | null = null;
   const snapshot = signal(snapshotNow());
-  const bar = signal(barNow());
-  const commands: LiveCommands = {
-    pick: (index) => goTo([...here.path, index]),
-    backTo: (step) => goTo(here.path.slice(0, step + 1)),
-    jump: (property) => void perform(() => jump(property)),
+  const state = signal(stateNow());
+  return {
+    snapshot,
+    state,
+    goTo,
+    pick: (index: number) => goTo([...here.path, index]),
+    /** Truncates the path after `step`. -1 also removes the initial state. */
+    backTo: (step: number) => goTo(here.path.slice(0, step + 1)),
+    /** Replaces the path with a shortest trace that violates `property`, which must be in `jumps`. */
+    jump: (property: string) => void perform(() => jump(property)),
     link: () => `${location.href.replace(/#.*$/, "")}#${linkText(here)}`,
-    scenario: () => ask(`scenario?path=${pathText(here.path)}`),
+    scenario: () => ask<{ name: string; text: string }>(`scenario?path=${pathText(here.path)}`),
+    startSearch: () => void perform(() => askStatus("search", POST)),
+    /** Works even while `jump` waits for the search. Ignores errors, because the next poll reports them. */
+    stopSearch: () => void askStatus("stop", POST).catch(() => {}),
+    followAddress,
+    reload,
+    dismissNotice,
+    poll,
   };
-  const source: TraceSource = { snapshot, commands, reports: null };
-  return { ...source, bar, followAddress, goTo, startSearch, stopSearch, reload, dismissNotice, poll };
 
   /** Loads the path in the page's URL after the user or the browser has changed the URL. */
   function followAddress(): void {
@@ -92,15 +96,6 @@ function liveSource({ run, status }: ModelAnswer, here: StateAnswer, notice: str
 
   function goTo(path: Path): void {
     void perform(() => show(path, "push"));
-  }
-
-  function startSearch(): void {
-    void perform(() => askStatus("search", POST));
-  }
-
-  /** Stops the search, even while `jump` is waiting for it. Ignores errors, because the next poll reports them. */
-  function stopSearch(): void {
-    askStatus("stop", POST).catch(() => {});
   }
 
   function reload(): void {
@@ -136,7 +131,7 @@ function liveSource({ run, status }: ModelAnswer, here: StateAnswer, notice: str
     }
   }
 
-  /** Runs a command, unless another command is running. Reports errors in the snapshot. */
+  /** Runs a command, unless another command is running. Reports errors in `lastError`. */
   async function perform(command: () => Promise<void>): Promise<void> {
     if (isBusy) return;
     isBusy = true;
@@ -197,20 +192,27 @@ function liveSource({ run, status }: ModelAnswer, here: StateAnswer, notice: str
 
   function notify(): void {
     snapshot.value = snapshotNow();
-    bar.value = barNow();
+    state.value = stateNow();
   }
 
-  function barNow(): ExploreSnapshot {
-    return { ...here, status, isThere, notice };
+  /** Returns the data of the explore bar and the live panel. */
+  function stateNow() {
+    const { path, offers } = here;
+    const { search } = status;
+    // If the user has gone back to this state, this is the choice that they took from it before.
+    const taken = commonLength(path, farthest) === path.length ? farthest[path.length] : undefined;
+    const choices = offers.map((offer, at) => choiceOf(offer, at === taken, run.networks));
+    const declared = run.declared.properties.filter(({ kind }) => kind !== "reachable");
+    const jumps =
+      search.state === "done"
+        ? [...new Set(search.found.map(({ property }) => property))]
+        : [...declared.map(({ name }) => name), DEADLOCK];
+    return { ...here, choices, jumps, status, isThere, isBusy, lastError, notice };
   }
 
   function snapshotNow(): Snapshot {
     useNotation(run.declared.notation);
-    const { path, title, offers, failures, end } = here;
     const { search } = status;
-    // If the user has gone back to this state, this is the choice that they took from it before.
-    const taken = commonLength(path, farthest) === path.length ? farthest[path.length] : undefined;
-    const declared = run.declared.properties.filter(({ kind }) => kind !== "reachable");
     return {
       subject: {
         ...run,
@@ -219,18 +221,7 @@ function liveSource({ run, status }: ModelAnswer, here: StateAnswer, notice: str
         facts: search.state === "done" ? [{ label: "search", value: search.summary }] : [],
         bounds: [],
       },
-      traces: [{ title, steps, failure: failures[0] ?? null }],
-      live: {
-        choices: offers.map((offer, at) => choiceOf(offer, at === taken, run.networks)),
-        violated: failures,
-        end,
-        jumps:
-          search.state === "done"
-            ? [...new Set(search.found.map(({ property }) => property))]
-            : [...declared.map(({ name }) => name), DEADLOCK],
-        busy: isBusy,
-        error: lastError,
-      },
+      traces: [{ title: here.title, steps, failure: here.failures[0] ?? null }],
     };
   }
 }
@@ -271,13 +262,14 @@ function commonLength(a: Path, b: Path): number {
   return length;
 }
 
-function choiceOf(offer: Offer, wasTaken: boolean, networks: readonly string[]): Choice {
-  const { action, actionName, fault, violates, repeats } = offer;
+/** Returns an offer as the live panel lists it. `notes` are short badges. */
+function choiceOf(offer: Offer, wasTaken: boolean, networks: readonly string[]) {
+  const { repeats } = offer;
   const notes = [
     ...(wasTaken ? ["taken before"] : []),
     ...(repeats === null ? [] : [`back to the state of step ${repeats}`]),
   ];
-  return { action, actionName, fault, violates, notes, detail: detailOf(offer, networks) };
+  return { ...offer, notes, detail: detailOf(offer, networks) };
 }
 
 /** Describes a possible step by its arguments and effects: `{term: 2}; sends n1→n2 Vote {…}; role → leader`. */

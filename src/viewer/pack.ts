@@ -82,7 +82,7 @@ export function packSnapshot({ subject, traces }: Snapshot): PackedSnapshot {
 export function unpackSnapshot(packed: PackedSnapshot): Snapshot {
   const { subject, texts, traces } = packed;
   const values = unpackValues(packed);
-  return { subject, traces: traces.map((trace) => unpackTrace(trace, values, texts)), live: null };
+  return { subject, traces: traces.map((trace) => unpackTrace(trace, values, texts)) };
 }
 
 class Pool<T> {

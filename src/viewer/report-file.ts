@@ -55,7 +55,6 @@ export function snapshotOfReport(text: string): Snapshot {
       bounds: report.bounds,
     },
     traces,
-    live: null,
   };
 }
 

@@ -7,47 +7,57 @@ import { signal } from "@preact/signals";
 import { decoded } from "../report/decoded.ts";
 import { type PackedSnapshot, packSnapshot, unpackSnapshot } from "./pack.ts";
 import { ReportFileError, snapshotOfReport } from "./report-file.ts";
-import { LINK, type Opened, type ReportCommands, type Snapshot, type TraceSource } from "./source.ts";
+import { LINK, type Opened, type Snapshot } from "./source.ts";
 
 /** The maximum length of a trace in a link. Chat and mail programs truncate longer URLs. */
 const LINK_MAX = 60_000;
 
-export function reportSource(own: Snapshot): TraceSource & { readonly reports: ReportCommands } {
+export type ReportSource = ReturnType<typeof reportSource>;
+
+/** The source's functions never throw, but set `opened.error` in the next snapshot. */
+export function reportSource(own: Snapshot) {
   const snapshot = signal(own);
-  const show = (run: Snapshot, opened: Opened): void => {
+  return { snapshot, open, openLink, close, link };
+
+  /** Shows the JSON report in a file. */
+  async function open(file: File): Promise<void> {
+    try {
+      const text = decoded(new Uint8Array(await file.arrayBuffer()));
+      show(snapshotOfReport(text), { from: file.name, error: null });
+    } catch (error) {
+      const why = error instanceof ReportFileError ? error.message : "the file could not be read";
+      // The previously opened run stays on the page.
+      const from = snapshot.value.opened?.from ?? null;
+      show(snapshot.value, { from, error: `Cannot open ${file.name}: ${why}.` });
+    }
+  }
+
+  /** Shows a trace that was embedded in a URL. */
+  async function openLink(text: string): Promise<void> {
+    try {
+      show(unpackSnapshot(await fromText(text)), { from: LINK, error: null });
+    } catch {
+      const error =
+        "The trace in the link cannot be read: the link was truncated, or is from another version of dscheck.";
+      show(own, { from: null, error });
+    }
+  }
+
+  /** Shows the page's own run again. */
+  function close(): void {
+    snapshot.value = own;
+  }
+
+  /** Encodes one trace for embedding in a URL. Returns null if the result is too long. */
+  async function link(trace: number): Promise<string | null> {
+    const { traces, ...rest } = snapshot.value;
+    const text = await toText(packSnapshot({ ...rest, traces: [traces[trace]] }));
+    return text.length > LINK_MAX ? null : text;
+  }
+
+  function show(run: Snapshot, opened: Opened): void {
     snapshot.value = { ...run, opened };
-  };
-  const reports: ReportCommands = {
-    open: async (file) => {
-      try {
-        const text = decoded(new Uint8Array(await file.arrayBuffer()));
-        show(snapshotOfReport(text), { from: file.name, error: null });
-      } catch (error) {
-        const why = error instanceof ReportFileError ? error.message : "the file could not be read";
-        // The previously opened run stays on the page.
-        const from = snapshot.value.opened?.from ?? null;
-        show(snapshot.value, { from, error: `Cannot open ${file.name}: ${why}.` });
-      }
-    },
-    openLink: async (text) => {
-      try {
-        show(unpackSnapshot(await fromText(text)), { from: LINK, error: null });
-      } catch {
-        const error =
-          "The trace in the link cannot be read: the link was truncated, or is from another version of dscheck.";
-        show(own, { from: null, error });
-      }
-    },
-    close: () => {
-      snapshot.value = own;
-    },
-    link: async (trace) => {
-      const { traces, ...rest } = snapshot.value;
-      const text = await toText(packSnapshot({ ...rest, traces: [traces[trace]] }));
-      return text.length > LINK_MAX ? null : text;
-    },
-  };
-  return { snapshot, commands: null, reports };
+  }
 }
 
 /** Compresses a snapshot and encodes it as URL-safe base64. */

@@ -1,11 +1,4 @@
-/**
- * The interface between the viewer and its data. A source is either a report, which has all its traces from the start,
- * or live (`dscheck explore`), with one path that grows and shrinks as the user picks steps.
- *
- * Snapshots are plain, immutable data, and the viewer compares them by identity.
- */
-import type { ReadonlySignal } from "@preact/signals";
-import type { FailureNow, ModelAnswer, Offer } from "../explore/api.ts";
+import type { FailureNow, ModelAnswer } from "../explore/api.ts";
 import type { BoundResult, Verdict } from "../search/result.ts";
 import type { Cause, TraceStep, Violation } from "../walk/trace.ts";
 
@@ -37,42 +30,6 @@ export interface ShownTrace {
   readonly omitsEnabled?: true;
 }
 
-/** An option that the user can pick: a successor of the last step, or an initial state if the path is empty. */
-export interface Choice extends Pick<Offer, "action" | "actionName" | "fault" | "violates"> {
-  /** Text that tells this choice from others with the same `action`, such as its messages and changes. May be empty. */
-  readonly detail: string;
-  /** Short badges, for example that the choice was taken before or returns to an earlier state. */
-  readonly notes: readonly string[];
-}
-
-export interface LiveSnapshot {
-  readonly choices: readonly Choice[];
-  /** The failures of the last state or the last step. */
-  readonly violated: readonly FailureNow[];
-  /** Why the last state has no successor; null if it has one. */
-  readonly end: "final" | "deadlock" | "bound" | null;
-  /** The properties that can be passed to `LiveCommands.jump`. */
-  readonly jumps: readonly string[];
-  /** Whether a request is pending. Commands are ignored meanwhile. */
-  readonly busy: boolean;
-  /** The one-line error of the last command, or null. */
-  readonly error: string | null;
-}
-
-/** The commands of a live page. Each produces a new snapshot. They never throw, but set `LiveSnapshot.error`. */
-export interface LiveCommands {
-  /** Takes `choices[index]` of the current snapshot. */
-  readonly pick: (index: number) => void;
-  /** Truncates the path after `step`. -1 also removes the initial state. */
-  readonly backTo: (step: number) => void;
-  /** Replaces the path with a shortest trace that violates `property`, which must be in `jumps`. */
-  readonly jump: (property: string) => void;
-  /** Returns a URL that opens the current path. */
-  readonly link: () => string;
-  /** Returns the current path as a scenario file. */
-  readonly scenario: () => Promise<{ readonly name: string; readonly text: string }>;
-}
-
 /** The value of `Opened.from` for a run that is embedded in the URL. */
 export const LINK = "the link";
 
@@ -84,34 +41,9 @@ export interface Opened {
   readonly error: string | null;
 }
 
-/** The commands of a report page. They never throw, but set `opened.error` in the next snapshot. */
-export interface ReportCommands {
-  /** Shows the JSON report in a file. */
-  readonly open: (file: {
-    readonly name: string;
-    readonly arrayBuffer: () => Promise<ArrayBuffer>;
-  }) => Promise<void>;
-  /** Shows a trace that was embedded in a URL. */
-  readonly openLink: (text: string) => Promise<void>;
-  /** Shows the page's own run again. */
-  readonly close: () => void;
-  /** Encodes one trace for embedding in a URL. Returns null if the result is too long. */
-  readonly link: (trace: number) => Promise<string | null>;
-}
-
 export interface Snapshot {
   readonly subject: Subject;
   /** Never empty. A live source has exactly one trace. */
   readonly traces: readonly ShownTrace[];
-  /** Null in a report. */
-  readonly live: LiveSnapshot | null;
   readonly opened?: Opened;
-}
-
-export interface TraceSource {
-  readonly snapshot: ReadonlySignal<Snapshot>;
-  /** Null exactly if the snapshot's `live` is null. */
-  readonly commands: LiveCommands | null;
-  /** Null if the page cannot open other runs. */
-  readonly reports: ReportCommands | null;
 }

@@ -2,14 +2,16 @@
  * The UI state: the selected trace and step, the filters, and the data derived from them. All of it is in signals, so a
  * component is redrawn only when a value that it read has changed.
  */
-import { computed, effect, signal } from "@preact/signals";
+
+import { computed, effect, type ReadonlySignal, signal } from "@preact/signals";
 import { repeats } from "../report/lasso.ts";
 import { useNotation } from "../report/notation.ts";
 import type { TraceStep } from "../walk/trace.ts";
 import { type Diagram, diagramOf, downRows, rowOf, shownSteps } from "./diagram/diagram.ts";
 import { linesOf } from "./diagram/lines.ts";
 import { addressOf, carriedIn, type LinkTarget, targetOf } from "./link.ts";
-import { LINK, type ShownTrace, type TraceSource } from "./source.ts";
+import type { ReportSource } from "./report-source.ts";
+import { LINK, type ShownTrace, type Snapshot } from "./source.ts";
 
 export type Theme = "light" | "dark" | "system";
 
@@ -18,8 +20,12 @@ const LONG = 20;
 
 export type UiState = ReturnType<typeof createUiState>;
 
-export function createUiState(source: TraceSource, start: LinkTarget) {
-  const snapshot = signal(source.snapshot.value);
+/** `reports` is null on a live page. */
+export function createUiState(source: ReadonlySignal<Snapshot>, reports: ReportSource | null) {
+  const isLive = reports === null;
+  // A live page manages its URL itself (see live.ts), and always opens at the last step.
+  const start = targetOf(isLive ? "" : location.hash);
+  const snapshot = signal(source.value);
   const traceAt = signal(Math.min(start.trace, snapshot.value.traces.length - 1));
   const hiddenLanes = signal<ReadonlySet<string>>(new Set());
   /** The user's choice for `causeOnly`. Null until the user chooses, so that the trace's default applies. */
@@ -49,14 +55,14 @@ export function createUiState(source: TraceSource, start: LinkTarget) {
   const laneNames = computed(() => lanes.value.map(({ name }) => name));
 
   // The listener is also called at once, so the notation is set before any value is formatted.
-  source.snapshot.subscribe((now) => {
+  source.subscribe((now) => {
     useNotation(now.subject.declared.notation);
     const was = steps.peek().length;
     const shown = snapshot.peek().traces;
     snapshot.value = now;
-    if (source.commands === null && snapshot.peek().traces !== shown) selectTrace(0);
+    if (!isLive && snapshot.peek().traces !== shown) selectTrace(0);
     // When a live path grows or shrinks, select its last step.
-    if (source.commands !== null && steps.peek().length !== was) wanted.value = steps.peek().length - 1;
+    if (isLive && steps.peek().length !== was) wanted.value = steps.peek().length - 1;
   });
 
   /** Selects a step. If the step is hidden, clears the filters. */
@@ -130,7 +136,7 @@ export function createUiState(source: TraceSource, start: LinkTarget) {
   if (Number.isFinite(start.step)) select(start.step);
 
   return {
-    source,
+    reports,
     snapshot,
     traceAt,
     trace,

@@ -3,7 +3,9 @@
 import { carriedIn } from "./link.ts";
 import { unpackSnapshot } from "./pack.ts";
 import { start } from "./page/app.tsx";
+import { KEYS } from "./page/keys.ts";
 import { fromText, reportSource } from "./report-source.ts";
+import { createUiState, followAddress } from "./ui-state.ts";
 
 async function open(): Promise<void> {
   const data = document.getElementById("data");
@@ -12,14 +14,16 @@ async function open(): Promise<void> {
   const own = JSON.parse(data.textContent ?? "") as string;
   const source = reportSource(unpackSnapshot(await fromText(own)));
   let carried = carriedIn(location.hash);
-  if (carried !== "") await source.reports.openLink(carried);
-  start(source, root);
+  if (carried !== "") await source.openLink(carried);
+  const ui = createUiState(source.snapshot, source);
+  followAddress(ui);
+  start(ui, root, KEYS);
   source.snapshot.subscribe(({ subject: { spec, verdict } }) => {
     document.title = verdict === null ? spec : `${spec}: ${verdict}`;
   });
   addEventListener("hashchange", () => {
     const now = carriedIn(location.hash);
-    if (now !== "" && now !== carried) void source.reports.openLink(now);
+    if (now !== "" && now !== carried) void source.openLink(now);
     carried = now;
   });
 }

@@ -19,7 +19,6 @@ function snapshot(steps: number, nodes = 3): Snapshot {
       { title: "one", steps: syntheticTrace(steps, nodes), failure: null },
       { title: "none", steps: [], failure: null },
     ],
-    live: null,
   };
 }
 

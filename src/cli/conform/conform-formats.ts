@@ -106,5 +106,5 @@ function html({ report, run, traces }: FormatInput): string {
   });
   const facts = summaryOf(report).map(([label, value]) => ({ label: label.toLowerCase(), value }));
   const subject = { ...run, verdict: null, facts, bounds: [] };
-  return snapshotPage(`${run.spec}: ${report.verdict}`, { subject, traces: shown, live: null });
+  return snapshotPage(`${run.spec}: ${report.verdict}`, { subject, traces: shown });
 }

@@ -107,7 +107,6 @@ function snapshotOf({ run, result }: ReportInput): Snapshot {
       bounds: result.bounds,
     },
     traces: traces.length > 0 ? traces : [{ title: verdictInWords(run, result), steps: [], failure: null }],
-    live: null,
   };
 }
 

@@ -1,44 +1,40 @@
 /** The root of the page: header, toolbar, diagram, details, help, and announcements for screen readers. */
+
 import { effect } from "@preact/signals";
-import { type ComponentType, render } from "preact";
+import { type ComponentChildren, render } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import { DiagramPanel } from "../diagram/diagram-panel.tsx";
-import { targetOf } from "../link.ts";
-import type { TraceSource } from "../source.ts";
-import { createUiState, followAddress, type UiState } from "../ui-state.ts";
+import type { UiState } from "../ui-state.ts";
 import { announcementOf, endingText } from "../words.ts";
 import { Details } from "./details.tsx";
 import { Header, Toolbar } from "./header.tsx";
-import { KEYS, listenToKeys } from "./keys.ts";
+import { type Key, listenToKeys } from "./keys.ts";
 import { Timeline } from "./timeline.tsx";
 
-/** Renders the viewer into `root`; call it once per page. A live page passes a `Panel` to show above the details. */
-export function start(source: TraceSource, root: HTMLElement, Panel?: Panel): void {
-  // A live page manages its URL itself (see live.ts), and always opens at the last step.
-  const isLive = source.commands !== null;
-  const ui = createUiState(
-    source,
-    isLive ? { trace: 0, step: Number.POSITIVE_INFINITY } : targetOf(location.hash),
-  );
+/** Renders the viewer into `root`; call it once per page. A live page passes a `panel` to show above the details. */
+export function start(ui: UiState, root: HTMLElement, keys: readonly Key[], panel?: ComponentChildren): void {
   effect(() => {
     if (ui.theme.value === "system") delete document.documentElement.dataset.theme;
     else document.documentElement.dataset.theme = ui.theme.value;
   });
-  listenToKeys(ui);
-  if (!isLive) followAddress(ui);
+  listenToKeys(ui, keys);
   addEventListener("beforeprint", () => {
     ui.printing.value = true;
   });
   addEventListener("afterprint", () => {
     ui.printing.value = false;
   });
-  render(<App ui={ui} Panel={Panel} />, root);
+  render(<App ui={ui} keys={keys} panel={panel} />, root);
   root.querySelector<HTMLElement>(".diagram-scroll")?.focus({ preventScroll: true });
 }
 
-type Panel = ComponentType<{ readonly ui: UiState }>;
+interface AppProps {
+  readonly ui: UiState;
+  readonly keys: readonly Key[];
+  readonly panel?: ComponentChildren;
+}
 
-function App({ ui, Panel }: { readonly ui: UiState; readonly Panel: Panel | undefined }) {
+function App({ ui, keys, panel }: AppProps) {
   const isEmpty = ui.steps.value.length === 0;
   return (
     <>
@@ -47,10 +43,10 @@ function App({ ui, Panel }: { readonly ui: UiState; readonly Panel: Panel | unde
       <Toolbar ui={ui} />
       <main class={isEmpty ? "main empty" : "main"} style={{ "--diagram": `${share(ui)}fr` }}>
         {!isEmpty && <DiagramPanel ui={ui} />}
-        <Details ui={ui} first={Panel !== undefined && <Panel ui={ui} />} />
+        <Details ui={ui} first={panel} />
       </main>
       <Announcer ui={ui} />
-      <Help ui={ui} />
+      <Help ui={ui} keys={keys} />
     </>
   );
 }
@@ -76,13 +72,12 @@ function Announcer({ ui }: { readonly ui: UiState }) {
   );
 }
 
-function Help({ ui }: { readonly ui: UiState }) {
+function Help({ ui, keys }: AppProps) {
   const dialog = useRef<HTMLDialogElement>(null);
   const isOpen = ui.helpOpen.value;
   useEffect(() => {
     if (isOpen) dialog.current?.showModal();
   }, [isOpen]);
-  const isLive = ui.snapshot.value.live !== null;
   return (
     <dialog
       ref={dialog}
@@ -105,7 +100,7 @@ function Help({ ui }: { readonly ui: UiState }) {
       <table>
         <caption>Keyboard shortcuts</caption>
         <tbody>
-          {KEYS.filter(({ live }) => live !== true || isLive).map(({ shown, meaning }) => (
+          {keys.map(({ shown, meaning }) => (
             <tr key={shown}>
               <th scope="row">
                 {shown.split(" ").map((key) => (

@@ -225,7 +225,7 @@ function unbroken(action: string): string {
 function EnabledPanel({ ui }: { readonly ui: UiState }) {
   const step = ui.step.value;
   const before = ui.before.value;
-  if (step === null || ui.snapshot.value.live !== null || ui.trace.value.omitsEnabled) return null;
+  if (step === null || ui.reports === null || ui.trace.value.omitsEnabled) return null;
   const isLast = ui.position.value === ui.steps.value.length - 1;
   const next = ui.steps.value[ui.position.value + 1]?.action;
   const instead = before?.enabled.filter((text) => text !== step.action);

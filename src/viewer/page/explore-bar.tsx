@@ -1,10 +1,10 @@
 /** The bar above the `dscheck explore` page: the background search, facts about the last state, and notices. */
 import type { SearchStatus } from "../../explore/api.ts";
 import { grouped, plural } from "../../report/layout.ts";
-import type { ExploreSnapshot, LiveSource } from "../live.ts";
+import type { LiveSource } from "../live.ts";
 
 export function ExploreBar({ source }: { readonly source: LiveSource }) {
-  const now = source.bar.value;
+  const now = source.state.value;
   const { file } = source.snapshot.value.subject;
   return (
     <>
@@ -35,7 +35,7 @@ export function ExploreBar({ source }: { readonly source: LiveSource }) {
       <section class="explore-line" aria-label="Search and current state">
         <Search source={source} search={now.status.search} />
         <span class="grow" />
-        <Here now={now} />
+        <Here source={source} />
       </section>
     </>
   );
@@ -94,7 +94,8 @@ function Search({ source, search }: { readonly source: LiveSource; readonly sear
 }
 
 /** Shows badges for the last state of the path: reached properties, violated constraints, and bounds that were hit. */
-function Here({ now: { reached, outside, isCut } }: { readonly now: ExploreSnapshot }) {
+function Here({ source }: { readonly source: LiveSource }) {
+  const { reached, outside, isCut } = source.state.value;
   return (
     <>
       {reached.map((name) => (

@@ -1,15 +1,18 @@
 /** The page header, with the run, its verdict and the choice of trace, and the toolbar. */
+
 import { type ComponentChildren, Fragment } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import type { Verdict } from "../../search/result.ts";
 import { addressOf } from "../link.ts";
-import type { ReportCommands, Subject } from "../source.ts";
+import type { ReportSource } from "../report-source.ts";
+import type { Subject } from "../source.ts";
 import type { Theme, UiState } from "../ui-state.ts";
 import { CopyButton } from "./copy-button.tsx";
 import { Story } from "./story.tsx";
 
 export function Header({ ui }: { readonly ui: UiState }) {
-  const { subject, traces, live } = ui.snapshot.value;
+  const { subject, traces } = ui.snapshot.value;
+  const { reports } = ui;
   return (
     <header class="head">
       <div class="head-line">
@@ -19,9 +22,9 @@ export function Header({ ui }: { readonly ui: UiState }) {
         {subject.verdict !== null && (
           <span class={`verdict ${lookOf(subject.verdict)}`}>{subject.verdict}</span>
         )}
-        {live !== null && <span class="verdict live">exploring</span>}
+        {reports === null && <span class="verdict live">exploring</span>}
         <span class="grow" />
-        {ui.source.reports !== null && <OpenReport reports={ui.source.reports} />}
+        {reports !== null && <OpenReport reports={reports} />}
         <ThemeSwitch ui={ui} />
         <button type="button" onClick={() => (ui.helpOpen.value = true)} aria-keyshortcuts="?">
           Help <kbd>?</kbd>
@@ -45,7 +48,7 @@ export function Header({ ui }: { readonly ui: UiState }) {
             </select>
           </label>
         )}
-        <details class="about" open={ui.steps.value.length === 0 && live === null}>
+        <details class="about" open={ui.steps.value.length === 0 && reports !== null}>
           <summary>Run details: command, parameters, bounds, counts</summary>
           <dl>
             {factsOf(subject).map(({ label, value }) => (
@@ -59,7 +62,7 @@ export function Header({ ui }: { readonly ui: UiState }) {
         {subject.command !== "" && (
           <CopyButton label="Copy the command" text={() => subject.command} ui={ui} />
         )}
-        {ui.source.reports !== null && ui.steps.value.length > 0 && (
+        {reports !== null && ui.steps.value.length > 0 && (
           <CopyButton
             label="Copy a link with the trace"
             text={() => linkWithTrace(ui)}
@@ -73,13 +76,13 @@ export function Header({ ui }: { readonly ui: UiState }) {
 }
 
 async function linkWithTrace(ui: UiState): Promise<string | null> {
-  const carried = await ui.source.reports!.link(ui.traceAt.value);
+  const carried = await ui.reports!.link(ui.traceAt.value);
   if (carried === null) return null;
   return location.href.replace(/#.*$/s, "") + addressOf({ trace: 0, step: ui.position.value }, carried);
 }
 
 /** Opens the JSON report of another run, from a file dialog or from a file dropped anywhere on the page. */
-function OpenReport({ reports }: { readonly reports: ReportCommands }) {
+function OpenReport({ reports }: { readonly reports: ReportSource }) {
   const input = useRef<HTMLInputElement>(null);
   const open = (files: FileList | null | undefined): void => {
     const [file] = files ?? [];
@@ -121,7 +124,7 @@ function OpenReport({ reports }: { readonly reports: ReportCommands }) {
 
 function OpenedLine({ ui }: { readonly ui: UiState }) {
   const { opened } = ui.snapshot.value;
-  const { reports } = ui.source;
+  const { reports } = ui;
   if (opened === undefined || reports === null) return null;
   return (
     <p class="opened" role="status">

@@ -1,12 +1,12 @@
 /** The keyboard shortcuts of the page. */
+import type { LiveSource } from "../live.ts";
 import type { UiState } from "../ui-state.ts";
 
-interface Key {
+export interface Key {
   /** Values of `KeyboardEvent.key`. */
   readonly keys: readonly string[];
   readonly shown: string;
   readonly meaning: string;
-  readonly live?: true;
   readonly act: (ui: UiState, key: string) => void;
 }
 
@@ -66,37 +66,36 @@ export const KEYS: readonly Key[] = [
       v.helpOpen.value = true;
     },
   },
-  {
-    keys: ["1", "2", "3", "4", "5", "6", "7", "8", "9"],
-    shown: "1 … 9",
-    meaning: "take the step with this number",
-    live: true,
-    act: (v, key) => {
-      const live = v.snapshot.value.live;
-      const index = Number(key) - 1;
-      const atEnd = v.position.value === v.steps.value.length - 1;
-      if (live !== null && !live.busy && atEnd && index < live.choices.length) v.source.commands?.pick(index);
-    },
-  },
-  {
-    keys: ["Backspace"],
-    shown: "Backspace",
-    meaning: "undo the last step",
-    live: true,
-    act: (v) => {
-      if (v.steps.value.length > 0) v.source.commands?.backTo(v.steps.value.length - 2);
-    },
-  },
 ];
 
-export function listenToKeys(ui: UiState): void {
-  const byKey = new Map(KEYS.flatMap((one) => one.keys.map((key) => [key, one] as const)));
+/** The additional keys of a live page. */
+export function liveKeys({ state, pick, backTo }: LiveSource): Key[] {
+  return [
+    {
+      keys: ["1", "2", "3", "4", "5", "6", "7", "8", "9"],
+      shown: "1 … 9",
+      meaning: "take the step with this number",
+      act: (v, key) => {
+        const index = Number(key) - 1;
+        if (v.position.value === v.steps.value.length - 1 && index < state.value.offers.length) pick(index);
+      },
+    },
+    {
+      keys: ["Backspace"],
+      shown: "Backspace",
+      meaning: "undo the last step",
+      act: (v) => v.steps.value.length > 0 && backTo(v.steps.value.length - 2),
+    },
+  ];
+}
+
+export function listenToKeys(ui: UiState, keys: readonly Key[]): void {
+  const byKey = new Map(keys.flatMap((one) => one.keys.map((key) => [key, one] as const)));
   addEventListener("keydown", (event) => {
     const found = byKey.get(event.key);
     if (found === undefined || event.ctrlKey || event.altKey || event.metaKey) return;
     // Ask the page, because `ui.helpOpen` changes only some time after the dialog has closed.
     if (document.querySelector("dialog[open]") !== null) return;
-    if (found.live === true && ui.snapshot.value.live === null) return;
     if (belongsToFocus(event)) return;
     event.preventDefault();
     found.act(ui, event.key);

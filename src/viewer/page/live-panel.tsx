@@ -1,45 +1,49 @@
 /** The panel of a live page, in which the user picks the next step, goes back, or jumps to a violation. */
+
 import { useState } from "preact/hooks";
-import type { LiveCommands, LiveSnapshot } from "../source.ts";
+import type { LiveSource } from "../live.ts";
 import type { UiState } from "../ui-state.ts";
 import { CopyButton } from "./copy-button.tsx";
 
-export function LivePanel({ ui }: { readonly ui: UiState }) {
-  const { live } = ui.snapshot.value;
-  const { commands } = ui.source;
-  if (live === null || commands === null) return null;
+interface LiveProps {
+  readonly ui: UiState;
+  readonly source: LiveSource;
+}
+
+export function LivePanel({ ui, source }: LiveProps) {
+  const live = source.state.value;
   const atEnd = ui.position.value === ui.steps.value.length - 1;
   return (
-    <section class="panel live" aria-labelledby="live-title" aria-busy={live.busy}>
+    <section class="panel live" aria-labelledby="live-title" aria-busy={live.isBusy}>
       <div class="panel-head">
         <h2 id="live-title">
           {ui.steps.value.length === 0 ? "Pick an initial state" : "Pick the next step"}
         </h2>
-        <Tools ui={ui} live={live} commands={commands} />
+        <Tools ui={ui} source={source} />
       </div>
-      {live.error !== null && (
+      {live.lastError !== null && (
         <p class="message" role="alert">
-          {live.error}
+          {live.lastError}
         </p>
       )}
-      {live.violated.map(({ property, instance, kind }) => (
+      {live.failures.map(({ property, instance, kind }) => (
         <p key={property + instance} class="violated" role="alert">
           {kind === "deadlock"
             ? "This is a deadlock."
             : `${property}${instance} ${kind === "invariant" || kind === "step" ? "is violated" : "fails"} here.`}
         </p>
       ))}
-      {atEnd ? <Choices ui={ui} live={live} commands={commands} /> : <BackHere ui={ui} commands={commands} />}
+      {atEnd ? <Choices ui={ui} source={source} /> : <BackHere ui={ui} source={source} />}
     </section>
   );
 }
 
-function BackHere({ ui, commands }: { readonly ui: UiState; readonly commands: LiveCommands }) {
+function BackHere({ ui, source }: LiveProps) {
   const step = ui.step.value?.step ?? 0;
   return (
     <p>
       You are viewing step {step}, which is not the last step.{" "}
-      <button type="button" onClick={() => commands.backTo(step)}>
+      <button type="button" onClick={() => source.backTo(step)}>
         Continue from step {step}
       </button>
     </p>
@@ -52,13 +56,8 @@ const END_TEXTS = {
   bound: "No action is enabled, because a bound or budget was reached.",
 } as const;
 
-interface ChoicesProps {
-  readonly ui: UiState;
-  readonly live: LiveSnapshot;
-  readonly commands: LiveCommands;
-}
-
-function Choices({ live, commands }: ChoicesProps) {
+function Choices({ source }: LiveProps) {
+  const live = source.state.value;
   const [text, search] = useState("");
   if (live.end !== null) return <p>{END_TEXTS[live.end]}</p>;
   const wanted = text.trim().toLowerCase();
@@ -84,8 +83,8 @@ function Choices({ live, commands }: ChoicesProps) {
             <button
               type="button"
               class="choice"
-              aria-disabled={live.busy}
-              onClick={() => live.busy || commands.pick(index)}
+              aria-disabled={live.isBusy}
+              onClick={() => live.isBusy || source.pick(index)}
             >
               <kbd>{index < 9 ? index + 1 : ""}</kbd>
               <span class="choice-action">{choice.action}</span>
@@ -109,14 +108,15 @@ function Choices({ live, commands }: ChoicesProps) {
   );
 }
 
-function Tools({ ui, live, commands }: ChoicesProps) {
+function Tools({ ui, source }: LiveProps) {
+  const { jumps } = source.state.value;
   const last = ui.steps.value.length - 1;
   return (
     <div class="live-tools">
-      <button type="button" disabled={last < 0} onClick={() => commands.backTo(last - 1)}>
+      <button type="button" disabled={last < 0} onClick={() => source.backTo(last - 1)}>
         Back one step
       </button>
-      {live.jumps.length > 0 && (
+      {jumps.length > 0 && (
         <label>
           <span class="hidden">Go to a violation</span>
           <select
@@ -124,11 +124,11 @@ function Tools({ ui, live, commands }: ChoicesProps) {
             onChange={(event) => {
               const property = event.currentTarget.value;
               event.currentTarget.value = "";
-              if (property !== "") commands.jump(property);
+              if (property !== "") source.jump(property);
             }}
           >
             <option value="">Go to a violation of…</option>
-            {live.jumps.map((property) => (
+            {jumps.map((property) => (
               <option key={property} value={property}>
                 {property}
               </option>
@@ -136,16 +136,16 @@ function Tools({ ui, live, commands }: ChoicesProps) {
           </select>
         </label>
       )}
-      <CopyButton label="Copy link" text={() => commands.link()} ui={ui} />
-      <button type="button" onClick={() => void download(commands)}>
+      <CopyButton label="Copy link" text={() => source.link()} ui={ui} />
+      <button type="button" onClick={() => void download(source)}>
         Download scenario
       </button>
     </div>
   );
 }
 
-async function download(commands: LiveCommands): Promise<void> {
-  const { name, text } = await commands.scenario();
+async function download(source: LiveSource): Promise<void> {
+  const { name, text } = await source.scenario();
   const address = URL.createObjectURL(new Blob([text], { type: "text/plain" }));
   const link = document.createElement("a");
   link.href = address;
