@@ -58,17 +58,32 @@ export function sizeOf(system: TransitionSystem): { states: number; steps: numbe
 /** Explores the model until it has found more than `statesMax` states. Throws a RuleError on a spec error. */
 export function behavioursOf(stepper: Stepper, observer: Observer, statesMax: number): TransitionSystem {
   const labels = new Labels();
-  const steps = new StepList();
+  const steps = { firstStep: [0], label: [] as number[], target: [] as number[], choice: [] as number[] };
+  /** Adds the steps of the next state. A step with the same label and target as an earlier one is dropped. */
+  const addState = (all: readonly (readonly [label: number, target: number])[]): void => {
+    const seen = new Set<number>();
+    for (const [choice, [label, target]] of all.entries()) {
+      const key = label * 2 ** 26 + target;
+      if (seen.has(key)) continue;
+      seen.add(key);
+      steps.label.push(label);
+      steps.target.push(target);
+      steps.choice.push(choice);
+    }
+    steps.firstStep.push(steps.label.length);
+  };
   const memoized = new MemoizedSteps(stepper);
   const idOf = new Map<string, number>();
   // The queue, indexed by state id minus FIRST. An entry becomes null when its state is expanded.
   const waiting: (Numbers | null)[] = [];
   const enter = (state: Numbers): number => cached(idOf, state.join(), () => FIRST + waiting.push(state) - 1);
-  stepper.initialStates().forEach((parts, choice) => {
-    steps.add(labels.idOf(observer.initial(parts)), enter(memoized.numbersOf(parts)), choice);
-  });
-  steps.endState();
-  steps.endState();
+  addState(
+    stepper
+      .initialStates()
+      .map((parts) => [labels.idOf(observer.initial(parts)), enter(memoized.numbersOf(parts))]),
+  );
+  // ENDED has no steps.
+  addState([]);
   let next = 0;
   // Test the limit only between states, so that every state is either fully expanded or not at all.
   for (; next < waiting.length && waiting.length <= statesMax; next++) {
@@ -77,20 +92,19 @@ export function behavioursOf(stepper: Stepper, observer: Observer, statesMax: nu
     const parts = memoized.partsOf(state);
     const isInside = stepper.isInside(parts);
     const { successors, cut } = isInside ? memoized.expand(state) : { successors: [], cut: true };
-    successors.forEach((successor, choice) => {
-      steps.add(labels.idOf(observer.step(parts, successor)), enter(successor.numbers), choice);
-    });
     if (successors.length === 0) {
       const label = labels.idOf(observer.end(cut ? "bound" : stepper.isFinal(parts) ? "final" : "deadlock"));
-      if (label !== HIDDEN) steps.add(label, ENDED, 0);
-    }
-    steps.endState();
+      addState(label === HIDDEN ? [] : [[label, ENDED]]);
+    } else addState(successors.map((one) => [labels.idOf(observer.step(parts, one)), enter(one.numbers)]));
   }
-  for (let at = next; at < waiting.length; at++) steps.endState();
+  for (let at = next; at < waiting.length; at++) addState([]);
   return {
     stateCount: FIRST + waiting.length,
     expandedCount: FIRST + next,
-    ...steps.arrays(),
+    firstStep: Int32Array.from(steps.firstStep),
+    label: Int32Array.from(steps.label),
+    target: Int32Array.from(steps.target),
+    choice: Int32Array.from(steps.choice),
     labels: labels.texts,
   };
 }
@@ -137,37 +151,5 @@ class Labels {
 
   idOf(text: string): number {
     return cached(this.#ids, text, () => this.texts.push(text) - 1);
-  }
-}
-
-/** The steps, ordered by source state. A step with the same source, label and target as an earlier one is dropped. */
-class StepList {
-  readonly #firstStep: number[] = [0];
-  readonly #label: number[] = [];
-  readonly #target: number[] = [];
-  readonly #choice: number[] = [];
-  readonly #here = new Set<number>();
-
-  add(label: number, target: number, choice: number): void {
-    const key = label * 2 ** 26 + target;
-    if (this.#here.has(key)) return;
-    this.#here.add(key);
-    this.#label.push(label);
-    this.#target.push(target);
-    this.#choice.push(choice);
-  }
-
-  endState(): void {
-    this.#here.clear();
-    this.#firstStep.push(this.#label.length);
-  }
-
-  arrays(): Pick<TransitionSystem, "firstStep" | "label" | "target" | "choice"> {
-    return {
-      firstStep: Int32Array.from(this.#firstStep),
-      label: Int32Array.from(this.#label),
-      target: Int32Array.from(this.#target),
-      choice: Int32Array.from(this.#choice),
-    };
   }
 }

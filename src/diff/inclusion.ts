@@ -48,25 +48,23 @@ export function* inclusionInParts(
   pairsMax: number,
 ): Generator<void, Inclusion, void> {
   const sets = new StateSets(b, pairsMax * MEMBERS_PER_PAIR);
-  const taken = new Antichains(sets);
+  const take = antichains(sets);
   let isPartial = false;
   let pairs = 0;
-  let level = new Pairs();
-  const enter = (into: Pairs, state: number, set: number, before: number, label: number): void => {
-    if (sets.isOpen(set)) isPartial = true;
-    else into.add(state, set, before, label);
+  let level: Pair[] = [];
+  const enter = (into: Pair[], pair: Pair): void => {
+    if (sets.isOpen(pair.set)) isPartial = true;
+    else into.push(pair);
   };
-  enter(level, BEFORE, sets.initial(), -1, HIDDEN);
-  // All explored pairs with their predecessors, for reconstructing the observations that lead to a pair.
-  const history = new Pairs();
-  while (level.size > 0) {
-    const next = new Pairs();
+  enter(level, { state: BEFORE, set: sets.initial(), before: null, label: HIDDEN });
+  while (level.length > 0) {
+    const next: Pair[] = [];
     // A difference found at this level is known to be shortest only if no earlier level had an unexpanded state.
     const isShortest = !isPartial;
-    for (let at = 0; at < level.size; at++) {
-      const state = level.state[at];
-      const set = level.set[at];
-      if (!taken.take(state, set)) continue;
+    // The loop also visits the pairs that hidden steps add to this level.
+    for (const pair of level) {
+      const { state, set } = pair;
+      if (!take(state, set)) continue;
       if (state >= a.expandedCount) {
         isPartial = true;
         continue;
@@ -74,22 +72,21 @@ export function* inclusionInParts(
       if (pairs === pairsMax || sets.isFull) return { pairs, difference: null, undecided: "pairs" };
       pairs++;
       if (pairs % PAIRS_AT_ONCE === 0) yield;
-      const self = history.add(state, set, level.before[at], level.label[at]);
       for (let step = a.firstStep[state]; step < a.firstStep[state + 1]; step++) {
         const label = a.label[step];
         const target = a.target[step];
         if (label === HIDDEN) {
-          level.add(target, set, self, HIDDEN);
+          level.push({ state: target, set, before: pair, label });
           continue;
         }
         const after = sets.after(set, label);
         if (after === EMPTY) {
-          const word = [...history.labelsTo(self), label];
+          const word = [...labelsTo(pair), label];
           const instead = sets.labelsOf(set);
           const difference = { word, path: shortestPath(a, word), instead, isShortest };
           return { pairs, difference, undecided: null };
         }
-        enter(next, target, after, self, label);
+        enter(next, { state: target, set: after, before: pair, label });
       }
     }
     level = next;
@@ -102,56 +99,41 @@ const MEMBERS_PER_PAIR = 10;
 
 const EMPTY = -1;
 
-/** A list of (state, set) pairs. Each also has its predecessor's index (or -1) and the label of the step to it. */
-class Pairs {
-  readonly state: number[] = [];
-  readonly set: number[] = [];
-  readonly before: number[] = [];
-  readonly label: number[] = [];
-
-  get size(): number {
-    return this.state.length;
-  }
-
-  add(state: number, set: number, before: number, label: number): number {
-    this.state.push(state);
-    this.set.push(set);
-    this.before.push(before);
-    this.label.push(label);
-    return this.state.length - 1;
-  }
-
-  /** Returns the labels of the observed steps on the path to a pair. */
-  labelsTo(pair: number): number[] {
-    const labels: number[] = [];
-    for (let at = pair; at >= 0; at = this.before[at])
-      if (this.label[at] !== HIDDEN) labels.push(this.label[at]);
-    return labels.reverse();
-  }
+/** A state of A and a set of B's states, with the previous pair and the label of the step from that pair. */
+interface Pair {
+  readonly state: number;
+  readonly set: number;
+  readonly before: Pair | null;
+  readonly label: number;
 }
 
-/** Remembers the explored pairs (state of A, set of B's states), to skip redundant pairs; see the file header. */
-class Antichains {
-  /** A new set is compared with at most this many earlier sets, so that the test costs less than it saves. */
-  static readonly #LOOKED_AT_MAX = 16;
-  readonly #sets: StateSets;
+/** Returns the labels of the observed steps on the path to a pair. */
+function labelsTo(pair: Pair): number[] {
+  const labels: number[] = [];
+  for (let at: Pair | null = pair; at !== null; at = at.before)
+    if (at.label !== HIDDEN) labels.push(at.label);
+  return labels.reverse();
+}
+
+/** A new set is compared with at most this many earlier sets, so that the test costs less than it saves. */
+const LOOKED_AT_MAX = 16;
+
+/**
+ * Returns a function that records a pair, to skip redundant pairs (see the file header). That function returns false if
+ * `state` was already paired with `set`, or recently with a subset of `set`.
+ */
+function antichains(sets: StateSets): (state: number, set: number) => boolean {
   /** For each state: all sets that it was paired with, and those among them that were explored. */
-  readonly #byState = new Map<number, { readonly seen: Set<number>; readonly least: number[] }>();
-
-  constructor(sets: StateSets) {
-    this.#sets = sets;
-  }
-
-  /** Records a pair. Returns false if `state` was already paired with `set`, or recently with a subset of `set`. */
-  take(state: number, set: number): boolean {
-    const { seen, least } = cached(this.#byState, state, () => ({ seen: new Set<number>(), least: [] }));
+  const byState = new Map<number, { readonly seen: Set<number>; readonly least: number[] }>();
+  return (state, set) => {
+    const { seen, least } = cached(byState, state, () => ({ seen: new Set<number>(), least: [] }));
     if (seen.has(set)) return false;
     seen.add(set);
-    const from = Math.max(0, least.length - Antichains.#LOOKED_AT_MAX);
-    for (let at = from; at < least.length; at++) if (this.#sets.isWithin(least[at], set)) return false;
+    const from = Math.max(0, least.length - LOOKED_AT_MAX);
+    for (let at = from; at < least.length; at++) if (sets.isWithin(least[at], set)) return false;
     least.push(set);
     return true;
-  }
+  };
 }
 
 /** Interns sets of states of one system as numbers. Each set is closed under hidden steps. */

@@ -43,11 +43,6 @@ export interface Asked {
 
 export type Question<T> = (asked: Asked) => T;
 
-export interface FindLimits {
-  readonly statesMax: number;
-  readonly isStopped: () => boolean;
-}
-
 export interface Found {
   /** The path to the matching state; null if none was found. */
   readonly path: Path | null;
@@ -162,7 +157,7 @@ export class Session {
    * Finds a shortest extension of `path` to a state that satisfies `test`. Like a check, it does not expand states that
    * violate a constraint. The result is deterministic unless `isStopped` ends the search.
    */
-  find(path: Path, test: Question<boolean>, { statesMax, isStopped }: FindLimits): Found {
+  find(path: Path, test: Question<boolean>, statesMax: number, isStopped: () => boolean): Found {
     const { path: start, states } = this.#follow(path);
     const here = expectState(states.at(-1));
     if (this.#asked(here, test)) return { path: start, states: 1, depth: 0, isCut: false, ended: "found" };

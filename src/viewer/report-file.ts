@@ -2,6 +2,7 @@
  * Converts a JSON report to a snapshot, so that a report page can show another run. A report has whole states only at
  * the ends of a trace. The states in between are rebuilt from the changes that each step lists.
  */
+
 import type { CheckReport, ReportedChange, ReportedStep, ReportedViolation } from "../report/formats/json.ts";
 import {
   format,
@@ -15,7 +16,9 @@ import {
 import { jsonMistake } from "../report/json-mistake.ts";
 import { grouped, plural } from "../report/layout.ts";
 import { inNotation } from "../report/notation.ts";
+import { addTo } from "../walk/cached.ts";
 import type { Itf, ItfState, TraceStep } from "../walk/trace.ts";
+import { BLANK_STEP } from "../walk/trace.ts";
 import type { ShownTrace, Snapshot } from "./source.ts";
 
 /** The file cannot be shown. The message says in one line why, and what to do. */
@@ -78,27 +81,10 @@ function traceOf(violation: ReportedViolation): ShownTrace {
   const { title, trace, causes, loopTo, fair, dueAt } = violation;
   const known = messagesOf(trace);
   let state: ItfState = {};
-  const steps = trace.map((step): TraceStep => {
-    state = step.state ?? stateAfter(state, step.changed ?? {}, known);
-    return {
-      step: step.step,
-      action: step.action,
-      actionName: step.action?.replace(/\(.*$/s, "") ?? null,
-      location: null,
-      arguments: step.arguments ?? {},
-      fault: step.fault ?? false,
-      ...(step.faultKind && { faultKind: step.faultKind as NonNullable<TraceStep["faultKind"]> }),
-      state,
-      sent: step.sent ?? [],
-      received: step.received ?? [],
-      discarded: step.discarded ?? [],
-      lost: step.lost ?? [],
-      doubled: step.doubled ?? [],
-      ...(step.operations && { operations: step.operations }),
-      enabled: [],
-      relevant: step.relevant ?? false,
-      choice: null,
-    };
+  const steps = trace.map(({ changed = {}, lists: _, ...step }) => {
+    state = step.state ?? stateAfter(state, changed, known);
+    const actionName = step.action?.replace(/\(.*$/s, "") ?? null;
+    return { ...BLANK_STEP, ...step, actionName, state } as TraceStep;
   });
   const ending = loopTo !== null && { loopTo, fair: fair ?? [], ...(dueAt === undefined ? {} : { dueAt }) };
   const { kind, property, instance, message, reads, location, story } = violation;
@@ -125,7 +111,7 @@ export function stateAfter(
   const byName = new Map<string, [string, ReportedChange][]>();
   for (const [path, change] of Object.entries(changed)) {
     const name = names.find((one) => path.startsWith(one) && isEnd(path, one.length)) ?? path;
-    byName.set(name, [...(byName.get(name) ?? []), [path.slice(name.length), change]]);
+    addTo(byName, name, [path.slice(name.length), change]);
   }
   const made = [...byName].map(([name, changes]) => [name, withChanges(before[name]!, changes, messages)]);
   return { ...before, ...Object.fromEntries(made) };

@@ -1,4 +1,5 @@
 /** Converts the Stepper's successors to the steps of a trace. */
+
 import { applied } from "../engine/evaluation/evaluate-spec.ts";
 import { toItf } from "../engine/itf.ts";
 import { type ClientEvent, type Monitor, possibleResults } from "../spec/linearizable/monitor.ts";
@@ -15,24 +16,32 @@ import {
 } from "./step-text.ts";
 import type { Parts, Stepper, Successor } from "./stepper.ts";
 import type { OperationEvent, ReadValue, TraceMessage, TraceStep } from "./trace.ts";
+import { BLANK_STEP } from "./trace.ts";
 
 /** Builds one step of a trace. `made` is null for the initial state. */
 export function traceStep(stepper: Stepper, step: number, made: Successor | null, parts: Parts): TraceStep {
-  const messages = made === null ? NO_MESSAGES : messagesOf(made);
   return {
+    ...(made === null ? BLANK_STEP : actionStep(stepper, made)),
     step,
-    action: made?.text ?? null,
-    actionName: made === null ? null : actionName(made.instance, made.argument),
-    location: made?.instance.action.location ?? null,
-    arguments: made === null ? {} : argumentsOf(made.instance, made.argument),
-    ...faultOf(made?.fault ?? null),
     state: stepper.stateOf(parts),
-    ...messages,
-    ...(messages.discarded.some((one) => !made!.ignored.includes(one)) && { discardsItself: true }),
-    ...(made && operationsOf(stepper, made)),
     enabled: [...new Set(stepper.expand(parts).successors.map(({ text }) => text))],
-    relevant: false,
     choice: made === null ? initialChoice(stepper, parts) : stepChoice(stepper, made),
+  };
+}
+
+/** Returns a step with only the fields that describe its action and its messages. */
+export function actionStep(stepper: Stepper, made: Successor): TraceStep {
+  const messages = messagesOf(made);
+  return {
+    ...BLANK_STEP,
+    action: made.text,
+    actionName: actionName(made.instance, made.argument),
+    location: made.instance.action.location,
+    arguments: argumentsOf(made.instance, made.argument),
+    ...faultOf(made.fault),
+    ...messages,
+    ...(messages.discarded.some((one) => !made.ignored.includes(one)) && { discardsItself: true }),
+    ...operationsOf(stepper, made),
   };
 }
 

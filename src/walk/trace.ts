@@ -72,6 +72,25 @@ export interface TraceStep {
   readonly choice: StepChoice | null;
 }
 
+/** A step without an action, a state or messages. Other steps are built by overriding its fields. */
+export const BLANK_STEP: TraceStep = {
+  step: 0,
+  action: null,
+  actionName: null,
+  location: null,
+  arguments: {},
+  fault: false,
+  state: {},
+  sent: [],
+  received: [],
+  discarded: [],
+  lost: [],
+  doubled: [],
+  enabled: [],
+  relevant: false,
+  choice: null,
+};
+
 export type AttemptedStep = Pick<TraceStep, "action" | "actionName" | "arguments" | "received">;
 
 /** Selects one of several distinct next states that have the same step text, or one of several initial states. */

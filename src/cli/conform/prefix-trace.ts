@@ -3,10 +3,11 @@
 import { type Path, type Replayed, replayed } from "../../conform/behaviours.ts";
 import type { Source } from "../../conform/explain.ts";
 import type { StepAt } from "../../conform/result.ts";
-import { actionText, argumentsOf, faultOf, NO_MESSAGES } from "../../walk/step-text.ts";
+import { actionText } from "../../walk/step-text.ts";
 import type { Stepper } from "../../walk/stepper.ts";
 import type { TraceStep } from "../../walk/trace.ts";
-import { messagesOf, operationsOf } from "../../walk/trace-step.ts";
+import { BLANK_STEP } from "../../walk/trace.ts";
+import { actionStep } from "../../walk/trace-step.ts";
 
 /** The trace shows only this many steps, because each step holds the whole state, which grows with the log. */
 const STEPS_MAX = 200;
@@ -25,19 +26,7 @@ export function prefixTrace(stepper: Stepper, source: Source, path: Path): Trace
     stepper.stateOf(
       parts.map((part) => (known.has(part) ? known : known.set(part, canonical(part))).get(part)),
     );
-  const first: TraceStep = {
-    step: 0,
-    action: null,
-    actionName: null,
-    location: null,
-    arguments: {},
-    fault: false,
-    state: stateOf(last[0]?.before ?? path.start),
-    ...NO_MESSAGES,
-    enabled: [],
-    relevant: false,
-    choice: null,
-  };
+  const first = { ...BLANK_STEP, state: stateOf(last[0]?.before ?? path.start) };
   const steps = last.map(({ link: { step, line, isUnseen }, before, after }, at): TraceStep => {
     const { instance } = step;
     const argument = instance.action.receive === null ? step.argument : canonical(step.argument);
@@ -46,16 +35,19 @@ export function prefixTrace(stepper: Stepper, source: Source, path: Path): Trace
     );
     const text = actionText(instance, argument);
     return {
-      ...first,
+      ...actionStep(stepper, {
+        ...step,
+        argument,
+        operations,
+        text,
+        from: before,
+        parts: after,
+        ignored: [],
+      }),
       step: at + 1,
       action: stepLabel({ action: text, unseen: isUnseen, line: line.line }),
-      actionName: instance.action.name,
       location: source.place(instance.action.location),
-      arguments: argumentsOf(instance, argument),
-      ...faultOf(step.fault),
       state: stateOf(after),
-      ...operationsOf(stepper, { from: before, operations }),
-      ...messagesOf({ ...step, argument, operations, text, from: before, parts: after, ignored: [] }),
     };
   });
   return [first, ...steps];

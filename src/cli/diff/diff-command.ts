@@ -1,5 +1,6 @@
 /** `dscheck diff`: compares the verdicts and behaviours of two versions of a spec. */
 
+import { setImmediate } from "node:timers/promises";
 import { EXIT, UserError, wrongOption } from "../../check/errors.ts";
 import { specPath } from "../../check/load/spec-path.ts";
 import { refuseTla } from "../../check/load/tla-files.ts";
@@ -118,8 +119,9 @@ async function compare(
     ] as const;
     checkObservation(observation, sides);
     const namesNetworks = [oldCheck, newCheck].some(({ run }) => run.networks.length > 1);
-    const request = { observation, namesNetworks, statesMax: limits.states };
-    const explored = await Promise.all(threads.map((thread) => thread.call("explore", request)));
+    const explored = await Promise.all(
+      threads.map((thread) => thread.call("explore", observation, namesNetworks, limits.states)),
+    );
     checkSeen(explored, [older.label, newer.label]);
     const [oldSystem, newSystem] = withCommonLabels(explored[0].system, explored[1].system);
     return {
@@ -149,7 +151,7 @@ async function compared(a: TransitionSystem, b: TransitionSystem, pairsMax: numb
   for (;;) {
     const { done, value } = comparing.next();
     if (done === true) return value;
-    await new Promise((resume) => setImmediate(resume));
+    await setImmediate();
     if (interrupted.aborted)
       throw new UserError(EXIT.interrupted, "interrupted while comparing behaviours; no verdict");
   }

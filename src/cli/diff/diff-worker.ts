@@ -20,12 +20,6 @@ import { traceStep } from "../../walk/trace-step.ts";
 
 export type GivenParameters = CheckedOptions["parameters"];
 
-export interface ExploreRequest {
-  readonly observation: Observation;
-  readonly namesNetworks: boolean;
-  readonly statesMax: number;
-}
-
 export interface ExploredVersion {
   readonly system: TransitionSystem;
   /** The fields and message types that `--observe` names but that never occur in this version. */
@@ -52,8 +46,11 @@ export async function declare(
   return { values, code: { hash: await codeHash(bundle), texts } };
 }
 
-export function explore(request: ExploreRequest): ExploredVersion {
-  const { observation, namesNetworks, statesMax } = request;
+export function explore(
+  observation: Observation,
+  namesNetworks: boolean,
+  statesMax: number,
+): ExploredVersion {
   const observed = observation.variables.map(({ name }) => name);
   stepper = new Stepper(model.switchIgnoreOff(offForObserved(model, observed)));
   const observer = modelObserver(model, observation, namesNetworks);
@@ -62,7 +59,7 @@ export function explore(request: ExploreRequest): ExploredVersion {
   } catch (error) {
     if (!(error instanceof IgnoreOffWanted)) throw error;
     model.switchIgnoreOff(error.wanted);
-    return explore(request);
+    return explore(observation, namesNetworks, statesMax);
   }
   return { system, unseen: observer.unseen() };
 }
@@ -70,11 +67,8 @@ export function explore(request: ExploreRequest): ExploredVersion {
 /** Converts a path of step indexes into a trace, and marks the observed steps as relevant. */
 export function trace(path: readonly number[]): TraceStep[] {
   const { initial, successors } = replay(stepper, system, path);
-  const steps = [traceStep(stepper, 0, null, initial)];
-  for (const [at, successor] of successors.entries())
-    steps.push(traceStep(stepper, at + 1, successor, successor.parts));
-  return steps.map((step, at) => ({
-    ...step,
+  return [null, ...successors].map((made, at) => ({
+    ...traceStep(stepper, at, made, made?.parts ?? initial),
     // Omit the location: it points into the bundle, not into a source file.
     location: null,
     relevant: system.label[path[at]] !== 0 && system.target[path[at]] !== ENDED,

@@ -127,7 +127,7 @@ export async function find(path: Path, text: string, statesMax: number, stop: In
   };
   // Pairs with the atomic write to `stop` in `interrupt` (session.ts).
   const isStopped = (): boolean => Atomics.load(stop, 0) !== 0;
-  return asked(() => model!.session.find(path, test, { statesMax, isStopped }));
+  return asked(() => model!.session.find(path, test, statesMax, isStopped));
 }
 
 /** Returns the text of a scenario file for `path`. The file refers to the spec as `spec`. */
