@@ -8,8 +8,6 @@ import type { CheckOptions } from "../check/options/check-options.ts";
 import {
   type ConfigOption,
   OPTION_ROWS,
-  OPTION_TABLE,
-  type OptionName,
   optionWords,
   parameterWords,
 } from "../check/options/option-table.ts";
@@ -48,15 +46,16 @@ export function optionsOf(
 
 /** Returns the options of a check that affect its result or its exit code. */
 export function decisiveOptions(check: { readonly [K in keyof CheckConfig]?: unknown }): RawOptions {
-  const options = Object.entries(given(check)) as [OptionName, unknown][];
-  return Object.fromEntries(
-    options.filter(([name]) => ["search", "ending"].includes(OPTION_TABLE[name].decides)),
+  const rows = OPTION_ROWS.filter(([, row]) => row.inConfig && ["search", "ending"].includes(row.decides));
+  return given(
+    check,
+    rows.map(([name]) => name),
   );
 }
 
-function given(check: { readonly [name: string]: unknown }): RawOptions {
+function given(check: { readonly [name: string]: unknown }, names: readonly string[] = OPTIONS): RawOptions {
   return Object.fromEntries(
-    OPTIONS.filter((name) => check[name] !== undefined).map((name) => [name, check[name]]),
+    names.filter((name) => check[name] !== undefined).map((name) => [name, check[name]]),
   );
 }
 

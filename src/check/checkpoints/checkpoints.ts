@@ -1,4 +1,5 @@
 /** Finds, validates and removes checkpoints. versions.ts says where each version of dscheck stores its files. */
+
 import { rmdirSync } from "node:fs";
 import { relative, resolve } from "node:path";
 import { grouped } from "../../report/layout.ts";
@@ -12,7 +13,7 @@ import {
   removeCheckpoint,
 } from "../../search/checkpoint/checkpoint-file.ts";
 import type { SearchResult } from "../../search/result.ts";
-import { wrongOption } from "../errors.ts";
+import { orElse, wrongOption } from "../errors.ts";
 import { displayPath } from "../paths.ts";
 import { shellCommand } from "../system/shell.ts";
 import { differenceFrom, IMPORT_DATA, readerOf, type SearchedSpec } from "./same-spec.ts";
@@ -114,11 +115,8 @@ export function settleCheckpoint(directory: string, result: SearchResult, keepGo
 }
 
 export function removeIfEmpty(directory: string): void {
-  try {
-    rmdirSync(directory);
-  } catch {
-    // The directory holds other files, or is already gone.
-  }
+  // This fails if the directory holds other files, or is already gone.
+  orElse(() => rmdirSync(directory), null);
 }
 
 function wrong<Given>(read: () => Given): Given {

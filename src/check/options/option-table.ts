@@ -43,12 +43,12 @@ export interface Flag {
 interface OptionTraits {
   /**
    * The effect of the option:
-   * - `search`: the verdict and the trace.
+   * - `search`, the default: the verdict and the trace.
    * - `stopped`: the option is a limit. It affects the verdict and the trace only if the search reaches it.
    * - `ending`: only the exit code.
    * - `nothing`: only the output, or where and how fast the search runs.
    */
-  readonly decides: "search" | "stopped" | "ending" | "nothing";
+  readonly decides?: "search" | "stopped" | "ending" | "nothing";
   /** Whether a check in dscheck.config.ts has a field of this name. */
   readonly inConfig?: true;
   /** Whether the option applies to a single search, and so cannot be combined with `--watch`. */
@@ -69,6 +69,7 @@ type TableRow = OptionTraits &
 
 /** A row with the names of its flags. */
 type OptionRow = OptionTraits &
+  Required<Pick<OptionTraits, "decides">> &
   Readonly<Record<"on" | "off", (Flag & { readonly name: string }) | undefined>>;
 
 /** The commands that load a spec with parameters. */
@@ -92,28 +93,24 @@ export const OPTION_TABLE = {
     of: SPEC_COMMANDS,
     value: "N",
     help: "short for --set nodes=N",
-    decides: "search",
   },
   set: {
     of: SPEC_COMMANDS,
     value: "NAME=VALUE",
     repeatable: true,
     help: "set a parameter of the spec (repeatable)",
-    decides: "search",
   },
   faults: {
     of: SPEC_COMMANDS,
     value: "NAME=N,...",
     repeatable: true,
     help: "set the spec's fault budgets, such as restart=1,loss=2",
-    decides: "search",
   },
   config: {
     of: [...TLA_COMMANDS, "ci"],
     value: "FILE",
     help: "TLA+: the configuration file (default: the .cfg with the same name as the spec)",
     helpOf: { ci: "the configuration file (default: dscheck.config.ts)" },
-    decides: "search",
     inConfig: true,
   },
   library: {
@@ -121,7 +118,6 @@ export const OPTION_TABLE = {
     value: "DIRECTORY",
     repeatable: true,
     help: "TLA+: also search this directory for modules (repeatable)",
-    decides: "search",
     inConfig: true,
   },
   refines: {
@@ -131,7 +127,6 @@ export const OPTION_TABLE = {
     helpOf: {
       diff: "instead of comparing two versions, check that one spec refines the abstract spec SPEC; takes the options and has the exit codes of dscheck check",
     },
-    decides: "search",
     inConfig: true,
   },
   map: {
@@ -142,19 +137,16 @@ export const OPTION_TABLE = {
       conform: "FILE maps log events to spec steps (see CONFORM.md)",
       drive: "FILE maps the steps of the trace to inputs and messages of the library (see REAL-CODE.md)",
     },
-    decides: "search",
     inConfig: true,
   },
   trustView: {
     of: ["check"],
     help: "TLA+: apply the VIEW even if it may hide a violation",
-    decides: "search",
     inConfig: true,
   },
   trustSymmetry: {
     of: ["check", "spark"],
     help: "TLA+: apply the SYMMETRY without testing that the spec is symmetric",
-    decides: "search",
     inConfig: true,
   },
   properties: {
@@ -168,7 +160,6 @@ export const OPTION_TABLE = {
       help: "check no properties; only count states and check for deadlocks",
       helpOf: { conform: "check no properties" },
     },
-    decides: "search",
     inConfig: true,
   },
   symmetry: {
@@ -176,7 +167,6 @@ export const OPTION_TABLE = {
       of: ["check", "mutate", "spark"],
       help: "turn off symmetry reduction: explore every permutation of interchangeable ids",
     },
-    decides: "search",
     inConfig: true,
   },
   deadlock: {
@@ -184,25 +174,21 @@ export const OPTION_TABLE = {
       of: ["check", "diff", "mutate", "spark"],
       help: "do not report a state without successors as a deadlock",
     },
-    decides: "search",
     inConfig: true,
   },
   simulate: {
     of: ["check"],
     help: "explore only a random sample of the states, for a model that is too large; limited by --max-seconds (default: 60) and --max-depth (default: 200)",
-    decides: "search",
     isOfOneSearch: true,
   },
   seed: {
     of: ["check"],
     value: "N",
     help: "random seed for --simulate and for random values in TLA+ (default: 1)",
-    decides: "search",
   },
   continue: {
     of: ["check", "spark"],
     help: "continue after a violation until every property is decided",
-    decides: "search",
     inConfig: true,
   },
   audit: {
@@ -210,7 +196,6 @@ export const OPTION_TABLE = {
     value: "full|sample",
     help: "how thoroughly to test that the spec's functions are pure and symmetric: 'full' tests every call under all permutations of the ids, 'sample' tests only some calls",
     off: { of: ["check"], help: "do not check that the spec is pure and symmetric" },
-    decides: "search",
     inConfig: true,
   },
   split: {
@@ -218,14 +203,12 @@ export const OPTION_TABLE = {
       of: ["check"],
       help: "store a Set or Map in an m.cell() variable as one value, not as one value per key; the search may be much slower",
     },
-    decides: "search",
     inConfig: true,
   },
   maxDepth: {
     of: ["check", "spark"],
     value: "N",
     help: "explore at most N steps from an initial state",
-    decides: "search",
     inConfig: true,
   },
   maxStates: {
@@ -312,7 +295,10 @@ export const OPTION_ROWS = Object.entries<TableRow>(OPTION_TABLE).map(
   ([option, row]): [OptionName, OptionRow] => {
     const name = option.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
     const on = row.of && { ...row, name: row.flag ?? name };
-    return [option as OptionName, { ...row, on, off: row.off && { ...row.off, name: `no-${name}` } }];
+    return [
+      option as OptionName,
+      { decides: "search", ...row, on, off: row.off && { ...row.off, name: `no-${name}` } },
+    ];
   },
 );
 

@@ -141,13 +141,18 @@ function optionReader(raw: RawOptions, caller: Caller) {
     return number;
   }
 
-  function seconds(key: keyof CheckOptions): number | null {
+  /** Reads a time that need not be whole. `why` describes an invalid value. */
+  function time(key: keyof CheckOptions, min: number, why: (shown: string) => string): number | null {
     const given = raw[key];
     if (given === undefined) return null;
     const number = typeof given === "string" ? positiveNumber(given) : given;
-    if (typeof number !== "number" || !Number.isFinite(number) || number <= 0)
-      throw wrong(key, `expected a positive number of seconds, got ${show(given)}`);
+    if (typeof number !== "number" || !Number.isFinite(number) || number < min)
+      throw wrong(key, why(show(given)));
     return number;
+  }
+
+  function seconds(key: keyof CheckOptions): number | null {
+    return time(key, Number.MIN_VALUE, (shown) => `expected a positive number of seconds, got ${shown}`);
   }
 
   function checkpoint(): CheckpointOptions | null {
@@ -155,7 +160,7 @@ function optionReader(raw: RawOptions, caller: Caller) {
     if (isDisk && raw.checkpoint !== undefined)
       throw wrongOption(`${label("disk")} already saves checkpoints; remove ${label("checkpoint")}`);
     const directory = isDisk ? raw.disk : raw.checkpoint;
-    const minutes = minutesOf("checkpointMinutes");
+    const minutes = time("checkpointMinutes", 0, (shown) => `${shown} is not a number of minutes`);
     const resume = flag("resume", false);
     if (directory === undefined) {
       const unused = minutes !== null ? "checkpointMinutes" : resume ? "resume" : null;
@@ -165,15 +170,6 @@ function optionReader(raw: RawOptions, caller: Caller) {
     if (typeof directory !== "string" || directory === "")
       throw wrong(isDisk ? "disk" : "checkpoint", `expected a directory name, got ${show(directory)}`);
     return { directory, everySeconds: 60 * (minutes ?? CHECKPOINT_MINUTES), resume, isDisk };
-  }
-
-  function minutesOf(key: keyof CheckOptions): number | null {
-    const given = raw[key];
-    if (given === undefined) return null;
-    const number = typeof given === "string" ? positiveNumber(given) : given;
-    if (typeof number !== "number" || !Number.isFinite(number) || number < 0)
-      throw wrong(key, `${show(given)} is not a number of minutes`);
-    return number;
   }
 
   function memory(key: keyof CheckOptions): number {

@@ -41,7 +41,7 @@ export async function replayFor(spec: string | URL, options: ReplayOptions): Pro
     source: null,
     fullStates: true,
   };
-  const { report } = await thread.callOnce("replaySteps", request, { nodes, set, faults });
+  const { report } = await thread.callOnce("runReplay", request, { nodes, set, faults }, "program");
   // `overridden` lists overridden parameters of a scenario file. `replay()` has no such file.
   return { ...report, overridden: [], failed: report.trace.at(-1)?.failed ?? [] };
 }

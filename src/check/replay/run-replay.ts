@@ -1,6 +1,7 @@
 /** Runs one replay, from steps to report, for `dscheck replay` and `replay()`. */
+
 import { scenarioOf } from "../../report/claim.ts";
-import { emptyResult, unknownRun } from "../../report/formats/failed-run.ts";
+import { emptyResult } from "../../report/formats/failed-run.ts";
 import { checkReport, SCHEMA_VERSION } from "../../report/formats/json.ts";
 import type { ReportInput } from "../../report/formats/kinds.ts";
 import { type ReplayFinding, type ReplayReport, replayedSteps } from "../../report/formats/replay-json.ts";
@@ -37,9 +38,8 @@ import { optionWords, parameterWords } from "../options/option-table.ts";
 import { type Caller, type CheckedOptions, checkOptions, type RawOptions } from "../options/options.ts";
 import { givenParameters } from "../options/options-for-spec.ts";
 import { isPackaged } from "../packaged.ts";
-import { declaredBy, frontEndInfo, modelInfo } from "../run/model-info.ts";
+import { declaredBy, runInfo } from "../run/model-info.ts";
 import { shellCommand } from "../system/shell.ts";
-import { packageVersion } from "../version.ts";
 import { scenarioError } from "./scenario-errors.ts";
 import { fitsExactly, modelForScenario } from "./scenario-model.ts";
 
@@ -59,11 +59,16 @@ export interface ReplayRequest {
   readonly isOfOtherVersion?: boolean;
   /** The scenario's path, formatted for display; null if the steps do not come from a file. */
   readonly source: string | null;
-  /** Returns an error prefix such as `file:12: ` for a part of the scenario; may return "". */
-  readonly placeOf: (part: Part) => string;
+  /** Returns an error prefix such as `file:12: ` for a part of the scenario. Absent if there is no file. */
+  readonly placeOf?: (part: Part) => string;
   /** Whether the report has the full state at every step. */
   readonly fullStates: boolean;
 }
+
+/** The fields of a request that are read from a scenario or a recorded trace. */
+export type FileRequest = Omit<ReplayRequest, "fullStates">;
+
+const nowhere = (): string => "";
 
 export interface ReplayRun {
   readonly report: ReplayReport;
@@ -105,16 +110,10 @@ export async function runReplay(
     const followed = { ...request, scenario: { ...request.scenario, stepsOnly } };
     const model = stepsOnly ? modelForScenario(instantiate(), instantiate, followed) : exact;
     const replayed = takeSteps(new Stepper(model), followed);
-    const run: RunInfo = {
-      ...unknownRun(packageVersion(), loaded.file, commandFor(followed, options)),
-      spec: spec.name,
-      parameters,
-      declared: declaredInSource(declaredBy(model), loaded.bundle),
-      ...modelInfo(model),
-      deadlockChecked: true,
-      audited: false,
-      ...frontEndInfo(loaded.file, model, parameters, { ...options, files }),
-    };
+    // Omit `startAfter`, because its note in a trace is about a search.
+    const { startAfter: _, ...info } = runInfo(loaded, model, parameters, { ...options, files });
+    const declared = declaredInSource(info.declared, loaded.bundle);
+    const run = { ...info, declared, command: commandFor(followed, options) };
     return assembled(run, loaded, model, replayed, followed, overridden);
   } finally {
     loaded.dispose();
@@ -122,26 +121,12 @@ export async function runReplay(
 }
 
 /** Returns the configuration and libraries of a TLA+ spec. The options take precedence over the scenario. */
-export function filesOf(
-  { spec, files = {} }: Pick<ReplayRequest, "spec" | "files">,
-  options: CheckedOptions,
-): TlaFiles {
+export function filesOf({ spec, files = {} }: FileRequest, options: CheckedOptions): TlaFiles {
   return { ...restoredFiles(specPath(spec), files), ...options.files };
 }
 
-/** Replays steps that were passed to `replay()`, and so have no location in a file. */
-export function replaySteps(
-  request: Omit<ReplayRequest, "placeOf">,
-  overrides: RawOptions,
-): Promise<ReplayRun> {
-  return runReplay({ ...request, placeOf: () => "" }, overrides, "program");
-}
-
 /** Takes the steps of a scenario. Throws a UserError if a step cannot be taken. */
-export function takeSteps(
-  stepper: Stepper,
-  { scenario, placeOf }: Pick<ReplayRequest, "scenario" | "placeOf">,
-): ScenarioRun {
+export function takeSteps(stepper: Stepper, { scenario, placeOf = nowhere }: FileRequest): ScenarioRun {
   try {
     return runScenario(stepper, scenario);
   } catch (error) {
@@ -169,10 +154,7 @@ function parameterOf({ parameters }: Spec, name: string): Parameter | null {
 }
 
 /** Throws a UserError if the scenario sets an unknown parameter or an invalid value. */
-export function checkParameters(
-  spec: Spec,
-  { parameters, placeOf }: Pick<ReplayRequest, "parameters" | "placeOf">,
-): void {
+export function checkParameters(spec: Spec, { parameters, placeOf = nowhere }: FileRequest): void {
   for (const [parameter, value] of Object.entries(parameters)) {
     const place = placeOf({ parameter });
     try {
@@ -195,7 +177,7 @@ export function checkParameters(
 export function checkNames(
   spec: Spec,
   model: Model,
-  { scenario, claim, placeOf }: Pick<ReplayRequest, "scenario" | "claim" | "placeOf">,
+  { scenario, claim, placeOf = nowhere }: FileRequest,
 ): void {
   const actions = model.actions.map(({ name }) => name);
   for (const [at, { action }] of scenario.steps.entries()) {

@@ -32,7 +32,10 @@ export function runInfo(
     atDefault: Object.keys(parameters).filter((name) => spec.parameters[name]?.default === parameters[name]),
     command: commandFor(file, options, false),
     declared: declaredBy(model),
-    ...modelInfo(model),
+    networks: model.variables.filter(({ network }) => network !== null).map(({ name }) => name),
+    budgets: model.variables.filter(({ role }) => role === "budget").map(({ name }) => name),
+    meanings: meaningsOf(model),
+    ...((model.hasInitial || model.givenSteps.length > 0) && { isPrepared: true }),
     withoutIgnore: model.variables.filter((one) => lacksIgnore(model, one)).map(({ name }) => name),
     limits: { states: statesMax, depth: depthMax, seconds: secondsMax, memoryBytes: memoryBytesMax },
     selected: properties === null ? null : selectedFrom(model, properties),
@@ -47,17 +50,8 @@ export function runInfo(
   };
 }
 
-export function modelInfo(model: Model): Pick<RunInfo, "networks" | "budgets" | "meanings" | "isPrepared"> {
-  return {
-    networks: model.variables.filter(({ network }) => network !== null).map(({ name }) => name),
-    budgets: model.variables.filter(({ role }) => role === "budget").map(({ name }) => name),
-    meanings: meaningsOf(model),
-    ...((model.hasInitial || model.givenSteps.length > 0) && { isPrepared: true }),
-  };
-}
-
 /** Returns the fields of RunInfo that a TLA+ spec or `--refines` adds or overrides. */
-export function frontEndInfo(
+function frontEndInfo(
   file: string,
   { frontEnd }: Model,
   parameters: RunInfo["parameters"],
@@ -132,7 +126,7 @@ function reductionsOn({ reductions }: Model, property: string): string[] {
 }
 
 /** Returns the description of each property. If a reduction relies on the property, the description says so. */
-export function meaningsOf(model: Model): RunInfo["meanings"] {
+function meaningsOf(model: Model): RunInfo["meanings"] {
   return Object.fromEntries(
     model.properties.map(({ name, meaning }) => {
       const reductions = reductionsOn(model, name);

@@ -4,7 +4,6 @@ import { basename } from "node:path";
 import type { SearchOptions } from "../../search/result.ts";
 import type { Remark } from "../../spec/model/front-end.ts";
 import type { Use } from "../../spec/model/ordered.ts";
-import type { ParameterValue } from "../../spec/parameters.ts";
 import { type ErrorData, thrownFrom } from "../error-data.ts";
 import { type CheckRequest, prepare } from "../run/prepare.ts";
 import { type Coordinator, coordinatorOf } from "./coordinator.ts";
@@ -13,17 +12,8 @@ import { refuseOnCluster } from "./refusals.ts";
 
 let coordinator: Coordinator | null = null;
 
-export interface Opened {
-  /** The RunInfo, for the `onLoaded` hook. */
-  readonly loadInfo: unknown;
-  readonly parameters: Readonly<Record<string, ParameterValue>>;
-  readonly layout: string;
-  /** Why the SYMMETRY of a TLA+ spec must not be applied; null if it may be, or is off anyway. */
-  readonly symmetryOff: Remark | null;
-}
-
-/** Loads the spec. Throws if it cannot be checked on a cluster. */
-export async function open(request: CheckRequest, given: SearchOptions): Promise<Opened> {
+/** Loads the spec. Throws if it cannot be checked on a cluster. `loadInfo` is for the `onLoaded` hook. */
+export async function open(request: CheckRequest, given: SearchOptions) {
   const prepared = await prepare(request);
   if ("refused" in prepared) throw thrownFrom(prepared.refused as ErrorData);
   const { model, loadInfo, spec } = prepared;
@@ -31,6 +21,7 @@ export async function open(request: CheckRequest, given: SearchOptions): Promise
   model.switchIgnoreOff(given.ignoreOff);
   const needsProof = given.symmetry && given.trustsSymmetry !== true;
   const asymmetry = needsProof ? model.frontEnd?.findAsymmetry(given.properties) : null;
+  /** Why the SYMMETRY of a TLA+ spec must not be applied; null if it may be, or is off anyway. */
   const symmetryOff = asymmetry ? unproved(asymmetry) : null;
   const options = { ...given, symmetry: given.symmetry && symmetryOff === null };
   coordinator = coordinatorOf(model, options, reserveTables(model, options.memoryBytesMax));

@@ -81,13 +81,12 @@ export async function openCluster(
     await driver.ask(head, Buffer.concat(blocks.map(({ block }) => block)));
   }
 
-  async function expand(
-    level: Level,
-  ): Promise<{ readonly counted: readonly Counted[]; readonly stateCount: number }> {
-    const { head } = await driver.ask<{
-      readonly counted: readonly Counted[];
-      readonly states: number;
-    }>({ do: "expand", level, partitions });
+  async function expand(level: Level): ReturnType<Cluster["expand"]> {
+    const { head } = await driver.ask<{ counted: Counted[]; states: number }>({
+      do: "expand",
+      level,
+      partitions,
+    });
     return { counted: head.counted, stateCount: head.states };
   }
 

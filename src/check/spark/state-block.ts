@@ -77,15 +77,8 @@ function encodeBlock(parts: readonly PartContent[], places: Int32Array, slotCoun
   return block;
 }
 
-export interface StateBlock {
-  readonly stateCount: number;
-  readonly slotCount: number;
-  readonly parts: readonly PartContent[];
-  /** `slotCount` indices into `parts` for each state. */
-  readonly places: Int32Array;
-}
-
-export function decodeBlock(block: Uint8Array): StateBlock {
+/** Decodes a block. `places` has `slotCount` indices into `parts` for each state. */
+export function decodeBlock(block: Uint8Array) {
   const view = new DataView(block.buffer, block.byteOffset, block.length);
   const word = (at: number): number => view.getUint32(4 * at, true);
   const [stateCount, partCount, slotCount] = [word(0), word(1), word(2)];

@@ -67,16 +67,10 @@ export async function runAndReport(
   if (checked.internalError !== null) writeInternalError(checked.internalError);
   const input = { ...checked, coverage: given.flags.has("coverage"), verbose: given.flags.has("verbose") };
   const printed = await writeReports(targets, input);
-  await print((json ? jsonText(checked.report) : await terminalText(input, quiet)) + printed);
+  const { textOfRun } = await import("../../report/formats/kinds.ts");
+  const style = { paint: paint(), width: width(), quiet, recipes: documentPath("RECIPES.md") };
+  await print((json ? jsonText(checked.report) : await textOfRun(input, style)) + printed);
   return checked;
-}
-
-/** Formats the report of a check with the colours and width of standard output. */
-async function terminalText(input: ReportInput, quiet: boolean): Promise<string> {
-  const { run, result, expected, fullStates, coverage = false, verbose } = input;
-  const { textReport } = await import("../../report/text/text.ts");
-  const options = { paint: paint(), width: width(), fullStates, quiet, coverage, compact: !verbose };
-  return textReport(run, result, expected, { ...options, recipes: documentPath("RECIPES.md") });
 }
 
 /** Throws a UserError if an output option would have no effect. */

@@ -80,11 +80,17 @@ export function exploreGraph(model: Model, options: GraphOptions): StateGraph | 
   const states = found.map(({ parts, expansion, ...place }): GraphState => {
     const broken = stepper.violatedInvariants(parts).filter(wanted).map(nameOf);
     const thrown = (expansion?.errors ?? []).map(({ text, message }) => `${text}: ${message.split("\n")[0]}`);
+    const isEnd = expansion?.successors.length === 0 && expansion.errors.length === 0;
+    const cut = isEnd && expansion.cut;
+    const final = isEnd && !cut && stepper.isFinal(parts);
+    const deadlock = options.deadlock && isEnd && !cut && !final;
     return {
       ...place,
       state: stepper.stateOf(parts),
       violated: [...broken, ...thrown],
-      ...endOf(stepper, parts, expansion, options.deadlock),
+      deadlock,
+      final,
+      cut,
     };
   });
   return { states, steps };
@@ -117,19 +123,6 @@ function findStates(stepper: Stepper, { statesMax, depthMax }: GraphOptions): Ma
     for (const { parts } of state.expansion.successors) add(parts, state);
   }
   return byKey;
-}
-
-function endOf(
-  stepper: Stepper,
-  parts: Parts,
-  expansion: Expansion | null,
-  deadlockIsError: boolean,
-): Pick<GraphState, "deadlock" | "final" | "cut"> {
-  if (expansion === null || expansion.successors.length > 0 || expansion.errors.length > 0)
-    return { deadlock: false, final: false, cut: false };
-  const { cut } = expansion;
-  const final = !cut && stepper.isFinal(parts);
-  return { deadlock: deadlockIsError && !cut && !final, final, cut };
 }
 
 function nameOf({ property, instance }: PropertyInstance): string {

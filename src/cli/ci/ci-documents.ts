@@ -11,7 +11,7 @@ import {
   SUMMARY_BYTES_MAX,
   WHY_LEFT_OUT,
 } from "../../report/formats/page-size.ts";
-import { categoryId, sarifReport } from "../../report/formats/sarif.ts";
+import { categoryId, sarifDocument } from "../../report/formats/sarif.ts";
 import { duration, grouped, plural } from "../../report/layout.ts";
 import { repositoryPath } from "../../report/source-root.ts";
 import { addTo, firstByKey } from "../../walk/cached.ts";
@@ -30,21 +30,6 @@ function inputsOf(rows: readonly CiRow[]): ReportInput[] {
   return rows.flatMap(({ input }) => (input === null ? [] : [input]));
 }
 
-interface SarifResult {
-  readonly ruleId: string;
-  readonly ruleIndex?: number;
-  readonly message: object;
-  readonly locations: readonly object[];
-  readonly suppressions?: readonly object[];
-}
-
-interface SarifRun {
-  readonly tool: { readonly driver: { readonly rules: readonly { readonly id: string }[] } };
-  readonly invocations: readonly object[];
-  readonly results: readonly SarifResult[];
-  readonly properties?: object;
-}
-
 /**
  * Combines all checks into one SARIF run, because GitHub accepts at most 20 runs and only one per category. Returns
  * null if no check has a result. Expected failures are omitted rather than marked as suppressed, since a viewer may
@@ -54,7 +39,7 @@ interface SarifRun {
  */
 export function ciSarif(rows: readonly CiRow[], config: string, category = ""): string | null {
   const inputs = inputsOf(rows);
-  const documents = inputs.map((input) => JSON.parse(sarifReport(input, "spec")) as { runs: [SarifRun] });
+  const documents = inputs.map((input) => sarifDocument(input, "spec"));
   const [first] = documents;
   if (first === undefined) return null;
   const runs = documents.map((document) => document.runs[0]);

@@ -93,9 +93,7 @@ export function ciEnd(rows: readonly CiRow[], paint: Paint): string {
 }
 
 /** Counts the checks. The counts `good`, `failed`, `unfinished` and `notRun` are disjoint; `cached` overlaps them. */
-function totals(
-  rows: readonly CiRow[],
-): Readonly<Record<"good" | "failed" | "unfinished" | "notRun" | "cached", number>> {
+function totals(rows: readonly CiRow[]) {
   const count = (is: (row: CiRow) => boolean): number => rows.filter(is).length;
   return {
     good: count((row) => row.good === true),

@@ -129,14 +129,10 @@ function currentKey(check: CiCheck): Promise<Key | null> {
 }
 
 /** Returns the row of a check without a result. */
-function notRun({ index, name, expect, place, at, path }: CiCheck, why: string | null): CiRow {
+function notRun(check: CiCheck, why: string | null): CiRow {
   return {
-    index,
-    name,
-    expect,
-    place,
-    at,
-    file: displayPath(path),
+    ...check,
+    file: displayPath(check.path),
     input: null,
     good: null,
     why,

@@ -14,9 +14,10 @@
  * An entry also lists the environment variables and data files that the search read, and is used only if they are
  * unchanged. An entry whose checksum does not match is ignored with a warning.
  */
+
 import { randomUUID } from "node:crypto";
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { join, relative } from "node:path";
+import { join } from "node:path";
 import { EXIT, UserError } from "../../check/errors.ts";
 import { bundleSpec } from "../../check/load/bundle.ts";
 import {
@@ -28,6 +29,7 @@ import {
 } from "../../check/load/content-hash.ts";
 import { dataFiles } from "../../check/load/data-files.ts";
 import { isTla } from "../../check/load/tla-files.ts";
+import { pathInside } from "../../check/paths.ts";
 import { FORMATS } from "../../formats.ts";
 import { decoded } from "../../report/decoded.ts";
 import type { ReportInput } from "../../report/formats/kinds.ts";
@@ -73,8 +75,7 @@ export async function keyOf(check: CiCheck, root: string): Promise<Key | null> {
 }
 
 function name(root: string, file: string): string {
-  const inside = relative(root, file).replaceAll("\\", "/");
-  return inside.startsWith("../") ? file : inside;
+  return pathInside(root, file) ?? file;
 }
 
 /** Whether a result may be cached. The search must be complete (up to maxDepth), and not an ordered search of TLA+. */

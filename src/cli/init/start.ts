@@ -1,8 +1,11 @@
 /** The starter spec that `dscheck init` writes, with its checks. It is the lock service, or the chosen `--pattern`. */
+
 import { readFileSync } from "node:fs";
 import { posix } from "node:path";
 import { optionWords, parameterWords } from "../../check/options/option-table.ts";
 import { SPECS } from "../../check/packaged.ts";
+import { literal } from "../../report/formats/vitest.ts";
+import type { Itf } from "../../walk/trace.ts";
 import { findPattern, type Pattern, type PatternRun } from "../bugs/patterns.ts";
 
 export interface Start {
@@ -69,16 +72,9 @@ function withImports(first: string): string[] {
 /** Formats a pattern's run as an entry of dscheck.config.ts. Omits the counts, as any edit would invalidate them. */
 function checkText(spec: string, { shows, steps: _steps, counts: _counts, ...check }: PatternRun): string {
   const fields = Object.entries({ spec, ...check }).map(
-    ([name, value]) => `      ${name}: ${literal(value)},\n`,
+    ([name, value]) => `      ${name}: ${literal(value as Itf)},\n`,
   );
   return `    // ${shows}\n    {\n${fields.join("")}    },\n`;
-}
-
-function literal(value: unknown): string {
-  if (Array.isArray(value)) return `[${value.map(literal).join(", ")}]`;
-  if (typeof value !== "object" || value === null) return JSON.stringify(value);
-  const fields = Object.entries(value).map(([name, field]) => `${name}: ${literal(field)}`);
-  return fields.length === 0 ? "{}" : `{ ${fields.join(", ")} }`;
 }
 
 const CONFIG = `import { defineConfig } from "dscheck";

@@ -1,5 +1,7 @@
 /** Compares the values in a recorded trace with the values that the current spec produces. */
+
 import { changesByPosition, isSetChange } from "../../report/changes.ts";
+import { NONE } from "../../report/formats/itf-trace.ts";
 import type { ReportedChange } from "../../report/formats/json.ts";
 import { fieldText, format, recordFields, same } from "../../report/itf.ts";
 import type { Itf, ItfState, ValueDifference } from "../../walk/trace.ts";
@@ -80,8 +82,6 @@ export function fromStandard(value: Itf): Itf {
   if (name === "#unserializable" && Number.isFinite(Number(text))) return Number(text);
   return Object.fromEntries(fields.map(([field, item]) => [field, fromStandard(item)]));
 }
-
-const NONE: Itf = { tag: "None", value: { "#tup": [] } };
 
 function resultOf(change: ReportedChange | undefined): Itf | undefined {
   return change !== undefined && "after" in change ? change.after : undefined;

@@ -1,12 +1,12 @@
 /** The thread program of `dscheck replay`: reads a scenario or a recorded trace, and replays it. */
+
 import { readFileSync } from "node:fs";
 import { orElse, wrongOption } from "../../check/errors.ts";
-import { type ReplayRun, runReplay } from "../../check/replay/run-replay.ts";
+import { type FileRequest, type ReplayRun, runReplay } from "../../check/replay/run-replay.ts";
 import { decoded } from "../../report/decoded.ts";
 import { jsonMistake } from "../../report/json-mistake.ts";
 import type { Arguments } from "../arguments.ts";
 import { rawOptions } from "../raw-options.ts";
-import type { FileRequest } from "./scenario-file.ts";
 
 export async function replayFile(given: Arguments): Promise<ReplayRun> {
   const file = given.spec!;

@@ -4,15 +4,12 @@ import { dirname, resolve } from "node:path";
 import { isAlias, isMap, isSeq, LineCounter, type Node, parseDocument, visit } from "yaml";
 import { type UserError, wrongOption } from "../../check/errors.ts";
 import { FILE_FIELDS } from "../../check/load/tla-files.ts";
-import type { Part, ReplayRequest } from "../../check/replay/run-replay.ts";
+import type { FileRequest, Part } from "../../check/replay/run-replay.ts";
 import { expectFields, type Keys, scenarioIn, textIn } from "../../check/replay/scenario-fields.ts";
 import { FORMATS } from "../../formats.ts";
 import { show } from "../../spec/values/show.ts";
 import { isFields } from "../../walk/pattern.ts";
 import type { Itf, ItfState } from "../../walk/trace.ts";
-
-/** The fields of a replay request that are read from the file. */
-export type FileRequest = Omit<ReplayRequest, "fullStates">;
 
 const FIELDS = [
   "format",

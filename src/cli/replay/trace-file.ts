@@ -5,7 +5,7 @@
 
 import { UserError, wrongOption } from "../../check/errors.ts";
 import { FILE_FIELDS } from "../../check/load/tla-files.ts";
-import { CLAIM_FORMS, parseClaim } from "../../check/replay/run-replay.ts";
+import { CLAIM_FORMS, type FileRequest, parseClaim } from "../../check/replay/run-replay.ts";
 import { packageVersion } from "../../check/version.ts";
 import { FORMATS } from "../../formats.ts";
 import { claimOf } from "../../report/claim.ts";
@@ -18,7 +18,6 @@ import { isFields, matches } from "../../walk/pattern.ts";
 import type { ScenarioStep } from "../../walk/scenario.ts";
 import type { Itf, ItfState, ValueDifference } from "../../walk/trace.ts";
 import { argumentDifferences, changeDifferences, fromStandard, stateDifferences } from "./recorded-values.ts";
-import type { FileRequest } from "./scenario-file.ts";
 
 type Fields = Readonly<Record<string, unknown>>;
 type Trace = Omit<FileRequest, "source" | "placeOf">;

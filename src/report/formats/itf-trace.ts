@@ -6,7 +6,7 @@
  * null becomes Quint's None, a fraction becomes #unserializable, and a record with such a field becomes a #map.
  */
 import type { Itf, TraceStep, Violation } from "../../walk/trace.ts";
-import { type ItfFields, mapEntries, setMembers, tupleItems } from "../itf.ts";
+import type { ItfFields } from "../itf.ts";
 import type { RunInfo } from "../run-info.ts";
 
 /** Returns the file's text. It has no date or host name, so the same counterexample always gives the same text. */
@@ -45,7 +45,7 @@ export function itfTrace(run: RunInfo, violation: Violation): string {
 
 const ACTION_TAKEN = "mbt::actionTaken";
 const NONDET_PICKS = "mbt::nondetPicks";
-const NONE: Itf = { tag: "None", value: { "#tup": [] } };
+export const NONE: Itf = { tag: "None", value: { "#tup": [] } };
 
 function stateOf(step: TraceStep, picks: readonly string[]): Readonly<Record<string, unknown>> {
   const values = Object.entries(step.state).map(([name, value]) => [name, toStandard(value)]);
@@ -70,12 +70,11 @@ export function toStandard(value: Itf): Itf {
       : { "#unserializable": String(value) };
   if (typeof value !== "object") return value;
   if (Array.isArray(value)) return value.map(toStandard);
-  const map = mapEntries(value);
-  if (map !== null) return { "#map": map.map(([key, item]) => [toStandard(key), toStandard(item)]) };
-  const set = setMembers(value);
-  if (set !== null) return { "#set": set.map(toStandard) };
-  const tuple = tupleItems(value);
-  if (tuple !== null) return { "#tup": tuple.map(toStandard) };
+  // The entries of a map are arrays, so they are converted like the members of a set or a tuple.
+  for (const tag of ["#map", "#set", "#tup"]) {
+    const items = (value as ItfFields)[tag];
+    if (Array.isArray(items)) return { [tag]: items.map(toStandard) };
+  }
   const fields = Object.entries(value as ItfFields);
   const [first] = fields;
   if (fields.length === 1 && (first[0] === "#bigint" || first[0] === "#unserializable")) return value;

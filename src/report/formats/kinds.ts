@@ -2,10 +2,12 @@
  * The formats of `--report kind=FILE`, each loaded on demand. Trace formats write a file for each counterexample.
  * docs/REPORTS.md describes them.
  */
+
 import type { SearchResult } from "../../search/result.ts";
 import type { Violation } from "../../walk/trace.ts";
 import type { Expected, RunInfo } from "../run-info.ts";
 import type { SourceRoot } from "../source-root.ts";
+import type { TextOptions } from "../text/trace-text.ts";
 import type { AllowedWarnings } from "../warnings.ts";
 import type { CheckReport } from "./json.ts";
 
@@ -46,7 +48,7 @@ const ofRun = (write: RunKind["write"]): RunKind => ({ of: "run", write });
 const ofTrace = (write: TraceKind["write"]): TraceKind => ({ of: "trace", write });
 
 export const REPORT_KINDS: Readonly<Record<string, ReportKind>> = {
-  text: ofRun(plainText),
+  text: ofRun(textOfRun),
   json: ofRun(async ({ report }) => `${JSON.stringify(report, null, 2)}\n`),
   html: ofRun(async (input) => (await import("./html.ts")).htmlReport(input)),
   itf: ofTrace(async ({ run }, violation) => (await import("./itf-trace.ts")).itfTrace(run, violation)),
@@ -68,12 +70,13 @@ export const REPORT_KINDS: Readonly<Record<string, ReportKind>> = {
   script: ofTrace(async ({ run }, violation) => (await import("./script.ts")).scriptFile(run, violation)),
 };
 
-async function plainText(input: ReportInput): Promise<string> {
+/** Returns the text report. By default it has no colours and 80 columns. */
+export async function textOfRun(input: ReportInput, style: Partial<TextOptions> = {}): Promise<string> {
   const { run, result, expected, fullStates, coverage = false, verbose } = input;
   const { textReport } = await import("../text/text.ts");
   const { paintFor } = await import("../text/style.ts");
   const options = { paint: paintFor(false), width: 80, fullStates, quiet: false, coverage };
-  return textReport(run, result, expected, { ...options, compact: verbose !== true });
+  return textReport(run, result, expected, { ...options, compact: verbose !== true, ...style });
 }
 
 /** A file to write. `text` is null if the format needs a counterexample and there is none. */

@@ -2,15 +2,15 @@
  * A run as Markdown, for GitHub's job summary ($GITHUB_STEP_SUMMARY) or a comment. GitHub drops a summary over 1 MiB.
  * To fit, a page first omits diagrams, then initial states, then steps from the middle of a trace, each with a note.
  */
+
 import type { Ending, Place, TraceStep, Violation } from "../../walk/trace.ts";
-import { MESSAGE_WORDS } from "../itf.ts";
 import { afterLast, fairRows, NO_FAIR_ACTION, repeats } from "../lasso.ts";
 import { grouped, plural } from "../layout.ts";
 import { inNotation } from "../notation.ts";
 import { printable } from "../printable.ts";
 import { repositoryPath, type SourceRoot } from "../source-root.ts";
 import { storyOf } from "../story.ts";
-import { actionSummary, changeSummaries, messageSummary, readSummaries } from "../text/step-summary.ts";
+import { changeSummaries, messageSummaries, readSummaries } from "../text/step-summary.ts";
 import { stateLines } from "../text/trace-text.ts";
 import { verdictInWords } from "../text/verdict-text.ts";
 import { placeOf, warningsOf } from "../warnings.ts";
@@ -205,14 +205,12 @@ function stepRow(
   isRepeated: boolean,
 ): string[] {
   const mark = `${step.relevant && before !== undefined ? "\\*" : ""}${step.fault ? "!" : ""}${isRepeated ? "↻" : ""}`;
-  const messages = MESSAGE_WORDS.flatMap((word) =>
-    step[word].map((message) => `${word} ${code(messageSummary(message, run))}`),
-  );
+  const messages = messageSummaries(step, run).map(([word, text]) => `${word} ${code(text)}`);
   const changes = changeSummaries(step, before, run).map(({ path, text }) => `${code(path)}: ${code(text)}`);
   return [
     mark === "" ? "" : `**${mark}**`,
     String(step.step),
-    step.action === null ? escaped(actionSummary(step)) : code(step.action),
+    step.action === null ? "initial state" : code(step.action),
     joined(messages),
     joined(changes),
   ];

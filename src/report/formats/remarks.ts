@@ -2,6 +2,7 @@
  * Remarks are a run's findings, each with a location in the spec: failures, undecided properties and warnings. SARIF
  * and GitHub annotations are built from them. If `--expect` was met, the expected failures become notices.
  */
+
 import type { Ending, Place, TraceStep, Violation } from "../../walk/trace.ts";
 import { afterLast, NO_FAIR_ACTION, repeats } from "../lasso.ts";
 import { capital } from "../layout.ts";
@@ -10,7 +11,7 @@ import { isComplete, type RunInfo } from "../run-info.ts";
 import { storyOf } from "../story.ts";
 import { readSummaries } from "../text/step-summary.ts";
 import { headline } from "../text/trace-text.ts";
-import { verdictInWords } from "../text/verdict-text.ts";
+import { isError, verdictInWords } from "../text/verdict-text.ts";
 import { levelOf, placeOf, type WarningKind, warningsOf } from "../warnings.ts";
 import type { ReportInput } from "./kinds.ts";
 
@@ -59,9 +60,8 @@ export function remarksOf({ run, result, expected, allowed = {} }: ReportInput):
       place: result.failure.location ?? placeOf(result.failure.action, run.declared.actions) ?? top,
     });
   for (const violation of result.violations) {
-    const isError = violation.kind === "action-error" || violation.kind === "property-error";
     say({
-      ...(isError ? { kind: "error", level: "error" } : { kind: kindOf(violation), ...failing }),
+      ...(isError(violation) ? { kind: "error", level: "error" } : { kind: kindOf(violation), ...failing }),
       name: violation.kind === "deadlock" ? null : violation.property,
       title: shortTitle(violation, run),
       message: violationMessage(violation, run),

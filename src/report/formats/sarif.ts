@@ -6,13 +6,13 @@
  * scanning recognizes a finding again. Every result has a location, because GitHub hides a result without one.
  * A field whose value is undefined is not written.
  */
+
 import type { Place, TraceStep, Violation } from "../../walk/trace.ts";
-import { MESSAGE_WORDS } from "../itf.ts";
 import { afterLast, isTemporal } from "../lasso.ts";
 import { truncated } from "../layout.ts";
 import type { RunInfo } from "../run-info.ts";
 import { isAbsolute, repositoryPath, uriOf } from "../source-root.ts";
-import { actionSummary, changeSummaries, messageSummary } from "../text/step-summary.ts";
+import { changeSummaries, messageSummaries } from "../text/step-summary.ts";
 import { verdictInWords } from "../text/verdict-text.ts";
 import type { ReportInput } from "./kinds.ts";
 import { type Remark, type RemarkKind, remarksOf } from "./remarks.ts";
@@ -99,11 +99,15 @@ function rule(id: string, short: string, full: string, level: "note" | "warning"
   };
 }
 
+export function sarifReport(input: ReportInput): string {
+  return `${JSON.stringify(sarifDocument(input, "parameters"), null, 2)}\n`;
+}
+
 /**
  * `identity` decides which findings GitHub treats as the same alert. With "parameters", each set of parameter values
  * has its own alert. With "spec", all checks of a spec share an alert, so it stays open if one check is removed.
  */
-export function sarifReport(input: ReportInput, identity: "parameters" | "spec" = "parameters"): string {
+export function sarifDocument(input: ReportInput, identity: "parameters" | "spec") {
   const { run, result, report } = input;
   const { generated, distinct, depth } = result.states;
   const remarks = remarksOf(input);
@@ -112,7 +116,7 @@ export function sarifReport(input: ReportInput, identity: "parameters" | "spec" 
   const results = remarks.filter(isResult);
   const rules = [...propertyRules(input), ...ownRules(results)];
   const notified = remarks.filter((remark) => remark.kind === "error" || !isResult(remark));
-  const document = {
+  return {
     $schema: SARIF_SCHEMA,
     version: "2.1.0",
     runs: [
@@ -150,7 +154,6 @@ export function sarifReport(input: ReportInput, identity: "parameters" | "spec" 
       },
     ],
   };
-  return `${JSON.stringify(document, null, 2)}\n`;
 }
 
 /** Appends a slash: GitHub reads the text before the last slash as the category, and the rest as a run's name. */
@@ -187,12 +190,7 @@ function ruleOf({ kind, name }: Remark, spec: string): string {
   return isOfProperty ? propertyRule(spec, name ?? "") : OWN_RULES[kind].id;
 }
 
-function resultObject(
-  remark: Remark,
-  rules: readonly Rule[],
-  input: ReportInput,
-  of: "parameters" | "spec",
-): object {
+function resultObject(remark: Remark, rules: readonly Rule[], input: ReportInput, of: "parameters" | "spec") {
   const { run } = input;
   const { message, place, violation, expected } = remark;
   const ruleId = ruleOf(remark, run.spec);
@@ -288,13 +286,11 @@ function flowStep(
     path,
     { text: plainText(text, MESSAGE_MAX) },
   ]);
-  const messages = MESSAGE_WORDS.flatMap((word) =>
-    step[word].map((message) => `${word} ${messageSummary(message, run)}`),
-  );
+  const messages = messageSummaries(step, run).map((words) => words.join(" "));
   const { trace, ending } = violation;
   const isLast = step === trace.at(-1);
   const end = isLast && ending !== undefined ? [afterLast(ending, trace.length - 1)] : [];
-  const text = [`${step.step}: ${actionSummary(step)}`, ...messages, ...end].join("; ");
+  const text = [`${step.step}: ${step.action ?? "initial state"}`, ...messages, ...end].join("; ");
   // The initial state has no action, so it uses the location of the violated property.
   const place = step.location ?? violation.location ?? { file: run.file, line: 1, column: 1 };
   return {

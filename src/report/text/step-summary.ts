@@ -1,6 +1,7 @@
 /** Short texts about the steps of a trace, for tables, diagrams and SARIF code flows. */
-import type { TraceMessage, TraceStep, Violation } from "../../walk/trace.ts";
-import { format } from "../itf.ts";
+
+import type { TraceStep, Violation } from "../../walk/trace.ts";
+import { format, MESSAGE_WORDS } from "../itf.ts";
 import { inNotation } from "../notation.ts";
 import type { RunInfo } from "../run-info.ts";
 import { effectRows, messageText, readsByPath } from "./trace-text.ts";
@@ -15,13 +16,9 @@ export function changeSummaries(step: TraceStep, before: TraceStep | undefined, 
   return changes.map(([path, text]) => ({ path, text }));
 }
 
-/** Returns a text like `n1->n2 RequestVote {term: 1}`, after the network's name if there are several networks. */
-export function messageSummary(message: TraceMessage, run: RunInfo): string {
-  return messageText([message], run.networks, " ");
-}
-
-export function actionSummary(step: TraceStep): string {
-  return step.action ?? "initial state";
+/** Lists a step's messages, each as the word for what happened to it and a text like `n1->n2 RequestVote {term: 1}`. */
+export function messageSummaries(step: TraceStep, { networks }: RunInfo): string[][] {
+  return MESSAGE_WORDS.flatMap((word) => step[word].map((one) => [word, messageText([one], networks, " ")]));
 }
 
 /** Returns the values that the failed property read, each with its path (`what`) and the step that wrote it. */

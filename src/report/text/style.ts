@@ -1,23 +1,17 @@
 /** Terminal colours, named by their meaning. This is the only importer of chalk. */
 import { Chalk } from "chalk";
 
-export interface Paint {
-  readonly good: (text: string) => string;
-  readonly bad: (text: string) => string;
-  readonly unsure: (text: string) => string;
-  readonly strong: (text: string) => string;
-  readonly faint: (text: string) => string;
-}
+export type Paint = ReturnType<typeof paintFor>;
 
-export function paintFor(colour: boolean): Paint {
+export function paintFor(colour: boolean) {
   const chalk = new Chalk({ level: colour ? 1 : 0 });
   // The wrappers take one argument, because chalk would also print the extra arguments that map() passes.
   return {
-    good: (text) => chalk.green.bold(text),
-    bad: (text) => chalk.red.bold(text),
-    unsure: (text) => chalk.yellow.bold(text),
-    strong: (text) => chalk.bold(text),
-    faint: (text) => chalk.dim(text),
+    good: (text: string) => chalk.green.bold(text),
+    bad: (text: string) => chalk.red.bold(text),
+    unsure: (text: string) => chalk.yellow.bold(text),
+    strong: (text: string) => chalk.bold(text),
+    faint: (text: string) => chalk.dim(text),
   };
 }
 
