@@ -9,16 +9,8 @@ import { EXIT, UserError, wrongOption } from "../check/errors.ts";
 import { displayPath, realPath, slashed } from "../check/paths.ts";
 import { git, repositoryRoot, whyNoGit } from "./git.ts";
 
-export interface FileAtRevision {
-  /** The path of the checked-out copy of the file. */
-  readonly path: string;
-  readonly root: string;
-  /** The abbreviated commit hash, for messages. */
-  readonly commit: string;
-}
-
-/** Checks out `revision` below `directory` and locates `file` in it. Throws a UserError if that fails. */
-export function fileAtRevision(file: string, revision: string, directory: string): FileAtRevision {
+/** Returns the `path` of the copy of `file`, the checkout's `root` and the short `commit` hash, or throws a UserError. */
+export function fileAtRevision(file: string, revision: string, directory: string) {
   const path = resolve(file);
   const folder = dirname(path);
   if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() !== true)

@@ -25,54 +25,48 @@ interface Question {
   held: { readonly read: Read; part: unknown }[] | null;
 }
 
-export class Properties {
-  readonly #questions: readonly Question[];
-  readonly #steps: Steps;
-  readonly #codec: Codec;
+export type FailureFinder = ReturnType<typeof failureFinder>;
 
-  constructor(properties: readonly PropertyDefinition[], steps: Steps, codec: Codec) {
-    this.#questions = properties.flatMap((property) =>
-      productOf(property.bindings).map((bound) => ({ property, bound, held: null })),
-    );
-    this.#steps = steps;
-    this.#codec = codec;
-  }
+export function failureFinder(properties: readonly PropertyDefinition[], steps: Steps, codec: Codec) {
+  const questions = properties.flatMap((property) =>
+    productOf(property.bindings).map((bound): Question => ({ property, bound, held: null })),
+  );
 
   /** Returns the first property that a step or its next state violates, or null. `step` is null for initial states. */
-  failure(from: Parts, step: Step | null, to: Parts): Failure | null {
-    const [before, after] = [this.#steps.propertyReader(from), this.#steps.propertyReader(to)];
+  return (from: Parts, step: Step | null, to: Parts): Failure | null => {
+    const [before, after] = [steps.propertyReader(from), steps.propertyReader(to)];
     const isChange =
       step?.operations.some(({ kind, slot }) =>
-        kind.role === "budget" ? from[slot] !== to[slot] : !isSame(this.#codec, before(slot), after(slot)),
+        kind.role === "budget" ? from[slot] !== to[slot] : !isSame(codec, before(slot), after(slot)),
       ) ?? true;
     if (!isChange) return null;
-    for (const question of this.#questions) {
+    for (const question of questions) {
       const { kind, except } = question.property;
       if (kind === "step" && (step === null || except.includes(step.instance.action.name))) continue;
       const first = kind === "step" ? before : after;
-      const failure = stillHolds(question, first, after) ? null : this.#ask(question, first, after);
+      const failure = stillHolds(question, first, after) ? null : evaluate(question, first, after);
       if (failure !== null) return failure;
     }
     return null;
-  }
+  };
+}
 
-  #ask(question: Question, before: PartAt, after: PartAt): Failure | null {
-    const { property, bound } = question;
-    const recorder = new Recorder();
-    const answer = ask({ kind: property.kind, of: property }, bound, before, after, recorder);
-    if (answer instanceof Error)
-      throw new EvaluationError(
-        "property",
-        `${property.name}${boundText(bound)} threw: ${answer.message}`,
-        answer,
-      );
-    if (!answer) return { property, instance: boundText(bound), reads: recorder.reads };
-    question.held = recorder.reads.map((read) => ({
-      read,
-      part: (read.side === 0 ? before : after)(read.slot),
-    }));
-    return null;
-  }
+function evaluate(question: Question, before: PartAt, after: PartAt): Failure | null {
+  const { property, bound } = question;
+  const recorder = new Recorder();
+  const answer = ask({ kind: property.kind, of: property }, bound, before, after, recorder);
+  if (answer instanceof Error)
+    throw new EvaluationError(
+      "property",
+      `${property.name}${boundText(bound)} threw: ${answer.message}`,
+      answer,
+    );
+  if (!answer) return { property, instance: boundText(bound), reads: recorder.reads };
+  question.held = recorder.reads.map((read) => ({
+    read,
+    part: (read.side === 0 ? before : after)(read.slot),
+  }));
+  return null;
 }
 
 function stillHolds({ held }: Question, before: PartAt, after: PartAt): boolean {

@@ -17,7 +17,7 @@ import type { Parts } from "../walk/stepper.ts";
 import { type Behaviour, BehaviourSet, byPlausibility } from "./behaviours.ts";
 import type { Line } from "./claims.ts";
 import { Independence, UNSEEN_MACHINE } from "./independence.ts";
-import type { Properties } from "./properties.ts";
+import type { FailureFinder } from "./properties.ts";
 import type { Move, Steps } from "./steps.ts";
 
 /** The next line of a machine. */
@@ -36,7 +36,7 @@ export interface Problem {
   readonly log: Log;
   readonly starts: readonly Parts[];
   readonly steps: Steps;
-  readonly properties: Properties;
+  readonly failureAt: FailureFinder;
   readonly codec: Codec;
   readonly unseen: readonly Instance[];
   readonly unseenMax: number;
@@ -148,7 +148,7 @@ interface Pass {
 }
 
 function runPass(problem: Problem, effort: Effort, independence: Independence | null): Pass {
-  const { log, starts, steps, properties, codec, unseen, unseenMax, statesMax, onLine, onBroken } = problem;
+  const { log, starts, steps, failureAt, codec, unseen, unseenMax, statesMax, onLine, onBroken } = problem;
   const { width, enough, hopeless, orders } = effort;
   const slots = steps.comparedSlots();
   const budgetCount = steps.budgetsRead.size;
@@ -170,7 +170,7 @@ function runPass(problem: Problem, effort: Effort, independence: Independence | 
   return { ending, isExact, hasEnded, missesBudget: missesBudget(), thrown };
 
   function startingAt(start: Parts): Behaviour {
-    const failure = properties.failure(start, null, start);
+    const failure = failureAt(start, null, start);
     const path = { start, last: null };
     const broken = failure && { ...failure, ...path };
     return { ...path, parts: start, positions: Array(log.machineCount).fill(0), unseenCount: 0, broken };
@@ -321,7 +321,7 @@ function runPass(problem: Problem, effort: Effort, independence: Independence | 
     const last = { previous: behaviour.last, step, line, isUnseen };
     const failure =
       behaviour.broken === null
-        ? guarded(behaviour, line, () => properties.failure(behaviour.parts, step, parts))
+        ? guarded(behaviour, line, () => failureAt(behaviour.parts, step, parts))
         : null;
     if (failure === undefined) return null;
     const broken = failure === null ? behaviour.broken : { ...failure, start, last };

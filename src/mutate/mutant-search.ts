@@ -11,59 +11,55 @@ const END_MS = 2000;
 
 type MutantThread = SpecThread<typeof import("./search.ts")>;
 
-export class MutantSearch {
-  readonly #spec: MutantSpec;
-  /** The control words of the current thread. `#started` sets them. */
-  #control!: Int32Array;
-  #thread: MutantThread | null = null;
+export type MutantSearch = ReturnType<typeof mutantSearch>;
 
-  constructor(spec: MutantSpec) {
-    this.#spec = spec;
-  }
+export function mutantSearch(spec: MutantSpec) {
+  let current: { readonly thread: MutantThread; readonly control: Int32Array } | null = null;
+  return { search, placesRun: async () => (await started()).thread.call("placesRun"), end };
 
   /** Searches with a mutant (null: the original spec). Resolves to null if the search ran out of time or memory. */
-  async search(mutant: number | null, audit: boolean, msMax: number | null): Promise<Searched | null> {
-    const thread = await this.#started();
-    const control = this.#control;
-    let end: NodeJS.Timeout | undefined;
+  async function search(
+    mutant: number | null,
+    audit: boolean,
+    msMax: number | null,
+  ): Promise<Searched | null> {
+    const { thread, control } = await started();
+    let timer: NodeJS.Timeout | undefined;
     const late = new Promise<null>((resolve) => {
       if (msMax === null) return;
-      end = setTimeout(() => {
+      timer = setTimeout(() => {
         control[CONTROL.interrupt] = STOP.seconds;
-        end = setTimeout(() => resolve(null), END_MS);
+        timer = setTimeout(() => resolve(null), END_MS);
       }, msMax);
     });
     try {
       const searched = await Promise.race([thread.call("search", mutant, audit), late]);
-      if (searched === null) await this.end();
+      if (searched === null) await end();
       return searched;
     } catch (error) {
       // A mutant can make a value grow without limit.
       const hasNoMemory = (error as NodeJS.ErrnoException).code === "ERR_WORKER_OUT_OF_MEMORY";
       if (interrupted.aborted || !hasNoMemory) throw error;
-      await this.end();
+      await end();
       return null;
     } finally {
-      clearTimeout(end);
+      clearTimeout(timer);
     }
   }
 
-  async placesRun(): Promise<Uint8Array> {
-    return (await this.#started()).call("placesRun");
-  }
-
-  async end(): Promise<void> {
-    const thread = this.#thread;
-    this.#thread = null;
+  async function end(): Promise<void> {
+    const thread = current?.thread;
+    current = null;
     await thread?.end();
   }
 
-  async #started(): Promise<MutantThread> {
-    if (this.#thread !== null) return this.#thread;
-    this.#control = new Int32Array(new SharedArrayBuffer(4 * CONTROL_WORDS));
+  async function started(): Promise<NonNullable<typeof current>> {
+    if (current !== null) return current;
+    const words = new SharedArrayBuffer(4 * CONTROL_WORDS);
     const thread: MutantThread = new SpecThread(new URL("./search.js", import.meta.url));
-    this.#thread = thread;
-    await thread.call("load", this.#spec, this.#control.buffer as SharedArrayBuffer);
-    return thread;
+    const made = { thread, control: new Int32Array(words) };
+    current = made;
+    await thread.call("load", spec, words);
+    return made;
   }
 }

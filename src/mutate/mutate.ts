@@ -11,7 +11,7 @@ import type { CheckedOptions } from "../check/options/options.ts";
 import type { FinishedRun } from "../check/run/in-this-process.ts";
 import { interrupted } from "../check/system/interrupt.ts";
 import { changesOf, countOf, judge, type Tried } from "./judge.ts";
-import { MutantSearch } from "./mutant-search.ts";
+import { type MutantSearch, mutantSearch } from "./mutant-search.ts";
 import type { Mutants } from "./read-mutants.ts";
 import { EXECUTED, type Searched } from "./search.ts";
 
@@ -50,7 +50,7 @@ export async function mutate(
     },
     mutantCount: all.length,
   };
-  const searches = Array.from({ length: options.search.workers }, () => new MutantSearch(spec));
+  const searches = Array.from({ length: options.search.workers }, () => mutantSearch(spec));
   const tried: Tried[] = [];
   let wanted: readonly number[] = [];
   let notRun = 0;

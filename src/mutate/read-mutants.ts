@@ -1,7 +1,7 @@
 /** Collects the mutants of a spec's file and of the modules that it imports from the same package. */
 import { readFileSync } from "node:fs";
 import { oneLine } from "../check/errors.ts";
-import { type Bundle, bundle } from "../check/load/bundle.ts";
+import { bundle } from "../check/load/bundle.ts";
 import { displayPath } from "../check/paths.ts";
 import { type Mutant, mutantsIn } from "./mutants.ts";
 import { switchedSource } from "./switched-source.ts";
@@ -12,19 +12,15 @@ export interface Placed {
   readonly mutant: Mutant;
 }
 
-/** All mutants of a spec, and the bundle that contains them. */
-export interface Mutants {
-  readonly all: readonly Placed[];
-  /** The files that could not be parsed and so were not mutated. */
-  readonly unread: readonly { readonly file: string; readonly message: string }[];
-  readonly bundle: Bundle;
-}
+export type Mutants = Awaited<ReturnType<typeof readMutants>>;
 
-export async function readMutants(path: string): Promise<Mutants> {
+/** Returns all mutants of a spec, and the bundle that contains them. */
+export async function readMutants(path: string) {
   const original = await bundle(path);
   original.dispose();
   const texts = new Map<string, string>();
   const all: Placed[] = [];
+  /** The files that could not be parsed and so were not mutated. */
   const unread: { file: string; message: string }[] = [];
   for (const file of original.inputs.filter((input) => packageOf(input) === packageOf(path))) {
     const source = readFileSync(file, "utf8");

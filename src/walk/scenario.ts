@@ -8,7 +8,6 @@ import { firstByKey } from "./cached.ts";
 import { differentInitialStates, differentStates, initialChoice, stepChoice } from "./choice.ts";
 import { type Failure, failedActions, failedProperties, type Path, reachedAt } from "./evaluate.ts";
 import { matches } from "./pattern.ts";
-import { Recording } from "./recording.ts";
 import { expectSameFindings, expectSameStep } from "./repeatable.ts";
 import { actionName, argumentsOf } from "./step-text.ts";
 import type { Parts, Stepper, Successor } from "./stepper.ts";
@@ -190,7 +189,7 @@ function initialState(stepper: Stepper, wanted: Scenario["initial"], recording: 
   }
   const left =
     typeof wanted === "function"
-      ? asRecorded(recording, 0, all, (parts) => wanted(stepper.stateOf(parts), recording.networks))
+      ? recording.matching(0, all, (parts) => wanted(stepper.stateOf(parts), recording.networks))
       : all.filter((parts) => wanted === null || matches(wanted, stepper.stateOf(parts)));
   if (left.length === 1) return left[0];
   if (left.length === 0)
@@ -240,7 +239,7 @@ function successorFor(
   let left = differentStates(stepper, differences !== undefined && alike.length > 0 ? alike : fitting);
   if (differences !== undefined) {
     const before = stepper.stateOf(parts);
-    left = asRecorded(recording, step, left, (one) =>
+    left = recording.matching(step, left, (one) =>
       differences(before, stepper.stateOf(one.parts), recording.networks),
     );
   }
@@ -258,20 +257,6 @@ function successorFor(
       choice: stepChoice(stepper, one)!,
     })),
   });
-}
-
-/** Returns the candidates that match the recording. If none does: returns the closest if `stepsOnly`, else throws. */
-function asRecorded<T>(
-  recording: Recording,
-  step: number,
-  candidates: readonly T[],
-  compare: (one: T) => ValueDifference[],
-): T[] {
-  const nearest = recording.nearest(step, candidates, compare);
-  const differences = nearest.length === 0 ? [] : compare(nearest[0]!);
-  if (differences.length === 0) return nearest;
-  if (!recording.stepsOnly) throw new ScenarioError(step, { kind: "differs", differences });
-  return nearest.slice(0, 1);
 }
 
 /** Returns the failure at the last step that the claim expects, or null. */
@@ -321,4 +306,46 @@ function findingText({ kind, name, instance }: Failure): string {
 
 function stepText(step: number): string {
   return step === 0 ? "in the initial state" : `after step ${step}`;
+}
+
+/** Finds the steps that are closest to the steps of a recorded trace, and collects the values that differ. */
+
+class Recording {
+  /** Whether values may differ from the recorded values. */
+  readonly stepsOnly: boolean;
+  readonly networks: readonly string[];
+  readonly differences: StepDifference[] = [];
+  /** The differences reported so far, so that one that persists is not reported again for every later state. */
+  readonly #noted = new Set<string>();
+
+  constructor({ model }: Stepper, stepsOnly: boolean) {
+    this.stepsOnly = stepsOnly;
+    this.networks = model.variables.filter(({ network }) => network !== null).map(({ name }) => name);
+  }
+
+  /**
+   * Finds the first candidate with the fewest differences from the recording, and adds its differences to
+   * `this.differences`. Returns all candidates with exactly those differences. `compare` returns null to exclude one.
+   */
+  nearest<T>(step: number, candidates: readonly T[], compare: (one: T) => ValueDifference[] | null): T[] {
+    const all = candidates.map(compare);
+    const [fewest] = all.filter((one) => one !== null).sort((a, b) => a.length - b.length);
+    if (fewest === undefined) return [];
+    for (const difference of fewest) {
+      const key = JSON.stringify([difference.path, difference.recorded]);
+      if (!this.#noted.has(key)) this.differences.push({ step, ...difference });
+      this.#noted.add(key);
+    }
+    const text = JSON.stringify(fewest);
+    return candidates.filter((_, at) => JSON.stringify(all[at]) === text);
+  }
+
+  /** Returns the candidates that match the recording. If none does: returns the closest if `stepsOnly`, else throws. */
+  matching<T>(step: number, candidates: readonly T[], compare: (one: T) => ValueDifference[]): T[] {
+    const nearest = this.nearest(step, candidates, compare);
+    const differences = nearest.length === 0 ? [] : compare(nearest[0]!);
+    if (differences.length === 0) return nearest;
+    if (!this.stepsOnly) throw new ScenarioError(step, { kind: "differs", differences });
+    return nearest.slice(0, 1);
+  }
 }

@@ -23,7 +23,7 @@ import { droppedFrom, type IgnoringLink, ignoringLinks } from "../engine/ignore/
 import { Codec } from "../engine/parts/codec.ts";
 import { refuseMistakes } from "../engine/parts/equal-messages.ts";
 import { didYouMean } from "../spec/did-you-mean.ts";
-import { AssertionFailure, SpecError } from "../spec/errors.ts";
+import { SpecError } from "../spec/errors.ts";
 import type { FaultKind } from "../spec/faults/kinds.ts";
 import type { PropertyDefinition, PropertyKind } from "../spec/model/definitions.ts";
 import type { Model } from "../spec/model/model.ts";
@@ -58,8 +58,6 @@ export interface StepError {
   /** The text of the step, such as `Timeout(n1)`. */
   readonly text: string;
   readonly message: string;
-  /** True if an `assert` of the spec failed; false for any other error. */
-  readonly assertion: boolean;
 }
 
 export interface Expansion {
@@ -205,11 +203,8 @@ export class Stepper {
         ignored: made.ignored,
       });
     }
-    const assertion = error instanceof AssertionFailure;
     const errors =
-      error === null
-        ? []
-        : [{ action: name, text: actionText(instance, last), message: error.message, assertion }];
+      error === null ? [] : [{ action: name, text: actionText(instance, last), message: error.message }];
     return { successors, errors, cut, refused };
   }
 

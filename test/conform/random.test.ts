@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { mergedLog } from "../../src/cli/conform/logs.ts";
 import { type AnyMap, eventReader } from "../../src/conform/claims.ts";
 import { explainerOf } from "../../src/conform/explain.ts";
-import { Properties } from "../../src/conform/properties.ts";
+import { failureFinder } from "../../src/conform/properties.ts";
 import { search } from "../../src/conform/search.ts";
 import { Steps } from "../../src/conform/steps.ts";
 import { instancesOf } from "../../src/engine/evaluation/instances.ts";
@@ -180,7 +180,7 @@ function searched(
     codec,
     unseenMax,
     starts: startsOf(stepper),
-    properties: new Properties(model.properties, steps, codec),
+    failureAt: failureFinder(model.properties, steps, codec),
     unseen: instancesOf(reader.unseen),
     statesMax: null,
     onLine: () => {},

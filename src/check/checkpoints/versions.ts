@@ -13,14 +13,7 @@ import { packageVersion } from "../version.ts";
 const OF_A_VERSION = /^dscheck-.+-engine-\d+$/;
 
 /** A checkpoint that another version of dscheck wrote. */
-export interface OtherSearch {
-  readonly directory: string;
-  readonly version: string;
-  readonly engine: number;
-  readonly states: number;
-  /** Whether the checkpoint has a newer format or engine than this version. */
-  readonly isLater: boolean;
-}
+export type OtherSearch = NonNullable<ReturnType<typeof otherSearchIn>>;
 
 /** Returns the checkpoints that other versions of dscheck wrote. The first in the list is the best one to resume. */
 export function otherSearches(directory: string): OtherSearch[] {
@@ -55,12 +48,14 @@ function subdirectories(directory: string): string[] {
 }
 
 /** Returns null if the manifest is unreadable or from this dscheck version. Reads only fields that all formats have. */
-function otherSearchIn(directory: string): OtherSearch | null {
+function otherSearchIn(directory: string) {
   const fields: { format?: unknown; engine?: number; states?: number; about?: { version?: string } } | null =
     orElse(() => JSON.parse(readFileSync(join(directory, MANIFEST), "utf8")), null);
   if (typeof fields?.format !== "number") return null;
   const { format, engine = 1, states = 0 } = fields;
   const version = fields.about?.version ?? "of an unknown version";
   if (format === FORMATS.checkpoint && engine === ENGINE && version === packageVersion()) return null;
-  return { directory, version, engine, states, isLater: format > FORMATS.checkpoint || engine > ENGINE };
+  /** Whether the checkpoint has a newer format or engine than this version. */
+  const isLater = format > FORMATS.checkpoint || engine > ENGINE;
+  return { directory, version, engine, states, isLater };
 }

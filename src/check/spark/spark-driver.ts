@@ -2,15 +2,14 @@
  * Controls a Spark driver (driver.py): starts it with `spark-submit`, or waits for the user to run it in an existing
  * session. Requests go one at a time through a socket that only this user can open. A driver can serve many searches.
  */
-import { type ChildProcess, spawn } from "node:child_process";
-import { statSync } from "node:fs";
+import { type ChildProcess, spawn, spawnSync } from "node:child_process";
+import { copyFileSync, realpathSync, rmSync, statSync } from "node:fs";
 import { createServer, type Socket } from "node:net";
 import { delimiter, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { EXIT, UserError } from "../errors.ts";
+import { EXIT, oneLine, UserError } from "../errors.ts";
 import { removeDirectory, temporaryDirectory } from "../system/temporary-directory.ts";
 import { type Frame, frameOf, LENGTHS_BYTES, lengthsIn } from "./frames.ts";
-import { expectPortable } from "./portable-node.ts";
 
 export interface DriverOptions {
   /** The value for `spark-submit --master`, or `session:PATH` to wait for the user's own driver at socket PATH. */
@@ -194,4 +193,21 @@ function sparkSubmit(): string {
       "spark-submit was not found; run this command on a machine where Spark is installed, or set SPARK_HOME",
     );
   return found;
+}
+
+/**
+ * Copies `node` into the empty `directory`, and throws a UserError if the copy does not start. The binary from nodejs.org
+ * runs alone. The builds of Debian, Ubuntu and conda-forge need a shared library, which a cluster's machines lack.
+ */
+export function expectPortable(node: string, directory: string): void {
+  const copy = join(directory, "node-alone");
+  copyFileSync(realpathSync(node), copy);
+  const { status, stderr, error } = spawnSync(copy, ["--version"], { encoding: "utf8" });
+  rmSync(copy);
+  if (status === 0) return;
+  const why = oneLine(error?.message ?? stderr);
+  throw new UserError(
+    EXIT.system,
+    `${node} cannot be sent to the cluster: a copy of this binary in another directory failed to start (${why}). Download Node.js from nodejs.org, and pass the path of its node binary with --node`,
+  );
 }

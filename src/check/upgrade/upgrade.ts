@@ -1,17 +1,27 @@
-/** Decides whether to resume a checkpoint of another dscheck version, or to restart the search in a new directory. */
+/** Copies a checkpoint of another dscheck version so that it can be resumed, or restarts the search beside it. */
+import { randomUUID } from "node:crypto";
+import { copyFileSync, existsSync, linkSync, mkdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { ENGINE } from "../../formats.ts";
-import { damageIn } from "../../search/checkpoint/checkpoint-file.ts";
+import {
+  DRIVER_STEPS,
+  damageIn,
+  MANIFEST,
+  manifestText,
+  removeCheckpoint,
+} from "../../search/checkpoint/checkpoint-file.ts";
+import { replaceFile } from "../../search/checkpoint/replace-file.ts";
 import {
   type CheckpointAbout,
   expectSameSearch,
   type FoundCheckpoint,
   prepareCheckpoint,
+  writtenIn,
 } from "../checkpoints/checkpoints.ts";
 import { changedFile, type SearchedSpec } from "../checkpoints/same-spec.ts";
 import { ownDirectory } from "../checkpoints/versions.ts";
 import { EXIT, UserError } from "../errors.ts";
 import { shellCommand } from "../system/shell.ts";
-import { copyCheckpoint } from "./copy-checkpoint.ts";
 import { correctionsSince, evidenceOf } from "./corrections.ts";
 
 /** The current spec, which may have been edited since the checkpoint was written. */
@@ -71,4 +81,39 @@ export function upgrade(
   const continued = `the checkpoint in ${directory} was written by dscheck ${about.version}, and no later bug fix in dscheck affects the saved states; the search continues in ${own}`;
   const warnings = "this version has new warnings, but does not look for them in the states already explored";
   return { continues: true, lines: [continued, ...(about.engine < ENGINE ? [warnings] : []), old] };
+}
+
+/**
+ * Copies `found` to `to`, as a checkpoint of this version's search `now`. The original stays unchanged. The manifest is
+ * written last, so an interrupted copy leaves no checkpoint. Throws a UserError if the files cannot be written.
+ */
+export function copyCheckpoint(to: string, found: FoundCheckpoint, now: SearchedSpec): void {
+  const { place: from, manifest } = found;
+  const { isDisk, variablesRead = [] } = found.about;
+  const about = writtenIn(to, { ...now, isDisk, variablesRead });
+  try {
+    removeCheckpoint(to);
+    mkdirSync(to, { recursive: true });
+    for (const { name } of [manifest.words, ...manifest.stateFiles]) share(join(from, name), join(to, name));
+    if (existsSync(join(from, DRIVER_STEPS))) copyFileSync(join(from, DRIVER_STEPS), join(to, DRIVER_STEPS));
+    const partial = join(to, `${MANIFEST}.${randomUUID()}`);
+    writeFileSync(partial, manifestText({ ...manifest, engine: ENGINE, about }), { flush: true });
+    replaceFile(partial, join(to, MANIFEST));
+  } catch (error) {
+    removeCheckpoint(to);
+    throw new UserError(
+      EXIT.system,
+      `cannot copy the checkpoint in ${from} to ${to}: ${(error as Error).message}; free some disk space, or finish the search with the dscheck version that wrote the checkpoint`,
+    );
+  }
+}
+
+/** Hard-links a file, which saves space and is safe: no version writes to a file once a checkpoint names it. */
+function share(from: string, to: string): void {
+  try {
+    linkSync(from, to);
+  } catch {
+    // Some file systems have no hard links.
+    copyFileSync(from, to);
+  }
 }

@@ -20,8 +20,7 @@ import { bundleSpec } from "../../check/load/bundle.ts";
 import { codeHash, environmentHashes, hashOf } from "../../check/load/content-hash.ts";
 import { checkOptions } from "../../check/options/options.ts";
 import { displayPath } from "../../check/paths.ts";
-import { copyCheckpoint } from "../../check/upgrade/copy-checkpoint.ts";
-import { type PresentSpec, whyOutdated } from "../../check/upgrade/upgrade.ts";
+import { copyCheckpoint, type PresentSpec, whyOutdated } from "../../check/upgrade/upgrade.ts";
 import { plural } from "../../report/layout.ts";
 import { isResumable } from "../../search/checkpoint/checkpoint.ts";
 import {
@@ -43,13 +42,7 @@ import type { LoadedConfig } from "./load-config.ts";
 const DIGITS = 16;
 
 /** The checkpoint directory of one check. It is locked against other processes until `settle` is called. */
-export interface SavedSearch {
-  readonly directory: string;
-  /** The number of distinct states in the checkpoint that this run resumes; 0 if the search starts from scratch. */
-  readonly statesBefore: number;
-  /** Removes the checkpoint if the search is over, and unlocks. Returns the number of states still stored, or 0. */
-  settle(result: SearchResult | null): number;
-}
+export type SavedSearch = NonNullable<Awaited<ReturnType<CiCheckpoints["begin"]>>>;
 
 export type CiCheckpoints = ReturnType<typeof ciCheckpoints>;
 
@@ -85,7 +78,7 @@ export function ciCheckpoints(
    * Locks the checkpoint directory of a check, to resume or start its search. Returns null if the check must run
    * without a checkpoint, or if another process holds the lock. Throws a UserError if the cache cannot be written.
    */
-  async function begin(check: CiCheck, resources: Resources): Promise<SavedSearch | null> {
+  async function begin(check: CiCheck, resources: Resources) {
     const raw = { ...optionsOf(check), ...resources, checkpoint: root };
     const options = checkOptions(raw, "program");
     // A check that is expected to stop at a limit needs no checkpoint, because stopping is its final result.
@@ -112,8 +105,10 @@ export function ciCheckpoints(
     if (isEmpty(directory)) upgrade(check, directory, { about, inputs: bundled.inputs });
     return {
       directory,
+      /** The number of distinct states in the checkpoint that this run resumes; 0 if the search starts from scratch. */
       statesBefore: manifestIn(directory)?.states ?? 0,
-      settle: (result) => {
+      /** Removes the checkpoint if the search is over, and unlocks. Returns the number of states still stored, or 0. */
+      settle: (result: SearchResult | null): number => {
         if (result !== null && isOver(result)) removeCheckpoint(directory);
         const states = manifestIn(directory)?.states ?? 0;
         release();

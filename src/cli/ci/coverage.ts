@@ -7,13 +7,7 @@
 
 import { wrongOption } from "../../check/errors.ts";
 import type { ReportInput } from "../../report/formats/kinds.ts";
-import {
-  type AllowedWarnings,
-  levelOf,
-  type WarningKind,
-  warningsOf,
-  warningText,
-} from "../../report/warnings.ts";
+import { levelOf, type WarningKind, warningsOf, warningText } from "../../report/warnings.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { CiCheck } from "./ci-check.ts";
@@ -26,14 +20,6 @@ const KINDS: Readonly<Record<keyof Allowances, WarningKind>> = {
 };
 
 export const ALLOWANCES = Object.keys(KINDS) as (keyof Allowances)[];
-
-export interface Coverage {
-  /** One message for each coverage gap that is not allowed. Any entry fails the check. */
-  readonly missing: readonly string[];
-  /** One message for each entry of the check's `allow` that is not needed. */
-  readonly unused: readonly string[];
-  readonly allowed: AllowedWarnings;
-}
 
 /** Throws a UserError if `allow` names an action or property that the spec lacks. */
 export function checkAllowances({ allow = {} }: CiCheck, spec: string, model: Model): void {
@@ -55,18 +41,20 @@ export function checkAllowances({ allow = {} }: CiCheck, spec: string, model: Mo
     }
 }
 
-export function coverageOf({ expect, allow = {} }: CiCheck, { run, result }: ReportInput): Coverage {
+export function coverageOf({ expect, allow = {} }: CiCheck, { run, result }: ReportInput) {
   const holds = result.verdict === "holds" || result.verdict === "holds-within";
   if (expect !== "holds" || !holds) return { missing: [], unused: [], allowed: {} };
   const allowed = Object.fromEntries(ALLOWANCES.map((field) => [KINDS[field], allow[field] ?? []]));
   const warnings = warningsOf(run, result);
   return {
+    /** One message for each coverage gap that is not allowed. Any entry fails the check. */
     missing: warnings
       .filter((warning) => levelOf(warning, allowed) === "error")
       .map((warning) => {
         const field = ALLOWANCES.find((one) => KINDS[one] === warning.kind);
         return `${warningText(warning)}; if this is intended, add the name to this check's allow.${field} list`;
       }),
+    /** One message for each entry of the check's `allow` that is not needed. */
     unused: ALLOWANCES.flatMap((field) =>
       (allow[field] ?? [])
         .filter((name) => !warnings.some((one) => one.kind === KINDS[field] && one.name === name))

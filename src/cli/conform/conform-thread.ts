@@ -7,7 +7,7 @@ import { statOf } from "../../check/load/stat.ts";
 import { type Behaviour, linksOf, type Path } from "../../conform/behaviours.ts";
 import { explainerOf } from "../../conform/explain.ts";
 import { MapError } from "../../conform/pattern.ts";
-import { Properties } from "../../conform/properties.ts";
+import { failureFinder } from "../../conform/properties.ts";
 import type { BrokenProperty, LogPlace, LogResult } from "../../conform/result.ts";
 import { type Ending, Stop, search } from "../../conform/search.ts";
 import { Steps } from "../../conform/steps.ts";
@@ -98,7 +98,7 @@ function judgeLog(files: readonly string[]): Answer {
       log,
       starts,
       steps,
-      properties: new Properties(properties, steps, stepper.codec),
+      failureAt: failureFinder(properties, steps, stepper.codec),
       codec: stepper.codec,
       unseen: instancesOf(reader.unseen),
       unseenMax: info.unseen.max,

@@ -1,4 +1,4 @@
-/** Formats the result of `dscheck diff` as text. Differences come first; everything unchanged takes one line. */
+/** Formats the result of `dscheck diff`. Differences come first; everything unchanged takes one line. */
 
 import type {
   ActionChange,
@@ -11,8 +11,10 @@ import type {
 } from "../../diff/behaviour-diff.ts";
 import type { CodeChanges } from "../../diff/declared-texts.ts";
 import { scenarioOf } from "../../report/claim.ts";
+import { cutPage, SUMMARY_BYTES_MAX } from "../../report/formats/page-size.ts";
 import { columns, duration, grouped, hang, plural } from "../../report/layout.ts";
 import type { Paint } from "../../report/text/style.ts";
+import { paintFor } from "../../report/text/style.ts";
 import { violationLines } from "../../report/text/trace-text.ts";
 import type { PropertyVerdict, Verdict } from "../../search/result.ts";
 import type { TraceStep } from "../../walk/trace.ts";
@@ -36,16 +38,16 @@ export function behaviourDiffText(input: DiffInput, report: DiffReport, paint: P
   return `${blocks.map((lines) => lines.join("\n")).join("\n\n")}\n`;
 }
 
-export function titleOf({ old, new: now }: DiffInput): string {
+function titleOf({ old, new: now }: DiffInput): string {
   const name = old.run.spec === now.run.spec ? now.run.spec : `${old.run.spec} -> ${now.run.spec}`;
   return `${name}  ${old.name} -> ${now.name}`;
 }
 
-export function settingsOf({ given, observe }: DiffInput): string {
+function settingsOf({ given, observe }: DiffInput): string {
   return [...given, `observed: ${observe.join(", ")}`].join("  ");
 }
 
-export function verdictOf(input: DiffInput, { same, changes, behaviours }: DiffReport): string {
+function verdictOf(input: DiffInput, { same, changes, behaviours }: DiffReport): string {
   const { newNotOld, oldNotNew } = behaviours;
   const undecided = undecidedOf(input, { newNotOld, oldNotNew });
   if (same === true) {
@@ -86,12 +88,12 @@ function undecidedOf(
 }
 
 /** The changes in one category, such as "Actions". `what` names the changed item; "" in a category like "Verdict". */
-export interface ChangeGroup {
+interface ChangeGroup {
   readonly label: string;
   readonly rows: readonly (readonly [what: string, how: string])[];
 }
 
-export function changeGroups({ old, new: now }: DiffInput, { changes }: DiffReport): ChangeGroup[] {
+function changeGroups({ old, new: now }: DiffInput, { changes }: DiffReport): ChangeGroup[] {
   const { verdict } = changes;
   const counts = countChanges(["generated", "distinct", "depth"], old.result.states, now.result.states);
   const groups: ChangeGroup[] = [
@@ -215,7 +217,7 @@ function boundRow({ name, ...of }: BoundChange): [string, string] {
 }
 
 /** Formats a behaviour that only `side` has. If none was found, returns a one-sentence remark or nothing. */
-export function behaviourLines(input: DiffInput, side: "old" | "new", paint: Paint, width: number): string[] {
+function behaviourLines(input: DiffInput, side: "old" | "new", paint: Paint, width: number): string[] {
   const { undecided, difference } = side === "new" ? input.gained : input.lost;
   const other = side === "new" ? "old" : "new";
   if (difference === null) {
@@ -290,4 +292,35 @@ function lastLines(input: DiffInput, { changes }: DiffReport, width: number): st
   ];
   if (!observe.includes("ends")) groups.push(["Ignored", "termination (to compare it, add --observe ends)"]);
   return groups.flatMap(([label, how]) => groupLines({ label, rows: [["", how]] }, width));
+}
+
+/** Formats the result as Markdown, for a pull request comment or a CI job summary. */
+export function behaviourDiffMarkdown(input: DiffInput, report: DiffReport): string {
+  const rows = changeGroups(input, report).flatMap(({ label, rows }) =>
+    rows.map((row, at) => [at === 0 ? label : "", ...row]),
+  );
+  const table =
+    rows.length === 0
+      ? []
+      : ["| | | |", "|---|---|---|", ...rows.map((row) => `| ${row.map(escaped).join(" | ")} |`), ""];
+  const behaviours = (["new", "old"] as const).flatMap((side) => {
+    const lines = behaviourLines(input, side, paintFor(false), 100);
+    const isTrace = (side === "new" ? input.gained : input.lost).difference !== null;
+    return isTrace ? ["```text", ...lines, "```", ""] : lines.length === 0 ? [] : [lines.join(" "), ""];
+  });
+  const lines = [
+    `### ${escaped(titleOf(input))}`,
+    "",
+    `**${escaped(verdictOf(input, report))}**`,
+    "",
+    ...table,
+    ...behaviours,
+    `<sub>${escaped(settingsOf(input))}; dscheck ${report.dscheck}</sub>`,
+  ];
+  return cutPage(`${lines.join("\n")}\n`, SUMMARY_BYTES_MAX);
+}
+
+/** Escapes the characters that Markdown would interpret. */
+function escaped(text: string): string {
+  return text.replaceAll(/[\\`*_[\]<>|#~]/g, (character) => `\\${character}`).replaceAll("\n", " ");
 }

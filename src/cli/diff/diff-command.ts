@@ -24,8 +24,7 @@ import { expectKinds, reportTargets, writeTexts } from "../check/report-files.ts
 import { fileAtRevision } from "../git-revision.ts";
 import { resources } from "../raw-options.ts";
 import { jsonText, paint, print, width } from "../terminal.ts";
-import { behaviourDiffMarkdown } from "./behaviour-diff-markdown.ts";
-import { behaviourDiffText } from "./behaviour-diff-text.ts";
+import { behaviourDiffMarkdown, behaviourDiffText } from "./behaviour-diff-text.ts";
 import { type DeclaringSide, givenTexts, parameterChanges, sidesParameters } from "./diff-parameters.ts";
 import { type VersionSource, type VersionThread, versionThread } from "./diff-version.ts";
 import { checkObservation, checkSeen, parseObservation } from "./observe-option.ts";

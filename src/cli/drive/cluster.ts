@@ -10,7 +10,7 @@ import {
   type SentMessage,
 } from "../../driver/protocol.ts";
 import { RuleError } from "../../spec/errors.ts";
-import type { Cluster, RealMessage, RealStep } from "./map.ts";
+import type { RealMessage, RealStep } from "./map.ts";
 
 export type Answer = "reproduced" | "not reproduced" | "cannot follow";
 
@@ -26,74 +26,62 @@ export interface ClusterSetup {
   readonly end: (answer: Answer, reason: string) => never;
 }
 
-export class RealCluster implements Cluster {
-  readonly nodes: readonly string[];
-  readonly steps: RealStep[] = [];
-  readonly library: string;
-  inFlight: readonly RealMessage[] = [];
-  /** The first error of a driver, or of the check after a step. */
-  failure: unknown = null;
-  readonly #setup: ClusterSetup;
-  readonly #drivers: readonly Driver[];
-  readonly #views: JsonObject[];
+export type RealCluster = ReturnType<typeof realCluster>;
+
+export function realCluster(nodes: readonly string[], setup: ClusterSetup) {
+  const scratch = temporaryDirectory("dscheck");
+  const connect = () => startDriver(setup.command, setup.directory, scratch, setup.answerSeconds);
+  const drivers = nodes.map(() => new Driver(connect(), nodes.length));
   /** Each message as its driver wrote it. */
-  readonly #originals = new Map<RealMessage, SentMessage>();
+  const originals = new Map<RealMessage, SentMessage>();
+  const cluster = {
+    nodes,
+    library: drivers[0].library,
+    steps: [] as RealStep[],
+    inFlight: [] as readonly RealMessage[],
+    /** The first error of a driver, or of the check after a step. */
+    failure: null as unknown,
+    view: (node: string): JsonObject => views[indexOf(node)],
+    input: (node: string, name: string, argument?: unknown) =>
+      take(node, name, drivers[indexOf(node)].input(name, argument)),
+    deliver,
+    cannotFollow: (reason: string): never => setup.end("cannot follow", reason),
+  };
+  const views = drivers.map((driver, at) => ask(at, driver.reset(at + 1)).view);
+  return cluster;
 
-  constructor(nodes: readonly string[], setup: ClusterSetup) {
-    this.nodes = nodes;
-    this.#setup = setup;
-    const scratch = temporaryDirectory("dscheck");
-    const connect = () => startDriver(setup.command, setup.directory, scratch, setup.answerSeconds);
-    this.#drivers = nodes.map(() => new Driver(connect(), nodes.length));
-    this.library = this.#drivers[0].library;
-    this.#views = this.#drivers.map((driver, at) => this.#ask(at, driver.reset(at + 1)).view);
-  }
-
-  view(node: string): JsonObject {
-    return this.#views[this.#indexOf(node)];
-  }
-
-  input(node: string, name: string, argument?: unknown): readonly JsonObject[] {
-    return this.#take(node, name, this.#drivers[this.#indexOf(node)].input(name, argument));
-  }
-
-  deliver(message: RealMessage): void {
-    const original = this.#originals.get(message);
+  function deliver(message: RealMessage): void {
+    const original = originals.get(message);
     if (original === undefined) throw new Error("deliver() takes a message from inFlight, unchanged");
-    this.inFlight = this.inFlight.filter((other) => other !== message);
-    this.#take(message.to, null, this.#drivers[0].deliver(this.#indexOf(message.from) + 1, original));
+    cluster.inFlight = cluster.inFlight.filter((other) => other !== message);
+    take(message.to, null, drivers[0].deliver(indexOf(message.from) + 1, original));
   }
 
-  cannotFollow(reason: string): never {
-    return this.#setup.end("cannot follow", reason);
+  function indexOf(node: string): number {
+    if (nodes.includes(node)) return nodes.indexOf(node);
+    throw new Error(`${node} is not a node; the nodes are ${nodes.join(", ")}`);
   }
 
-  #indexOf(node: string): number {
-    if (this.nodes.includes(node)) return this.nodes.indexOf(node);
-    throw new Error(`${node} is not a node; the nodes are ${this.nodes.join(", ")}`);
-  }
-
-  #take(node: string, input: string | null, command: string): readonly JsonObject[] {
-    const at = this.#indexOf(node);
-    this.#setup.onCommand(`${node}: ${commandName(command)}`);
+  function take(node: string, input: string | null, command: string): readonly JsonObject[] {
+    const at = indexOf(node);
+    setup.onCommand(`${node}: ${commandName(command)}`);
     try {
-      const { view, outputs } = this.#ask(at, command);
-      this.steps.push({ node, input, before: this.#views[at], after: view, outputs });
-      this.#views[at] = view;
-      this.#setup.afterStep();
+      const { view, outputs } = ask(at, command);
+      cluster.steps.push({ node, input, before: views[at], after: view, outputs });
+      views[at] = view;
+      setup.afterStep();
       return outputs;
     } catch (error) {
-      this.failure ??= error;
+      cluster.failure ??= error;
       throw error;
     }
   }
 
-  #ask(at: number, command: string): Result {
-    const driver = this.#drivers[at];
+  function ask(at: number, command: string): Result {
+    const driver = drivers[at];
     const endIfExpected = (text: string): void => {
-      const line = text.split("\n").find((one) => this.#setup.abort?.test(one));
-      if (line !== undefined)
-        this.#setup.end("reproduced", `the library aborted at ${this.nodes[at]}: ${line.trim()}`);
+      const line = text.split("\n").find((one) => setup.abort?.test(one));
+      if (line !== undefined) setup.end("reproduced", `the library aborted at ${nodes[at]}: ${line.trim()}`);
     };
     let line: string;
     try {
@@ -106,14 +94,14 @@ export class RealCluster implements Cluster {
     if (result.crashed !== null) {
       endIfExpected(result.crashed);
       throw new RuleError(
-        `the library crashed at ${this.nodes[at]}, and the map does not expect this crash: ${result.crashed}`,
+        `the library crashed at ${nodes[at]}, and the map does not expect this crash: ${result.crashed}`,
       );
     }
     driver.expectFinished(command, result, true);
     for (const original of result.sent) {
-      const message = { ...original, from: this.nodes[at], to: this.nodes[original.to - 1] };
-      this.#originals.set(message, original);
-      this.inFlight = [...this.inFlight, message];
+      const message = { ...original, from: nodes[at], to: nodes[original.to - 1] };
+      originals.set(message, original);
+      cluster.inFlight = [...cluster.inFlight, message];
     }
     return result;
   }

@@ -10,7 +10,7 @@ import { scriptFile } from "../../report/formats/script.ts";
 import { RuleError } from "../../spec/errors.ts";
 import { isFields } from "../../walk/pattern.ts";
 import { readText, requestIn } from "../replay/replay-file.ts";
-import { type Answer, RealCluster } from "./cluster.ts";
+import { type Answer, type RealCluster, realCluster } from "./cluster.ts";
 import type { DriveMap, ScriptStep } from "./map.ts";
 
 export interface DriveRequest {
@@ -127,7 +127,7 @@ export async function drive(request: DriveRequest): Promise<Driven> {
   };
   let cluster: RealCluster | undefined;
   try {
-    cluster = new RealCluster(script.idSets[map.nodes], {
+    cluster = realCluster(script.idSets[map.nodes], {
       ...request,
       command: request.driver,
       answerSeconds: map.answerSeconds,

@@ -21,7 +21,7 @@ import type { Spec } from "../../spec/define-spec.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { IgnoreOff } from "../../spec/state/ignoring.ts";
 import { withNeededMessages } from "../../walk/ignore-off.ts";
-import { changeTest } from "./spec-sources.ts";
+import { changeTest } from "../watch/watch-files.ts";
 
 export interface LoadedModel extends LiveModel {
   readonly spec: Spec;

@@ -1,15 +1,18 @@
 /**
- * Evaluates the TypeScript expressions that a user types in the repl. An expression can use the model's names
+ * Evaluates the expressions that a user types in the repl. A TypeScript expression can use the model's names
  * (names.ts), which are evaluated in the given state. It can also use names that the user has bound by an assignment,
- * such as `old = server[n1]`.
+ * such as `old = server[n1]`. The front end evaluates a TLA+ expression.
  */
+
 import { Map as ImmutableMap, Set as ImmutableSet, List } from "immutable";
 import { describeThrown } from "../../check/errors.ts";
 import { withoutTypes } from "../../check/load/compile.ts";
 import { same } from "../../engine/identity/same.ts";
 import type { Asked, Question } from "../../explore/session.ts";
+import type { RunInfo } from "../../report/run-info.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import { messageOf, SpecError } from "../../spec/errors.ts";
+import type { FrontEnd } from "../../spec/model/front-end.ts";
 import { Unordered } from "../../spec/values/unordered.ts";
 import { wrongLine } from "./commands.ts";
 import type { Meaning } from "./names.ts";
@@ -117,4 +120,28 @@ export function printable(value: unknown): unknown {
   if (value instanceof Set) return ImmutableSet(value);
   if (Array.isArray(value)) return List(value.map(printable));
   return value;
+}
+
+export function tlaExpressions(
+  frontEnd: FrontEnd,
+  { declared, parameters }: Pick<RunInfo, "declared" | "parameters">,
+): Expressions {
+  return {
+    names: () => [
+      ...[...declared.variables, ...declared.properties].map(({ name }) => name),
+      ...Object.keys(parameters),
+    ],
+    compile: async (text) => {
+      const evaluate = asUser(() => frontEnd.expression(text));
+      return ({ state }) => asUser(() => evaluate(state));
+    },
+  };
+}
+
+function asUser<T>(run: () => T): T {
+  try {
+    return run();
+  } catch (error) {
+    throw wrongLine(messageOf(error));
+  }
 }

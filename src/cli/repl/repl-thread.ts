@@ -16,9 +16,8 @@ import type { Itf } from "../../walk/trace.ts";
 import { type LoadedModel, linkedPath, loadLiveModel } from "../explore/explore-model.ts";
 import { requestIn } from "../replay/replay-file.ts";
 import { wrongLine } from "./commands.ts";
-import { type Expressions, printable, typeScriptExpressions } from "./expressions.ts";
+import { type Expressions, printable, tlaExpressions, typeScriptExpressions } from "./expressions.ts";
 import { namesOf } from "./names.ts";
-import { tlaExpressions } from "./tla-expressions.ts";
 
 /** The start of a session. `file` is a spec, or a scenario or recorded trace whose steps become the path. */
 export interface Beginning {
@@ -28,14 +27,7 @@ export interface Beginning {
   readonly at: string | null;
 }
 
-export interface Opened {
-  readonly run: LoadedModel["run"];
-  /** The parameters that differ from their defaults, as `name=value`. */
-  readonly set: readonly string[];
-  readonly path: Path;
-  /** The names that expressions can use. */
-  readonly names: readonly string[];
-}
+export type Opened = ReturnType<typeof use>;
 
 let model: LoadedModel | null = null;
 let options: CheckedOptions | null = null;
@@ -68,7 +60,7 @@ export async function open(beginning: Beginning): Promise<Opened> {
   return use(loaded, loaded.session.pathOf(trace));
 }
 
-function use(loaded: LoadedModel, path: Path): Opened {
+function use(loaded: LoadedModel, path: Path) {
   model?.dispose();
   model = loaded;
   const { run, spec } = loaded;
@@ -79,11 +71,13 @@ function use(loaded: LoadedModel, path: Path): Opened {
       : tlaExpressions(frontEnd, run);
   return {
     run,
+    /** The parameters that differ from their defaults, as `name=value`. */
     set: Object.entries(run.parameters)
       .filter(([name, value]) => spec.parameters[name]?.default !== value)
       .map(([name, value]) => `${name}=${value}`),
     path,
-    names: expressions.names(),
+    /** The names that expressions can use. */
+    names: expressions.names() as readonly string[],
   };
 }
 

@@ -1,8 +1,10 @@
 /**
- * Calls back when a watched file is created, removed, or changes its time, size or inode. It polls the files instead of
+ * Detects changes of files: creation, removal, or a new time, size or inode. The watcher polls the files instead of
  * waiting for events: network and container file systems may send none, and a watched path may not exist yet.
  */
-import { existsSync, statSync } from "node:fs";
+import { existsSync, readFileSync, statSync } from "node:fs";
+import { orElse } from "../../check/errors.ts";
+import { hashOf } from "../../check/load/content-hash.ts";
 
 /** Changes within this time count as one save. */
 const SETTLE_MS = 60;
@@ -58,4 +60,20 @@ export function signatureOf(file: string): string {
   if (!existsSync(file)) return MISSING;
   const stat = statSync(file, { bigint: true, throwIfNoEntry: false });
   return stat === undefined ? MISSING : `${stat.mtimeNs} ${stat.size} ${stat.dev} ${stat.ino}`;
+}
+
+/**
+ * Returns a function that says whether the content of any file has changed. It reads a file only if its time, size or
+ * inode has changed. Call this right after bundling, so that the hashes match the content that was bundled.
+ */
+export function changeTest(files: readonly string[]): () => boolean {
+  const contentOf = (file: string): string | null => orElse(() => hashOf(readFileSync(file)), null);
+  const known = files.map((file) => ({ file, signature: signatureOf(file), content: contentOf(file) }));
+  return () =>
+    known.some((one) => {
+      const signature = signatureOf(one.file);
+      if (signature !== one.signature && contentOf(one.file) !== one.content) return true;
+      one.signature = signature;
+      return false;
+    });
 }
