@@ -229,6 +229,7 @@ const MAY_IMPORT_BUILT_INS: readonly string[] = [
   "src/guard/printed.ts",
   "src/guard/runtime/",
   "src/report/formats/html.ts",
+  "src/report/source-root.ts",
   "src/search/checkpoint/checkpoint-file.ts",
   "src/search/checkpoint/checkpoint-writer.ts",
   "src/search/disk/directory-storage.ts",

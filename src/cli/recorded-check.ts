@@ -13,7 +13,7 @@ import {
 } from "../check/options/option-table.ts";
 import type { RawOptions } from "../check/options/options.ts";
 import type { CheckReport } from "../report/formats/json.ts";
-import type { CiCheck } from "./ci/ci-check.ts";
+import type { Place } from "../walk/trace.ts";
 import type { CheckConfig, ExpectedCounts } from "./ci/config.ts";
 import type { Resources } from "./raw-options.ts";
 
@@ -88,4 +88,21 @@ export function differencesFrom(
   for (const [name, count] of Object.entries(counts) as [keyof ExpectedCounts, number][])
     if (found[name] !== count) differences.push(wording.count(name, found[name], count));
   return differences;
+}
+
+/** A validated check of the configuration. */
+export interface CiCheck extends CheckConfig {
+  /** The position in the configuration, from 0. */
+  readonly index: number;
+  /** The absolute path of the spec. */
+  readonly path: string;
+  /** The check's other files, relative to the working directory; absent if it names none. */
+  readonly files?: Pick<CheckConfig, "config" | "library" | "refines" | "map">;
+  /** The expected outcome. Defaults to `holds`. */
+  readonly expect: string;
+  /** For example `specs/raft.ts nodes=3 no-symmetry`. Unique within a configuration. */
+  readonly name: string;
+  /** The check's location for messages, such as `dscheck.config.ts:5`. */
+  readonly place: string;
+  readonly at: Place;
 }

@@ -4,7 +4,7 @@
  */
 import type { Change } from "../report/changes.ts";
 import type { RunInfo } from "../report/run-info.ts";
-import type { Itf, TraceStep, Violation } from "../walk/trace.ts";
+import type { TraceStep, Violation } from "../walk/trace.ts";
 
 /** A path through the model, as 0-based indexes: which initial state, then which successor at each step. */
 export type Path = readonly number[];
@@ -53,12 +53,10 @@ export interface FoundTrace extends Pick<Violation, "kind" | "property" | "insta
 export type FailureNow = Pick<Violation, "kind" | "property" | "instance" | "message" | "reads" | "location">;
 
 /** An option that the user can pick: a successor, or one of several initial states. */
-export interface Offer extends Pick<TraceStep, "received" | "sent" | "discarded" | "lost" | "doubled"> {
+export interface Offer
+  extends Omit<TraceStep, "step" | "state" | "enabled" | "relevant" | "choice" | "location"> {
   /** Such as `Timeout(n1)` or `initial state 2`. */
   readonly action: string;
-  readonly actionName: string | null;
-  readonly arguments: Readonly<Record<string, Itf>>;
-  readonly fault: boolean;
   /** Text that tells this offer from others with the same `action`. Empty if there are no others. */
   readonly detail: string;
   /** The changes that the step would make outside the networks. */

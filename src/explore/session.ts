@@ -17,10 +17,11 @@ import { cached, firstByKey } from "../walk/cached.ts";
 import { differentInitialStates, stepChoice } from "../walk/choice.ts";
 import { failedProperties, reachedAt } from "../walk/evaluate.ts";
 import { findingsAt } from "../walk/scenario.ts";
-import { actionName, argumentsOf, NO_MESSAGES } from "../walk/step-text.ts";
+import { argumentsOf } from "../walk/step-text.ts";
 import type { Parts, Successor } from "../walk/stepper.ts";
 import type { ItfState, Place, StepChoice, TraceStep, ViolationKind } from "../walk/trace.ts";
-import { messagesOf, operationsOf, traceStep } from "../walk/trace-step.ts";
+import { BLANK_STEP } from "../walk/trace.ts";
+import { actionStep, operationsOf, traceStep } from "../walk/trace-step.ts";
 import type { FailureNow, Offer, Path, StateAnswer } from "./api.ts";
 import { MemoizingStepper } from "./memoizing-stepper.ts";
 
@@ -317,12 +318,9 @@ export class Session {
   #initialOffer(parts: Parts, at: number): Offer {
     const first = this.#stateOf(this.#initial[0]);
     return {
+      ...BLANK_STEP,
       action: `initial state ${at + 1}`,
-      actionName: null,
-      arguments: {},
-      fault: false,
       detail: "",
-      ...NO_MESSAGES,
       // Initial states differ little, so show only the differences from the first one.
       changes: changesOf(first, this.#stateOf(parts)),
       violates: this.#violatedIn([parts], []),
@@ -332,16 +330,13 @@ export class Session {
 
   #offer(made: Successor): Offer {
     return cached(this.#offers, made, () => {
-      const { instance, argument, from, parts, text, fault } = made;
-      const messages = messagesOf(made);
+      const { instance, from, parts, text } = made;
+      const step = actionStep(this.#stepper, made);
       return {
+        ...step,
         action: text,
-        actionName: actionName(instance, argument),
-        arguments: argumentsOf(instance, argument),
-        fault: fault !== null,
         detail: detailOf(stepChoice(this.#stepper, made)),
-        ...messages,
-        changes: changesBesideMessages(this.#stateOf(from), this.#stateOf(parts), this.#networks, messages),
+        changes: changesBesideMessages(this.#stateOf(from), this.#stateOf(parts), this.#networks, step),
         violates: this.#violatedIn([from, parts], [instance.action.name]),
         repeats: null,
       };

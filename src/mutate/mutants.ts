@@ -32,13 +32,6 @@ export interface Mutant extends Edit {
   readonly isStatement: boolean;
 }
 
-/** Returns all mutants in source order. Throws a SyntaxError if the source does not parse. */
-export function mutantsIn(source: string): Mutant[] {
-  const finder = new Finder(source);
-  finder.visit(parse(source));
-  return finder.found.sort((a, b) => a.start - b.start || b.end - a.end);
-}
-
 /** Removable methods: each returns its receiver's type. The methods of bounds and histories are left out on purpose. */
 const UPDATES: ReadonlySet<string> = new Set(
   [
@@ -56,202 +49,200 @@ const COMPARISONS: ReadonlySet<string> = new Set(["===", "!==", "==", "!=", ...O
 /** Names that suggest a boolean function or variable. */
 const BOOLEAN_NAMES = /^(?:is|has|may|can|does|must|should|includes|every|some|equals)(?![a-z])/;
 
-class Finder {
-  readonly found: Mutant[] = [];
-  readonly #source: string;
+/** Returns all mutants in source order. Throws a SyntaxError if the source does not parse. */
+export function mutantsIn(source: string): Mutant[] {
+  const found: Mutant[] = [];
   /** The expression of the innermost enclosing expression statement. */
-  #statement: Node | null = null;
-
-  constructor(source: string) {
-    this.#source = source;
-  }
+  let enclosing: Node | null = null;
+  visit(parse(source));
+  return found.sort((a, b) => a.start - b.start || b.end - a.end);
 
   /** Finds the mutants in `node`. `isCovered`: the parent's mutants have the same effect as making `node` constant. */
-  visit(node: Node, isCovered = false): void {
+  function visit(node: Node, isCovered = false): void {
     switch (node.type) {
       case "IfStatement": {
         const { test, consequent, alternate } = node;
-        if (RECORDS.test(this.#text(consequent))) return;
+        if (RECORDS.test(textOf(consequent))) return;
         const statement = { start: node.start, end: node.end, text: "" };
-        if (alternate) this.#condition(test);
-        else this.#add(leaves(consequent) ? "guard" : "condition", test, "false", statement);
-        this.visit(test, true);
-        this.visit(consequent);
-        if (alternate) this.visit(alternate);
+        if (alternate) addCondition(test);
+        else add(leaves(consequent) ? "guard" : "condition", test, "false", statement);
+        visit(test, true);
+        visit(consequent);
+        if (alternate) visit(alternate);
         return;
       }
       case "ConditionalExpression": {
         const { test, consequent, alternate } = node;
-        for (const kept of [consequent, alternate]) this.#add("condition", node, this.#text(kept));
-        this.visit(test, true);
-        this.visit(consequent, isCovered);
-        this.visit(alternate, isCovered);
+        for (const kept of [consequent, alternate]) add("condition", node, textOf(kept));
+        visit(test, true);
+        visit(consequent, isCovered);
+        visit(alternate, isCovered);
         return;
       }
       case "LogicalExpression":
-        return this.#logical(node, isCovered);
+        return visitLogical(node, isCovered);
       case "BinaryExpression":
-        return this.#binary(node, isCovered);
+        return visitBinary(node, isCovered);
       case "UnaryExpression":
-        if (node.operator === "!" && !isCovered) this.#condition(node);
-        return this.visit(node.argument, true);
+        if (node.operator === "!" && !isCovered) addCondition(node);
+        return visit(node.argument, true);
       case "Literal":
         if (isCovered) return;
-        if (typeof node.value === "boolean") this.#add("constant", node, String(!node.value));
-        if (typeof node.value === "number") this.#add("constant", node, String(node.value + 1));
+        if (typeof node.value === "boolean") add("constant", node, String(!node.value));
+        if (typeof node.value === "number") add("constant", node, String(node.value + 1));
         return;
       case "CallExpression":
-        return this.#call(node);
+        return visitCall(node);
       case "ChainExpression":
-        return this.#optional(node.expression);
+        return visitOptional(node.expression);
       case "MemberExpression":
-        this.visit(node.object);
-        if (node.computed) this.visit(node.property, true);
+        visit(node.object);
+        if (node.computed) visit(node.property, true);
         return;
       case "Property":
-        if (node.computed) this.visit(node.key, true);
-        return this.visit(node.value);
+        if (node.computed) visit(node.key, true);
+        return visit(node.value);
       case "ArrowFunctionExpression":
       case "FunctionExpression":
       case "FunctionDeclaration":
-        return this.visit(node.body);
+        return visit(node.body);
       case "WhileStatement":
       case "DoWhileStatement":
         // Do not mutate the condition: an always-true loop would never end.
-        this.visit(node.test, true);
-        return this.visit(node.body);
+        visit(node.test, true);
+        return visit(node.body);
       case "ForStatement":
-        for (const part of [node.init, node.test]) if (part) this.visit(part, true);
-        return this.visit(node.body);
+        for (const part of [node.init, node.test]) if (part) visit(part, true);
+        return visit(node.body);
       case "SwitchCase":
-        for (const statement of node.consequent) this.visit(statement);
+        for (const statement of node.consequent) visit(statement);
         return;
       case "VariableDeclarator":
-        if (node.init) this.visit(node.init);
+        if (node.init) visit(node.init);
         return;
       case "AssignmentExpression":
-        return this.visit(node.right);
+        return visit(node.right);
       case "ExpressionStatement": {
-        const outer = this.#statement;
-        this.#statement = node.expression;
-        this.visit(node.expression);
-        this.#statement = outer;
+        const outer = enclosing;
+        enclosing = node.expression;
+        visit(node.expression);
+        enclosing = outer;
         return;
       }
       case "ImportDeclaration":
       case "UpdateExpression":
         return;
       default:
-        for (const part of partsOf(node)) this.visit(part);
+        for (const part of partsOf(node)) visit(part);
     }
   }
 
   /** Returns the source of an expression including its parentheses, so that it can be embedded in another. */
-  #text(node: Node): string {
-    const { start, end } = this.#withParentheses(node);
-    return this.#source.slice(start, end);
+  function textOf(node: Node): string {
+    const { start, end } = withParentheses(node);
+    return source.slice(start, end);
   }
 
-  #add(operator: Operator, { start, end }: Node, text: string, shown?: Edit): void {
-    const isStatement = start === this.#statement?.start;
+  function add(operator: Operator, { start, end }: Node, text: string, shown?: Edit): void {
+    const isStatement = start === enclosing?.start;
     // Skip an expression that is only the first part of a statement, such as `a` in `a && f();`. switched-source.ts
     // would put it in parentheses, and a line that starts with `(` could continue the previous line.
-    if (isStatement && end !== this.#statement!.end) return;
-    this.found.push({ operator, start, end, text, isStatement, ...(shown === undefined ? {} : { shown }) });
+    if (isStatement && end !== enclosing!.end) return;
+    found.push({ operator, start, end, text, isStatement, ...(shown === undefined ? {} : { shown }) });
   }
 
-  #condition(node: Node): void {
-    for (const text of ["true", "false"]) this.#add("condition", node, text);
+  function addCondition(node: Node): void {
+    for (const text of ["true", "false"]) add("condition", node, text);
   }
 
-  #logical(node: NodeOf<"LogicalExpression">, isCovered: boolean): void {
-    const operands = this.#operands(node);
+  function visitLogical(node: NodeOf<"LogicalExpression">, isCovered: boolean): void {
+    const operands = operandsOf(node);
     if (node.operator !== "??") {
-      if (!isCovered && operands.every(isBoolean)) this.#condition(node);
+      if (!isCovered && operands.every(isBoolean)) addCondition(node);
       for (const [at, operand] of operands.entries()) {
         // Keep a last operand that is not boolean: in `isLeader && s.set(...)`, it is the state that is returned.
         if (!isCovered && at > 0 && at === operands.length - 1 && !isBoolean(operand)) continue;
-        const ends = operands.map((one) => this.#withParentheses(one));
+        const ends = operands.map((one) => withParentheses(one));
         const from = at === 0 ? node.start : ends[at - 1].end;
         const to = at === 0 ? ends[1].start : ends[at].end;
-        const text = this.#source.slice(node.start, from) + this.#source.slice(to, node.end);
+        const text = source.slice(node.start, from) + source.slice(to, node.end);
         const [one, other] = operands;
         const { start, end } = at === 0 ? other : one;
-        this.#add("condition", node, operands.length > 2 ? text : this.#source.slice(start, end));
+        add("condition", node, operands.length > 2 ? text : source.slice(start, end));
       }
     }
     const last = operands.at(-1)!;
-    for (const operand of operands) this.visit(operand, isCovered || operand !== last || isBoolean(operand));
+    for (const operand of operands) visit(operand, isCovered || operand !== last || isBoolean(operand));
   }
 
   /** Flattens `a && b && c` into its three operands. A parenthesized operand is not flattened. */
-  #operands(node: NodeOf<"LogicalExpression">): Node[] {
+  function operandsOf(node: NodeOf<"LogicalExpression">): Node[] {
     const { left, operator, right } = node;
     const isSame = left.type === "LogicalExpression" && left.operator === operator;
-    const isChain = isSame && this.#withParentheses(left).start === left.start;
-    return [...(isChain ? this.#operands(left) : [left]), right];
+    const isChain = isSame && withParentheses(left).start === left.start;
+    return [...(isChain ? operandsOf(left) : [left]), right];
   }
 
-  #withParentheses({ start, end }: Node): Pick<Edit, "start" | "end"> {
+  function withParentheses({ start, end }: Node): Pick<Edit, "start" | "end"> {
     for (;;) {
-      const before = /\(\s*$/.exec(this.#source.slice(Math.max(0, start - 200), start));
-      const after = /^\s*\)/.exec(this.#source.slice(end, end + 200));
+      const before = /\(\s*$/.exec(source.slice(Math.max(0, start - 200), start));
+      const after = /^\s*\)/.exec(source.slice(end, end + 200));
       if (before === null || after === null) return { start, end };
       start -= before[0].length;
       end += after[0].length;
     }
   }
 
-  #binary(node: NodeOf<"BinaryExpression">, isCovered: boolean): void {
+  function visitBinary(node: NodeOf<"BinaryExpression">, isCovered: boolean): void {
     const { left, operator, right } = node;
-    const [a, b] = [this.#text(left), this.#text(right)];
-    if (COMPARISONS.has(operator) && !isCovered) this.#condition(node);
+    const [a, b] = [textOf(left), textOf(right)];
+    if (COMPARISONS.has(operator) && !isCovered) addCondition(node);
     const boundary = BOUNDARIES[operator];
-    if (boundary !== undefined) this.#add("boundary", node, `${a} ${boundary} ${b}`);
+    if (boundary !== undefined) add("boundary", node, `${a} ${boundary} ${b}`);
     if (operator === "+" || operator === "-") {
       if (right.type === "Literal") {
-        if (typeof right.value === "number") this.#add("arithmetic", node, a);
+        if (typeof right.value === "number") add("arithmetic", node, a);
       } else if (!isText(left) && !isText(right))
-        this.#add("arithmetic", node, `${a} ${operator === "+" ? "-" : "+"} ${b}`);
+        add("arithmetic", node, `${a} ${operator === "+" ? "-" : "+"} ${b}`);
     }
-    for (const operand of [left, right]) this.visit(operand, true);
+    for (const operand of [left, right]) visit(operand, true);
   }
 
-  #call(node: NodeOf<"CallExpression">): void {
+  function visitCall(node: NodeOf<"CallExpression">): void {
     const { callee, arguments: given } = node;
     if (callee.type === "MemberExpression" && callee.property.type === "Identifier" && !callee.computed) {
       const { name } = callee.property;
-      if (UPDATES.has(name)) this.#add("update", node, this.#text(callee.object));
-      if (this.#text(callee.object) === "Math" && /^(?:max|min)$/.test(name) && given.length === 2)
-        for (const kept of given) this.#add("arithmetic", node, this.#text(kept));
-      if (name === "merge") for (const fields of given) this.#fields(fields);
+      if (UPDATES.has(name)) add("update", node, textOf(callee.object));
+      if (textOf(callee.object) === "Math" && /^(?:max|min)$/.test(name) && given.length === 2)
+        for (const kept of given) add("arithmetic", node, textOf(kept));
+      if (name === "merge") for (const fields of given) addFields(fields);
     }
     // A capitalized function is taken to be a record constructor, whose argument lists the fields.
     if (callee.type === "Identifier" && /^[A-Z]/.test(callee.name))
-      for (const fields of given) this.#fields(fields);
-    this.visit(callee);
-    for (const one of given) this.visit(one);
+      for (const fields of given) addFields(fields);
+    visit(callee);
+    for (const one of given) visit(one);
   }
 
   /** Adds one mutant for each field, which removes the field and its comma. */
-  #fields(node: Node): void {
+  function addFields(node: Node): void {
     if (node.type !== "ObjectExpression" || node.properties.length < 2) return;
     const { properties } = node;
     for (const [at, { start, end }] of properties.entries()) {
       const next = properties[at + 1];
       const [from, to] = next === undefined ? [properties[at - 1].end, end] : [start, next.start];
-      const text = this.#source.slice(node.start, from) + this.#source.slice(to, node.end);
-      this.#add("field", node, text);
+      const text = source.slice(node.start, from) + source.slice(to, node.end);
+      add("field", node, text);
     }
   }
 
   /** In an optional chain `a?.b(c).d(e)`, mutates only the arguments. Wrapping a link would break the short circuit. */
-  #optional(node: Node): void {
+  function visitOptional(node: Node): void {
     if (node.type === "CallExpression") {
-      this.#optional(node.callee);
-      for (const one of node.arguments) this.visit(one);
-    } else if (node.type === "MemberExpression") this.#optional(node.object);
-    else if (node.type !== "Identifier") for (const part of partsOf(node)) this.#optional(part);
+      visitOptional(node.callee);
+      for (const one of node.arguments) visit(one);
+    } else if (node.type === "MemberExpression") visitOptional(node.object);
+    else if (node.type !== "Identifier") for (const part of partsOf(node)) visitOptional(part);
   }
 }
 

@@ -1,4 +1,5 @@
 /** Converts paths to the form that CI systems expect: relative to the repository's root, with slashes. */
+import { posix } from "node:path";
 
 const DRIVE = /^[A-Za-z]:(?:\/|$)/;
 
@@ -13,11 +14,11 @@ export interface SourceRoot {
 export function repositoryPath(file: string, source: SourceRoot | undefined): string {
   const path = slashed(file);
   if (source === undefined) return path;
-  const absolute = simplified(isAbsolute(path) ? path : `${slashed(source.directory)}/${path}`);
-  const root = simplified(slashed(source.root));
+  const absolute = posix.join(isAbsolute(path) ? "" : slashed(source.directory), path);
+  const root = posix.join(slashed(source.root), "/");
   // Windows ignores case: an editor may start a shell in c:/ while git reports C:/.
   const folded = (text: string): string => (DRIVE.test(root) ? text.toLowerCase() : text);
-  return folded(absolute).startsWith(folded(`${root}/`)) ? absolute.slice(root.length + 1) : path;
+  return folded(absolute).startsWith(folded(root)) ? absolute.slice(root.length) : path;
 }
 
 /** Converts a path to a URI: a `file:` URL if it is absolute, else a relative URI. `path` must use forward slashes. */
@@ -34,14 +35,4 @@ export function isAbsolute(path: string): boolean {
 
 function slashed(path: string): string {
   return path.replaceAll("\\", "/");
-}
-
-/** Resolves `.` and `..`, and removes empty segments. */
-function simplified(path: string): string {
-  const parts: string[] = [];
-  for (const part of path.split("/")) {
-    if (part === "..") parts.pop();
-    else if (part !== "." && part !== "") parts.push(part);
-  }
-  return `${path.startsWith("/") ? "/" : ""}${parts.join("/")}`;
 }

@@ -24,11 +24,7 @@ export function groups<T>(items: readonly T[], keyOf: (item: T, at: number) => u
 }
 
 /** Keeps the first item for each key. */
-export function firstByKey<Item extends object>(
-  items: readonly Item[],
-  keyOf: (item: Item) => string,
-): Item[] {
-  const byKey = new Map<string, Item>();
-  for (const item of items) cached(byKey, keyOf(item), () => item);
-  return [...byKey.values()];
+export function firstByKey<T>(items: readonly T[], keyOf: (item: T) => string): T[] {
+  // Pass only the item, because a function such as JSON.stringify would misread the index.
+  return groups(items, (item) => keyOf(item)).map(([first]) => first);
 }

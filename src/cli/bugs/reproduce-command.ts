@@ -3,11 +3,12 @@
  * if all results are as recorded. --report covers only the first check, which shows the bug best. The JSON document
  * always has all checks, because programs find them by position.
  */
+
 import { EXIT } from "../../check/errors.ts";
 import { interrupted, interruptible } from "../../check/system/interrupt.ts";
+import { textOfRun } from "../../report/formats/kinds.ts";
 import { plural } from "../../report/layout.ts";
 import type { Paint } from "../../report/text/style.ts";
-import { textReport } from "../../report/text/text.ts";
 import type { Arguments } from "../arguments.ts";
 import { expectEffect } from "../check/check-command.ts";
 import { reportTargets, writeReports } from "../check/report-files.ts";
@@ -42,14 +43,9 @@ export async function reproduceCommand(given: Arguments, json: boolean): Promise
     isAsRecorded &&= differences.length === 0;
     const command = commandOf(recorded, resources(given));
     reports.push({ shows, differences, command, report });
-    const isShown = report.violations.length > 0;
-    const text = textReport(checked.run, checked.result, verbose ? checked.expected : null, {
-      paint: colours,
-      width: columns,
-      fullStates: given.flags.has("full-states"),
-      quiet: !isShown,
-      compact: !verbose,
-    });
+    const style = { paint: colours, width: columns, quiet: report.violations.length === 0 };
+    const shown = { expected: verbose ? checked.expected : null, fullStates: given.flags.has("full-states") };
+    const text = await textOfRun({ ...checked, ...shown, verbose }, style);
     if (!json) await printOn(`${text}${runResult({ differences, command }, recorded.expect!, colours)}`);
     if (at === 0) await print(await writeReports(targets, { ...checked, verbose }));
   }

@@ -8,9 +8,8 @@
 import { dirname, relative, resolve } from "node:path";
 import { UserError, wrongOption } from "../../check/errors.ts";
 import { removeDirectory, temporaryDirectory } from "../../check/system/temporary-directory.ts";
-import { git, whyNoGit } from "../git.ts";
-import { fileAtRevision } from "../git-revision.ts";
-import type { CiCheck } from "./ci-check.ts";
+import { fileAtRevision, git, whyNoGit } from "../git.ts";
+import type { CiCheck } from "../recorded-check.ts";
 import { type LoadedConfig, readConfig } from "./load-config.ts";
 import { type Key, keyOf } from "./result-cache.ts";
 

@@ -33,9 +33,9 @@ import type { SearchResult } from "../../search/result.ts";
 import { attempt } from "../files.ts";
 import { git } from "../git.ts";
 import type { Resources } from "../raw-options.ts";
+import type { CiCheck } from "../recorded-check.ts";
 import { optionsOf } from "../recorded-check.ts";
 import type { Base } from "./ci-base.ts";
-import type { CiCheck } from "./ci-check.ts";
 import type { LoadedConfig } from "./load-config.ts";
 
 /** The number of hash digits in a directory name. */

@@ -4,8 +4,8 @@ import { exitCodeOfError } from "../../check/exit-code.ts";
 import { type LoadedFile, loadSpec } from "../../check/load/load-spec.ts";
 import { checkOptions } from "../../check/options/options.ts";
 import { checkAgainstModel, givenParameters } from "../../check/options/options-for-spec.ts";
+import type { CiCheck } from "../recorded-check.ts";
 import { optionsOf } from "../recorded-check.ts";
-import type { CiCheck } from "./ci-check.ts";
 import { checkAllowances } from "./coverage.ts";
 
 /** Returns each wrong check with its message. */

@@ -5,7 +5,7 @@ import { duration, hang, plural } from "../../report/layout.ts";
 import type { Paint } from "../../report/text/style.ts";
 import { warningsOf, warningText } from "../../report/warnings.ts";
 import type { Verdict } from "../../search/result.ts";
-import type { CiCheck } from "./ci-check.ts";
+import type { CiCheck } from "../recorded-check.ts";
 
 export interface CiRow extends Pick<CiCheck, "index" | "name" | "expect" | "place" | "at"> {
   /** The spec's path as shown to the user. */

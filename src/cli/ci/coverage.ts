@@ -10,7 +10,7 @@ import type { ReportInput } from "../../report/formats/kinds.ts";
 import { levelOf, type WarningKind, warningsOf, warningText } from "../../report/warnings.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import type { Model } from "../../spec/model/model.ts";
-import type { CiCheck } from "./ci-check.ts";
+import type { CiCheck } from "../recorded-check.ts";
 import type { Allowances } from "./config.ts";
 
 /** The kinds of warnings that fail a check, keyed by their field in `allow`. */

@@ -13,8 +13,8 @@ import { displayPath } from "../../check/paths.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import { isFields } from "../../walk/pattern.ts";
 import type { Place } from "../../walk/trace.ts";
+import type { CiCheck } from "../recorded-check.ts";
 import { CHECK_FIELDS, decisiveOptions, optionsOf } from "../recorded-check.ts";
-import type { CiCheck } from "./ci-check.ts";
 import { type CheckConfig, type CiReport, Config } from "./config.ts";
 import { ALLOWANCES } from "./coverage.ts";
 

@@ -34,8 +34,8 @@ import { FORMATS } from "../../formats.ts";
 import { decoded } from "../../report/decoded.ts";
 import type { ReportInput } from "../../report/formats/kinds.ts";
 import { replaceFile } from "../../search/checkpoint/replace-file.ts";
+import type { CiCheck } from "../recorded-check.ts";
 import { decisiveOptions } from "../recorded-check.ts";
-import type { CiCheck } from "./ci-check.ts";
 
 export interface Key {
   readonly hash: string;

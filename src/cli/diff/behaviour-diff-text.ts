@@ -258,7 +258,7 @@ function traceLines(
 ): string[] {
   const isHidden = trace.slice(1).some((step) => !step.relevant);
   const shown = isHidden ? trace : trace.map((step) => ({ ...step, relevant: false }));
-  const options = { paint, width, fullStates: false, quiet: false };
+  const options = { paint, width, fullStates: false };
   const lines = violationLines(scenarioOf(shown), run, options, "replay");
   // Drop the headline and the legend, which are written for a counterexample.
   const steps = lines.slice(lines.indexOf("", 2) + 1);

@@ -21,7 +21,7 @@ import { paintFor } from "../../report/text/style.ts";
 import { wholeNumber } from "../../spec/numbers.ts";
 import type { Arguments } from "../arguments.ts";
 import { expectKinds, reportTargets, writeTexts } from "../check/report-files.ts";
-import { fileAtRevision } from "../git-revision.ts";
+import { fileAtRevision } from "../git.ts";
 import { resources } from "../raw-options.ts";
 import { jsonText, paint, print, width } from "../terminal.ts";
 import { behaviourDiffMarkdown, behaviourDiffText } from "./behaviour-diff-text.ts";

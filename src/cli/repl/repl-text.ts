@@ -23,7 +23,7 @@ const LISTED_MAX = 24;
 
 export function replText(run: ModelAnswer["run"], { paint, width }: Pick<TextOptions, "paint" | "width">) {
   useNotation(run.declared.notation);
-  const options = { paint, width, fullStates: false, quiet: false };
+  const options = { paint, width, fullStates: false };
   return { opening, lastStep, place, news, offerList, stepList, state, trace, result };
 
   /** Returns the banner. `set` lists the parameters that differ from their defaults. */

@@ -23,12 +23,7 @@ export async function replayCommand(given: Arguments, json: boolean): Promise<nu
   const { report, ending, input } = await thread.callOnce("replayFile", given);
   await stopHandlingInterrupts();
   const printed = await writeReports(targets, input);
-  const options = {
-    paint: paint(),
-    width: width(),
-    fullStates: given.flags.has("full-states"),
-    quiet: false,
-  };
+  const options = { paint: paint(), width: width(), fullStates: given.flags.has("full-states") };
   await print(json ? jsonText(report) : replayText(input.run, report, ending, options) + printed);
   return report.exitCode;
 }

@@ -139,7 +139,7 @@ function writeCase(suite: XMLBuilder, one: Case, attributes: Record<string, stri
   else element.ele(outcome, { message: printable(message), type: printable(type) }).txt(printable(text));
 }
 
-const PLAIN = { paint: paintFor(false), width: 100, fullStates: false, quiet: false };
+const PLAIN = { paint: paintFor(false), width: 100, fullStates: false };
 
 function casesOf(input: ReportInput): Case[] {
   const { run, result, expected } = input;

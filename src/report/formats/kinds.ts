@@ -75,7 +75,7 @@ export async function textOfRun(input: ReportInput, style: Partial<TextOptions> 
   const { run, result, expected, fullStates, coverage = false, verbose } = input;
   const { textReport } = await import("../text/text.ts");
   const { paintFor } = await import("../text/style.ts");
-  const options = { paint: paintFor(false), width: 80, fullStates, quiet: false, coverage };
+  const options = { paint: paintFor(false), width: 80, fullStates, coverage };
   return textReport(run, result, expected, { ...options, compact: verbose !== true, ...style });
 }
 

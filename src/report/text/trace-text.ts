@@ -36,7 +36,7 @@ export interface TextOptions {
   readonly width: number;
   readonly fullStates: boolean;
   /** Print only the summary at the end of the report. */
-  readonly quiet: boolean;
+  readonly quiet?: boolean;
   /** Fold repeated rows, and omit passed checks. In a long trace, show only the main causes in full. */
   readonly compact?: boolean;
   /** Set if the caller prints the cause of a failure itself. */

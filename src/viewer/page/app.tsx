@@ -14,8 +14,7 @@ import { Timeline } from "./timeline.tsx";
 /** Renders the viewer into `root`; call it once per page. A live page passes a `panel` to show above the details. */
 export function start(ui: UiState, root: HTMLElement, keys: readonly Key[], panel?: ComponentChildren): void {
   effect(() => {
-    if (ui.theme.value === "system") delete document.documentElement.dataset.theme;
-    else document.documentElement.dataset.theme = ui.theme.value;
+    document.documentElement.style.colorScheme = ui.theme.value === "system" ? "" : ui.theme.value;
   });
   listenToKeys(ui, keys);
   addEventListener("beforeprint", () => {
