@@ -25,10 +25,10 @@ type Place = Omit<DeclaredText, "text"> & { readonly location: SourceLocation | 
 
 /** Returns all declarations and helpers. `file` is the path of the bundle. */
 export function declaredTexts(file: string, { text, shifts }: Printed, model: Model): DeclaredText[] {
-  const starts = lineStarts(text);
+  const lineStarts = [0, ...Array.from(text.matchAll(/\n/g), ({ index }) => index + 1)];
   const offsets = placesIn(model).flatMap(({ location, ...of }) =>
     location?.file === file
-      ? [{ ...of, at: starts[location.line - 1] + beforeEdits(shifts, location).column - 1 }]
+      ? [{ ...of, at: lineStarts[location.line - 1] + beforeEdits(shifts, location).column - 1 }]
       : [],
   );
   const declared: DeclaredText[] = [];
@@ -78,12 +78,6 @@ function nameOf(node: Node): string | null {
   return node.type === "FunctionDeclaration" || node.type === "ClassDeclaration"
     ? (node.id?.name ?? null)
     : null;
-}
-
-function lineStarts(text: string): number[] {
-  const starts = [0];
-  for (let at = text.indexOf("\n"); at >= 0; at = text.indexOf("\n", at + 1)) starts.push(at + 1);
-  return starts;
 }
 
 export interface SpecCode {

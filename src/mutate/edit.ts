@@ -5,20 +5,16 @@ export interface Edit {
   readonly text: string;
 }
 
-export interface ChangedLines {
-  /** The number of the first line that differs, from 1. */
-  readonly line: number;
-  readonly before: readonly string[];
-  readonly after: readonly string[];
-}
+export type ChangedLines = ReturnType<typeof changedLines>;
 
 /** Returns the lines that an edit changes, before and after, without their common indentation. */
-export function changedLines(source: string, { start, end, text }: Edit): ChangedLines {
+export function changedLines(source: string, { start, end, text }: Edit) {
   const first = source.lastIndexOf("\n", start - 1) + 1;
   const next = source.indexOf("\n", end);
   const last = next === -1 ? source.length : next;
   const before = source.slice(first, last).split("\n");
   const after = (source.slice(first, start) + text + source.slice(end, last)).split("\n");
+  /** The number of the first line that differs, from 1. */
   let line = source.slice(0, first).split("\n").length;
   while (before.length > 0 && after.length > 0 && before[0] === after[0]) {
     before.shift();

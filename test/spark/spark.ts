@@ -1,9 +1,11 @@
 /** Two executors on this machine, and checks by them. The built package, as users run it. */
+
 import { mkdtempSync, rmSync } from "node:fs";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
+import type { SearchWith } from "../../src/check/run/in-this-process.ts";
 import type { CheckReport } from "../../src/report/formats/json.ts";
 
 export const EXECUTORS = "local-cluster[2,1,1024]";
@@ -66,7 +68,8 @@ export async function startSpark(settings: readonly string[] = [], master = EXEC
     storage,
     async check(path, raw, { storage: url = storage(), onLevel = () => {} } = {}) {
       const options = built.checkOptions({ ...raw, audit: false, maxMemory: "512MiB" }, "program");
-      const searchWith = built.searchBy(driver, { url, partitions: 2 });
+      const searchWith: SearchWith = (...given) =>
+        built.searched(async () => driver, { url, partitions: 2 }, ...given);
       return lasting(
         (await built.checkHere(path, options, { onProgress: ({ depth }) => onLevel(depth) }, searchWith))
           .report,

@@ -40,11 +40,6 @@ export function sparkSearch(options: DriverOptions, storage: ClusterStorage): Se
   };
 }
 
-/** Returns a search function that uses an existing Spark driver. */
-export function searchBy(driver: SparkDriver, storage: ClusterStorage): SearchWith {
-  return (spec, options, hooks) => searched(async () => driver, storage, spec, options, hooks);
-}
-
 /** Rejects when the search is interrupted. */
 function stoppedBy({ signal }: SearchHooks, { url }: ClusterStorage): Promise<never> {
   return new Promise((_, reject) => {
@@ -60,7 +55,8 @@ function stoppedBy({ signal }: SearchHooks, { url }: ClusterStorage): Promise<ne
   });
 }
 
-async function searched(
+/** Runs one search. `begun` returns a started driver, and is called only after the spec has loaded. */
+export async function searched(
   begun: (name: string) => Promise<SparkDriver>,
   storage: ClusterStorage,
   spec: UnloadedSpec,

@@ -16,17 +16,12 @@ import { plural } from "../../report/layout.ts";
 import { logLine } from "../../report/printable.ts";
 import { EvaluationError, SpecError } from "../../spec/errors.ts";
 import { cached } from "../../walk/cached.ts";
-import type { TraceStep } from "../../walk/trace.ts";
 import { chunksOf, jsonLines, LogError, STANDARD_INPUT } from "./json-lines.ts";
 import { type FileLog, mergedLog, orderedLog } from "./logs.ts";
 import { prefixTrace } from "./prefix-trace.ts";
 import { openSubject, placeOfError, type Setup, type Subject, type SubjectInfo } from "./subject.ts";
 
-export interface Judged {
-  readonly result: LogResult;
-  /** The last steps of the behaviour that explains the log, for the viewer; empty if no report needs them. */
-  readonly trace: readonly TraceStep[];
-}
+export type Judged = ReturnType<typeof judge>;
 
 let subject: Subject;
 
@@ -36,10 +31,11 @@ export async function open(setup: Setup): Promise<SubjectInfo> {
 }
 
 /** Checks one log, which has several files under `--merge`. A conforming log gets a trace only if `isFirst`. */
-export function judge(files: readonly string[], isFirst: boolean): Judged {
+export function judge(files: readonly string[], isFirst: boolean) {
   const { stepper, source, setup } = subject;
   const { result, path } = judgeLog(files);
   const isShown = setup.wantsTraces && path !== null && (isFirst || result.verdict !== "conforms");
+  // The trace is for the viewer. It has the last steps of the behaviour that explains the log.
   return { result, trace: isShown ? prefixTrace(stepper, source, path) : [] };
 }
 

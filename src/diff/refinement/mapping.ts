@@ -16,15 +16,9 @@ import type { Refinement, RefinementMap } from "./map.ts";
 
 type Values = Readonly<Record<string, ParameterValue>>;
 
-export interface Mapping {
-  /** The abstract model, and its name with its parameter values. */
-  readonly model: Model;
-  readonly title: string;
-  /** Returns the abstract state of a concrete state. It has no values for histories. */
-  readonly stateOf: (s: StateView) => Parts;
-}
+export type Mapping = ReturnType<typeof mappingOf>;
 
-export function mappingOf(map: Refinement, concrete: Model, values: Values, abstract: Spec): Mapping {
+export function mappingOf(map: Refinement, concrete: Model, values: Values, abstract: Spec) {
   // The map's stack makes the report name the map's file and line.
   const wrong = (message: string): SpecError =>
     Object.assign(new SpecError(`the refinement map ${message}`), { stack: map.made.stack });
@@ -115,9 +109,11 @@ export function mappingOf(map: Refinement, concrete: Model, values: Values, abst
   };
 
   return {
+    /** The abstract model, and its name with its parameter values. */
     model,
     title: [abstract.name, ...Object.entries(resolved).map(([name, value]) => `${name}=${value}`)].join(" "),
-    stateOf(s) {
+    /** Returns the abstract state of a concrete state. It has no values for histories. */
+    stateOf(s: StateView): Parts {
       const made = state(s, variables, sets, p);
       if (!isFields(made)) throw wrong(`must return the values of variables by name, got ${show(made)}`);
       expectKnown(made, "variable (histories are not mapped)", mapped);

@@ -20,13 +20,6 @@ import { changeSummaries } from "../text/step-summary.ts";
 /** The regular expression with which ShiViz parses the log. It is also ShiViz's default. */
 export const SHIVIZ_EXPRESSION = "(?<event>.*)\\n(?<host>\\S*) (?<clock>{.*})";
 
-export interface ClockedEvent {
-  /** The step number. Step 0 is an event only if the trace has no other step, or a step uses an initial message. */
-  readonly step: number;
-  readonly host: string;
-  readonly clock: Readonly<Record<string, number>>;
-}
-
 /** Returns the log. ShiViz takes line 1 as its parser, and line 2 (left empty) as the separator of executions. */
 export function shivizLog(run: RunInfo, { trace, ending }: Violation): string {
   const lines = [SHIVIZ_EXPRESSION, ""];
@@ -38,19 +31,17 @@ export function shivizLog(run: RunInfo, { trace, ending }: Violation): string {
   return `${lines.join("\n")}\n`;
 }
 
-/** Returns the events of a trace with their vector clocks, in the order of the steps. */
-export function clockedEvents(run: RunInfo, trace: readonly TraceStep[]): ClockedEvent[] {
+/** Returns each step's host and vector clock, in order. Includes step 0 only if it is alone, or its messages are used. */
+export function clockedEvents(run: RunInfo, trace: readonly TraceStep[]) {
   const environment = nameOfEnvironment(run);
   const hosts = trace.map((step, at) => (at === 0 ? null : actorOf(run, trace[at - 1], step)) ?? environment);
   const before = sendsBefore(followMessages(trace, run), (step) => hosts[step] === environment);
   const latest = new Map<string, Readonly<Record<string, number>>>();
   const clocks = new Map<number, Readonly<Record<string, number>>>();
-  const events: ClockedEvent[] = [];
   // Include the initial state if it is the whole trace, because ShiViz rejects a log without events.
   const first = trace.length === 1 || [...before.values()].some((sends) => sends.includes(0)) ? 0 : 1;
-  for (let at = first; at < trace.length; at++) {
-    const step = trace[at];
-    const host = hosts[at];
+  return trace.slice(first).map((step, at) => {
+    const host = hosts[first + at];
     const clock: Record<string, number> = { ...latest.get(host) };
     for (const send of before.get(step.step) ?? [])
       for (const [other, time] of Object.entries(clocks.get(send) ?? {}))
@@ -58,9 +49,8 @@ export function clockedEvents(run: RunInfo, trace: readonly TraceStep[]): Clocke
     clock[host] = (latest.get(host)?.[host] ?? 0) + 1;
     latest.set(host, clock);
     clocks.set(step.step, clock);
-    events.push({ step: step.step, host, clock });
-  }
-  return events;
+    return { step: step.step, host, clock };
+  });
 }
 
 /** For each step that receives, loses or duplicates messages, returns the earlier steps that sent those messages. */

@@ -11,13 +11,8 @@ import { messageText } from "../words.ts";
 import { Change, StatePanel } from "./state-tree.tsx";
 import { StepLink, withLinks } from "./story.tsx";
 
-interface DetailsProps {
-  readonly ui: UiState;
-  /** The panel that a live page shows above the other panels. */
-  readonly first: ComponentChildren;
-}
-
-export function Details({ ui, first }: DetailsProps) {
+/** `first` is the panel that a live page shows above the other panels. */
+export function Details({ ui, first }: { readonly ui: UiState; readonly first: ComponentChildren }) {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls, and the keyboard must reach what scrolls
     <section class="details" aria-label="Details of the step" tabIndex={0} data-own-keys="">
