@@ -219,17 +219,24 @@ describe("a question", () => {
     const model = dieHard.instantiate({});
     const session = new Session(model, OPTIONS);
     const bigIsNot4 = model.properties.find(({ name }) => name === "BigIsNot4")!;
-    const limits = { statesMax: 100, isStopped: () => false };
-    const goal = session.find([], ({ isTrue }) => !isTrue(bigIsNot4), limits);
+    const limits = [100, () => false] as const;
+    const goal = session.find([], ({ isTrue }) => !isTrue(bigIsNot4), ...limits);
     expect(goal).toMatchObject({ path: pathBy(session, SOLUTION), depth: 6, ended: "found" });
-    expect(session.find([], () => false, limits)).toEqual({
+    expect(session.find([], () => false, ...limits)).toEqual({
       path: null,
       states: 16,
       depth: 7,
       isCut: false,
       ended: "all",
     });
-    expect(session.find([], () => false, { ...limits, isStopped: () => true })).toMatchObject({
+    expect(
+      session.find(
+        [],
+        () => false,
+        100,
+        () => true,
+      ),
+    ).toMatchObject({
       path: null,
       ended: "stopped",
     });
