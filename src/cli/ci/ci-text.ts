@@ -5,7 +5,7 @@ import { duration, hang, plural } from "../../report/layout.ts";
 import type { Paint } from "../../report/text/style.ts";
 import { warningsOf, warningText } from "../../report/warnings.ts";
 import type { Verdict } from "../../search/result.ts";
-import type { CiCheck } from "./ci-check.ts";
+import type { CiCheck } from "../recorded-check.ts";
 
 export interface CiRow extends Pick<CiCheck, "index" | "name" | "expect" | "place" | "at"> {
   /** The spec's path as shown to the user. */
@@ -93,9 +93,7 @@ export function ciEnd(rows: readonly CiRow[], paint: Paint): string {
 }
 
 /** Counts the checks. The counts `good`, `failed`, `unfinished` and `notRun` are disjoint; `cached` overlaps them. */
-function totals(
-  rows: readonly CiRow[],
-): Readonly<Record<"good" | "failed" | "unfinished" | "notRun" | "cached", number>> {
+function totals(rows: readonly CiRow[]) {
   const count = (is: (row: CiRow) => boolean): number => rows.filter(is).length;
   return {
     good: count((row) => row.good === true),

@@ -17,9 +17,9 @@ import { verdictInWords } from "../../report/text/verdict-text.ts";
 import { warningText } from "../../report/warnings.ts";
 import type { Progress } from "../../search/result.ts";
 import type { Resources } from "../raw-options.ts";
+import type { CiCheck } from "../recorded-check.ts";
 import { differencesFrom, optionsOf, wordsOf } from "../recorded-check.ts";
 import type { Base } from "./ci-base.ts";
-import type { CiCheck } from "./ci-check.ts";
 import type { CiCheckpoints, SavedSearch } from "./ci-checkpoints.ts";
 import type { CiRow } from "./ci-text.ts";
 import { coverageOf } from "./coverage.ts";
@@ -129,14 +129,10 @@ function currentKey(check: CiCheck): Promise<Key | null> {
 }
 
 /** Returns the row of a check without a result. */
-function notRun({ index, name, expect, place, at, path }: CiCheck, why: string | null): CiRow {
+function notRun(check: CiCheck, why: string | null): CiRow {
   return {
-    index,
-    name,
-    expect,
-    place,
-    at,
-    file: displayPath(path),
+    ...check,
+    file: displayPath(check.path),
     input: null,
     good: null,
     why,
