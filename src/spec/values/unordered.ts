@@ -52,42 +52,37 @@ const NOTING: ProxyHandler<unknown[]> = {
   },
 };
 
-/** An array whose constructor returns a proxy around it, unless its items are ordered. */
-class Guarded<T> extends Array<T> {
-  /** Makes inherited methods such as `slice` return plain arrays. That is safe: the call itself notes an order read. */
-  static override get [Symbol.species](): ArrayConstructor {
-    return Array;
-  }
-
-  constructor(items: Iterable<T>, isOrdered: boolean) {
-    super();
-    for (const item of items) super.push(item);
-    // biome-ignore lint/correctness/noConstructorReturn: so the private fields of subclasses belong to the proxy.
-    if (!isOrdered) return new Proxy(this, NOTING as ProxyHandler<this>);
-  }
-}
-
 /** The source of the items: a scalarset, a collection derived from a scalarset, or ordered ids. */
 export type Origin = "declared" | "made" | "ordered";
 
 type Called<T, Answer> = (one: T, position: number, all: T[]) => Answer;
 
-export class Unordered<T> extends Guarded<T> {
-  /** The array behind the proxy. */
-  readonly #items: T[];
+/** Returns the array behind a proxy. It holds the private fields, which are many times slower on a proxy. */
+function behind<T>(all: Unordered<T>): Unordered<T> {
+  return (all as { readonly [BEHIND]?: Unordered<T> })[BEHIND] ?? all;
+}
+
+export class Unordered<T> extends Array<T> {
   readonly #origin: Origin;
   /** The items as a plain array if they are frozen, otherwise null. */
   #plain: readonly T[] | null = null;
 
+  /** Makes inherited methods such as `slice` return plain arrays. That is safe: the call itself notes an order read. */
+  static override get [Symbol.species](): ArrayConstructor {
+    return Array;
+  }
+
   /** @internal */
   constructor(items: Iterable<T>, origin: Origin = "made") {
-    super(items, origin === "ordered");
+    super();
     this.#origin = origin;
-    this.#items = (this as unknown as { readonly [BEHIND]?: T[] })[BEHIND] ?? this;
+    for (const item of items) this[this.length] = item;
+    // biome-ignore lint/correctness/noConstructorReturn: so the private fields of subclasses belong to the proxy.
+    if (origin !== "ordered") return new Proxy(this, NOTING as ProxyHandler<this>);
   }
 
   get size(): number {
-    return this.#items.length;
+    return behind(this).length;
   }
 
   /** @internal */
@@ -97,7 +92,7 @@ export class Unordered<T> extends Guarded<T> {
 
   /** The size of the smallest strict majority. */
   get majority(): number {
-    return Math.floor(this.#items.length / 2) + 1;
+    return Math.floor(behind(this).length / 2) + 1;
   }
 
   has(one: T): boolean {
@@ -133,18 +128,27 @@ export class Unordered<T> extends Guarded<T> {
   override filter(test: Called<T, boolean>, self?: unknown): Unordered<T>;
   override filter(test: Called<T, boolean>, self?: unknown): Unordered<T> {
     const ask = Unordered.#caller(this, test, self);
-    return this.#made(Unordered.itemsOf(this).filter((item, at) => isYes(ask(item, at), "filter", test)));
+    return Unordered.#made(
+      this,
+      Unordered.itemsOf(this).filter((item, at) => isYes(ask(item, at), "filter", test)),
+    );
   }
 
   /** Returns all items except `one`. */
   others(one: T): Unordered<T> {
-    return this.#made(Unordered.itemsOf(this).filter((item) => !is(item, one)));
+    return Unordered.#made(
+      this,
+      Unordered.itemsOf(this).filter((item) => !is(item, one)),
+    );
   }
 
   /** Returns the result for each item, such as messages to send or outcomes of an action. Duplicates are kept. */
   override map<const U>(make: Called<T, U>, self?: unknown): Unordered<U> {
     const ask = Unordered.#caller(this, make, self);
-    return this.#made(Unordered.itemsOf(this).map((item, at) => ask(item, at)));
+    return Unordered.#made(
+      this,
+      Unordered.itemsOf(this).map((item, at) => ask(item, at)),
+    );
   }
 
   // The order of these overloads matters, because TypeScript infers T from the last one when it expects an array.
@@ -153,7 +157,7 @@ export class Unordered<T> extends Guarded<T> {
   /** Folds the items, whose order must not matter: `nodes.reduce((next, i) => next.set(role, i, "follower"), s)`. */
   override reduce<U>(step: (value: U, one: T, position: number, all: T[]) => U, initial: U): U;
   override reduce<U>(step: (value: U, one: T, position: number, all: T[]) => U, ...given: [initial?: U]): U {
-    noteUseOf(this.#items);
+    noteUseOf(behind(this));
     const items = Unordered.itemsOf(this);
     if (given.length === 0) return items.reduce(step as never) as unknown as U;
     const initial = given[0] as U;
@@ -174,12 +178,12 @@ export class Unordered<T> extends Guarded<T> {
     const items = Unordered.itemsOf(this);
     const found: Unordered<T>[] = [];
     const extend = (from: number, chosen: readonly T[]): void => {
-      if (size === undefined || chosen.length === size) found.push(this.#made(chosen));
+      if (size === undefined || chosen.length === size) found.push(Unordered.#made(this, chosen));
       if (chosen.length === size) return;
       for (let at = from; at < items.length; at++) extend(at + 1, [...chosen, items[at]!]);
     };
     extend(0, []);
-    return this.#made(found);
+    return Unordered.#made(this, found);
   }
 
   /** Returns the items as a Set, which can be part of a state. */
@@ -198,8 +202,8 @@ export class Unordered<T> extends Guarded<T> {
 
   /** @deprecated Use `has`. */
   override includes(one: T, from?: number): boolean {
-    if (from !== undefined) noteUseOf(this.#items);
-    return this.#items.indexOf(one, from) >= 0;
+    if (from !== undefined) noteUseOf(behind(this));
+    return Unordered.itemsOf(this).indexOf(one, from) >= 0;
   }
 
   // These redeclare inherited array members, to mark them as deprecated.
@@ -254,21 +258,21 @@ export class Unordered<T> extends Guarded<T> {
   /** Returns the items in their stored order, as a plain array that notes no order reads. @internal */
   static itemsOf<T>(range: Iterable<T>): readonly T[] {
     if (!(range instanceof Unordered)) return [...range];
-    if (range.#plain !== null) return range.#plain as readonly T[];
-    const behind = range.#items as readonly T[];
+    const all = behind(range as Unordered<T>);
+    if (all.#plain !== null) return all.#plain;
     const items: T[] = [];
-    for (let at = 0; at < behind.length; at++) items.push(behind[at]!);
+    for (let at = 0; at < all.length; at++) items.push(all[at]!);
     return items;
   }
 
   /** Freezes a declared set. A spec may still change the arrays that it derives from the set. @internal */
   static freeze(all: Unordered<unknown>): void {
-    Object.freeze(all.#items);
-    all.#plain = Object.freeze([...Unordered.itemsOf(all)]);
+    Object.freeze(behind(all));
+    behind(all).#plain = Object.freeze([...Unordered.itemsOf(all)]);
   }
 
-  #made<U>(items: readonly U[]): Unordered<U> {
-    return new Unordered(items, this.#origin === "ordered" ? "ordered" : "made");
+  static #made<U>(all: Unordered<unknown>, items: readonly U[]): Unordered<U> {
+    return new Unordered(items, behind(all).#origin === "ordered" ? "ordered" : "made");
   }
 
   /** Returns a function that calls `run` as an array method would. Notes an order read if `run` can see positions. */
@@ -277,10 +281,10 @@ export class Unordered<T> extends Guarded<T> {
     run: Called<T, Answer>,
     self: unknown,
   ): (item: T, at: number) => Answer {
-    const origin = all.#origin;
+    const origin = behind(all).#origin;
     const sees = origin === "ordered" || (origin === "declared" ? asksForPositions(run) : seesPositions(run));
     if (!sees) return (item) => (run as (one: T) => Answer).call(self, item);
-    if (origin !== "ordered") noteUseOf(all.#items);
+    if (origin !== "ordered") noteUseOf(behind(all));
     return (item, at) => run.call(self, item, at, all);
   }
 }

@@ -31,7 +31,8 @@ import {
 } from "../terms/term.ts";
 import { sharedFields } from "../values/code.ts";
 import { hasSymmetric, isString } from "../values/value.ts";
-import { sieveOf } from "./sieve.ts";
+import { Candidates } from "./runtime.ts";
+import { type Condition, sieveOf } from "./sieve.ts";
 import type { Unit } from "./unit.ts";
 
 const CALLED: Partial<Record<Operator, string>> = {
@@ -244,25 +245,25 @@ export class ExpressionWriter {
   }
 
   /**
-   * Returns the code of a filter for set members, or null if there is no filter (see sieve.ts). The filter gets only
-   * some fields of a member. It returns null if these fields do not decide whether the member passes.
+   * Returns the code of a filter for set members, or null if there is no filter (see sieve.ts). The code is the list of
+   * the arguments of `filterOf` in runtime.ts.
    */
   #sieve(term: TermOf<"binder">, bound: Bound): string | null {
     const { level, carried } = factsOf(bound.set!);
     if (level === LEVEL.constant && carried.size === 0) return null;
-    const { conditions, isComplete } = sieveOf(term, bound);
+    const { conditions, isComplete, constantCount } = sieveOf(term, bound);
     if (conditions.length === 0) return null;
     const member = this.#unit.name(bound.locals[0]);
-    const test = conditions.reduceRight(
-      (rest, condition) => {
-        const unknown = condition.fields.map(
-          (field) => `positionOf(${member},${this.#unit.refer(field)})<0?null:`,
-        );
-        return `(${unknown.join("")}${this.truth(condition.term)}&&${rest})`;
-      },
-      isComplete ? "true" : "null",
-    );
-    return `${member}=>${test}`;
+    const testOf = (some: readonly Condition[], last: string): string =>
+      some.reduceRight((rest, { term: condition, fields }) => {
+        const unknown = fields.map((field) => `positionOf(${member},${this.#unit.refer(field)})<0?null:`);
+        return `(${unknown.join("")}${this.truth(condition)}&&${rest})`;
+      }, last);
+    const tests = [
+      testOf(conditions, isComplete ? "true" : "null"),
+      testOf(conditions.slice(0, constantCount), "null"),
+    ];
+    return `${tests.map((test) => `${member}=>${test}`)},${this.#unit.refer(new Candidates())}`;
   }
 
   #argument(term: Term): string {

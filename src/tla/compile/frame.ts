@@ -25,6 +25,8 @@ export class Frame {
   declare missing: number;
   /** A counter of the assignments in this state and the next. A Thunk compares it to detect that its value is stale. */
   declare stamp: number;
+  /** Counts the assignments that were undone in the next state. */
+  declare retractions: number;
   /** The variables of instantiated modules that ENABLED assigns directly, ignoring their WITH substitutions. */
   declare own: readonly Variable[] | null;
   /** The memoized values of definitions in this state. */
@@ -40,6 +42,7 @@ export class Frame {
     this.before = null;
     this.missing = missing;
     this.stamp = 0;
+    this.retractions = 0;
     this.own = null;
     this.known = null;
   }
@@ -110,6 +113,7 @@ export class Frame {
   retract(index: number): void {
     this.values[index] = undefined;
     this.missing++;
+    if (this.before !== null) this.before.retractions++;
     this.#touch();
   }
 
@@ -168,6 +172,7 @@ export class Thunk {
   declare readonly isUnprimed: boolean;
   declare frame: Frame | null;
   declare stamp: number;
+  declare retractions: number;
   declare value: Result;
   /** Set only in a constant. A lazy constant keeps its thunks, so their values outlive the evaluation; see `noting`. */
   declare readsOrder: boolean;
@@ -177,25 +182,38 @@ export class Thunk {
     this.isUnprimed = isUnprimed;
     this.frame = null;
     this.stamp = 0;
+    this.retractions = 0;
     this.value = false;
     this.readsOrder = false;
   }
 
   /** Disables memoization, so that each use evaluates the thunk again. */
   repeated(): this {
-    return Object.assign(this, { isKnown: () => false });
+    return Object.assign(this, { isKnown: () => false, isValid: () => false });
   }
 
   isKnown(frame: Frame): boolean {
     return this.frame === frame && (this.stamp === frame.stamp || (this.isUnprimed && frame.load !== null));
   }
 
+  /**
+   * Whether `value` is current. Further assignments cannot change it, because it read only assigned variables. Only an
+   * observed frame relies on that, because the ordered search must repeat side effects as often as TLC does.
+   */
+  isValid(frame: Frame): boolean {
+    return (
+      this.isKnown(frame) ||
+      (this.frame === frame && frame.isObserved && this.retractions === frame.retractions)
+    );
+  }
+
   get(frame: Frame): Result {
-    if (!this.isKnown(frame)) {
+    if (!this.isValid(frame)) {
       this.value = frame === NO_STATE ? noting(this, () => this.compute(frame)) : this.compute(frame);
       this.frame = frame;
-      this.stamp = frame.stamp;
+      this.retractions = frame.retractions;
     } else if (this.readsOrder) noteOrderRead();
+    this.stamp = frame.stamp;
     return this.value;
   }
 }

@@ -1,5 +1,7 @@
 /** The functions and classes that generated code may call. The code refers to them by their names in RUNTIME. */
 
+import { noteOrderRead } from "../../spec/values/order-reads.ts";
+import { cached } from "../../walk/cached.ts";
 import { attempt, BeyondLimits, fail, NoValue, type Place } from "../errors.ts";
 import type { Host } from "../library/native.ts";
 import type { Variable } from "../terms/term.ts";
@@ -7,7 +9,17 @@ import { settled } from "../values/chance.ts";
 import { codeOf } from "../values/code.ts";
 import * as functions from "../values/functions.ts";
 import { apply, DefinedFunction, domain, itemsOf, outside, positionOf, put } from "../values/functions.ts";
-import { equals, expected, force, Lazy, LazySet, type Result, truth } from "../values/lazy.ts";
+import {
+  equals,
+  expected,
+  type Filter,
+  force,
+  Lazy,
+  LazySet,
+  noting,
+  type Result,
+  truth,
+} from "../values/lazy.ts";
 import { missed } from "../values/misses.ts";
 import { expectFirst, mayBeOpen } from "../values/open-order.ts";
 import { same, search, setOf } from "../values/order.ts";
@@ -103,15 +115,39 @@ function unpack(tuple: Value, length: number): readonly Value[] {
   return itemsOf(tuple).length === length ? itemsOf(tuple) : expected(`a tuple of length ${length}`, tuple);
 }
 
-type Decide = (known: Mapping) => boolean | null;
+type Decide = Filter["decide"];
 
-function sift(set: Result, decide: Decide): Result {
-  return set instanceof LazySet ? set.sifted((known) => attempt(() => decide(known), null) !== false) : set;
+/** One quantifier's cache of `Filter.candidates`. */
+export class Candidates extends WeakMap<readonly Mapping[], readonly number[]> {
+  readsOrder = false;
 }
 
-function select(set: Result, decide: Decide, test: (member: Value) => boolean): Result {
-  const lazy =
-    set instanceof LazySet ? set.selected((known) => attempt(() => decide(known), null), test) : null;
+/** `constant` tests only the first conditions of `decide`, whose results are the same in every evaluation. */
+function filterOf(decide: Decide, constant: Decide, known: Candidates): Filter {
+  return {
+    decide: (label) => attempt(() => decide(label), null),
+    candidates(labels) {
+      const mayPass = (at: number): boolean => attempt(() => constant(labels[at]), null) !== false;
+      if (known.readsOrder) noteOrderRead();
+      return cached(known, labels, () =>
+        noting(known, () => [...[...labels.keys()].filter(mayPass), labels.length]),
+      );
+    },
+  };
+}
+
+function sift(set: Result, decide: Decide, constant: Decide, known: Candidates): Result {
+  return set instanceof LazySet ? set.sifted(filterOf(decide, constant, known)) : set;
+}
+
+function select(
+  set: Result,
+  decide: Decide,
+  constant: Decide,
+  known: Candidates,
+  test: (member: Value) => boolean,
+): Result {
+  const lazy = set instanceof LazySet ? set.selected(filterOf(decide, constant, known), test) : null;
   return lazy ?? filter(set, test);
 }
 

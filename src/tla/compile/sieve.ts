@@ -29,6 +29,8 @@ export interface Sieve {
   readonly conditions: readonly Condition[];
   /** Whether `conditions` covers the whole guard of the quantifier. */
   readonly isComplete: boolean;
+  /** The number of leading conditions that depend on nothing but the member. */
+  readonly constantCount: number;
 }
 
 export function sieveOf(quantifier: TermOf<"binder">, { locals, isTuple }: Bound): Sieve {
@@ -50,7 +52,12 @@ export function sieveOf(quantifier: TermOf<"binder">, { locals, isTuple }: Bound
   };
   const isComplete = guard !== null && add(guard);
   const conditions = all.slice(0, all.findLastIndex(({ fields }) => fields.length > 0) + 1);
-  return { conditions, isComplete: isComplete && conditions.length === all.length };
+  const varying = conditions.findIndex(({ term }) => {
+    const { level, free, draws } = factsOf(term);
+    return level > LEVEL.constant || draws || [...free].some((one) => one !== locals[0]);
+  });
+  const constantCount = varying < 0 ? conditions.length : varying;
+  return { conditions, isComplete: isComplete && conditions.length === all.length, constantCount };
 }
 
 /** Returns a condition that a member must satisfy to affect the quantifier's result, or null if there is none. */

@@ -3,7 +3,7 @@
  * So `[x EXCEPT ![i] = 0]` reads nothing, and assigning it to x' writes one part.
  */
 import { domain, entriesOf, fromEntries, lookUp, positionOf, put } from "../values/functions.ts";
-import { equals, force, Lazy, LazyFunction, LazySet, type Result } from "../values/lazy.ts";
+import { equals, type Filter, force, Lazy, LazyFunction, LazySet, type Result } from "../values/lazy.ts";
 import { isTolerant, setOf } from "../values/order.ts";
 import { difference, isIn, members, union } from "../values/sets.ts";
 import { EMPTY_SET, FiniteSet, keysOf, Mapping, mappingOf, type Value } from "../values/value.ts";
@@ -291,28 +291,30 @@ class MembersView extends LazySet {
   }
 
   protected list(): FiniteSet {
-    return this.sifted(() => true);
+    return this.sifted(null);
   }
 
-  override sifted(mayMatter: (known: Mapping) => boolean): FiniteSet {
+  override sifted(filter: Filter | null): FiniteSet {
     const { contents } = this;
     const { labels, numbers } = contents.split.buckets;
     const items: Value[] = [];
-    for (const bucket of this.only ?? numbers) {
+    for (const bucket of this.only ?? filter?.candidates(labels) ?? numbers) {
       const content =
-        bucket === labels.length || mayMatter(labels[bucket]) ? contents.item(bucket) : EMPTY_SET;
+        bucket === labels.length || filter?.decide(labels[bucket]) !== false
+          ? contents.item(bucket)
+          : EMPTY_SET;
       if (membersIn(content).length > 0) items.push(content);
     }
     if (items.length < 2) return new FiniteSet(membersIn(items[0] ?? EMPTY_SET));
     return joinedOnce(contents.split.members, items, () => setOf(items.flatMap(membersIn)));
   }
 
-  override selected(decide: (known: Mapping) => boolean | null, test: (member: Value) => boolean): Result {
+  override selected(filter: Filter, test: (member: Value) => boolean): Result {
     const { split, parts } = this.contents;
-    const { labels, numbers } = split.buckets;
+    const { labels } = split.buckets;
     const changes = this.contents.changes.slice();
-    const only = (this.only ?? numbers).filter((bucket) => {
-      const decided = bucket === labels.length ? null : decide(labels[bucket]);
+    const only = (this.only ?? filter.candidates(labels)).filter((bucket) => {
+      const decided = bucket === labels.length ? null : filter.decide(labels[bucket]);
       if (decided === null) changes[bucket] = new FiniteSet(members(this.setAt(bucket)).filter(test));
       return decided !== false;
     });

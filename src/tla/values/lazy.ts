@@ -10,6 +10,14 @@ import { Atom, FiniteSet, Mapping, type Value } from "./value.ts";
 
 export type Result = Value | LazySet | LazyFunction;
 
+/** A test of set members that sees only the fields that a bucket of members has in common: the bucket's label. */
+export interface Filter {
+  /** Returns the result for all members with this label, or null if it depends on other fields. */
+  decide(label: Mapping): boolean | null;
+  /** Returns the indexes of the labels for which `decide` may not be false, followed by `labels.length`. */
+  candidates(labels: readonly Mapping[]): readonly number[];
+}
+
 export abstract class Lazy {
   abstract force(): Value;
 
@@ -58,19 +66,13 @@ export abstract class LazySet extends Lazy {
     return this.force().members.length;
   }
 
-  /**
-   * Returns a subset that may omit irrelevant members. `mayMatter` is called with a record of the fields that a bucket
-   * of members has in common, and returns false if the bucket can be omitted.
-   */
-  sifted(_mayMatter: (known: Mapping) => boolean): Result {
+  /** Returns a subset that may omit members that fail the filter. */
+  sifted(_filter: Filter): Result {
     return this;
   }
 
-  /**
-   * Returns `{x \in this : test(x)}`, or null if that requires listing the set. `decide` gets the common fields of a
-   * group of members, and returns the result of `test` for the whole group, or null if it depends on other fields.
-   */
-  selected(_decide: (known: Mapping) => boolean | null, _test: (member: Value) => boolean): Result | null {
+  /** Returns `{x \in this : test(x)}`, or null if that requires listing the set. The filter must agree with `test`. */
+  selected(_filter: Filter, _test: (member: Value) => boolean): Result | null {
     return null;
   }
 
