@@ -215,8 +215,8 @@ export function reserveMemory(
   };
   return {
     ...regions,
-    /** Hashes of the evaluations that the audit has counted; see guard/audit/audit-plan.ts. */
-    audited: words(4 * AUDITED_SLOTS),
+    /** Hashes of the evaluations that the audit has counted, then of those it has verified; see guard/audit. */
+    audited: words(4 * 2 * AUDITED_SLOTS),
     /** For each worker: the number of states that it has deferred until after the barrier, then their ids. */
     deferred: words(4 * workers * DEFERRED_WORDS),
     /** The in-memory savepoint; see savepoint.ts. */

@@ -17,6 +17,7 @@ import { avalanche } from "../../engine/parts/words.ts";
 import { Checks } from "../../engine/properties/checks.ts";
 import { AUDITED_SLOTS, CONTROL } from "../../engine/store/memory.ts";
 import type { Model } from "../../spec/model/model.ts";
+import { Verified } from "./verified.ts";
 
 /** This many evaluations get the full audit at the start of a search. Actions and other functions count separately. */
 const FIRST_AUDITED = 500;
@@ -69,6 +70,7 @@ export class AuditPlan {
   readonly #isFull: boolean;
   /** Whether evaluations that are not chosen go unaudited. */
   readonly isSample: boolean;
+  readonly verified: Verified;
 
   static tableWords(model: Model): number {
     return AUDITED + 2 * (TOTALS + functionCount(model));
@@ -82,6 +84,7 @@ export class AuditPlan {
     this.#counterCount = TOTALS + functionCount(model);
     this.#isFull = options.isFull;
     this.isSample = options.isSample;
+    this.verified = new Verified(memory.audited.subarray(AUDITED_SLOTS));
   }
 
   /**

@@ -24,7 +24,7 @@ import { type Read, Recorder } from "../../engine/evaluation/observe.ts";
 import { memoizesCalls } from "../../engine/evaluation/recorded-calls.ts";
 import type { SpecErrors } from "../../engine/evaluation/spec-errors.ts";
 import type { Asked } from "../../engine/ignore/ignored.ts";
-import { avalanche, hashOfText } from "../../engine/parts/words.ts";
+import { avalanche } from "../../engine/parts/words.ts";
 import type { CheckEvaluation } from "../../engine/properties/checks.ts";
 import { splittingOf } from "../../engine/split/split-model.ts";
 import { allRenamingsOf, RenamedInstances, Renaming, swapsOf } from "../../engine/symmetry/renamings.ts";
@@ -57,9 +57,6 @@ const ORDER_MAX_OF_PICKED = 720;
 const SAVED_FIRST = 8;
 const SAVED_LEAST = 8;
 
-/** The maximum size of one function's map in `#verified`. A full map is emptied. */
-const VERIFIED_MAX = 2 ** 21;
-
 const NOTHING: readonly Read[] = [];
 
 /**
@@ -77,6 +74,8 @@ function auditRenamings({ model, parts: { names } }: AuditContext, ofOrder: bool
   return [...swaps, ...ranks.map((rank) => new Renaming(model, names, names.permutationOf(rank)))];
 }
 
+type Plan = Pick<AuditPlan, "isChosen" | "isSample" | "verified">;
+
 /** Two members of an id set that a function treats differently. */
 interface Different {
   readonly set: string;
@@ -88,7 +87,7 @@ export class Audit {
   isActive = true;
   readonly plain: ReturnType<typeof plainAudit>;
   readonly #context: AuditContext;
-  readonly #plan: Pick<AuditPlan, "isChosen" | "isSample">;
+  readonly #plan: Plan;
   readonly #specErrors: SpecErrors;
   readonly #renamings: readonly Renaming[];
   /** The renamings for evaluations that read the order of ids; computed on first use. */
@@ -98,13 +97,8 @@ export class Audit {
   readonly #renamedInstances: readonly RenamedInstances<Instance>[];
   /** For each function of the spec: the evaluations to repeat at the end of the search. */
   readonly #saved: RepeatableEvaluation[][];
-  /**
-   * For each function of the spec: the evaluations known to be symmetric, as a map from input hash to result hash. An
-   * evaluation is added, with all its renamings, if the audit passed and no renaming read additional slots.
-   */
-  readonly #verified: Map<number, number>[];
 
-  constructor(context: AuditContext, plan: Pick<AuditPlan, "isChosen" | "isSample">, specErrors: SpecErrors) {
+  constructor(context: AuditContext, plan: Plan, specErrors: SpecErrors) {
     const { model, parts, transitions } = context;
     this.#context = context;
     this.#renamings = auditRenamings(context, model.picksByOrder);
@@ -114,7 +108,6 @@ export class Audit {
     this.#plan = plan;
     this.#specErrors = specErrors;
     this.#saved = Array.from({ length: functionCount(model) }, () => []);
-    this.#verified = this.#saved.map(() => new Map());
     this.#renamedInstances = model.actions.map((action) => {
       const instances = transitions.instances.filter((instance) => instance.action === action);
       return new RenamedInstances(`action ${action.name}`, instances, parts);
@@ -201,10 +194,8 @@ export class Audit {
     this.#save(evaluation);
     const beyond = this.#auditRenamed(evaluation, renamings, renamed, readsOrder);
     if (beyond === null || beyond.length > 0) return beyond ?? NOTHING;
-    const verified = this.#verified[of];
-    if (verified.size >= VERIFIED_MAX) verified.clear();
     for (const [at, one] of renamed.entries())
-      verified.set(one.input(), hashOfText(evaluation.describeUnder(renamings[at])));
+      this.#plan.verified.add(of, one.input(), evaluation.describeUnder(renamings[at]));
     return NOTHING;
   }
 
@@ -222,7 +213,7 @@ export class Audit {
   }
 
   /**
-   * Returns whether the evaluation, under some renaming, is already in `#verified` with the same result. Appends each
+   * Returns whether the evaluation, under some renaming, is already verified with the same result. Appends each
    * renamed evaluation to `renamed`. If this returns false, `renamed` has one entry for every renaming.
    */
   #isVerified<Made>(
@@ -230,14 +221,14 @@ export class Audit {
     renamings: readonly Renaming[],
     renamed: RenamedEvaluation<Made>[],
   ): boolean {
-    const verified = this.#verified[evaluation.of];
+    const { verified } = this.#plan;
     for (const [at, renaming] of renamings.entries()) {
       const one = evaluation.under(renaming);
       renamed.push(one);
-      const known = verified.size === 0 ? undefined : verified.get(one.input());
-      if (known === undefined) continue;
-      if (known === hashOfText(evaluation.describeUnder(renaming))) {
-        if (at > 0) verified.set(renamed[0].input(), hashOfText(evaluation.describeUnder(renamings[0])));
+      const agrees = verified.agrees(evaluation.of, one.input(), () => evaluation.describeUnder(renaming));
+      if (agrees === null) continue;
+      if (agrees) {
+        if (at > 0) verified.add(evaluation.of, renamed[0].input(), evaluation.describeUnder(renamings[0]));
         return true;
       }
       for (const other of renamings.slice(at + 1)) renamed.push(evaluation.under(other));

@@ -4,6 +4,7 @@ import type { SpecErrors } from "../../engine/evaluation/spec-errors.ts";
 import { Audit } from "./audit.ts";
 import type { AuditContext } from "./audited-evaluation.ts";
 import type { Disagreement } from "./cross-check.ts";
+import { Verified } from "./verified.ts";
 
 /** The run has no verdict, because it is unknown whether the search or the cross-check is right. */
 class DisagreementError extends Error {
@@ -14,13 +15,12 @@ class DisagreementError extends Error {
   }
 }
 
-const ALL = { isChosen: () => true, isSample: false };
-
 /**
  * Audits all functions of the spec in the state. If one is impure or asymmetric, the spec is refused. Otherwise this
  * throws, because the search is wrong or the audit cannot see the cause.
  */
 export function settle(disagreement: Disagreement, context: AuditContext, specErrors: SpecErrors): void {
-  new Audit(context, ALL, specErrors).auditState(disagreement.ids);
+  const all = { isChosen: () => true, isSample: false, verified: new Verified(new Int32Array(2)) };
+  new Audit(context, all, specErrors).auditState(disagreement.ids);
   if (specErrors.first === null) throw new DisagreementError(disagreement);
 }
