@@ -39,5 +39,6 @@ export const FORMATS = {
  * 8: engine 7 accepted changes that were lost in helpers, loops and optional chains, and `equals` of some literals.
  * 9: engine 8 accepted a state that `&&` drops, and applied `m.ignore` to queues in which a fault blocks only some messages.
  * 10: engine 9 took some clocks for only printed, and missed a TLA+ asymmetry in a lazy constant or in TLCModelValue.
+ * 11: engine 10 could store a state twice with `m.ignore`, and did not split what a VIEW hides under SYMMETRY.
  */
-export const ENGINE = 10;
+export const ENGINE = 11;

@@ -71,6 +71,13 @@ export const CORRECTIONS: Readonly<Record<number, readonly Correction[]>> = {
         tla !== null && isSymmetric(search) && !words.includes("--trust-symmetry"),
     },
   ],
+  11: [
+    { subject: "m.ignore", affects: ({ search }) => "ignoring reads fields" in search.tables },
+    {
+      subject: "the storage of variables that a VIEW omits",
+      affects: ({ search, tla }) => tla !== null && /\bVIEW\b/.test(tla) && isSymmetric(search),
+    },
+  ],
 };
 
 function isSymmetric({ model }: Evidence["search"]): boolean {

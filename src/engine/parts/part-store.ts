@@ -211,12 +211,14 @@ export class PartStore extends PartValues {
       for (let at = 0; at < bytes.length; at++) hash = Math.imul(hash ^ bytes[at], 0x01000193);
       return avalanche(hash);
     };
-    const plain = sign(-1);
+    let plain: number | undefined;
     for (let name = 0; name < nameCount; name++) {
       const owner = owners.indexOf(name);
-      if (owner >= 0) put(name, avalanche(plain ^ Math.imul(owner + 2, 0x7feb352d)));
-      else if (nameCount > 31 || ((namesHere >>> name) & 1) === 1) put(name, sign(name));
-      else put(name, plain);
+      if (owner < 0 && (nameCount > 31 || ((namesHere >>> name) & 1) === 1)) put(name, sign(name));
+      else {
+        plain ??= sign(-1);
+        put(name, owner < 0 ? plain : avalanche(plain ^ Math.imul(owner + 2, 0x7feb352d)));
+      }
     }
   }
 
