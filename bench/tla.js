@@ -7,7 +7,7 @@
  *
  * Of a checkout of tlaplus/Examples it takes the models with more than a million generated states and up to 30 recorded seconds.
  * `--systems` takes the models of tla/systems.tsv from a directory that holds each repository as OWNER/NAME. Their counts
- * may differ if dscheck warns of a SYMMETRY or a VIEW.
+ * may differ if dscheck warns of a SYMMETRY or a VIEW. If TLC reaches a model's depth in under a minute, the depth is raised.
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -25,6 +25,9 @@ const { values, positionals } = parseArgs({
     only: { type: "string", default: "" },
   },
 });
+/** A shorter run of TLC would mostly measure how long the two checkers take to start. */
+const CUT_SECONDS_MIN = 60;
+
 const interrupt = new AbortController();
 for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => interrupt.abort());
 const scratch = mkdtempSync(join(tmpdir(), "dscheck-bench-"));
@@ -66,6 +69,7 @@ async function compareAll() {
  * Prints a row, and returns its ratio.
  * @param {import("./tla-models.js").TlaModel} model
  * @param {string} tools
+ * @returns {Promise<number>}
  */
 async function compare(model, tools) {
   const where = { cwd: scratch, signal: interrupt.signal };
@@ -85,6 +89,9 @@ async function compare(model, tools) {
     ...(model.skipsDeadlock ? ["-deadlock"] : []),
   ];
   const theirs = await measuredRun([...java, ...options, "-config", config, module], where);
+  const isCut = theirs.output.includes("Invariant WithinCut is violated");
+  if (model.depth !== undefined && isCut && theirs.cpuSeconds < CUT_SECONDS_MIN)
+    return compare({ ...model, depth: model.depth + 1 }, tools);
   const ours = await measuredRun([...env, ...commandFor(model, "3600")], where);
   const { states, stopped, warnings = [] } = JSON.parse(ours.output);
   const { generated, distinct } = states ?? {};
@@ -99,9 +106,7 @@ async function compare(model, tools) {
       ? theirs.code === 0 &&
         ours.code === 0 &&
         `${theirGenerated} ${theirDistinct}` === `${generated} ${distinct}`
-      : theirs.output.includes("Invariant WithinCut is violated") &&
-        stopped?.by === "depth" &&
-        (isReduced || [0, 1].includes(Number(theirDistinct) - distinct));
+      : isCut && stopped?.by === "depth" && (isReduced || [0, 1].includes(Number(theirDistinct) - distinct));
   if (!isSame)
     throw new BenchError(
       `${model.name}: dscheck has exit code ${ours.code}, ${generated} generated and ${distinct} distinct states; TLC says:\n${theirs.output.slice(-800)}`,
@@ -109,6 +114,7 @@ async function compare(model, tools) {
   const ratio = theirs.cpuSeconds / ours.cpuSeconds;
   const numbers = [theirs.cpuSeconds, ours.cpuSeconds, ratio].map((number) => number.toFixed(1));
   const counts = [Number(theirGenerated), generated].map((count) => count.toLocaleString("en-US"));
-  console.log(`| ${model.name} | ${[...counts, ...numbers].join(" | ")} |`);
+  const name = model.depth === undefined ? model.name : `${model.name}, depth ${model.depth}`;
+  console.log(`| ${name} | ${[...counts, ...numbers].join(" | ")} |`);
   return ratio;
 }
