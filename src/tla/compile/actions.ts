@@ -88,6 +88,17 @@ export class ActionWriter {
     return (mayAssign || this.#branches(term) ? this.#solve(term, then) : null) ?? this.#test(term, then);
   }
 
+  /**
+   * Declares a LET definition or an argument that encloses an action. As in TLC, each use of a LET repeats its side
+   * effects. Each use must also reach a branching argument again, whose `isKnown` decides how its solutions count.
+   */
+  declaration(local: Local): string {
+    const { free, hasEffect } = factsOf(local.meaning!);
+    const isAction = ({ role, meaning }: Local): boolean =>
+      role === "argument" && factsOf(meaning!).level === LEVEL.action && this.#branches(meaning!);
+    return this.#of.declaration(local, hasEffect ? local.role === "let" : [...free].some(isAction));
+  }
+
   #test(term: Term, then: string): string {
     return `if(${this.#of.truth(term)}){${then}}`;
   }
@@ -172,10 +183,7 @@ export class ActionWriter {
       case "mapped":
         return this.write(term.args[0], then);
       case "let":
-        return this.#hoisting(
-          then,
-          (go) => this.#of.declaration(term.local, true) + this.write(term.body, go),
-        );
+        return this.#hoisting(then, (go) => this.declaration(term.local) + this.write(term.body, go));
       case "binder":
         if (term.binder === "\\E")
           return this.#hoisting(then, (go) => this.#of.loops(term, this.write(term.body, go)));

@@ -217,13 +217,13 @@ export class Compiler implements Linker {
 
 /** Returns statements that declare a term's free locals: those in `given`, and those defined by enclosing LETs. */
 function prologue(unit: Unit, term: Term, given: readonly Local[]): string {
-  const writer = expressionWriter(unit);
+  const writer = new ActionWriter(unit, MODES.next);
   const defined = [...factsOf(term).free].filter(({ meaning }) => meaning !== null);
   return [
     ...given.map((local, at) =>
       given.includes(local, at + 1) ? "" : `const ${unit.name(local)}=values[${at}];`,
     ),
-    ...defined.map((local) => writer.declaration(local, true)),
+    ...defined.map((local) => writer.declaration(local)),
   ].join("");
 }
 

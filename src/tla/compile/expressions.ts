@@ -128,11 +128,10 @@ export class ExpressionWriter {
     return this.traced(term, `fail(${this.#unit.refer(message)})`);
   }
 
-  /** Declares a LET definition. If the LET encloses an action, each use repeats its side effects, as in TLC. */
-  declaration(local: Local, isOfAction = false): string {
+  /** Declares a LET definition or an argument. With `isRepeated`, each use evaluates it again. */
+  declaration(local: Local, isRepeated = false): string {
     const meaning = local.meaning!;
     const code = local.role === "let" ? this.defined(meaning) : this.#given(meaning);
-    const isRepeated = isOfAction && local.role === "let" && factsOf(meaning).hasEffect;
     return `const ${this.#unit.name(local)}=${this.#thunk(meaning, code)}${isRepeated ? ".repeated()" : ""};`;
   }
 
@@ -448,7 +447,8 @@ export class ExpressionWriter {
         if (operator === "records") return `new Product(${keys},[${results(terms)}])`;
         // A record of variables is often passed to an operator that uses only a few of its fields.
         const isOfVariables = terms.length > 1 && terms.every((one) => meant(one).kind === "variable");
-        return `${isOfVariables ? "(s.isObserved?lazyCompound:compound)" : "compound"}(${keys},[${results(terms)}])`;
+        const given = `(${keys},[${results(terms)}])`;
+        return isOfVariables ? `(s.isObserved?new LazyRecord${given}:compound${given})` : `compound${given}`;
       }
       case "apply":
         return `${b.kind === "value" && isString(b.value) ? "field" : "apply"}(${this.defined(a)},${this.value(b)})`;

@@ -189,7 +189,7 @@ export class Thunk {
 
   /** Disables memoization, so that each use evaluates the thunk again. */
   repeated(): this {
-    return Object.assign(this, { isKnown: () => false, isValid: () => false });
+    return Object.assign(this, { isValid: () => false });
   }
 
   isKnown(frame: Frame): boolean {

@@ -202,6 +202,6 @@ export const RUNTIME = {
   ...functions,
   ...{ Thunk, PowerSet, Product, STRINGS, functionsFrom, setOf },
   ...{ fail, force, truth, equals, missed, settled, codeOf },
-  ...{ at, choose, compound, lazyCompound, asMember, writtenIfPossible, assigning, unpack, sift, select },
+  ...{ at, choose, compound, asMember, writtenIfPossible, assigning, unpack, sift, select },
   ...{ isSubset: includes, removed, field, isKey, inDomain, forAll, trial },
 };

@@ -29,7 +29,10 @@ export function lookUp(f: Result, key: Value): Result | undefined {
 }
 
 export function apply(f: Result, key: Value): Result {
-  return lookUp(f, key) ?? outside(key, f instanceof DefinedFunction ? null : force(f));
+  return (
+    lookUp(f, key) ??
+    outside(key, f instanceof DefinedFunction && !(f instanceof LazyRecord) ? null : force(f))
+  );
 }
 
 export function outside(key: Value, f: Value | null): never {
@@ -182,5 +185,16 @@ export class DefinedFunction extends LazyFunction {
       this.#known === null ? this.#rule(key) : this.at(key)!,
     );
     return this.#written;
+  }
+}
+
+/** A record of variables that are read on demand. For a key outside its domain, it behaves like a Mapping. */
+export class LazyRecord extends DefinedFunction {
+  constructor(keys: readonly Value[], items: readonly Result[]) {
+    super(new FiniteSet(keys), (key) => items[search(keys, key)]);
+  }
+
+  override hasKey(key: Value): boolean {
+    return key instanceof Atom ? members(this.domain()).includes(key) : super.hasKey(key);
   }
 }
