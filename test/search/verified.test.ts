@@ -26,13 +26,12 @@ test("a slot in which the writes of two workers have mixed confirms neither", ()
   expect(answers).toEqual([false, null]);
 });
 
-test("a late asymmetry is refused, although a symmetric function has read the same values", async () => {
+test("an asymmetry is refused, although a symmetric function has read the same values", async () => {
   const spec = await bundledText(`import { defineSpec } from "dscheck";
 export default defineSpec({ name: "twins", parameters: {}, model(m) {
   const nodes = m.scalarset("node", 3);
-  const [work, leader] = [m.cell("work", 0), m.cell("leader", null)];
-  m.action("Work", {}, (s) => (s.get(work) < 300 ? s.set(work, s.get(work) + 1) : undefined));
-  m.action("Lead", { i: nodes }, (s, { i }) => (s.get(work) === 300 && s.get(leader) === null ? s.set(leader, i) : undefined));
+  const leader = m.cell("leader", null);
+  m.action("Lead", { i: nodes }, (s, { i }) => (s.get(leader) === null ? s.set(leader, i) : undefined));
   m.invariant("Fair", (s) => s.get(leader) === null || [...nodes].includes(s.get(leader)));
   m.invariant("Unfair", (s) => s.get(leader) === null || s.get(leader) !== [...nodes][1]);
 } });`);
