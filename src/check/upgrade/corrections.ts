@@ -75,7 +75,7 @@ export const CORRECTIONS: Readonly<Record<number, readonly Correction[]>> = {
     { subject: "m.ignore", affects: ({ search }) => "ignoring reads fields" in search.tables },
     {
       subject: "the storage of variables that a VIEW omits",
-      affects: ({ search, tla }) => tla !== null && /\bVIEW\b/.test(tla) && isSymmetric(search),
+      affects: ({ tla }) => tla !== null && /\bVIEW\b/.test(tla) && /\bSYMMETRY\b/.test(tla),
     },
   ],
 };
