@@ -450,6 +450,11 @@ export class State implements StateView {
     return new State(source, { operation, before: null });
   }
 
+  /** Like `set`, for a caller that already knows the slot. @internal */
+  static assigning(state: State, kind: StateVariable, slot: number, operand: unknown): State {
+    return state.#with(kind, slot, "assign", operand);
+  }
+
   /** Returns the source of a state that a function has returned, and marks the state as used. @internal */
   static sourceOfReturned(state: State): Source {
     state.#isUsed = true;

@@ -148,15 +148,8 @@ export function assigned(
   const form = State.sourceOfReturned(before).isPlain === true ? UNCONVERTED : store;
   let state = before;
   for (const write of writes) {
-    const part = parts[write[0]];
-    const untyped = state as { set(part: Pick<Part, "kind">, ...ownersAndValue: readonly unknown[]): State };
-    // A state variable with fewer than two owners ignores the extra arguments.
-    state = untyped.set(
-      part,
-      part.owners[0],
-      part.owners[1],
-      write[1] === null ? null : form.encode(write[1]),
-    );
+    const { kind, slot } = parts[write[0]];
+    state = State.assigning(state, kind, slot, write[1] === null ? null : form.encode(write[1]));
   }
   return state;
 }
