@@ -29,6 +29,9 @@ const WARM_SECONDS = 3;
 /** A level with this many states is wide enough for several workers. */
 const WIDE = 1000;
 
+/** With this many queued states, the search is not a short one, so it does not wait for the warm-up. */
+const QUEUED_MANY = 20_000;
+
 const DECIDING: ReadonlySet<number> = new Set([PHASE.count, PHASE.trim, PHASE.follow, PHASE.fairScc]);
 
 /** The time that workers get to stop by themselves. */
@@ -162,7 +165,8 @@ export class Watch {
     const queued = total(memory, STATS.distinct) - expanded;
     const width = memory.levels[2 * Math.max(0, memory.control[CONTROL.depth]) + 1];
     const isGrowing = queued >= Math.max(WIDE, width);
-    return (queued * seconds) / expanded + (isGrowing ? GROWTH * Math.max(0, seconds - WARM_SECONDS) : 0);
+    const warm = queued < QUEUED_MANY ? Math.max(0, seconds - WARM_SECONDS) : seconds;
+    return (queued * seconds) / expanded + (isGrowing ? GROWTH * warm : 0);
   }
 
   get #isAuditing(): boolean {
