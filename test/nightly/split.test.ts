@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { explore } from "../support/engine.ts";
-import { exploreSplit, found, randomCollections } from "../support/split.ts";
+import { exploreSplit, found, PER_NODE, randomCollections, randomPerNode } from "../support/split.ts";
 
 test.each(Array.from({ length: 150 }, (_, n) => 10 + n))(
   "split variables change no count and no trace of random model %i",
@@ -8,5 +8,7 @@ test.each(Array.from({ length: 150 }, (_, n) => 10 + n))(
     const options = { keepGoing: true, deadlock: seed % 3 === 0, symmetry: seed % 4 !== 0 };
     const model = randomCollections(seed);
     expect(found(exploreSplit(model, options))).toEqual(found(explore(model, options)));
+    const perNode = randomPerNode(seed);
+    expect(found(exploreSplit(perNode, options, PER_NODE))).toEqual(found(explore(perNode, options)));
   },
 );

@@ -7,7 +7,7 @@ import type { Model } from "../../src/spec/model/model.ts";
 import type { State, StateView } from "../../src/spec/state/state.ts";
 import { value } from "../../src/spec/values/value.ts";
 import { explore, modelOf } from "../support/engine.ts";
-import { exploreSplit, found, randomCollections } from "../support/split.ts";
+import { exploreSplit, found, PER_NODE, randomCollections, randomPerNode } from "../support/split.ts";
 
 const BY_MEMBER = { 0: { by: "member", isMap: false, buckets: [[0], []] } } as const;
 
@@ -22,6 +22,32 @@ describe("a search with split variables", () => {
       expect(found(split)).toEqual(found(explore(model, options)));
     },
   );
+
+  test.each([0, 1, 2, 3, 4, 5])("does so for collections per node, in random model %i", (seed) => {
+    const options = { keepGoing: true, deadlock: false, symmetry: seed % 4 !== 0 };
+    const model = randomPerNode(seed);
+    const split = exploreSplit(model, options, PER_NODE);
+    expect(split.splitVariables).toEqual(["votes", "seen"]);
+    expect(found(split)).toEqual(found(explore(model, options)));
+  });
+
+  test("splits a per-node Map only if an action reads it at several nodes, and still warns of a misspelt field", () => {
+    const model = modelOf((m) => {
+      const nodes = m.scalarset("nodes", 3);
+      const [own, shared] = ["own", "shared"].map((name) => m.perNode(name, nodes, Map<number, object>()));
+      const puts = { n: nodes, k: [1, 2] };
+      m.action("Own", puts, (s, { n, k }) => s.update(own, n, (all) => all.set(k, value({ k }))));
+      m.action("Share", puts, (s, { n, k }) => {
+        const isLast = nodes.every((other) => other === n || s.get(shared, other).has(k));
+        return s.update(shared, n, (all) => all.set(k, value(isLast ? { trem: 1 } : { term: 1 })));
+      });
+    });
+    const [split, whole] = [exploreSplit, explore].map((run) => run(model, { symmetry: false }));
+    expect(split.splitVariables).toEqual(["shared"]);
+    expect(found(split)).toEqual(found(whole));
+    expect(whole.specWarnings).toHaveLength(1);
+    expect(split.specWarnings).toEqual(whole.specWarnings);
+  });
 
   describe("whose action throws for one member and has steps for others", () => {
     type Declare = (m: Model, isTaken: (s: StateView) => boolean) => void;

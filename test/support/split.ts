@@ -71,12 +71,78 @@ function variables(m: Model, start: Fields, form: number): Variables {
   };
 }
 
-export function randomCollections(seed: number): Model {
+function picking(seed: number) {
   let random = Math.imul(seed + 1, 0x9e3779b1);
-  const pick = <T>(all: readonly T[]): T => {
+  return <T>(all: readonly T[]): T => {
     random = (Math.imul(random, 1664525) + 1013904223) | 0;
     return all[(random >>> 12) % all.length]!;
   };
+}
+
+/** The plans that split both collections of `randomPerNode`. */
+export const PER_NODE: Plans = {
+  0: { by: "member", isMap: true, buckets: [[]] },
+  1: { by: "member", isMap: false, buckets: [[]] },
+};
+
+/** A model in which each node has a Map and a Set. The same entry can occur at several nodes, and can name any node. */
+export function randomPerNode(seed: number): Model {
+  const pick = picking(seed);
+  return modelOf((m) => {
+    const nodes = m.scalarset("nodes", pick([2, 3, 3]));
+    const votes = m.perNode("votes", nodes, Map<unknown, Id | null>());
+    const seen = m.perNode("seen", nodes, Set<unknown>());
+    const steps = m.budget("steps", 6 - nodes.size);
+    type Pair = { readonly a: Id; readonly b: Id };
+    const keys: readonly ((x: Pair) => unknown)[] = [
+      () => 1,
+      (x) => x.a,
+      (x) => x.b,
+      (x) => value({ of: x.b }),
+    ];
+    const key = pick(keys);
+    const tests: readonly ((s: StateView, x: Pair) => boolean)[] = [
+      () => true,
+      (s, x) => !s.get(votes, x.a).has(key(x)),
+      (s, x) => s.get(votes, x.b).get(key(x)) !== x.a,
+      (s, x) => !nodes.every((n) => s.get(seen, n).has(key(x))),
+      (s, x) => s.get(seen, x.a).size <= s.get(votes, x.b).size,
+      (s, x) => s.get(votes, x.a).every((vote) => vote !== x.b),
+      (s, x) => is(s.get(seen, x.a), s.get(seen, x.b)),
+    ];
+    const effects: readonly ((s: State, x: Pair) => State)[] = [
+      (s, x) => s.update(votes, x.a, (all) => all.set(key(x), x.b)),
+      (s, x) => s.update(votes, x.b, (all) => all.set(2, all.get(key(x), null)).remove(key(x))),
+      (s, x) => s.set(votes, x.a, s.get(votes, x.b).set(1, null)),
+      (s, x) => s.update(votes, x.a, (all) => all.merge(s.get(votes, x.b))),
+      (s, x) => s.update(seen, x.a, (all) => all.add(key(x))),
+      (s, x) => s.update(seen, x.b, (all) => all.union(s.get(seen, x.a)).add(x.a)),
+      (s, x) => s.set(seen, x.a, s.get(seen, x.b)).set(seen, x.b, s.get(seen, x.a)),
+      (s, x) => s.update(seen, x.a, (all) => all.add(s.get(votes, x.b))),
+      (s, x) => s.set(seen, x.b, Set()),
+    ];
+    const pairs = { a: nodes, b: nodes };
+    for (const [name, first] of Object.entries({ Vote: effects[0], See: effects[4], Other: pick(effects) })) {
+      const [test, second] = [pick(tests), pick(effects)];
+      m.action(name, pairs, (s, x) => test(s, x) && second(first(s.spend(steps), x), x));
+    }
+    m.action("Forget", { a: nodes }, { one: (s, { a }) => s.get(seen, a) }, (s, { a, one }) =>
+      s.update(seen, a, (all) => all.delete(one)),
+    );
+    const [safe, stays, goal] = [pick(tests), pick(tests), pick(tests)];
+    m.invariant("Safe", pairs, (s, x) => safe(s, x) || goal(s, x));
+    m.stepProperty(
+      "Stays",
+      pairs,
+      (s, next, x) => stays(next, x) || is(s.get(votes, x.a), next.get(votes, x.a)),
+    );
+    m.fair(pick(["weak", "strong"] as const), "Forget");
+    m.infinitelyOften("Again", pairs, goal);
+  });
+}
+
+export function randomCollections(seed: number): Model {
+  const pick = picking(seed);
   return modelOf((m) => {
     const nodes = m.scalarset("nodes", pick([2, 2, 3]));
     const servers = Map<Id, ReturnType<typeof Server>>(nodes.toMap(() => Server()));

@@ -68,7 +68,10 @@ export function kindsOf(model: Model, hasSymmetry: boolean) {
       return { form: "value", members: -1, declared: variable, signatureLists: slotCount };
     if (rules !== null) {
       const form = rules.order === "fifo" ? "ordered" : "unordered";
-      return { form, members: add("fields", 1, valuesFor(variable)), declared: variable, signatureLists: 1 };
+      // A message determines its link, but an entry of a per-node collection can be in the bucket of any node.
+      const signatureLists = variable.partOf?.role === "perNode" ? slotCount : 1;
+      const members = add("fields", signatureLists, valuesFor(variable));
+      return { form, members, declared: variable, signatureLists };
     }
     if (variable.takesEvents) eventKind[ordinal] = add("value");
     return { form: "fields", members: valuesFor(variable), declared: variable, signatureLists: slotCount };

@@ -7,6 +7,7 @@ import { isCollection, isIndexed, isRecord } from "immutable";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 import { type Id, isId } from "../../spec/values/ids.ts";
 import { isValueObject } from "../../spec/values/value.ts";
+import type { Write } from "./split.ts";
 
 const RECEIVER = /^m?(?:to|dest|destination|dst|receiver|recipient|target)$/i;
 const SENDER = /^m?(?:from|source|src|sender)$/i;
@@ -62,10 +63,9 @@ export function namesIn(key: unknown): readonly [Name, Name] | null {
   return first === undefined ? null : [first, second ?? first];
 }
 
-export function bucketOf(
-  { variables, names, named }: Buckets,
-  key: unknown,
-): { readonly kind: StateVariable; readonly slot: number } {
+export type Bucket = Pick<Write, "kind" | "slot">;
+
+export function bucketOf({ variables, names, named }: Buckets, key: unknown): Bucket {
   const [to = -1, from = -1] =
     names.length === 0 ? [] : (namesIn(key) ?? []).map((name) => names.indexOf(name));
   if (to >= 0 && from >= 0) {

@@ -1,28 +1,27 @@
 /** Splits a Set or Map with many possible keys, such as messages, into buckets that list the ids of their entries. */
 import { Map as ImmutableMap, Set as ImmutableSet } from "immutable";
-import type { StateVariable } from "../../spec/state/state-variable.ts";
 import { value as valueObject } from "../../spec/values/value.ts";
-import { type Buckets, bucketOf } from "./buckets.ts";
+import type { Bucket } from "./buckets.ts";
 import { changesOf, collectionProxy, type SplitCollection } from "./collection-proxy.ts";
 import { type Entry, isPlainMap, isPlainSet, type PartReader, PlanMismatch, type Write } from "./split.ts";
 
 export class ByMember implements SplitCollection {
   readonly isMap: boolean;
-  readonly variables: readonly StateVariable[];
-  readonly #buckets: Buckets;
+  readonly buckets: readonly Bucket[];
+  readonly #bucketOf: (key: unknown) => Bucket;
   readonly #slots: readonly number[];
   /** The last result of `joined`, cached because many evaluations in one state iterate over the whole collection. */
   #last: { readonly entries: readonly Entry[]; readonly joined: unknown } | null = null;
 
-  constructor(isMap: boolean, buckets: Buckets) {
+  constructor(isMap: boolean, buckets: readonly Bucket[], bucketOf: (key: unknown) => Bucket) {
     this.isMap = isMap;
-    this.#buckets = buckets;
-    this.variables = [...buckets.named, ...buckets.variables];
-    this.#slots = this.variables.flatMap(({ slots }) => slots);
+    this.buckets = buckets;
+    this.#bucketOf = bucketOf;
+    this.#slots = buckets.map(({ slot }) => slot);
   }
 
   entry(reader: PartReader, key: unknown): Entry | null {
-    return reader.entry(bucketOf(this.#buckets, key).slot, key);
+    return reader.entry(this.#bucketOf(key).slot, key);
   }
 
   size(reader: PartReader): number {
@@ -51,7 +50,7 @@ export class ByMember implements SplitCollection {
     if (changes === null) return this.#writeAll(collection, writes);
     for (const { key, entry } of changes)
       writes.push({
-        ...bucketOf(this.#buckets, key),
+        ...this.#bucketOf(key),
         code: entry === null ? "drop" : "put",
         operand: valueObject(entry ?? { key, value: null }),
       });
@@ -63,9 +62,8 @@ export class ByMember implements SplitCollection {
     const buckets = new Map(this.#slots.map((slot) => [slot, [] as [Entry, 1][]]));
     for (const [key, value] of (collection as ImmutableMap<unknown, unknown>).entries())
       buckets
-        .get(bucketOf(this.#buckets, key).slot)!
+        .get(this.#bucketOf(key).slot)!
         .push([valueObject({ key, value: this.isMap ? value : null }), 1]);
-    for (const kind of this.variables)
-      for (const slot of kind.slots) writes.push({ slot, kind, code: "assign", operand: buckets.get(slot) });
+    for (const one of this.buckets) writes.push({ ...one, code: "assign", operand: buckets.get(one.slot) });
   }
 }

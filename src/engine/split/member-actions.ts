@@ -31,12 +31,13 @@ export function forEachMember(
     collectionOf(action.name, (state) => selecting(() => values(state, bound)), splits),
   );
   if (!(of instanceof ByMember) || others.some((other) => other !== of)) return action;
-  const buckets = of.variables.reduce((count, { slotCount }) => count + slotCount, 0);
-  if (buckets * (1 + others.length) > INSTANCES_MAX) return action;
+  // An instance is made for each slot of a bucket variable, but a node's own collection has only one of these slots.
+  if (of.buckets[0].kind.partOf?.role !== "cell") return action;
+  if (of.buckets.length * (1 + others.length) > INSTANCES_MAX) return action;
   return {
     ...action,
     members: {
-      buckets: of.variables,
+      buckets: [...new Set(of.buckets.map(({ kind }) => kind))],
       range(state, bound, member, isWhole) {
         const entry = member as Entry;
         if (isWhole) return Unordered.itemsOf(values(state, bound)).filter((one) => is(one, entry.key));

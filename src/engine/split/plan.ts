@@ -59,6 +59,14 @@ export function planFor(values: readonly unknown[], sets: readonly IdSet[]): Pla
   return { by: "field", type: type?.name ?? null, fields };
 }
 
+/** Like `planFor`, for a per-node variable. Each node's Set or Map gets one bucket, so that it can be read by key. */
+export function planForEachNode(values: readonly unknown[]): Plan {
+  const isMap = values.every(isPlainMap);
+  if (isMap ? values.every(({ size }) => size === 0) : !values.every(isPlainSet) || areFewAndSimple(values))
+    return UNSPLIT;
+  return { by: "member", isMap, buckets: [[]] };
+}
+
 function planForMaps(maps: readonly ImmutableMap<unknown, unknown>[], sets: readonly IdSet[]): Plan {
   const keys = [...new Set(maps.flatMap((map) => [...map.keys()]))];
   if (keys.length === 0) return UNSPLIT;
@@ -70,15 +78,17 @@ function planForMaps(maps: readonly ImmutableMap<unknown, unknown>[], sets: read
 }
 
 function planForSets(all: readonly ImmutableSet<unknown>[], sets: readonly IdSet[]): Plan {
-  const members = [...new Set(all.flatMap((set) => [...set]))];
-  const areSimple = !members.some((member) => isRecord(member) || isValueObject(member) || isList(member));
-  if (areSimple && members.length <= SIMPLE_MEMBERS_MAX) return UNSPLIT;
-  return {
-    by: "member",
-    isMap: false,
-    buckets: areSimple ? [[]] : bucketsFor(members, sets),
-    ...namesFor(members),
-  };
+  if (areFewAndSimple(all)) return UNSPLIT;
+  const members = all.flatMap((set) => [...set]);
+  const buckets = members.every(isSimple) ? [[]] : bucketsFor(members, sets);
+  return { by: "member", isMap: false, buckets, ...namesFor(members) };
+}
+
+const isSimple = (member: unknown): boolean => !(isRecord(member) || isValueObject(member) || isList(member));
+
+function areFewAndSimple(all: readonly ImmutableSet<unknown>[]): boolean {
+  const members = new Set(all.flatMap((set) => [...set]));
+  return members.size <= SIMPLE_MEMBERS_MAX && [...members].every(isSimple);
 }
 
 /**

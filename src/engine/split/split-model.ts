@@ -9,6 +9,7 @@ import { StateVariable } from "../../spec/state/state-variable.ts";
 import { membersOf } from "../../spec/values/ids.ts";
 import { findRecordType } from "../../spec/values/record-types.ts";
 import { Codec, compareBytes } from "../parts/codec.ts";
+import { type Bucket, bucketOf } from "./buckets.ts";
 import { byField } from "./by-field.ts";
 import { byKey, type Slot } from "./by-key.ts";
 import { ByMember } from "./by-member.ts";
@@ -40,7 +41,13 @@ export function splitModel(declared: Model, plans: Plans = {}): Model {
   const splits = new Map<number, Split>();
   for (const variable of declared.variables) {
     const plan = plans[variable.ordinal];
-    if (plan !== undefined && plan.by !== "nothing")
+    if (plan?.by === "member" && variable.role === "perNode") {
+      // Each node's collection has a bucket of its own, so a renaming moves the bucket with the node.
+      const owners = variable.owners.map(({ ordinal }) => ordinal);
+      const kind = add(variable, variable.name, owners, true);
+      for (const [at, bucket] of bucketsIn(kind).entries())
+        splits.set(variable.firstSlot + at, new ByMember(plan.isMap, [bucket], () => bucket));
+    } else if (plan !== undefined && plan.by !== "nothing")
       splits.set(variable.firstSlot, splitOf(variable, variable.name, plan));
   }
   const model = Object.assign(copyOf(declared), {
@@ -72,7 +79,8 @@ export function splitModel(declared: Model, plans: Plans = {}): Model {
         const hasRoom = all.length + (plan.names?.length ?? 0) ** 2 <= KINDS_MAX;
         const names = hasRoom ? (plan.names ?? []) : [];
         const named = names.flatMap(() => names.map(() => add(of, name, [], true)));
-        return new ByMember(plan.isMap, { variables, names, named });
+        const buckets = [...named, ...variables].flatMap(bucketsIn);
+        return new ByMember(plan.isMap, buckets, (key) => bucketOf({ variables, names, named }, key));
       }
       case "field": {
         const fields = new Map(
@@ -111,6 +119,8 @@ export function splitModel(declared: Model, plans: Plans = {}): Model {
     return variable;
   }
 }
+
+const bucketsIn = (kind: StateVariable): Bucket[] => kind.slots.map((slot) => ({ kind, slot }));
 
 /** Returns a mutable object with the fields and methods of a sealed model. */
 function copyOf(model: Model): Model {

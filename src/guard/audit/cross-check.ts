@@ -315,7 +315,7 @@ export function crossCheck(engine: Engine, copy: Model, options: CrossCheckOptio
 
   function valueAt(ids: Int32Array, slot: number): unknown {
     const kind = parts.kindAt[slot];
-    const key = values.isSplitAt(slot) ? `${kind} ${ids.join()}` : ids[slot] * ids.length + kind;
+    const key = values.isSplitAt(slot) ? `${slot} ${ids.join()}` : ids[slot] * ids.length + kind;
     if (!decoded.has(key)) {
       const bytes = values.bytesAt(ids, slot);
       valueBytes += bytes.length;

@@ -4,7 +4,14 @@
  */
 import type { Engine } from "../../engine/engine.ts";
 import { avalanche } from "../../engine/parts/words.ts";
-import { finenessOf, type Plan, type Plans, planFor, UNSPLIT } from "../../engine/split/plan.ts";
+import {
+  finenessOf,
+  type Plan,
+  type Plans,
+  planFor,
+  planForEachNode,
+  UNSPLIT,
+} from "../../engine/split/plan.ts";
 import { RuleError } from "../../spec/errors.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 
@@ -16,6 +23,9 @@ const STATES_PER_VALUE = 8;
 
 /** Symmetry makes each new value up to this many times as costly, because of signatures, renamings and audits. */
 const SYMMETRY_COST_MAX = 4;
+
+/** A per-node variable is split only in a level of this many times `valuesMin` states. Smaller searches gain nothing. */
+const PER_NODE_WIDTH = 200;
 
 /** A plan for splitting a variable is derived from at most this many of its values. */
 const SAMPLES_MAX = 2000;
@@ -31,35 +41,41 @@ export interface Level {
  * `valuesMin` distinct values in the level. Symmetry lowers this threshold.
  */
 export function finerPlans(engine: Engine, level: Level, valuesMin: number): Plans | null {
-  const { model, parts, values } = engine;
+  const { model, parts, values, transitions } = engine;
   const least = Math.max(
     valuesMin / Math.min(parts.names.order, SYMMETRY_COST_MAX),
     level.width / STATES_PER_VALUE,
   );
   // A model with `m.ignore` is never split, because the audit of `m.ignore` replaces the values of single slots.
   if (level.width < least || engine.ignored.links.length > 0) return null;
-  /** Returns the pieces of a split variable that are not indexed by an id. If `cell` is not split, returns `[cell]`. */
-  const globalParts = (cell: StateVariable): StateVariable[] =>
-    model.variables.filter(
-      (variable) => (variable.partOf ?? variable) === cell && variable.owners.length === 0,
-    );
-  const cells = values.declared.variables.filter(
-    ({ role, takesEvents, ordinal }) =>
-      role === "cell" && !takesEvents && values.plans[ordinal]?.by !== "nothing",
+  /** Returns the slots of a variable and of its pieces, except for the pieces that splitting has indexed by an id. */
+  const slotsOf = (whole: StateVariable): number[] =>
+    model.variables
+      .filter((one) => one === whole || (one.partOf === whole && one.owners.length === 0))
+      .flatMap(({ slots }) => slots);
+  // A per-node variable has few values, so it is slow only if an action reads it at several nodes.
+  const isSlowPerNode = ({ role, owners, ordinal }: StateVariable): boolean =>
+    role === "perNode" &&
+    owners.length === 1 &&
+    level.width >= PER_NODE_WIDTH * valuesMin &&
+    transitions.groups.all.some(({ key }) => key.filter((at) => parts.kindAt[at] === ordinal).length > 1);
+  const candidates = values.declared.variables.filter(
+    (one) =>
+      (one.role === "cell" || isSlowPerNode(one)) &&
+      !one.takesEvents &&
+      values.plans[one.ordinal]?.by !== "nothing",
   );
   const combinations = (some: readonly StateVariable[]): number =>
-    some.flatMap(globalParts).reduce((count, { ordinal }) => count * parts.countOf(ordinal), 1);
-  if (combinations(cells) < least) return null;
+    some.flatMap(slotsOf).reduce((count, slot) => count * parts.countOf(parts.kindAt[slot]), 1);
+  if (combinations(candidates) < least) return null;
   const finer = new Map<StateVariable, Plan>();
-  for (const cell of cells) {
-    const samples = differingIn(level, globalParts(cell), Math.min(SAMPLES_MAX, combinations([cell])));
-    const plan = planFor(
-      samples.map((ids) => values.whole(ids)(cell.firstSlot)),
-      model.idSets,
-    );
-    if (finenessOf(plan) > finenessOf(values.plans[cell.ordinal] ?? UNSPLIT)) finer.set(cell, plan);
+  for (const one of candidates) {
+    const states = differingIn(level, slotsOf(one), Math.min(SAMPLES_MAX, combinations([one])));
+    const samples = [...new Set(states.flatMap((ids) => one.slots.map(values.whole(ids))))];
+    const plan = one.role === "cell" ? planFor(samples, model.idSets) : planForEachNode(samples);
+    if (finenessOf(plan) > finenessOf(values.plans[one.ordinal] ?? UNSPLIT)) finer.set(one, plan);
   }
-  if (finer.size === 0 || differingIn(level, [...finer.keys()].flatMap(globalParts), least).length < least)
+  if (finer.size === 0 || differingIn(level, [...finer.keys()].flatMap(slotsOf), least).length < least)
     return null;
   return { ...values.plans, ...Object.fromEntries([...finer].map(([{ ordinal }, plan]) => [ordinal, plan])) };
 }
@@ -90,12 +106,12 @@ export function expectSameAsWhole({ values, findings, checks, model }: Engine, k
     );
 }
 
-/** Returns up to `enough` states of a level that differ in the given variables. */
-function differingIn({ states }: Level, variables: readonly StateVariable[], enough: number): Int32Array[] {
+/** Returns up to `enough` states of a level that differ in the given slots. */
+function differingIn({ states }: Level, slots: readonly number[], enough: number): Int32Array[] {
   const found = new Map<number, Int32Array>();
   for (const ids of states()) {
     let hash = 0;
-    for (const { firstSlot } of variables) hash = avalanche(hash + 1) ^ ids[firstSlot];
+    for (const slot of slots) hash = avalanche(hash + 1) ^ ids[slot];
     if (!found.has(hash) && found.set(hash, ids.slice()).size >= enough) break;
   }
   return [...found.values()];
