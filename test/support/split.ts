@@ -7,7 +7,7 @@ import type { SearchOptions } from "../../src/search/result.ts";
 import { Record } from "../../src/spec/immutable.ts";
 import type { Model } from "../../src/spec/model/model.ts";
 import type { State, StateView } from "../../src/spec/state/state.ts";
-import type { Id } from "../../src/spec/values/ids.ts";
+import type { Id, ModelValue } from "../../src/spec/values/ids.ts";
 import { changed, value } from "../../src/spec/values/value.ts";
 import { type Explored, explore, modelOf } from "./engine.ts";
 
@@ -93,7 +93,7 @@ export function randomPerNode(seed: number): Model {
     const votes = m.perNode("votes", nodes, Map<unknown, Id | null>());
     const seen = m.perNode("seen", nodes, Set<unknown>());
     const steps = m.budget("steps", 6 - nodes.size);
-    type Pair = { readonly a: Id; readonly b: Id };
+    type Pair = { readonly a: ModelValue<"nodes">; readonly b: ModelValue<"nodes"> };
     const keys: readonly ((x: Pair) => unknown)[] = [
       () => 1,
       (x) => x.a,
