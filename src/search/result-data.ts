@@ -5,7 +5,7 @@ import { specWarningsIn, VALUES_MAX } from "../engine/evaluation/spec-warnings.t
 import { handlesMessages, IgnoreOffWanted, off, reducedNetworks } from "../engine/ignore/ignore-off.ts";
 import { FIRST_ROUND } from "../engine/ignore/learner.ts";
 import type { Check } from "../engine/properties/check.ts";
-import { singletonsOf, storedValuesOf } from "../engine/split/stored-values.ts";
+import { perNodeValuesOf, storedValuesOf } from "../engine/split/stored-values.ts";
 import { STOP } from "../engine/stop.ts";
 import { CONTROL, coverageOf, STATS, total } from "../engine/store/memory.ts";
 import type { AuditedShare } from "../guard/audit/audit-plan.ts";
@@ -191,7 +191,7 @@ export class ResultData {
     if (!values.isSplitAt(variable.firstSlot)) return parts.valuesOf(variable.ordinal, VALUES_MAX);
     const own = model.variables.filter(({ partOf }) => partOf === variable);
     if (variable.role === "perNode")
-      return singletonsOf(values.plans[variable.ordinal], parts.valuesOf(own[0].ordinal, VALUES_MAX));
+      return perNodeValuesOf(parts, values.plans[variable.ordinal], own[0], VALUES_MAX);
     if (isOnDisk || this.total(STATS.distinct) > JOINED_STATES_MAX) return null;
     return storedValuesOf({ table: space.table, values }, variable, own, VALUES_MAX);
   }

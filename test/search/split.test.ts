@@ -1,5 +1,6 @@
 import { List, Map, Range, Set, Stack } from "immutable";
 import { describe, expect, test } from "vitest";
+import { identical } from "../../src/engine/identity/comparisons.ts";
 import { finenessOf, planFor } from "../../src/engine/split/plan.ts";
 import { splitModel } from "../../src/engine/split/split-model.ts";
 import { Record } from "../../src/spec/immutable.ts";
@@ -47,6 +48,31 @@ describe("a search with split variables", () => {
     expect(found(split)).toEqual(found(whole));
     expect(whole.specWarnings).toHaveLength(1);
     expect(split.specWarnings).toEqual(whole.specWarnings);
+  });
+
+  describe("finds the verdicts and warnings of whole values if an action", () => {
+    type Table = Map<unknown, unknown>;
+    const plans = { 0: PER_NODE[0]! };
+    test.each<[string, (all: Table) => Table]>([
+      ["overwrites its own entry", (all) => all.set(1, value({ a: 1 })).set(1, value({ a: 1, b: 2 }))],
+      ["deletes a key that never exists", (all) => all.set(value({ a: 1, b: 2 }), 1).delete(value({ a: 1 }))],
+      ["writes the collection back unchanged", (all) => all],
+    ])("%s, and a property tests the collection with ===", (_, change) => {
+      const model = modelOf((m) => {
+        const nodes = m.scalarset("nodes", 2);
+        const table = m.perNode("table", nodes, Map() as Table);
+        m.action("Change", { n: nodes }, (s, { n }) => s.update(table, n, change));
+        m.stepProperty(
+          "Grows",
+          { n: nodes },
+          (a, b, { n }) => identical(a.get(table, n), b.get(table, n)) || a.get(table, n).isEmpty(),
+        );
+      });
+      const split = exploreSplit(model, {}, plans);
+      expect(split).toMatchObject({ splitVariables: ["table"], properties: [{ verdict: "holds" }] });
+      expect(split.specWarnings ?? []).toEqual([]);
+      expect(found(split)).toEqual(found(explore(model)));
+    });
   });
 
   describe("whose action throws for one member and has steps for others", () => {

@@ -36,13 +36,13 @@ export class RefusedActions {
     });
   }
 
-  /** Records one evaluation. `steps`: each outcome's writes. `limits`: the bounds hit and budgets spent, as bits. */
-  note(action: number, steps: readonly ArrayLike<number>[], limits: number, missesMessage: boolean): void {
+  /** Records one evaluation. `wrote`: whether each outcome writes. `limits`: the bounds hit and budgets spent, as bits. */
+  note(action: number, wrote: readonly boolean[], limits: number, missesMessage: boolean): void {
     const at = WORDS * action;
     const known =
       KNOWN.ran |
-      (steps.length > 0 ? KNOWN.hadOutcome : 0) |
-      (steps.some(({ length }) => length > 0) ? KNOWN.wrote : 0) |
+      (wrote.length > 0 ? KNOWN.hadOutcome : 0) |
+      (wrote.includes(true) ? KNOWN.wrote : 0) |
       (missesMessage ? KNOWN.missed : 0);
     // No worker waits for these bits: they are read after the search has ended, behind a barrier.
     if ((this.#words[at] & known) !== known) Atomics.or(this.#words, at, known);

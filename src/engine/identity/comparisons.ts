@@ -18,6 +18,7 @@ import { RuleError } from "../../spec/errors.ts";
 import { requirePatches } from "../../spec/patch-hooks.ts";
 import { Scoped } from "../../spec/scoped.ts";
 import { proxyOf } from "../evaluation/record-proxy.ts";
+import { unchanged } from "../split/collection-proxy.ts";
 import { Copies } from "./copies.ts";
 import { haveSameContent, isCompound } from "./same.ts";
 
@@ -108,6 +109,8 @@ export function identical(a: unknown, b: unknown, isMoot?: () => boolean): boole
   if (attempt === null || !isValue(a) || !isValue(b)) return a === b;
   if (!haveSameContent(a, b)) return false;
   if (isUpdatedProxy(a, b) || isUpdatedProxy(b, a)) return true;
+  // Unchanged proxies of one split collection come from the same place.
+  if (unchanged(a) !== null && unchanged(a) === unchanged(b)) return true;
   attempt.hasCompared = true;
   attempt.hasComparedCopies ||= a !== b;
   if (attempt.copies !== null)

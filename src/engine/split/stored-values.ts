@@ -1,17 +1,25 @@
 /** Lists the values that a split variable has in the stored states, for the warnings about a spec. */
-import { Map as ImmutableMap, Set as ImmutableSet } from "immutable";
+import { Map as ImmutableMap } from "immutable";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
+import type { PartStore } from "../parts/part-store.ts";
 import type { StateValues } from "../parts/state-values.ts";
 import type { StateTable } from "../state-table.ts";
 import type { Plan } from "./plan.ts";
 import type { Entry } from "./split.ts";
 
-/** Returns a Set or Map for each entry of a split per-node variable, which the warnings treat like its values. */
-export function singletonsOf(plan: Plan, entries: readonly unknown[] | null): unknown[] | null {
-  const isMap = plan.by === "member" && plan.isMap;
-  const singleton = ({ key, value }: Entry): unknown =>
-    isMap ? ImmutableMap([[key, value]]) : ImmutableSet([key]);
-  return (entries as readonly Entry[] | null)?.map(singleton) ?? null;
+/** Returns the Sets or Maps that any node has had in `buckets`; null if there are over `valuesMax`. */
+export function perNodeValuesOf(
+  parts: PartStore,
+  plan: Plan,
+  { ordinal: buckets }: StateVariable,
+  valuesMax: number,
+): unknown[] | null {
+  if (parts.countOf(buckets) > valuesMax) return null;
+  return Array.from({ length: parts.countOf(buckets) }, (_, id) => {
+    const entries = (parts.value(buckets, id) as ImmutableMap<Entry, 1>).keySeq();
+    const map = ImmutableMap(entries.map(({ key, value }) => [key, value] as [unknown, unknown]));
+    return plan.by === "member" && plan.isMap ? map : map.keySeq().toSet();
+  });
 }
 
 /** Returns the distinct values of `variable`, which is split into `parts`; null if there are over `valuesMax`. */

@@ -38,6 +38,8 @@ const NO_MESSAGE: readonly number[] = [-1];
 export interface CompiledOutcome {
   /** The outcome's writes, as pairs (slot, code). The code is an operation id, or -1 - id to assign the part `id`. */
   readonly steps: Int32Array;
+  /** Whether the action wrote a variable. An unchanged split variable counts too, although it adds no `steps`. */
+  readonly wrote: boolean;
   readonly fault: FaultKind | null;
   /** The argument of the action: its bindings by name, or the message. */
   readonly argument: unknown;
@@ -211,7 +213,8 @@ export class ActionEvaluations {
   }
 
   #addPlain(instance: Instance, ids: Int32Array, outcomes: readonly number[][], reads: number[]): number {
-    this.refused.note(instance.action.ordinal, outcomes, 0, false);
+    const wrote = mapped(outcomes, ({ length }) => length > 0);
+    this.refused.note(instance.action.ordinal, wrote, 0, false);
     this.groups.noteReads(instance, reads);
     const rows = [outcomes.length, 0, 0, 0, reads.length];
     for (const read of reads) rows.push(read);
@@ -227,9 +230,9 @@ export class ActionEvaluations {
   /** `plainReads`: the reads of a rejected plain evaluation. The key begins with them, as for an accepted one. */
   #evaluateObserved(instance: Instance, message: number, ids: Int32Array, plainReads: number[]): number {
     const evaluation = this.observe(instance, message, ids);
-    const steps = mapped(evaluation.outcomes, (outcome) => outcome.steps);
+    const wrote = mapped(evaluation.outcomes, (outcome) => outcome.wrote);
     const limits = evaluation.boundsHit | this.#spentBy(evaluation);
-    this.refused.note(instance.action.ordinal, steps, limits, evaluation.missesMessage);
+    this.refused.note(instance.action.ordinal, wrote, limits, evaluation.missesMessage);
     this.onReads?.(instance.action.ordinal, evaluation);
     const beyond = this.onEvaluation?.(instance, message, ids, evaluation) ?? [];
     const reads = [
@@ -240,7 +243,7 @@ export class ActionEvaluations {
       ...mapped(beyond, (read) => BEYOND + this.#numberOf(read, ids)),
     ];
     this.groups.noteReads(instance, reads);
-    if (steps.length === 1) this.groups.noteAssignment(instance, reads, steps[0]);
+    if (wrote.length === 1) this.groups.noteAssignment(instance, reads, evaluation.outcomes[0].steps);
     try {
       return this.trees.add(instance.ordinal, message, (at) => this.idAt(at, ids), rowOf(evaluation, reads));
     } catch (error) {
@@ -378,7 +381,7 @@ export class ActionEvaluations {
         },
       );
     });
-    return { steps, fault, argument: this.values.withoutProxies(action, argument) };
+    return { steps, wrote: all.length > 0, fault, argument: this.values.withoutProxies(action, argument) };
   }
 }
 
