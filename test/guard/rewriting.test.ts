@@ -132,6 +132,11 @@ test.each([
     "const order = [[Math.random(), a], [Math.random(), b]].toSorted(); console.log(order[0][1].pop());",
     false,
   ],
+  ['console.log(String(Date.now()).replace(/0/g, (zero) => zero + " "));', true],
+  ["let up; console.log(String(Date.now()).replace(/0/, (zero) => (up = zero))); use(up);", false],
+  ["let up; console.log(JSON.stringify(Date.now(), (key, time) => (up = time))); use(up);", false],
+  ['const stop = () => use(); if (Math.random() < 0.1) console.log("a".replace("a", stop));', false],
+  ["const [text = use()] = String(Date.now()).split(7); console.log(text);", false],
 ])("in %s the value is only printed: %s", (code, isPrinted) => {
   const linted = lint(code, []);
   expect("text" in linted && linted.text.includes(`${RUNTIME}.printed(`)).toBe(isPrinted);

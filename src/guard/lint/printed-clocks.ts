@@ -90,7 +90,7 @@ function flowsOnlyToPrints(module: ParsedModule, clock: Node): boolean {
       case "MemberExpression":
         return parent.object === node && isOnlyPrinted(parent);
       case "VariableDeclarator":
-        return targetsOf(parent.id).every(isPrintedVariable);
+        return isInert(parent.id) && targetsOf(parent.id).every(isPrintedVariable);
       case "AssignmentExpression": {
         // In `a ||= f()`, `a` decides whether `f` runs.
         const decides = parent.left === node && ["||=", "&&=", "??="].includes(parent.operator);
@@ -131,6 +131,7 @@ function flowsOnlyToPrints(module: ParsedModule, clock: Node): boolean {
   function isPrintedByCall(call: NodeOf<"CallExpression" | "NewExpression">, node: Node): boolean {
     const { callee } = call;
     const called = constantValueOf(module, callee);
+    if (!(called && isFunction(called)) && hasCallback(call)) return false;
     if (callee === node) {
       // The callee is a function that returns the value, or else a method of the value, such as toFixed(1).
       if (called && isFunction(called)) return isOnlyPrinted(call);
@@ -147,6 +148,13 @@ function flowsOnlyToPrints(module: ParsedModule, clock: Node): boolean {
     return (
       parameter !== undefined &&
       isPrintedVariable(parameter.type === "RestElement" ? parameter.argument : parameter)
+    );
+  }
+
+  /** Whether a call is given a function that may have effects. Even `replace` and `JSON.stringify` call theirs. */
+  function hasCallback({ arguments: given }: NodeOf<"CallExpression" | "NewExpression">): boolean {
+    return given.some((one) =>
+      isFunction(one) ? !isInert(one) : isFunction(constantValueOf(module, one) ?? one),
     );
   }
 
@@ -208,7 +216,10 @@ function flowsOnlyToPrints(module: ParsedModule, clock: Node): boolean {
     if (node.type === "AssignmentExpression" && !(isPrintedVariable(node.left) && isHarmless(node.right)))
       return false;
     if (node.type === "CallExpression" || node.type === "NewExpression")
-      if (!isConversion(node) && !isPrint(node) && !READING.test(propertyName(node.callee) ?? ""))
+      if (
+        hasCallback(node) ||
+        !(isConversion(node) || isPrint(node) || READING.test(propertyName(node.callee) ?? ""))
+      )
         return false;
     const deletes = node.type === "UnaryExpression" && node.operator === "delete";
     return !deletes && !WITH_EFFECT.includes(node.type) && partsOf(node).every(isInert);
