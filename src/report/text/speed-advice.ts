@@ -36,7 +36,7 @@ export function speedAdvice(result: SearchResult, recipes = "RECIPES.md"): strin
   for (const variable of new Set(wholeReaders.map((reader) => reader.variable))) {
     const names = wholeReaders.filter((reader) => reader.variable === variable).map(({ name }) => name);
     causes.push(
-      `${listed(names)} ${names.length === 1 ? "iterates" : "iterate"} over all of ${variable}, and ${names.length === 1 ? "is" : "are"} evaluated again whenever ${variable} changes. Look up one member with has() or get(), or give the action the parameter { x: ${variable} } and test x. For a property, there are two remedies: replace the property with an assertion in the action that adds a member, or store the result of the iteration in a separate variable.`,
+      `${listed(names)} ${names.length === 1 ? "iterates" : "iterate"} over all of ${variable}, and ${names.length === 1 ? "is" : "are"} evaluated again whenever ${variable} changes. Look up one member with has() or get(). If ${variable} is an m.cell(), you can also give the action the parameter { x: ${variable} } and test x. For a property, there are two remedies: replace the property with an assertion in the action that adds a member, or store the result of the iteration in a separate variable.`,
     );
   }
   return causes;
