@@ -191,7 +191,7 @@ export class ResultData {
     if (!values.isSplitAt(variable.firstSlot)) return parts.valuesOf(variable.ordinal, VALUES_MAX);
     const own = model.variables.filter(({ partOf }) => partOf === variable);
     if (variable.role === "perNode")
-      return perNodeValuesOf(parts, values.plans[variable.ordinal], own[0], VALUES_MAX);
+      return perNodeValuesOf(parts, values.plans[variable.ordinal], own[0].ordinal, VALUES_MAX);
     if (isOnDisk || this.total(STATS.distinct) > JOINED_STATES_MAX) return null;
     return storedValuesOf({ table: space.table, values }, variable, own, VALUES_MAX);
   }

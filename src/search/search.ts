@@ -33,6 +33,8 @@ import type { FirstLoaded, WorkerData, WorkerMessage } from "./worker-thread.ts"
 /** How long to wait for terminated threads to exit. */
 const END_MS = 1000;
 
+const UNREADABLE = "a trace could not be reported, probably because a value in it is nested too deeply";
+
 /** This advice works although we set `resourceLimits`: --max-old-space-size overrides it (see worker_threads docs). */
 const NO_HEAP =
   "a worker thread exceeded the Node.js heap limit; set NODE_OPTIONS=--max-old-space-size=8000 (in MiB) or higher, or lower the bounds";
@@ -167,6 +169,8 @@ export async function search(
         workers.push(thread);
         if ("ask" in toLoad) toLoad.ask.then((ask) => thread.postMessage(ask), end);
         thread.on("message", (message: WorkerMessage) => receive(message, thread));
+        // Without this handler, Node.js drops a message that it cannot decode. The message may be a violation.
+        thread.on("messageerror", ({ message }) => fail(`${UNREADABLE} (${message})`));
         thread.on("error", (thrown: unknown) => {
           if ((thrown as { code?: unknown } | null)?.code === "ERR_WORKER_OUT_OF_MEMORY") fail(NO_HEAP);
           else end(thrown);
@@ -229,7 +233,7 @@ export async function search(
         violations[message.place] = message.violation;
         return;
       case "causes":
-        violations[message.place] = withCauses(violations[message.place], message.causes);
+        violations[message.place] &&= withCauses(violations[message.place], message.causes);
         return;
       case "refusal":
         refusals.push(message);

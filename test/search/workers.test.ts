@@ -156,6 +156,23 @@ describe("what breaks a rule", () => {
   });
 });
 
+test("a violation whose trace is too deep for the main thread to decode fails the search", async () => {
+  const deep = await bundledText(`
+    import { defineSpec } from "dscheck";
+    import { Map, Range } from "immutable";
+    export default defineSpec({ name: "deep", parameters: {}, model(m) {
+      const box = m.cell("box", null);
+      m.action("Fill", (s) => s.get(box) === null && s.set(box, Range(0, 990).reduce((inner) => Map([[1, inner]]), 1)));
+      m.invariant("Empty", (s) => s.get(box) === null);
+      const steps = m.budget("steps", 1);
+      m.invariant("Unspent", (s) => s.left(steps) > 0);
+      m.action("Step", (s) => s.spend(steps));
+    } });`);
+  const { verdict, failure } = await deep.search({ keepGoing: true }).finally(() => deep.dispose());
+  expect(verdict).toBe("failed");
+  expect(failure).toMatchObject({ kind: "system", message: expect.stringContaining("nested too deeply") });
+});
+
 describe("a thread that ends by itself", () => {
   test.each([
     // process.exit() itself is refused; what a native module may do is not.

@@ -69,6 +69,7 @@ export class SpecThread<Module> {
       else this.#waiting.shift()?.(message);
     });
     this.#worker.on("error", (error: Error) => this.#fail(error));
+    this.#worker.on("messageerror", (error) => this.#fail(error));
     this.#worker.on("exit", (code) =>
       this.#fail(new UserError(EXIT.system, `the spec's thread exited unexpectedly with code ${code}`)),
     );

@@ -7,16 +7,11 @@ import type { StateTable } from "../state-table.ts";
 import type { Plan } from "./plan.ts";
 import type { Entry } from "./split.ts";
 
-/** Returns the Sets or Maps that any node has had in `buckets`; null if there are over `valuesMax`. */
-export function perNodeValuesOf(
-  parts: PartStore,
-  plan: Plan,
-  { ordinal: buckets }: StateVariable,
-  valuesMax: number,
-): unknown[] | null {
-  if (parts.countOf(buckets) > valuesMax) return null;
-  return Array.from({ length: parts.countOf(buckets) }, (_, id) => {
-    const entries = (parts.value(buckets, id) as ImmutableMap<Entry, 1>).keySeq();
+/** Returns the Sets or Maps that the buckets of a per-node variable have held; null if there are over `max`. */
+export function perNodeValuesOf(parts: PartStore, plan: Plan, kind: number, max: number): unknown[] | null {
+  if (parts.countOf(kind) > max) return null;
+  return Array.from({ length: parts.countOf(kind) }, (_, id) => {
+    const entries = (parts.value(kind, id) as ImmutableMap<Entry, 1>).keySeq();
     const map = ImmutableMap(entries.map(({ key, value }) => [key, value] as [unknown, unknown]));
     return plan.by === "member" && plan.isMap ? map : map.keySeq().toSet();
   });
