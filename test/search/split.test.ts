@@ -27,7 +27,7 @@ describe("a search with split variables", () => {
   test.each([0, 1, 2, 3, 4, 5])("does so for collections per node, in random model %i", (seed) => {
     const options = { keepGoing: true, deadlock: false, symmetry: seed % 4 !== 0 };
     const model = randomPerNode(seed);
-    const split = exploreSplit(model, options, PER_NODE);
+    const split = exploreSplit(model, { ...options, splitFrom: 1e9 }, PER_NODE);
     expect(split.splitVariables).toEqual(["votes", "seen"]);
     expect(found(split)).toEqual(found(explore(model, options)));
   });
@@ -73,6 +73,20 @@ describe("a search with split variables", () => {
       expect(split.specWarnings ?? []).toEqual([]);
       expect(found(split)).toEqual(found(explore(model)));
     });
+  });
+
+  test("gives up splitting a per-node Set that an action often reads whole", () => {
+    const model = modelOf((m) => {
+      const nodes = m.scalarset("nodes", 2);
+      const known = m.perNode("known", nodes, Set<number>());
+      m.action("Learn", { n: nodes, k: [1, 2, 3, 4, 5, 6] }, (s, { n, k }) =>
+        s.update(known, n, (all) => all.add(k)),
+      );
+      m.action("Count", (s) => nodes.every((n) => s.get(known, n).count((k) => k > 0) >= 0) && s);
+    });
+    const plans = { 0: PER_NODE[1] };
+    expect(exploreSplit(model, { symmetry: false, splitFrom: 1e9 }, plans).splitVariables).toEqual(["known"]);
+    expect(exploreSplit(model, { symmetry: false }, plans).splitVariables).toEqual([]);
   });
 
   describe("whose action throws for one member and has steps for others", () => {

@@ -1,5 +1,5 @@
 /** Splits a Set or Map with many possible keys, such as messages, into buckets that list the ids of their entries. */
-import { Map as ImmutableMap, Set as ImmutableSet, is } from "immutable";
+import { Map as ImmutableMap, Set as ImmutableSet } from "immutable";
 import { value as valueObject } from "../../spec/values/value.ts";
 import type { Bucket } from "./buckets.ts";
 import { changesOf, collectionProxy, type SplitCollection } from "./collection-proxy.ts";
@@ -48,9 +48,10 @@ export class ByMember implements SplitCollection {
   write(collection: unknown, reader: PartReader | null, writes: Write[]): void {
     const changes = changesOf(collection, this, reader);
     if (changes === null) return this.#writeAll(collection, writes);
+    // No bucket may hold an entry that the same step overwrites, because the warnings inspect all buckets.
+    const last = changes.length > 1 ? ImmutableMap(changes.map(({ key }, at) => [key, at])) : null;
     for (const [at, { key, entry }] of changes.entries()) {
-      // No bucket may hold an entry that the same step overwrites, because the warnings inspect all buckets.
-      const isKept = entry !== null && changes.findLastIndex((one) => is(one.key, key)) === at;
+      const isKept = entry !== null && (last?.get(key) ?? at) === at;
       const operand = valueObject(isKept ? entry : { key, value: null });
       writes.push({ ...this.#bucketOf(key), code: isKept ? "put" : "drop", operand });
     }

@@ -23,12 +23,10 @@ export function wholeReadWords(functionCount: number): number {
 
 /** `names`: the names of the functions, by number. All workers share `words`. */
 export function wholeReadCounts(model: Model, parts: PartStore, names: readonly string[], words: Int32Array) {
-  // One node's collection has few values, so reading all of it is cheap.
-  const isOfCell = model.variables.map(({ isBucket, partOf }) => isBucket && partOf?.role === "cell");
   return { note, readers };
 
   function note(of: number, reads: readonly Read[]): void {
-    const read = reads.find(({ slot, field }) => field === null && isOfCell[parts.kindAt[slot]]);
+    const read = reads.find(({ slot, field }) => field === null && parts.isBucket(parts.kindAt[slot]));
     if (read === undefined) return;
     // All workers add to this counter. It is read only after the search has ended.
     Atomics.add(words, WORDS * of, 1);

@@ -26,6 +26,7 @@ const SYMMETRY_COST_MAX = 4;
 
 /** A per-node variable is split only in a level of this many times `valuesMin` states. Smaller searches gain nothing. */
 const PER_NODE_WIDTH = 200;
+const WHOLE_READS_MAX = 2000;
 
 /** A plan for splitting a variable is derived from at most this many of its values. */
 const SAMPLES_MAX = 2000;
@@ -48,6 +49,11 @@ export function finerPlans(engine: Engine, level: Level, valuesMin: number): Pla
   );
   // A model with `m.ignore` is never split, because the audit of `m.ignore` replaces the values of single slots.
   if (level.width < least || engine.ignored.links.length > 0) return null;
+  // Splitting a per-node variable costs more than it saves if a function often reads a node's whole collection.
+  for (const { variable } of engine.wholeReads.readers(Math.max(least, WHOLE_READS_MAX))) {
+    const whole = values.declared.variables.find(({ name }) => name === variable);
+    if (whole?.role === "perNode") return { ...values.plans, [whole.ordinal]: UNSPLIT };
+  }
   /** Returns the slots of a variable and of its pieces, except for the pieces that splitting has indexed by an id. */
   const slotsOf = (whole: StateVariable): number[] =>
     model.variables

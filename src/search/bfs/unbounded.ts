@@ -118,7 +118,8 @@ function measuring(variable: StateVariable, decode: (part: number) => unknown) {
   function replace(before: number, part: number): void {
     if (role === "budget") return;
     if (!seen.has(part)) seen.set(part, measurePart(decode(part)));
-    if (rules !== null) messages += seen.get(part)! - seen.get(before)!;
+    if (partOf?.role === "perNode") messages = Math.max(messages, seen.get(part)!);
+    else if (rules !== null) messages += seen.get(part)! - seen.get(before)!;
   }
 
   /** Measures the value of one slot. Returns the number of messages in it; 0 unless the variable is a network. */
