@@ -68,6 +68,7 @@ export const SLOW_FILES: readonly string[] = [
   "test/search/sample.test.ts",
   "test/search/sizes.test.ts",
   "test/search/skip-rule.test.ts",
+  "test/search/split.test.ts",
   "test/search/temporal/random.test.ts",
   "test/search/temporal/textbook.test.ts",
   "test/search/temporal/workers.test.ts",

@@ -201,7 +201,7 @@ export const OPTION_TABLE = {
   split: {
     off: {
       of: ["check"],
-      help: "store a Set or Map in an m.cell() variable as one value, not as one value per key; the search may be much slower",
+      help: "store each Set or Map as one value, not as one value per key; the search may be much slower",
     },
     inConfig: true,
   },
