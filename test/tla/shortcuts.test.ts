@@ -339,3 +339,16 @@ Inv == Cardinality(v) < 99`;
   const { violations } = explore(modelOf({ text, config: "INVARIANT Inv" }));
   expect(violations.map(({ kind, trace }) => [kind, trace.length - 1])).toEqual([["property-error", 84]]);
 });
+
+test("each configuration gets its own quorums, among more configurations than the cache of power sets holds", () => {
+  const text = raw`, FiniteSets
+VARIABLES config, quorum
+Quorums(S) == {Q \in SUBSET S : 2 * Cardinality(Q) > Cardinality(S)}
+Init == config \in SUBSET (1..7) /\ quorum = {}
+Next == quorum' \in Quorums(config) /\ UNCHANGED config`;
+  // The number of majorities among 0 to 7 members, and of configurations with that many members.
+  const majorities = [0, 1, 1, 4, 5, 16, 22, 64];
+  const configurations = [1, 7, 21, 35, 35, 21, 7, 1];
+  const distinct = configurations.reduce((sum, count, size) => sum + count * (1 + majorities[size]), 0);
+  expect(searched({ text, config: "" }).distinct).toBe(distinct);
+});

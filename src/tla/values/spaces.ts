@@ -1,5 +1,6 @@
 /** Lazy sets of sets and functions: `SUBSET S`, `[S -> T]`, `[a : S]`, `S \X T`, `Seq(S)`. They list in TLC's order. */
 import { noteOrderRead } from "../../spec/values/order-reads.ts";
+import { cached } from "../../walk/cached.ts";
 import { apply, asMapping, domain } from "./functions.ts";
 import { equals, isFunction, isSet, LazySet, noting, type Result } from "./lazy.ts";
 import { areSame } from "./order.ts";
@@ -47,6 +48,10 @@ abstract class Space extends LazySet {
   }
 }
 
+/** Caches a few small power sets, because a spec often lists the quorums of the same configuration. */
+const powerSets = new Map<readonly Value[], FiniteSet>();
+const POWER_SETS_MAX = 64;
+
 export class PowerSet extends Space {
   declare readonly base: Result;
 
@@ -65,6 +70,11 @@ export class PowerSet extends Space {
 
   override get size(): number {
     return 2 ** sizeOf(this.base);
+  }
+
+  protected override list(): FiniteSet {
+    if (powerSets.size > POWER_SETS_MAX) powerSets.clear();
+    return this.size > LISTED_MAX ? super.list() : cached(powerSets, members(this.base), () => super.list());
   }
 
   protected generator(): () => Iterator<Value> {
