@@ -25,7 +25,7 @@ const NONE = -(2 ** 31);
 
 /** A pass consumes the states of a range and their successors. */
 export interface Pass extends LoopEvents {
-  /** Set if the pass only stores successors. The loop then skips successors that it has stored recently. */
+  /** Set if the pass only stores successors. The loop then skips successors that it has handled recently. */
   readonly skipsKnown?: true;
   /**
    * Returns whether to expand a state. If absent, all are expanded. An accepted state gets batch index `parentCount`.
@@ -37,8 +37,6 @@ export interface Pass extends LoopEvents {
   readonly next?: () => number;
   /** Called when a constraint excludes a successor or throws. `found`: the FOUND bits. */
   readonly onExcluded?: (check: Check, found: number) => void;
-  /** A cache in front of the constraints. `has` tests whether successor `k` is known to meet them; `add` stores that. */
-  readonly inside?: { readonly has: (k: number) => boolean; readonly add: (k: number) => void };
   /** Whether the pass needs a barrier. */
   readonly mustPause: () => boolean;
   /** Whether the pass must stop now. */
@@ -224,20 +222,22 @@ export class StateSpace {
   /** Computes the batch's representatives. Returns whether they fit the bit layout and the tables. */
   #isPossible(pass: Pass): boolean {
     if (this.#transitions.overflow) return false;
-    this.#noteOutside(pass);
     const { representatives } = this.#loop;
+    representatives.listFresh(pass.skipsKnown === true);
+    this.#noteOutside(pass);
     if (representatives.make(pass.skipsKnown === true, pass) && (pass.hasRoom?.() ?? true)) return true;
     representatives.forget();
     return false;
   }
 
-  /** Sets `outside` for each successor that a constraint excludes. */
+  /** Sets `outside` for each fresh successor that a constraint excludes. */
   #noteOutside(pass: Pass): void {
     const bits = this.#checks.bitsOf("constraint");
     this.#batch.outside.fill(0, 0, this.#batch.count);
     if (bits === 0) return;
-    for (let k = 0; k < this.#batch.count; k++) {
-      if ((this.#batch.concerned[k] & bits) === 0 || pass.inside?.has(k) === true) continue;
+    for (let f = 0; f < this.#batch.freshCount; f++) {
+      const k = this.#batch.fresh[f];
+      if ((this.#batch.concerned[k] & bits) === 0) continue;
       this.loadStep(k);
       for (const check of this.#constraints) {
         if ((check.bit & this.#batch.concerned[k]) === 0) continue;
@@ -246,7 +246,6 @@ export class StateSpace {
         this.#batch.outside[k] = 1;
         pass.onExcluded?.(check, found);
       }
-      if (this.#batch.outside[k] === 0) pass.inside?.add(k);
     }
   }
 

@@ -77,6 +77,15 @@ export class StateTable {
     });
   }
 
+  /** Returns the bits that slots occupy in a packed state, as pairs (word, mask). */
+  bitsOf(slots: Iterable<number>): [number, number][] {
+    const { wordOf, shiftOf, maskOf } = this;
+    const masks = new Map<number, number>();
+    for (const at of slots)
+      if (maskOf[at] !== 0) masks.set(wordOf[at], (masks.get(wordOf[at]) ?? 0) | (maskOf[at] << shiftOf[at]));
+    return [...masks];
+  }
+
   /** Gives up this worker's reserved ids before a barrier. */
   release(): void {
     this.roots.release();

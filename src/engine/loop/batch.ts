@@ -27,7 +27,7 @@ export interface Batch {
   readonly flags: Int32Array;
   /** By successor: a bit mask of the properties and constraints that must be evaluated again after its step. */
   readonly concerned: Int32Array;
-  /** By successor: 1 if a constraint excludes it. */
+  /** By successor: 1 if it is fresh and a constraint excludes it. */
   readonly outside: Uint8Array;
   /** By successor: the rank of the permutation that gives its representative. */
   readonly ranks: Int32Array;
@@ -52,7 +52,7 @@ export interface OpenBatch extends Batch {
   capacityWanted: number;
   /** The signatures of all scalarset members in each successor; see canonicalizer.ts. */
   readonly sums: Int32Array;
-  /** Indexes of the successors that need a look-up in the state table, because they were not stored recently. */
+  /** Indexes of the successors that need more work, because they were not handled recently. */
   readonly fresh: Int32Array;
   freshCount: number;
   /** The bit layout of a state, by slot. */

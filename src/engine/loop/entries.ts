@@ -69,7 +69,7 @@ export function createEntries(
     /** Receives prefetched words, so that V8 does not eliminate the loads. */
     readAhead: fixedWords(1),
   };
-  const { find: findRecent, keep, isCached, refresh } = createRecentEntries(batch, instances.length, own);
+  const { findRecent, keep, isCached, refresh } = createRecentEntries(batch, table, instances.length, own);
 
   function find(first: number, size: number): void {
     const { ends, disabled } = own;
@@ -161,7 +161,7 @@ export function createEntries(
     for (let c = 0; c < count; c++) {
       const hash = finish(hashes[c]);
       hashes[c] = hash;
-      const entry = effectIndex[hash & mask];
+      const entry = direct ? 0 : effectIndex[hash & mask];
       ahead ^= effects[entry] ^ effects[entry + CACHE_LINE_WORDS];
     }
     readAhead[0] = ahead;

@@ -5,6 +5,7 @@
  * Entries, groups and the layout change only at barriers. Each cache slot holds the tag of its group. At a barrier each
  * group gets a new tag, which invalidates the old cache slots.
  */
+import type { StateTable } from "../state-table.ts";
 import type { ActionGroup } from "../transitions/action-groups.ts";
 import { fixedWords, type OpenBatch } from "./batch.ts";
 
@@ -20,13 +21,14 @@ export interface RecentEntries {
   readonly refresh: (groups: readonly ActionGroup[]) => void;
   readonly isCached: (ordinal: number) => boolean;
   /** Looks up a group for the first `count` states in `bases`. Writes the results to `entries`, with -1 for a miss. */
-  readonly find: (ordinal: number, count: number) => void;
+  readonly findRecent: (ordinal: number, count: number) => void;
   /** Caches the entry of a group for the state whose words begin at `base`. */
   readonly keep: (ordinal: number, base: number, entry: number) => void;
 }
 
 export function createRecentEntries(
   batch: OpenBatch,
+  table: StateTable,
   groupsMax: number,
   asked: { readonly bases: Int32Array; readonly entries: Int32Array },
 ): RecentEntries {
@@ -52,17 +54,11 @@ export function createRecentEntries(
 
   /** Records the bits that a group reads. Returns false if they span too many words. */
   function describe({ ordinal, key }: ActionGroup): boolean {
-    const { wordOf, shiftOf, maskOf } = batch;
-    const read = new Map<number, number>();
-    for (const place of key) {
-      // In a key, `slot + slotCount` stands for the head of a channel. Treat that as a read of the whole channel.
-      const at = place % wordOf.length;
-      if (maskOf[at] !== 0) read.set(wordOf[at], (read.get(wordOf[at]) ?? 0) | (maskOf[at] << shiftOf[at]));
-    }
-    const pairs = [...read];
+    // In a key, `slot + slotCount` stands for the head of a channel. Treat that as a read of the whole channel.
+    const pairs = table.bitsOf(key.map((place) => place % table.wordOf.length));
     for (let n = 0; n < KEY_WORDS; n++)
       [words[KEY_WORDS * ordinal + n], masks[KEY_WORDS * ordinal + n]] = pairs[n] ?? [0, 0];
-    return read.size <= KEY_WORDS;
+    return pairs.length <= KEY_WORDS;
   }
 
   function slotOf(tag: number, a: number, b: number, c: number): number {
@@ -70,7 +66,7 @@ export function createRecentEntries(
     return (Math.imul(mixed ^ (mixed >>> 16), 0x9e3779b1) >>> (32 - SLOT_BITS)) * SLOT_WORDS;
   }
 
-  function find(ordinal: number, count: number): void {
+  function findRecent(ordinal: number, count: number): void {
     const { parentValues } = batch;
     const { bases, entries } = asked;
     const { slots } = own;
@@ -110,5 +106,5 @@ export function createRecentEntries(
     slots[at + 4] = entry;
   }
 
-  return { refresh, isCached: (ordinal) => tags[ordinal] !== 0, find, keep };
+  return { refresh, isCached: (ordinal) => tags[ordinal] !== 0, findRecent, keep };
 }

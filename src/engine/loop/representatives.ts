@@ -1,8 +1,9 @@
 /**
- * Stage 4 of the loop: computes the representative of each successor. It skips recently stored successors, since most
+ * Stage 4 of the loop: computes the representative of each successor. It skips recent successors, since most
  * duplicates recur soon. The other successors are "fresh".
  *
- * Invariant: for each state in the `recent` table, its representative is stored or is about to be stored by this batch.
+ * Invariant: each state in the `recent` table was handled since the last barrier, or will be by this batch. Handled
+ * means that its representative is stored or, if a constraint excludes it, that its properties are checked.
  * So only fresh successors add their representatives to the table, and deferring a batch empties the table.
  */
 
@@ -22,8 +23,10 @@ const RANKED_PLACES_MAX = 2 ** 22;
 const TIED = -1;
 
 export interface Representatives {
+  /** Fills `fresh`. With `skipsRecent`, it omits the successors that were handled recently. */
+  readonly listFresh: (skipsRecent: boolean) => void;
   /**
-   * Computes the successors' representatives. With `skipsRecent`, it skips successors that were stored recently.
+   * Computes the representatives of the fresh successors. With `skipsRecent`, only those to be stored stay in `fresh`.
    * Returns false if a representative does not fit the bit layout, or if the search must end.
    */
   readonly make: (skipsRecent: boolean, pass: { readonly isOver: () => boolean }) => boolean;
@@ -108,7 +111,7 @@ export function createRepresentatives(
     const { words, values, ranks, fresh } = batch;
     const { waiting } = own;
     const { wordCount, valueCount } = table;
-    const count = listFresh(skipsRecent);
+    const count = batch.freshCount;
     let waitingCount = 0;
     for (let f = 0; f < count; f++) {
       const k = fresh[f];
@@ -126,42 +129,40 @@ export function createRepresentatives(
     }
     if (waitingCount > 0)
       for (let to = 0; to < slotCount; to++) if (!renameAll(to, waitingCount)) return false;
-    batch.freshCount = skipsRecent && nameCount > 0 ? keepFresh(count) : count;
+    if (skipsRecent) batch.freshCount = keepFresh(count);
     return true;
   }
 
-  /** Fills `fresh` with the successors that are not in `recent`, and returns their count. They are not renamed yet. */
-  function listFresh(skipsRecent: boolean): number {
-    const { words, outside, fresh } = batch;
+  function listFresh(skipsRecent: boolean): void {
+    const { words, fresh } = batch;
     const { wordCount } = table;
     const { places } = own;
     const end = batch.count;
     for (let k = 0; k < end; k++) fresh[k] = k;
-    if (!skipsRecent) return end;
+    batch.freshCount = end;
+    if (!skipsRecent) return;
     findSlots(words, wordCount, end);
     let count = 0;
     for (let k = 0; k < end; k++) {
       fresh[count] = k;
-      count += outside[k] === 1 ? 1 : enter(words, Math.imul(k, wordCount), places[k]);
+      count += enter(words, Math.imul(k, wordCount), places[k]);
     }
-    return count;
+    batch.freshCount = count;
   }
 
-  /** Removes from `fresh` the successors whose representatives are in `recent`. Returns how many remain. */
+  /** Removes from `fresh` the excluded successors, and those whose representatives are recent. Counts the rest. */
   function keepFresh(count: number): number {
     const { values, ranks, outside, fresh } = batch;
     const { valueCount } = table;
     const { places } = own;
-    findSlots(values, valueCount, count);
+    if (nameCount > 0) findSlots(values, valueCount, count);
     let remaining = 0;
     for (let f = 0; f < count; f++) {
       const k = fresh[f];
       fresh[remaining] = k;
       // Keep a successor that is its own representative: `listFresh` just put it in `recent`, so a hit means nothing.
-      remaining +=
-        ranks[k] === 0 || outside[k] === 1 || !isRenamed(k)
-          ? 1
-          : enter(values, Math.imul(k, valueCount), places[f]);
+      if (outside[k] === 0)
+        remaining += ranks[k] === 0 || !isRenamed(k) ? 1 : enter(values, Math.imul(k, valueCount), places[f]);
     }
     return remaining;
   }
@@ -241,5 +242,5 @@ export function createRepresentatives(
     return false;
   }
 
-  return { make, forget };
+  return { listFresh, make, forget };
 }

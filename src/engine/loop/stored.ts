@@ -9,7 +9,7 @@ const MISSING = -1;
 export interface Stored {
   /** Reserves room for all successors of the batch until `store`. Returns false if a table must grow first. */
   readonly reserve: () => boolean;
-  /** Stores the representatives in `batch.fresh`, except those that a constraint excludes. Returns how many are new. */
+  /** Stores the representatives in `batch.fresh`. Returns how many are new. */
   readonly store: () => number;
   /** Fills `batch.targets`, with -1 if a constraint excludes the successor. `batch.fresh` must list all successors. */
   readonly lookUp: () => void;
@@ -38,7 +38,7 @@ export function createStored(batch: OpenBatch, table: StateTable): Stored {
   }
 
   function store(): number {
-    const { values, fresh, outside, isNew } = batch;
+    const { values, fresh, isNew } = batch;
     const { rootPairs, rootIndex, hashes } = own;
     const { valueCount, rootLeft, rootRight } = table;
     const { freshCount } = batch;
@@ -49,7 +49,6 @@ export function createStored(batch: OpenBatch, table: StateTable): Stored {
     let stored = 0;
     for (let f = 0; f < freshCount; f++) {
       const k = fresh[f];
-      if (outside[k] === 1) continue;
       const a = values[k * valueCount + rootLeft];
       const b = values[k * valueCount + rootRight];
       const found = findPair(rootPairs, rootIndex, mask, a, b, hashes[f]);

@@ -62,6 +62,8 @@ export class CheckGroups {
   all: CheckGroup[] = [];
   /** By slot: the groups that read it. */
   readersAt: readonly (readonly Readers[])[] = [];
+  /** The bits of a packed state that any group reads, as pairs (word, mask). BatchChecks sets them after a barrier. */
+  read: readonly number[] = [];
   readonly #checks: Checks;
   readonly #kinds: readonly CheckKind[];
   readonly #isOfSteps: boolean;

@@ -1,6 +1,6 @@
 /**
- * Evaluates the properties on one worker's batch of successors. A state is checked if it is new or outside the
- * constraints; every step is checked. A property is skipped unless the step changed a slot that the property reads.
+ * Evaluates the properties on one worker's batch of successors. A state is checked if it is new, or fresh and outside
+ * the constraints; every step is checked. A property is skipped unless the step changed a slot that it reads.
  */
 
 import type { Check } from "../../engine/properties/check.ts";
@@ -55,8 +55,10 @@ export class BatchChecks {
   }
 
   refresh(): void {
-    this.#stateGroups.refresh();
-    this.#stepGroups.refresh();
+    for (const groups of [this.#stateGroups, this.#stepGroups]) {
+      groups.refresh();
+      groups.read = this.#space.table.bitsOf(groups.all.flatMap(({ slots }) => [...slots])).flat();
+    }
     this.#recent.refresh(this.#stateGroups.all, this.#stepGroups.all);
     this.#otherBits = this.#checks.bitsOf("premise", ...TEMPORAL_KINDS);
     this.#stepBits = this.#checks.bitsOf("step");
@@ -127,12 +129,14 @@ export class BatchChecks {
     const { parentValues, parentOf, words } = this.#space.batch;
     const { table } = this.#space;
     const { wordCount, valueCount, shiftOf, maskOf, slotAt } = table;
+    const { read } = groups;
     const from = parentOf[k] * valueCount;
     const round = ++this.#round;
-    for (let word = 0; word < wordCount; word++) {
+    for (let n = 0; n < read.length; n += 2) {
+      const word = read[n];
       const before = parentValues[from + word];
       const after = words[k * wordCount + word];
-      for (let difference = before ^ after; difference !== 0; ) {
+      for (let difference = (before ^ after) & read[n + 1]; difference !== 0; ) {
         const at = slotAt[32 * word + 31 - Math.clz32(difference)];
         const shift = shiftOf[at];
         const mask = maskOf[at];

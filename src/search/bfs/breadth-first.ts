@@ -14,7 +14,6 @@ import { DISK } from "../disk/control.ts";
 import type { Sample } from "../result.ts";
 import { BatchChecks } from "./batch-checks.ts";
 import { BFS } from "./control.ts";
-import { KnownInside } from "./known-inside.ts";
 
 /** The random numbers of `#drawn` are below this. */
 const DRAW_END = 2 ** 32;
@@ -37,7 +36,6 @@ interface BreadthFirstOptions {
 export class BreadthFirst implements Pass {
   readonly skipsKnown = true;
   readonly skipsStuttering: boolean;
-  readonly inside: KnownInside;
   readonly #engine: Engine;
   readonly #memory: SharedMemory;
   readonly #space: StateSpace;
@@ -72,13 +70,11 @@ export class BreadthFirst implements Pass {
     this.#sample = options.sample;
     this.#stats = statsOf(memory, options.worker);
     this.#batchChecks = new BatchChecks(space, checks, findings);
-    this.inside = new KnownInside(space, checks);
     this.#ids = new Int32Array(checks.slotCount);
   }
 
   refresh(): void {
     this.#batchChecks.refresh();
-    this.inside.refresh();
     this.#drawLimit = this.#sample === null ? DRAW_END : drawLimitOf(this.#sample, this.#levelWidth());
   }
 

@@ -43,13 +43,11 @@ export class RecentAnswers {
    * step, the first pair refers to the state before the step.
    */
   #packed({ slots, projections }: CheckGroup, isOfSteps: boolean): Int32Array | null {
-    const { wordOf, shiftOf, maskOf } = this.#space.table;
     if (slots.length > VIEWED_MAX && projections.some(({ positions }) => positions !== null)) return null;
-    const masks = new Map<number, number>();
-    for (const at of slots) masks.set(wordOf[at], (masks.get(wordOf[at]) ?? 0) | (maskOf[at] << shiftOf[at]));
-    if (masks.size > (isOfSteps ? 1 : WORDS)) return null;
+    const masks = this.#space.table.bitsOf(slots);
+    if (masks.length > (isOfSteps ? 1 : WORDS)) return null;
     const packed = new Int32Array(1 + 2 * WORDS);
-    packed.set([++this.#tag, ...(isOfSteps ? [...masks, ...masks] : [...masks]).flat()]);
+    packed.set([++this.#tag, ...(isOfSteps ? [...masks, ...masks] : masks).flat()]);
     return packed;
   }
 

@@ -1,9 +1,9 @@
-/** The cache of successors that meet the constraints changes no result. */
+/** Constraints give exact results, although the search skips unaffected constraints and repeated successors. */
 import { describe, expect, test } from "vitest";
 import type { Model } from "../../src/index.ts";
 import { bundledText, explore, modelOf } from "../support/engine.ts";
 
-/** Searches without the cross-check, which would find in a small model what the cache has missed. */
+/** Searches without the cross-check, which would find in a small model what the search has missed. */
 function searched(declare: (m: Model) => void, symmetry = true) {
   return explore(modelOf(declare), { deadlock: false, secondOpinion: false, symmetry });
 }
@@ -56,6 +56,43 @@ describe("a constraint that reads a variable late", () => {
       m.constraint("Small", (s) => !s.get(isShut) || nodes.reduce((sum, i) => sum + s.get(count, i), 0) <= 3);
     }, symmetry);
     expect(distinct).toBe(states);
+  });
+});
+
+describe.each([true, false])("an excluded state that many steps reach (symmetry: %s)", (symmetry) => {
+  /** Each of three nodes counts up, in any order. The states whose counters add up to 4 are excluded. */
+  function counting(m: Model) {
+    const nodes = m.scalarset("node", 3);
+    const count = m.perNode("count", nodes, 0);
+    m.action("Up", { i: nodes }, (s, { i }) => s.set(count, i, s.get(count, i) + 1));
+    m.constraint("Few", (s) => nodes.reduce((sum, i) => sum + s.get(count, i), 0) < 4);
+    return { nodes, count };
+  }
+
+  test("is never stored, and counts as generated each time", () => {
+    const inside = symmetry ? 7 : 20;
+    expect(searched(counting, symmetry)).toMatchObject({ distinct: inside, generated: 1 + 3 * inside });
+  });
+
+  test("has its invariants checked", () => {
+    const { violations } = searched((m) => {
+      const { nodes, count } = counting(m);
+      m.invariant("OneTwo", (s) => nodes.count((i) => s.get(count, i) === 2) < 2);
+    }, symmetry);
+    expect(violations.map(({ property, trace }) => [property, trace.length - 1])).toEqual([["OneTwo", 4]]);
+  });
+
+  // The counters (2, 1, 1) follow (1, 1, 1) and (2, 1, 0). Only the step from one of them is wrong.
+  test.each([0, 1])("has each step to it checked, here from a counter of %i", (from) => {
+    const { violations } = searched((m) => {
+      const { nodes, count } = counting(m);
+      m.stepProperty("Never", { i: nodes }, (before, after, { i }) => {
+        const isTarget =
+          nodes.every((j) => after.get(count, j) > 0) && nodes.some((j) => after.get(count, j) === 2);
+        return !(isTarget && before.get(count, i) === from && after.get(count, i) === from + 1);
+      });
+    }, symmetry);
+    expect(violations.map(({ property, trace }) => [property, trace.length - 1])).toEqual([["Never", 4]]);
   });
 });
 
