@@ -6,6 +6,11 @@ import { IS_FULL } from "../support/full.ts";
 const NATIVE = "calls equals() or is() with an array";
 const LITERAL = "with an object or array literal; the comparison is false even though the contents are equal";
 const AMBIGUOUS = "compares two equal values by object identity";
+const HAS_CODE = "so the print could have effects";
+
+/** Returns an expression that evaluates `text` under a condition on Math.random, and is true. */
+const sometimes = (text: string, own = "{}"): string =>
+  `((own) => { if (Math.random() < 2) console.assert(true, ${text}); return true; })(${own})`;
 
 /**
  * Each expression is evaluated once by an action and once by an invariant, in a state where both nodes are alike. The second
@@ -128,6 +133,20 @@ const FORMS: readonly (readonly [expression: string, answer: boolean | string])[
     true,
   ],
   ["new Date(0).getTime() === 0", true],
+  [
+    sometimes(
+      "me.log.size, s.get(server, a).term, p.form, { a, at: new Date().toISOString().replace('T', ' ') }",
+    ),
+    true,
+  ],
+  [sometimes("own.at.get(0).n", "{ at: List([{ n: 0 }]) }"), true],
+  [sometimes("own.getNext()", "new (class { n = 0; getNext() { return this.n++; } })()"), HAS_CODE],
+  [sometimes("own.get(0).next", "List([{ n: 0, get next() { return this.n++; } }])"), HAS_CODE],
+  [sometimes("[...own]", "[1, 2].values()"), HAS_CODE],
+  [sometimes("'a'.replace('a', own.stop)", "{ stop: () => memo.clear() }"), HAS_CODE],
+  [`(() => { try { return ${sometimes("own.a.b")}; } catch { return false; } })()`, "inside a try"],
+  [`(() => { try { ${sometimes("own.a.b")}; } finally { return true; } })()`, "inside a try"],
+  [`(() => { try { throw new Error("own"); } catch { return ${sometimes("1")}; } })()`, true],
 ];
 
 const HEAD = `import { changed, defineSpec, integer, flag, same, value } from "dscheck";

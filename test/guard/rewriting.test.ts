@@ -135,7 +135,14 @@ test.each([
   ['console.log(String(Date.now()).replace(/0/g, (zero) => zero + " "));', true],
   ["let up; console.log(String(Date.now()).replace(/0/, (zero) => (up = zero))); use(up);", false],
   ["let up; console.log(JSON.stringify(Date.now(), (key, time) => (up = time))); use(up);", false],
-  ['const stop = () => use(); if (Math.random() < 0.1) console.log("a".replace("a", stop));', false],
+  [
+    "const draw = function again(n) { if (n) use(again(0)); return Math.random(); }; console.log(draw(1));",
+    false,
+  ],
+  ["const first = [[Math.random(), a], [Math.random(), b]].toSorted()[0][1]; delete first.up;", false],
+  ['console.log((Math.random() < 0.5 ? null : "a")?.[use()]);', false],
+  ['console.log((Math.random() < 0.5 ? null : "a")?.padStart(use()));', false],
+  ["class Node { log() { if (Math.random() < 0.1) console.log(this.getNext()); } }", false],
   ["const [text = use()] = String(Date.now()).split(7); console.log(text);", false],
 ])("in %s the value is only printed: %s", (code, isPrinted) => {
   const linted = lint(code, []);

@@ -2,11 +2,14 @@
  * Finds calls of clocks and random generators whose value is only printed, and exempts them from the guard in
  * guard/patches/clocks.ts. The analysis follows a value through arithmetic, formatting, variables and parameters. Any
  * other use may affect a result. So may a write through such a variable, unless it holds its own object literal.
+ *
+ * The syntax does not show which code a method, getter or iterator runs, nor what throws. So two rules are tested at run
+ * time: code that the value controls may use only plain data, and no `try` may catch one of JavaScript's own errors.
  */
 import { RUNTIME } from "./identity.ts";
 import { keyName, type ParsedModule, propertyName, type Variable } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";
-import { isFunction, type Node, type NodeOf, partsOf, targetsOf } from "./syntax.ts";
+import { isFunction, lastOptionalLink, type Node, type NodeOf, partsOf, targetsOf } from "./syntax.ts";
 
 const CLOCKS = /^(Date|now|random|hrtime|bigint|uptime|cpuUsage|memoryUsage|randomUUID)$/;
 const OWNERS = ["Date", "Math", "performance", "process", "crypto"];
@@ -18,17 +21,39 @@ const CONVERSIONS = ["Math", "Number", "String", "Date", "JSON", "BigInt", "pars
 const READING = /^((get|to[A-Z]|pad|substr|replace)\w*|has|count|join|slice|split|valueOf)$/;
 
 const PRIMITIVES = ["Literal", "TemplateLiteral", "BinaryExpression", "UnaryExpression"];
-const WITH_EFFECT = ["TaggedTemplateExpression", "YieldExpression"];
+const WITH_EFFECT = ["TaggedTemplateExpression", "YieldExpression", "AssignmentPattern", "ThisExpression"];
+
+type Call = NodeOf<"CallExpression" | "NewExpression">;
 
 export const printedClocks: Rule = (module) => {
-  const visit = (call: NodeOf<"CallExpression" | "NewExpression">): void => {
-    if (!isClock(module, call) || !flowsOnlyToPrints(module, call)) return;
+  const tested = new Set<Node>();
+  let isAnyPrinted = false;
+  const visit = (call: Call): void => {
+    const data: Node[] = [];
+    if (!isClock(module, call) || !flowsOnlyToPrints(module, call, data)) return;
     module.edits.wrap(call, `${RUNTIME}.printed(() => `, ")");
+    isAnyPrinted = true;
+    for (const node of data) tested.add(node);
   };
-  return { CallExpression: visit, NewExpression: visit };
+  const finish = (): void => {
+    for (const node of tested) {
+      const parent = module.parentOf(node)!;
+      const key = parent.type === "Property" && parent.shorthand ? `${module.textOf(node)}: ` : "";
+      module.edits.wrapOutermost(node, `${key}${RUNTIME}.plainData((`, "))");
+    }
+    for (const node of isAnyPrinted ? module.nodes : []) {
+      if (node.type !== "TryStatement") continue;
+      const rethrow = ` catch (error) { throw ${RUNTIME}.catchable(error, ${module.isOwn(node)}); } }`;
+      // A `finally` that jumps also drops an error.
+      const jumps = node.finalizer && /\b(return|break|continue)\b/.test(module.textOf(node.finalizer));
+      for (const block of [(node.handler || jumps) && node.block, jumps && node.handler?.body])
+        if (block) module.edits.wrapOutermost(block, "{ try ", rethrow);
+    }
+  };
+  return { CallExpression: visit, NewExpression: visit, finish };
 };
 
-function isClock(module: ParsedModule, call: NodeOf<"CallExpression" | "NewExpression">): boolean {
+function isClock(module: ParsedModule, call: Call): boolean {
   const name = propertyName(call.callee) ?? rootNameOf(module, call.callee);
   return (
     CLOCKS.test(name ?? "") &&
@@ -64,7 +89,8 @@ function isPlainLiteral(node: Node | null): boolean {
   );
 }
 
-function flowsOnlyToPrints(module: ParsedModule, clock: Node): boolean {
+/** Appends to `data` the expressions whose values must be plain data. */
+function flowsOnlyToPrints(module: ParsedModule, clock: Node, data: Node[]): boolean {
   /** The variables that the clock's value flows into. They count as only printed until a use shows otherwise. */
   const followed = new Set<Variable>();
   return isOnlyPrinted(clock);
@@ -74,8 +100,9 @@ function flowsOnlyToPrints(module: ParsedModule, clock: Node): boolean {
     switch (parent.type) {
       case "ExpressionStatement":
         return true;
-      case "BinaryExpression":
       case "UnaryExpression":
+        return parent.operator !== "delete" && isOnlyPrinted(parent);
+      case "BinaryExpression":
       case "TemplateLiteral":
       case "ArrayExpression":
       case "SpreadElement":
@@ -88,7 +115,7 @@ function flowsOnlyToPrints(module: ParsedModule, clock: Node): boolean {
       case "Property":
         return module.parentOf(parent)!.type === "ObjectExpression" && isOnlyPrinted(parent);
       case "MemberExpression":
-        return parent.object === node && isOnlyPrinted(parent);
+        return parent.object === node && isInert(parent.property) && isOnlyPrinted(parent);
       case "VariableDeclarator":
         return isInert(parent.id) && targetsOf(parent.id).every(isPrintedVariable);
       case "AssignmentExpression": {
@@ -124,23 +151,28 @@ function flowsOnlyToPrints(module: ParsedModule, clock: Node): boolean {
   function isPrintedResult(node: Node): boolean {
     const parent = module.parentOf(node)!;
     if (!isFunction(node)) return isPrintedResult(parent);
-    if (node.type === "FunctionDeclaration") return node.id !== null && isPrintedVariable(node.id);
+    if (node.id && !isPrintedVariable(node.id)) return false;
+    if (node.type === "FunctionDeclaration") return node.id !== null;
     return parent.type === "VariableDeclarator" && isPrintedVariable(parent.id);
   }
 
-  function isPrintedByCall(call: NodeOf<"CallExpression" | "NewExpression">, node: Node): boolean {
+  function isPrintedByCall(call: Call, node: Node): boolean {
     const { callee } = call;
     const called = constantValueOf(module, callee);
-    if (!(called && isFunction(called)) && hasCallback(call)) return false;
     if (callee === node) {
       // The callee is a function that returns the value, or else a method of the value, such as toFixed(1).
       if (called && isFunction(called)) return isOnlyPrinted(call);
-      // A method whose result is not used is called for its effect.
-      const isUsed = !["ExpressionStatement", "ChainExpression"].includes(module.parentOf(call)!.type);
-      return isUsed && READING.test(propertyName(callee) ?? "") && isOnlyPrinted(call);
+      if (callee.type !== "MemberExpression" || lastOptionalLink(callee.object) !== null) return false;
+      data.push(callee.object);
+      return READING.test(propertyName(callee) ?? "") && call.arguments.every(isInert) && isOnlyPrinted(call);
     }
     if (isPrint(call)) return true;
-    if (isConversion(call)) return isOnlyPrinted(call);
+    // JSON.stringify() and JSON.parse() call their second argument.
+    if (isConversion(call))
+      return (
+        (rootNameOf(module, callee) !== "JSON" || call.arguments.slice(1).every(isInert)) &&
+        isOnlyPrinted(call)
+      );
     if (!called || !isFunction(called)) return false;
     if (called.type !== "ArrowFunctionExpression" && usesArguments(called)) return false;
     if (call.arguments.some(({ type }) => type === "SpreadElement")) return false;
@@ -151,23 +183,16 @@ function flowsOnlyToPrints(module: ParsedModule, clock: Node): boolean {
     );
   }
 
-  /** Whether a call is given a function that may have effects. Even `replace` and `JSON.stringify` call theirs. */
-  function hasCallback({ arguments: given }: NodeOf<"CallExpression" | "NewExpression">): boolean {
-    return given.some((one) =>
-      isFunction(one) ? !isInert(one) : isFunction(constantValueOf(module, one) ?? one),
-    );
-  }
-
   function usesArguments(node: Node): boolean {
     return node.type === "Identifier" ? node.name === "arguments" : partsOf(node).some(usesArguments);
   }
 
-  function isPrint({ callee }: NodeOf<"CallExpression" | "NewExpression">): boolean {
+  function isPrint({ callee }: Call): boolean {
     const root = rootNameOf(module, constantValueOf(module, callee) ?? callee);
     return root === "console" || (root === "process" && propertyName(callee) === "write");
   }
 
-  function isConversion(call: NodeOf<"CallExpression" | "NewExpression">): boolean {
+  function isConversion(call: Call): boolean {
     return CONVERSIONS.includes(rootNameOf(module, call.callee) ?? "") || isClock(module, call);
   }
 
@@ -215,12 +240,12 @@ function flowsOnlyToPrints(module: ParsedModule, clock: Node): boolean {
     if (node.type === "UpdateExpression" && !isPrintedVariable(node.argument)) return false;
     if (node.type === "AssignmentExpression" && !(isPrintedVariable(node.left) && isHarmless(node.right)))
       return false;
-    if (node.type === "CallExpression" || node.type === "NewExpression")
-      if (
-        hasCallback(node) ||
-        !(isConversion(node) || isPrint(node) || READING.test(propertyName(node.callee) ?? ""))
-      )
-        return false;
+    if (node.type === "CallExpression" || node.type === "NewExpression") {
+      if (isConversion(node) || isPrint(node)) return node.arguments.every(isInert);
+      if (!READING.test(propertyName(node.callee) ?? "")) return false;
+    }
+    if (module.variableOf(node)?.references.some((one) => one.identifier === node && one.isReadOnly()))
+      data.push(node);
     const deletes = node.type === "UnaryExpression" && node.operator === "delete";
     return !deletes && !WITH_EFFECT.includes(node.type) && partsOf(node).every(isInert);
   }

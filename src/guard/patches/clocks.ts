@@ -8,9 +8,15 @@
 
 import crypto from "node:crypto";
 import { syncBuiltinESMExports } from "node:module";
+import { isImmutable } from "immutable";
+import { proxyOf } from "../../engine/evaluation/record-proxy.ts";
 import { currentAttempt } from "../../engine/identity/comparisons.ts";
+import { isCompound, isObject } from "../../engine/identity/same.ts";
 import { RuleError } from "../../spec/errors.ts";
 import { Scoped } from "../../spec/scoped.ts";
+import { State } from "../../spec/state/state.ts";
+import { StateVariable } from "../../spec/state/state-variable.ts";
+import { isId } from "../../spec/values/ids.ts";
 
 type Method = (...given: never[]) => unknown;
 
@@ -36,6 +42,34 @@ export function isLoading(): boolean {
 /** Calls `call` with the guard disabled, because its value is only printed. */
 export function printed<T>(call: () => T): T {
   return isPrinting.during(true, call);
+}
+
+/** Returns a value that is used under a condition on a clock, or formatted with one. Refuses it if it has code. */
+export function plainData(value: unknown): unknown {
+  if (isPlain(value)) return value;
+  throw new RuleError(
+    "uses a function, an iterator or an object with methods in a print that depends on a clock or a random number, so the print could have effects; build that text first, and print the string",
+  );
+}
+
+function isPlain(value: unknown, outer: readonly unknown[] = []): boolean {
+  if (!isObject(value) || isId(value)) return typeof value !== "function";
+  if (proxyOf(value) || value instanceof State || outer.includes(value)) return true;
+  const isPlainPart = (part: unknown): boolean => isPlain(part, [...outer, value]);
+  if (isCompound(value) && isImmutable(value)) return value.toSeq().every(isPlainPart);
+  const fields = Object.values(Object.getOwnPropertyDescriptors(value)).map((one) => one.get ?? one.value);
+  if (fields.some((one) => one instanceof StateVariable)) return true;
+  const hasNoClass = [null, Object.prototype, Date.prototype].includes(Object.getPrototypeOf(value));
+  return (hasNoClass || Array.isArray(value) || isCompound(value)) && fields.every(isPlainPart);
+}
+
+/** Returns an error that leaves a `try` block. Refuses one of JavaScript's own, since a print may throw it by chance. */
+export function catchable(error: unknown, isOwn: boolean): unknown {
+  const isBuiltIn = [TypeError, RangeError, ReferenceError, SyntaxError].some((one) => error instanceof one);
+  if (!isBuiltIn || !(currentAttempt() !== null || (isOwn && isLoading()))) return error;
+  return new RuleError(
+    `throws "${error}" inside a try, in a spec that prints a clock or a random number, so the error could depend on chance; avoid the error, or remove that print`,
+  );
 }
 
 /** Calls a real library. For it, the time is always 0, and `Math.random()` repeats one sequence for each `start`. */
