@@ -8,10 +8,9 @@ import { restartOptions, resumedManifest } from "./restarted-search.ts";
 
 export async function ignoringSearch(
   options: SearchOptions,
-  given: SearchHooks,
+  hooks: SearchHooks,
   search: (options: SearchOptions, hooks: SearchHooks) => Promise<SearchResult>,
 ): Promise<SearchResult> {
-  const hooks = { startedAt: performance.now(), ...given };
   const stored = (await resumedManifest(options))?.search?.model;
   let now = { ...options, ignoreOff: stored?.ignoreOff ?? options.ignoreOff ?? [], learned: stored?.learned };
   for (;;) {

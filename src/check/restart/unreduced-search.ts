@@ -5,10 +5,9 @@ import { restartOptions, resumedManifest } from "./restarted-search.ts";
 
 export async function unreducedIfAsymmetric(
   options: SearchOptions,
-  given: SearchHooks,
+  hooks: SearchHooks,
   search: (options: SearchOptions, hooks: SearchHooks) => Promise<SearchResult>,
 ): Promise<SearchResult> {
-  const hooks = { startedAt: performance.now(), ...given };
   const unreduced = async (now: SearchOptions, symmetryOff: Remark): Promise<SearchResult> => {
     // Store the reason in the checkpoint, or a resumed search would try symmetry again.
     const checkpoint = now.checkpoint && { checkpoint: { ...now.checkpoint, symmetryOff } };

@@ -128,7 +128,9 @@ async function searched(
   };
   try {
     const repeating = isTla(file) ? unreducedIfAsymmetric : ignoringSearch;
-    const found = await repeating(options.search, { ...hooks, onLoaded }, (...given) =>
+    // All restarts share one start time, so that they share the time limit.
+    const all = { startedAt: performance.now(), ...hooks, onLoaded };
+    const found = await repeating(options.search, all, (...given) =>
       searchWith({ preparedBy, ask }, ...given),
     );
     return { found, loadedInfo };
