@@ -143,6 +143,7 @@ const FORMS: readonly (readonly [expression: string, answer: boolean | string])[
   [sometimes("own.getNext()", "new (class { n = 0; getNext() { return this.n++; } })()"), HAS_CODE],
   [sometimes("own.get(0).next", "List([{ n: 0, get next() { return this.n++; } }])"), HAS_CODE],
   [sometimes("[...own]", "[1, 2].values()"), HAS_CODE],
+  ["((own) => { if (Math.random() > 2) own = ''; console.assert(true, ...own); })([1].values())", HAS_CODE],
   [sometimes("'a'.replace('a', own.stop)", "{ stop: () => memo.clear() }"), HAS_CODE],
   [`(() => { try { return ${sometimes("own.a.b")}; } catch { return false; } })()`, "inside a try"],
   [`(() => { try { ${sometimes("own.a.b")}; } finally { return true; } })()`, "inside a try"],

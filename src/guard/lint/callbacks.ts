@@ -1,40 +1,20 @@
 /** Refuses a callback that makes `every`, `some` or a similar method constant, such as a callback without `return`. */
 import { keyName, type ParsedModule, propertyName } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";
-import { type FunctionNode, isFunction, type Node, partsOf } from "./syntax.ts";
+import { type FunctionNode, hasPart, isFunction, type Node, type NodeOf, returnsValue } from "./syntax.ts";
 
 const TESTS: ReadonlySet<string | null> = new Set([
   ...["every", "some", "filter", "filterNot", "count", "find", "findIndex", "findLast", "findLastIndex"],
   ...["takeWhile", "skipWhile", "takeUntil", "skipUntil", "findKey", "findEntry", "maxBy", "minBy", "sortBy"],
 ]);
-const MAP_TESTS: ReadonlySet<string | null> = new Set([
-  ...[
-    "every",
-    "some",
-    "count",
-    "filter",
-    "filterNot",
-    "find",
-    "findKey",
-    "forEach",
-    "map",
-    "reject",
-    "partition",
-  ],
-]);
+const MAP_TESTS = /^(every|some|count|filter(Not)?|find(Key)?|forEach|map|reject|partition)$/;
 
 export const callbacks: Rule = (module) => {
   /** The names of the methods that the spec defines. Their meaning is unknown, so their calls are not refused. */
   const ownMethods = new Set<string | null>();
   const suspects: [method: string, at: Node, message: string][] = [];
-  const noteMethod = (
-    node: Node & { key: Node; computed: boolean; value?: Node | null | undefined },
-  ): void => {
-    if (
-      node.value != null &&
-      module.isOwn(node) &&
-      isFunction(module.declaredValueOf(node.value) ?? node.value)
-    )
+  const noteMethod = (node: NodeOf<"Property" | "MethodDefinition" | "PropertyDefinition">): void => {
+    if (node.value && module.isOwn(node) && isFunction(module.declaredValueOf(node.value) ?? node.value))
       ownMethods.add(keyName(node.key, node.computed));
   };
   return {
@@ -42,23 +22,17 @@ export const callbacks: Rule = (module) => {
     MethodDefinition: noteMethod,
     PropertyDefinition: noteMethod,
     CallExpression({ callee, arguments: [test] }) {
-      if (
-        callee.type !== "MemberExpression" ||
-        test === undefined ||
-        !isFunction(test) ||
-        !module.isOwn(test)
-      )
-        return;
+      if (callee.type !== "MemberExpression" || !test || !isFunction(test) || !module.isOwn(test)) return;
       const method = propertyName(callee)!;
       const suspect = (name: string, what: string) =>
         suspects.push([name, callee.property, `calls ${method}() ${what}`]);
       if (TESTS.has(method) && test.async)
         suspect(method, "with a function that returns a promise; the function must not be async");
-      else if (TESTS.has(method) && test.body.type === "BlockStatement" && !canAnswer(test.body))
+      else if (TESTS.has(method) && test.body.type === "BlockStatement" && !hasPart(test.body, answers))
         suspect(method, "with a function that returns nothing; did you forget return?");
       const source = callee.object.type === "CallExpression" ? propertyName(callee.object.callee) : null;
       // A mailbox is a Map from message to count, and a Map passes the value to its callback first.
-      if ((source === "mailbox" || source === "sent") && MAP_TESTS.has(method) && readsField(module, test))
+      if ((source === "mailbox" || source === "sent") && MAP_TESTS.test(method) && readsField(module, test))
         suspect(
           source,
           "on a mailbox with a function that treats its first argument as the message; the message is the second argument: (count, message) => ...",
@@ -70,11 +44,7 @@ export const callbacks: Rule = (module) => {
   };
 };
 
-/** Whether a function body can return a value or throw, ignoring nested functions. */
-function canAnswer(node: Node): boolean {
-  if (node.type === "ReturnStatement") return node.argument != null;
-  return node.type === "ThrowStatement" || (!isFunction(node) && partsOf(node).some(canAnswer));
-}
+const answers = (node: Node): boolean => returnsValue(node) || node.type === "ThrowStatement";
 
 /** Whether a function reads a field of its only parameter, which shows that it does not expect a number. */
 function readsField(module: ParsedModule, { params }: FunctionNode): boolean {

@@ -4,20 +4,15 @@
  */
 import { type ParsedModule, propertyName } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";
-import type { Node } from "./syntax.ts";
+import { type Node, partsOf } from "./syntax.ts";
 
 const MAKERS = ["List", "Map", "Set", "OrderedMap", "OrderedSet", "Stack", "value", "changed"];
 
 export const comparedNew: Rule = (module) => ({
   CallExpression(call) {
     const [first] = call.arguments;
-    const items =
-      first?.type === "ArrayExpression"
-        ? first.elements
-        : first?.type === "ObjectExpression"
-          ? first.properties
-          : [];
-    if (items.length === 0 || !isMaker(module, call.callee) || !module.isOwn(call)) return;
+    const hasItems = /^(Array|Object)Expression$/.test(first?.type ?? "") && partsOf(first).length > 0;
+    if (!hasItems || !isMaker(module, call.callee) || !module.isOwn(call)) return;
     const name = module.textOf(call.callee);
     const parent = module.parentOf(call)!;
     if (parent.type === "BinaryExpression" && ["===", "!==", "==", "!="].includes(parent.operator))

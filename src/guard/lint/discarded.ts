@@ -8,11 +8,13 @@ import { type ParsedModule, propertyName } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";
 import {
   type FunctionNode,
+  hasPart,
   isFunction,
   lastOptionalLink,
   type Node,
   type NodeOf,
   partsOf,
+  returnsValue,
 } from "./syntax.ts";
 
 type Call = NodeOf<"CallExpression">;
@@ -48,14 +50,7 @@ const LOOPS = ["ForStatement", "ForInStatement", "ForOfStatement", "WhileStateme
 type Fate = "used" | "dropped" | "unread" | "overwritten";
 
 /** Arguments of these node types skip the run-time check. Either they are never state data, or wrapping them fails. */
-const NOT_BOXED = [
-  "Literal",
-  "TemplateLiteral",
-  "ObjectExpression",
-  "ArrayExpression",
-  "SpreadElement",
-  "ClassExpression",
-];
+const NOT_BOXED = /^(Literal|TemplateLiteral|SpreadElement|(Object|Array|Class)Expression)$/;
 
 export const discarded: Rule = (module) => {
   const { edits } = module;
@@ -91,7 +86,7 @@ export const discarded: Rule = (module) => {
       const isLeftOver =
         fate === "overwritten" || (fate === "unread" && DERIVES.has(propertyName(call.callee)));
       if (isLeftOver || !isChange(call)) {
-        const operands = call.arguments.filter((one) => !NOT_BOXED.includes(one.type) && !isFunction(one));
+        const operands = call.arguments.filter((one) => !NOT_BOXED.test(one.type) && !isFunction(one));
         return pass(fate === "dropped" ? "dropped" : "unread", whole, operands);
       }
       const check = fate === "dropped" ? "droppedChange" : "unreadChange";
@@ -239,11 +234,6 @@ function fateOfStore(module: ParsedModule, assignment: NodeOf<"AssignmentExpress
     return module.isCaptured(node) || (variable.references[at].isRead() && node.start >= assignment.end);
   });
   if (mayBeRead) return "used";
-  const isOnlyEffect = variable.defs[0]?.type === "Parameter" && !returnsValue(around[depth]);
+  const isOnlyEffect = variable.defs[0]?.type === "Parameter" && !hasPart(around[depth], returnsValue);
   return isOnlyEffect ? "dropped" : "overwritten";
-}
-
-function returnsValue(node: Node): boolean {
-  if (node.type === "ReturnStatement") return node.argument != null;
-  return partsOf(node).some((part) => !isFunction(part) && returnsValue(part));
 }

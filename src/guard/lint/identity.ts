@@ -4,7 +4,7 @@
  */
 import { type ParsedModule, propertyName } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";
-import { lastOptionalLink, type Node, type NodeOf, partsOf } from "./syntax.ts";
+import { lastOptionalLink, type Node, type NodeOf, PRIMITIVE, partsOf } from "./syntax.ts";
 
 /** The name under which a bundle imports guard/runtime/index.ts. */
 export const RUNTIME = "__dscheck";
@@ -143,20 +143,13 @@ function returnedAfterFastPath(module: ParsedModule, statement: Node): Node | nu
   return isTrue && rest?.start === next.start + "return ".length && hasNoEffects(module, rest) ? rest : null;
 }
 
-const READING = [
-  "Identifier",
-  "Literal",
-  "MemberExpression",
-  "BinaryExpression",
-  "LogicalExpression",
-  "ChainExpression",
-];
+const READING = /^(Identifier|Literal|(Member|Binary|Logical|Chain)Expression)$/;
 
 function hasNoEffects(module: ParsedModule, node: Node): boolean {
   const isEquality = (callee: Node): boolean =>
     propertyName(callee) === "equals" || ["is", "same"].includes(module.importOf(callee)?.name ?? "");
   const isReading =
-    READING.includes(node.type) ||
+    READING.test(node.type) ||
     (node.type === "UnaryExpression" && node.operator !== "delete") ||
     (node.type === "CallExpression" && isEquality(node.callee));
   return isReading && partsOf(node).every((part) => hasNoEffects(module, part));
@@ -164,11 +157,7 @@ function hasNoEffects(module: ParsedModule, node: Node): boolean {
 
 /** Whether the syntax shows that a value is not an object. */
 function isPrimitive(module: ParsedModule, node: Node): boolean {
-  return (
-    ["Literal", "TemplateLiteral", "UnaryExpression", "BinaryExpression", "UpdateExpression"].includes(
-      node.type,
-    ) || module.globalNameOf(node) === "undefined"
-  );
+  return PRIMITIVE.test(node.type) || module.globalNameOf(node) === "undefined";
 }
 
 function isWritten(module: ParsedModule, node: Node): boolean {

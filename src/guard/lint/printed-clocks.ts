@@ -9,7 +9,15 @@
 import { RUNTIME } from "./identity.ts";
 import { keyName, type ParsedModule, propertyName, type Variable } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";
-import { isFunction, lastOptionalLink, type Node, type NodeOf, partsOf, targetsOf } from "./syntax.ts";
+import {
+  isFunction,
+  lastOptionalLink,
+  type Node,
+  type NodeOf,
+  PRIMITIVE,
+  partsOf,
+  targetsOf,
+} from "./syntax.ts";
 
 const CLOCKS = /^(Date|now|random|hrtime|bigint|uptime|cpuUsage|memoryUsage|randomUUID)$/;
 const OWNERS = ["Date", "Math", "performance", "process", "crypto"];
@@ -20,7 +28,6 @@ const CONVERSIONS = ["Math", "Number", "String", "Date", "JSON", "BigInt", "pars
 /** Methods that only read or format their object. */
 const READING = /^((get|to[A-Z]|pad|substr|replace)\w*|has|count|join|slice|split|valueOf)$/;
 
-const PRIMITIVES = ["Literal", "TemplateLiteral", "BinaryExpression", "UnaryExpression"];
 const WITH_EFFECT = ["TaggedTemplateExpression", "YieldExpression", "AssignmentPattern", "ThisExpression"];
 
 type Call = NodeOf<"CallExpression" | "NewExpression">;
@@ -244,8 +251,10 @@ function flowsOnlyToPrints(module: ParsedModule, clock: Node, data: Node[]): boo
       if (isConversion(node) || isPrint(node)) return node.arguments.every(isInert);
       if (!READING.test(propertyName(node.callee) ?? "")) return false;
     }
-    if (module.variableOf(node)?.references.some((one) => one.identifier === node && one.isReadOnly()))
-      data.push(node);
+    // An assignment decides whether later reads get the old value, so that value must be plain too.
+    const isAssignment = node.type === "AssignmentExpression";
+    for (const one of module.variableOf(isAssignment ? node.left : node)?.references ?? [])
+      if (one.isReadOnly() && (isAssignment || one.identifier === node)) data.push(one.identifier as Node);
     const deletes = node.type === "UnaryExpression" && node.operator === "delete";
     return !deletes && !WITH_EFFECT.includes(node.type) && partsOf(node).every(isInert);
   }
@@ -254,7 +263,7 @@ function flowsOnlyToPrints(module: ParsedModule, clock: Node, data: Node[]): boo
   function isHarmless(value: Node): boolean {
     if (value.type === "Identifier") return followed.has(module.variableOf(value)!);
     if (value.type !== "CallExpression" && value.type !== "NewExpression")
-      return PRIMITIVES.includes(value.type) && isInert(value);
+      return PRIMITIVE.test(value.type) && isInert(value);
     return (isClock(module, value) || rootNameOf(module, value.callee) === "Math") && isInert(value);
   }
 }

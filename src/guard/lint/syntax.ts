@@ -116,3 +116,13 @@ const FUNCTIONS: ReadonlySet<string> = new Set([
 export function isFunction(node: Node): node is FunctionNode {
   return FUNCTIONS.has(node.type);
 }
+
+/** The types of the expressions whose value is a primitive or a regular expression. */
+export const PRIMITIVE = /^((Template)?Literal|(Unary|Binary|Update)Expression)$/;
+
+/** Whether `node` or a part of it passes `test`. Does not look into nested functions. */
+export function hasPart(node: Node, test: (part: Node) => boolean): boolean {
+  return test(node) || partsOf(node).some((part) => !isFunction(part) && hasPart(part, test));
+}
+
+export const returnsValue = (node: Node): boolean => node.type === "ReturnStatement" && node.argument != null;

@@ -23,29 +23,10 @@ function __changed(target, index, owner, isCall) { ${HOOKS}?.changed(import.meta
 function __linked(object, base, name) { if (object == null && base != null) object[name]; return object; }`;
 
 /** Mutating methods whose names also exist on states and immutable collections, where specs call them very often. */
-const SHARED_METHODS = ["set", "add", "delete", "clear"];
-const METHODS = [
-  ...SHARED_METHODS,
-  "push",
-  "pop",
-  "shift",
-  "unshift",
-  "splice",
-  "sort",
-  "reverse",
-  "fill",
-  "copyWithin",
-  "next",
-];
+const SHARED_METHODS = /^(set|add|delete|clear)$/;
+const OTHER_METHODS = /^(push|pop|shift|unshift|splice|sort|reverse|fill|copyWithin|next)$/;
 /** Functions that mutate their first argument. */
-const CHANGERS = [
-  "Object.assign",
-  "Object.defineProperty",
-  "Reflect.set",
-  "Reflect.deleteProperty",
-  "Atomics.add",
-  "Atomics.store",
-];
+const CHANGERS = /^(Object\.(assign|defineProperty)|Reflect\.(set|deleteProperty)|Atomics\.(add|store))$/;
 /** A literal whose parent node has one of these types may be stored, so its creation is reported. */
 const KEEPERS: ReadonlySet<string> = new Set([
   ...["VariableDeclarator", "AssignmentExpression", "PropertyDefinition", "Property", "ArrayExpression"],
@@ -92,15 +73,15 @@ export const watchChanges: Rule = (module) => {
     if (callee.type !== "MemberExpression") return;
     const name = propertyName(callee) ?? "";
     const at = wrappable(module, node);
-    if (CHANGERS.includes(`${module.globalNameOf(callee.object)}.${name}`)) {
+    if (CHANGERS.test(`${module.globalNameOf(callee.object)}.${name}`)) {
       if (given[0] !== undefined && isPath(given[0])) watchObject(given[0], at, false);
       return;
     }
-    if (!METHODS.includes(name)) return;
+    if (!SHARED_METHODS.test(name) && !OTHER_METHODS.test(name)) return;
     const root = rootOf(callee.object);
     const isOuter = root.type === "ThisExpression" || module.isCaptured(root);
     if (isPath(callee.object)) {
-      if (isOuter || !SHARED_METHODS.includes(name) || module.parentOf(at)!.type === "ExpressionStatement")
+      if (isOuter || OTHER_METHODS.test(name) || module.parentOf(at)!.type === "ExpressionStatement")
         watchObject(callee.object, at, true);
     } else if (isOuter && at === node && module.variableOf(root)?.defs[0]?.type !== "Parameter")
       watchObject(callee.object, at, true);
