@@ -142,6 +142,7 @@ const FORMS: readonly (readonly [expression: string, answer: boolean | string])[
   [sometimes("own.at.get(0).n", "{ at: List([{ n: 0 }]) }"), true],
   [sometimes("own.getNext()", "new (class { n = 0; getNext() { return this.n++; } })()"), HAS_CODE],
   [sometimes("own.get(0).next", "List([{ n: 0, get next() { return this.n++; } }])"), HAS_CODE],
+  [`(({ n, ...rest }) => ${sometimes("{ rest }")})({ n: 1, m: 2 })`, true],
   [sometimes("[...own]", "[1, 2].values()"), HAS_CODE],
   ["((own) => { if (Math.random() > 2) own = ''; console.assert(true, ...own); })([1].values())", HAS_CODE],
   [sometimes("'a'.replace('a', own.stop)", "{ stop: () => memo.clear() }"), HAS_CODE],

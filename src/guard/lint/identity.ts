@@ -38,8 +38,10 @@ export const identity: Rule = (module) => {
     const name = module.globalNameOf(node);
     if (name === null || isWritten(module, node)) return;
     const parent = module.parentOf(node)!;
-    const isShorthand = parent.type === "Property" && parent.shorthand;
-    if (TABLES.includes(name)) edits.replace(node, `${isShorthand ? `${name}: ` : ""}${RUNTIME}.Spec${name}`);
+    if (TABLES.includes(name)) {
+      module.expandShorthand(node);
+      edits.replace(node, `${RUNTIME}.Spec${name}`);
+    }
     const isTakenApart = parent.type === "VariableDeclarator" && parent.id.type === "ObjectPattern";
     if (name === "Object" && (isTakenApart || OBJECT_METHODS.includes(propertyName(parent))))
       edits.replace(node, `${RUNTIME}.objects`);

@@ -48,6 +48,7 @@ export class ParsedModule {
   readonly #parents = new Map<Node, Node | null>();
   readonly #references = new Map<object, Reference>();
   readonly #declared = new Map<object, Variable>();
+  readonly #expanded = new Set<Node>();
 
   /** Throws acorn's SyntaxError for code that Node.js would refuse too. */
   constructor(text: string, files: readonly SourceFile[]) {
@@ -137,6 +138,14 @@ export class ParsedModule {
     const from = String(definition.parent.source.value);
     if (specifier.type === "ImportSpecifier") return { from, name: keyName(specifier.imported, false)! };
     return { from, name: specifier.type === "ImportDefaultSpecifier" ? "default" : "*" };
+  }
+
+  /** If `node` is the `a` of `{ a }`, writes `a: ` before it, so that any number of rules can then edit it. */
+  expandShorthand(node: Node): void {
+    const parent = this.parentOf(node)!;
+    if (parent.type !== "Property" || !parent.shorthand || this.#expanded.has(parent)) return;
+    this.#expanded.add(parent);
+    this.edits.insertBefore({ start: node.start, end: node.end + 1 }, `${this.textOf(node)}: `);
   }
 
   /** Refuses the spec. Of several mistakes, the first in the text is reported. */

@@ -44,9 +44,8 @@ export const printedClocks: Rule = (module) => {
   };
   const finish = (): void => {
     for (const node of tested) {
-      const parent = module.parentOf(node)!;
-      const key = parent.type === "Property" && parent.shorthand ? `${module.textOf(node)}: ` : "";
-      module.edits.wrapOutermost(node, `${key}${RUNTIME}.plainData((`, "))");
+      module.expandShorthand(node);
+      module.edits.wrapOutermost(node, `(${RUNTIME}.plainData((`, ")))");
     }
     for (const node of isAnyPrinted ? module.nodes : []) {
       if (node.type !== "TryStatement") continue;

@@ -8,8 +8,10 @@ import type { Rule } from "./rule.ts";
 import type { Node } from "./syntax.ts";
 
 export const spreads: Rule = (module) => {
-  const check = (node: Node, key = ""): void => {
-    if (module.isOwn(node)) module.edits.wrap(node, `${key}(${RUNTIME}.copied(`, "))");
+  const check = (node: Node): void => {
+    if (!module.isOwn(node)) return;
+    module.expandShorthand(node);
+    module.edits.wrap(node, `(${RUNTIME}.copied(`, "))");
   };
   return {
     ObjectExpression(node) {
@@ -27,9 +29,7 @@ export const spreads: Rule = (module) => {
       if (module.parentOf(rest)!.type !== "ObjectPattern") return;
       for (const reference of module.variableOf(rest.argument)?.references ?? []) {
         const use = reference.identifier as Node;
-        const parent = module.parentOf(use)!;
-        if (!reference.isReadOnly() || parent.type === "ExportSpecifier") continue;
-        check(use, parent.type === "Property" && parent.shorthand ? `${module.textOf(use)}: ` : "");
+        if (reference.isReadOnly() && module.parentOf(use)!.type !== "ExportSpecifier") check(use);
       }
     },
   };
