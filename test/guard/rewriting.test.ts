@@ -5,7 +5,9 @@ import { identity, RUNTIME } from "../../src/guard/lint/identity.ts";
 import { lint } from "../../src/guard/lint/lint.ts";
 import { ParsedModule } from "../../src/guard/lint/parsed-module.ts";
 import { applyRules } from "../../src/guard/lint/rule.ts";
+import { beginLoading } from "../../src/guard/patches/clocks.ts";
 import * as runtime from "../../src/guard/runtime/index.ts";
+import { takeSpecError } from "../../src/spec/errors.ts";
 
 function resultOf(code: string): unknown {
   const [a, b] = [{}, {}];
@@ -147,4 +149,15 @@ test.each([
 ])("in %s the value is only printed: %s", (code, isPrinted) => {
   const linted = lint(code, []);
   expect("text" in linted && linted.text.includes(`${RUNTIME}.printed(`)).toBe(isPrinted);
+});
+
+test.each([
+  ["console.assert(true, Date.now()); try { none.x; } catch {}", false],
+  ["const isSampled = Math.random() < 2; try { if (isSampled) console.log(none.x); } catch {}", true],
+])("in the package code %s a print may have thrown the error: %s", (code, isRefused) => {
+  const { text } = lint(`const none = null; ${code}`, []) as { text: string };
+  const endLoading = beginLoading(() => false);
+  new Function(RUNTIME, text.replaceAll("import.meta.url", '""'))(runtime);
+  endLoading();
+  expect(takeSpecError() !== null).toBe(isRefused);
 });

@@ -45,15 +45,17 @@ export const printedClocks: Rule = (module) => {
   const finish = (): void => {
     for (const node of tested) {
       module.expandShorthand(node);
-      module.edits.wrapOutermost(node, `(${RUNTIME}.plainData((`, ")))");
+      module.edits.wrapOutermost(node, `(${RUNTIME}.plainData((`, `), ${module.isOwn(node)}))`);
     }
     for (const node of isAnyPrinted ? module.nodes : []) {
       if (node.type !== "TryStatement") continue;
-      const rethrow = ` catch (error) { throw ${RUNTIME}.catchable(error, ${module.isOwn(node)}); } }`;
+      // Packages catch errors of their own, so there only a print inside the block counts.
+      const begin = `{ const __since = ${module.isOwn(node) ? 0 : `${RUNTIME}.prints.count`}; try `;
+      const rethrow = ` catch (error) { throw ${RUNTIME}.catchable(error, __since); } }`;
       // A `finally` that jumps also drops an error.
       const jumps = node.finalizer && /\b(return|break|continue)\b/.test(module.textOf(node.finalizer));
       for (const block of [(node.handler || jumps) && node.block, jumps && node.handler?.body])
-        if (block) module.edits.wrapOutermost(block, "{ try ", rethrow);
+        if (block) module.edits.wrapOutermost(block, begin, rethrow);
     }
   };
   return { CallExpression: visit, NewExpression: visit, finish };

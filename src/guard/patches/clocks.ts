@@ -39,14 +39,19 @@ export function isLoading(): boolean {
   return loading.length > 0;
 }
 
+/** The number of calls of `printed` and `plainData` in this thread. */
+export const prints = { count: 0 };
+
 /** Calls `call` with the guard disabled, because its value is only printed. */
 export function printed<T>(call: () => T): T {
+  prints.count++;
   return isPrinting.during(true, call);
 }
 
 /** Returns a value that is used under a condition on a clock, or formatted with one. Refuses it if it has code. */
-export function plainData(value: unknown): unknown {
-  if (isPlain(value)) return value;
+export function plainData(value: unknown, isOwn: boolean): unknown {
+  prints.count++;
+  if ((currentAttempt() === null && !(isOwn && isLoading())) || isPlain(value)) return value;
   throw new RuleError(
     "uses a function, an iterator or an object with methods in a print that depends on a clock or a random number, so the print could have effects; build that text first, and print the string",
   );
@@ -63,10 +68,10 @@ function isPlain(value: unknown, outer: readonly unknown[] = []): boolean {
   return (hasNoClass || Array.isArray(value) || isCompound(value)) && fields.every(isPlainPart);
 }
 
-/** Returns an error that leaves a `try` block. Refuses one of JavaScript's own, since a print may throw it by chance. */
-export function catchable(error: unknown, isOwn: boolean): unknown {
+/** Returns an error that leaves a `try` block. Refuses a built-in one if a print after `since` may have thrown it. */
+export function catchable(error: unknown, since: number): unknown {
   const isBuiltIn = [TypeError, RangeError, ReferenceError, SyntaxError].some((one) => error instanceof one);
-  if (!isBuiltIn || !(currentAttempt() !== null || (isOwn && isLoading()))) return error;
+  if (!isBuiltIn || prints.count === since || (currentAttempt() === null && !isLoading())) return error;
   return new RuleError(
     `throws "${error}" inside a try, in a spec that prints a clock or a random number, so the error could depend on chance; avoid the error, or remove that print`,
   );

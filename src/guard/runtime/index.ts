@@ -14,7 +14,7 @@ import { refuseMistakenKeys } from "../patches/mistaken-keys.ts";
 import { unedited } from "../printed.ts";
 import { listing, refuseLookalikes, watchLiterals } from "./literals.ts";
 
-export { catchable, plainData, printed } from "../patches/clocks.ts";
+export { catchable, plainData, printed, prints } from "../patches/clocks.ts";
 export * from "./discarded.ts";
 export { copied, is, listed } from "./literals.ts";
 export { SpecMap, SpecSet, SpecWeakMap, SpecWeakSet } from "./tables.ts";
