@@ -5,7 +5,9 @@ import { identity, RUNTIME } from "../../src/guard/lint/identity.ts";
 import { lint } from "../../src/guard/lint/lint.ts";
 import { ParsedModule } from "../../src/guard/lint/parsed-module.ts";
 import { applyRules } from "../../src/guard/lint/rule.ts";
+import { beginLoading } from "../../src/guard/patches/clocks.ts";
 import * as runtime from "../../src/guard/runtime/index.ts";
+import { takeSpecError } from "../../src/spec/errors.ts";
 
 function resultOf(code: string): unknown {
   const [a, b] = [{}, {}];
@@ -135,9 +137,27 @@ test.each([
   ['console.log(String(Date.now()).replace(/0/g, (zero) => zero + " "));', true],
   ["let up; console.log(String(Date.now()).replace(/0/, (zero) => (up = zero))); use(up);", false],
   ["let up; console.log(JSON.stringify(Date.now(), (key, time) => (up = time))); use(up);", false],
-  ['const stop = () => use(); if (Math.random() < 0.1) console.log("a".replace("a", stop));', false],
+  [
+    "const draw = function again(n) { if (n) use(again(0)); return Math.random(); }; console.log(draw(1));",
+    false,
+  ],
+  ["const first = [[Math.random(), a], [Math.random(), b]].toSorted()[0][1]; delete first.up;", false],
+  ['console.log((Math.random() < 0.5 ? null : "a")?.[use()]);', false],
+  ['console.log((Math.random() < 0.5 ? null : "a")?.padStart(use()));', false],
+  ["class Node { log() { if (Math.random() < 0.1) console.log(this.getNext()); } }", false],
   ["const [text = use()] = String(Date.now()).split(7); console.log(text);", false],
 ])("in %s the value is only printed: %s", (code, isPrinted) => {
   const linted = lint(code, []);
   expect("text" in linted && linted.text.includes(`${RUNTIME}.printed(`)).toBe(isPrinted);
+});
+
+test.each([
+  ["console.assert(true, Date.now()); try { none.x; } catch {}", false],
+  ["const isSampled = Math.random() < 2; try { if (isSampled) console.log(none.x); } catch {}", true],
+])("in the package code %s a print may have thrown the error: %s", (code, isRefused) => {
+  const { text } = lint(`const none = null; ${code}`, []) as { text: string };
+  const endLoading = beginLoading(() => false);
+  new Function(RUNTIME, text.replaceAll("import.meta.url", '""'))(runtime);
+  endLoading();
+  expect(takeSpecError() !== null).toBe(isRefused);
 });
