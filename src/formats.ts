@@ -40,5 +40,6 @@ export const FORMATS = {
  * 9: engine 8 accepted a state that `&&` drops, and applied `m.ignore` to queues in which a fault blocks only some messages.
  * 10: engine 9 took some clocks for only printed, and missed a TLA+ asymmetry in a lazy constant or in TLCModelValue.
  * 11: engine 10 could store a state twice with `m.ignore`, and did not split what a VIEW hides under SYMMETRY.
+ * 12: engine 11 missed the effects of methods, and errors that were caught, in a print that depends on a clock.
  */
-export const ENGINE = 11;
+export const ENGINE = 12;

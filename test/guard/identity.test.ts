@@ -148,6 +148,7 @@ const FORMS: readonly (readonly [expression: string, answer: boolean | string])[
   [sometimes("'a'.replace('a', own.stop)", "{ stop: () => memo.clear() }"), HAS_CODE],
   [`(() => { try { return ${sometimes("own.a.b")}; } catch { return false; } })()`, "inside a try"],
   [`(() => { try { ${sometimes("own.a.b")}; } finally { return true; } })()`, "inside a try"],
+  [`${sometimes("1")} && (() => { try { return JSON.parse("{"); } catch { return true; } })()`, true],
   [`(() => { try { throw new Error("own"); } catch { return ${sometimes("1")}; } })()`, true],
 ];
 

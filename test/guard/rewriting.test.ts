@@ -1,6 +1,7 @@
 /** The rewriting of identity must keep the meaning of all code that compares no values of a state. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { Edits } from "../../src/guard/lint/edits.ts";
 import { identity, RUNTIME } from "../../src/guard/lint/identity.ts";
 import { lint } from "../../src/guard/lint/lint.ts";
 import { ParsedModule } from "../../src/guard/lint/parsed-module.ts";
@@ -154,10 +155,22 @@ test.each([
 test.each([
   ["console.assert(true, Date.now()); try { none.x; } catch {}", false],
   ["const isSampled = Math.random() < 2; try { if (isSampled) console.log(none.x); } catch {}", true],
+  ["const isSampled = Math.random() < 2; try { if (isSampled) console.log(misspelt); } catch {}", true],
+  ["let time = Date.now(); try { if (time++ > 0) console.log(misspelt); } catch {}", true],
+  ["const at = { time: 0 }; at.time = Date.now(); try { at.time && console.log(misspelt); } catch {}", true],
+  ["const time = Date.now(); console.assert(true, { time }); try { JSON.parse('{'); } catch {}", false],
 ])("in the package code %s a print may have thrown the error: %s", (code, isRefused) => {
   const { text } = lint(`const none = null; ${code}`, []) as { text: string };
   const endLoading = beginLoading(() => false);
   new Function(RUNTIME, text.replaceAll("import.meta.url", '""'))(runtime);
   endLoading();
   expect(takeSpecError() !== null).toBe(isRefused);
+});
+
+test("wrappers of one span nest, also two outermost ones", () => {
+  const [edits, span] = [new Edits("x"), { start: 0, end: 1 }];
+  edits.wrap(span, "(", ")");
+  edits.wrapOutermost(span, "[", "]");
+  edits.wrapOutermost(span, "{", "}");
+  expect(edits.apply().text.trim()).toBe("{[(x)]}");
 });

@@ -78,6 +78,7 @@ export const CORRECTIONS: Readonly<Record<number, readonly Correction[]>> = {
       affects: ({ tla }) => tla !== null && /\bVIEW\b/.test(tla) && /\bSYMMETRY\b/.test(tla),
     },
   ],
+  12: [{ subject: "the detection of effects in prints of a clock", affects: ({ tla }) => tla === null }],
 };
 
 function isSymmetric({ model }: Evidence["search"]): boolean {

@@ -59,8 +59,8 @@ export class Edits {
 
   /** Like `wrap`, but goes outside all other wrappers of the span, even those that were added earlier. */
   wrapOutermost({ start, end }: Span, before: string, after: string): void {
-    this.#add({ start, end: start, text: before, role: OPENS, rank: -end, sequence: -1 });
-    this.#add({ start: end, end, text: after, role: CLOSES, rank: -start, sequence: 1 });
+    this.#add({ start, end: start, text: before, role: OPENS, rank: -end, sequence: ~this.#edits.length });
+    this.#add({ start: end, end, text: after, role: CLOSES, rank: -start, sequence: this.#edits.length });
   }
 
   insertBefore({ start, end }: Span, text: string): void {

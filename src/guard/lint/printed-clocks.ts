@@ -4,7 +4,8 @@
  * other use may affect a result. So may a write through such a variable, unless it holds its own object literal.
  *
  * The syntax does not show which code a method, getter or iterator runs, nor what throws. So two rules are tested at run
- * time: code that the value controls may use only plain data, and no `try` may catch one of JavaScript's own errors.
+ * time: code that the value controls may use only plain data, and a `try` block that uses the value may not catch
+ * one of JavaScript's own errors.
  */
 import { RUNTIME } from "./identity.ts";
 import { keyName, type ParsedModule, propertyName, type Variable } from "./parsed-module.ts";
@@ -34,23 +35,30 @@ type Call = NodeOf<"CallExpression" | "NewExpression">;
 
 export const printedClocks: Rule = (module) => {
   const tested = new Set<Node>();
+  const counted = new Set<Node>();
   let isAnyPrinted = false;
   const visit = (call: Call): void => {
     const data: Node[] = [];
-    if (!isClock(module, call) || !flowsOnlyToPrints(module, call, data)) return;
+    const followed = new Set<Variable>();
+    if (!isClock(module, call) || !flowsOnlyToPrints(module, call, data, followed)) return;
     module.edits.wrap(call, `${RUNTIME}.printed(() => `, ")");
     isAnyPrinted = true;
     for (const node of data) tested.add(node);
+    for (const one of [...followed].flatMap(({ references }) => references.filter((use) => use.isRead())))
+      counted.add(one.isReadOnly() ? (one.identifier as Node) : module.parentOf(one.identifier as Node)!);
   };
   const finish = (): void => {
-    for (const node of tested) {
+    for (const node of new Set([...tested, ...counted])) {
+      const count = counted.has(node) ? `${RUNTIME}.prints.count++, ` : "";
+      const [open, close] = tested.has(node)
+        ? [`${RUNTIME}.plainData((`, `), ${module.isOwn(node)})`]
+        : ["", ""];
       module.expandShorthand(node);
-      module.edits.wrapOutermost(node, `(${RUNTIME}.plainData((`, `), ${module.isOwn(node)}))`);
+      module.edits.wrapOutermost(node, `(${count}${open}`, `${close})`);
     }
     for (const node of isAnyPrinted ? module.nodes : []) {
       if (node.type !== "TryStatement") continue;
-      // Packages catch errors of their own, so there only a print inside the block counts.
-      const begin = `{ const __since = ${module.isOwn(node) ? 0 : `${RUNTIME}.prints.count`}; try `;
+      const begin = `{ const __since = ${RUNTIME}.prints.count; try `;
       const rethrow = ` catch (error) { throw ${RUNTIME}.catchable(error, __since); } }`;
       // A `finally` that jumps also drops an error.
       const jumps = node.finalizer && /\b(return|break|continue)\b/.test(module.textOf(node.finalizer));
@@ -97,10 +105,16 @@ function isPlainLiteral(node: Node | null): boolean {
   );
 }
 
-/** Appends to `data` the expressions whose values must be plain data. */
-function flowsOnlyToPrints(module: ParsedModule, clock: Node, data: Node[]): boolean {
-  /** The variables that the clock's value flows into. They count as only printed until a use shows otherwise. */
-  const followed = new Set<Variable>();
+/**
+ * Appends to `data` the expressions whose values must be plain data, and to `followed` the variables that the clock's
+ * value flows into. These count as only printed until a use shows otherwise.
+ */
+function flowsOnlyToPrints(
+  module: ParsedModule,
+  clock: Node,
+  data: Node[],
+  followed: Set<Variable>,
+): boolean {
   return isOnlyPrinted(clock);
 
   function isOnlyPrinted(node: Node): boolean {

@@ -39,7 +39,7 @@ export function isLoading(): boolean {
   return loading.length > 0;
 }
 
-/** The number of calls of `printed` and `plainData` in this thread. */
+/** How often this thread has read a clock for a print, or a variable that holds such a value. */
 export const prints = { count: 0 };
 
 /** Calls `call` with the guard disabled, because its value is only printed. */
@@ -50,7 +50,6 @@ export function printed<T>(call: () => T): T {
 
 /** Returns a value that is used under a condition on a clock, or formatted with one. Refuses it if it has code. */
 export function plainData(value: unknown, isOwn: boolean): unknown {
-  prints.count++;
   if ((currentAttempt() === null && !(isOwn && isLoading())) || isPlain(value)) return value;
   throw new RuleError(
     "uses a function, an iterator or an object with methods in a print that depends on a clock or a random number, so the print could have effects; build that text first, and print the string",
@@ -73,7 +72,7 @@ export function catchable(error: unknown, since: number): unknown {
   const isBuiltIn = [TypeError, RangeError, ReferenceError, SyntaxError].some((one) => error instanceof one);
   if (!isBuiltIn || prints.count === since || (currentAttempt() === null && !isLoading())) return error;
   return new RuleError(
-    `throws "${error}" inside a try, in a spec that prints a clock or a random number, so the error could depend on chance; avoid the error, or remove that print`,
+    `throws "${error}" inside a try that also prints a clock or a random number, so the error could depend on chance; avoid the error, or move that print`,
   );
 }
 
