@@ -14,7 +14,6 @@ import {
 } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeEach, describe, expect, test } from "vitest";
-import { ENGINE } from "../../src/formats.ts";
 import { ofOtherBuild } from "../support/other-build.ts";
 import { BINARY, cleanEnvironment, dscheck, type Ran, Scratch } from "./binary.ts";
 
@@ -151,7 +150,8 @@ describe("a check that its budget ends", { timeout: 300_000 }, () => {
     });
     begin();
     const manifest = join(kept()[0]!, "checkpoint.json");
-    writeFileSync(manifest, ofOtherBuild(readFileSync(manifest, "utf8"), { engine: ENGINE - 1 }));
+    // A correction of engine 10 affects every TypeScript search.
+    writeFileSync(manifest, ofOtherBuild(readFileSync(manifest, "utf8"), { engine: 9 }));
     expect(ci()).toMatchObject({
       stderr: expect.stringMatching(
         /^dscheck: .*: the search starts over, .* was written by dscheck .*, and may be affected by later corrections to: .*; the checkpoint remains in .*\n$/,
