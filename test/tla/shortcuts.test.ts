@@ -211,6 +211,26 @@ Sym == Permutations(N)`;
   expect(() => searched({ text, config: "CONSTANT N = {n1, n2, n3} SYMMETRY Sym" })).toThrow(AsymmetryError);
 });
 
+test.each([
+  ["a power set", raw`SUBSET {Boss}`],
+  ["a filter", raw`{S \in SUBSET N : Leader(S) \in S}`],
+])("an asymmetry is found in %s that an operator returns for every argument", (_, quorums) => {
+  const text = raw`, TLC
+CONSTANTS N, Boss
+VARIABLE votes
+Leader(config) == Boss
+Quorums(epoch) == ${quorums}
+ASSUME {Boss} \in Quorums(1)
+Init == votes = {}
+Next == \E n \in N : votes' = {n}
+Inv == votes = {} \/ votes \in Quorums(2)
+Sym == Permutations(N)`;
+  for (const boss of ["n1", "n2", "n3"]) {
+    const config = `CONSTANTS N = {n1, n2, n3} Boss = ${boss} SYMMETRY Sym INVARIANT Inv`;
+    expect(() => searched({ text, config })).toThrow(AsymmetryError);
+  }
+});
+
 test("a fold whose lambda writes a register depends on the order", () => {
   const commutesWith = (item: string): boolean => {
     const text = raw`---- MODULE M ----

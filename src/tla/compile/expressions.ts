@@ -352,7 +352,8 @@ export class ExpressionWriter {
     // Inline the call, because ENABLED must see the action that a parameter stands for.
     if (hasEnabled && free.size > 0 && !isRecursive(definition)) return this.result(expand(term));
     const code = this.#unit.refer(this.#unit.linker.operator(definition));
-    return free.size === 0 && level <= LEVEL.state && !hasEffect
+    // A constant body has its own cache, which reports an asymmetric value on each use. `memoized` would hide that.
+    return free.size === 0 && level === LEVEL.state && !hasEffect
       ? `s.memoized(${code})`
       : `${code}.run(s,${this.passed(term)})`;
   }
