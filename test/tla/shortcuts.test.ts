@@ -231,6 +231,32 @@ Sym == Permutations(N)`;
   }
 });
 
+describe("a symmetry with more than 720 permutations", () => {
+  /** The nodes join a queue in any order. */
+  const queueing = (count: number, invariant: string): TlaCase => ({
+    text: raw`, TLC, SequencesExt
+CONSTANT N
+VARIABLE queue
+Init == queue = <<>>
+Next == \E n \in N \ ToSet(queue) : queue' = Append(queue, n)
+Inv == ${invariant}
+Sym == {(p :> q) @@ (q :> p) : p, q \in N}`,
+    config: `CONSTANT N = {${Array.from({ length: count }, (_, n) => `n${n}`)}} SYMMETRY Sym INVARIANT Inv`,
+  });
+
+  test("is refused if only one of them shows an asymmetry", () => {
+    expect(() => searched(queueing(7, "queue # SetToSeq(N)"))).toThrow(/Inv is not symmetric/);
+  });
+
+  test("is refused if a formula needs the test, and they are too many to try", () => {
+    expect(() => searched(queueing(9, "queue # SetToSeq(N)"))).toThrow(/too many permutations to test Inv/);
+  });
+
+  test("is applied if no formula needs the test", () => {
+    expect(searched(queueing(9, "Len(queue) < 10"))).toEqual({ generated: 46, distinct: 10, violated: [] });
+  });
+});
+
 test("a fold whose lambda writes a register depends on the order", () => {
   const commutesWith = (item: string): boolean => {
     const text = raw`---- MODULE M ----

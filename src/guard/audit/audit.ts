@@ -52,6 +52,8 @@ import { plainAudit } from "./plain-audit.ts";
  */
 const ORDER_MAX = 24;
 const ORDER_MAX_OF_PICKED = 720;
+/** The limit for such evaluations in TLA+. Above it, the search turns SYMMETRY off instead of trusting a sample. */
+const ORDER_MAX_OF_TLA = 40_320;
 
 /** How many evaluations of each function are repeated at the end: the first ones, and those with the least hash. */
 const SAVED_FIRST = 8;
@@ -64,7 +66,8 @@ const NOTHING: readonly Read[] = [];
  * evaluations that read the order of ids: they may be asymmetric only under a permutation of three or more ids.
  */
 function auditRenamings({ model, parts: { names } }: AuditContext, ofOrder: boolean): Renaming[] {
-  if (names.order <= (ofOrder ? ORDER_MAX_OF_PICKED : ORDER_MAX)) return allRenamingsOf(model, names);
+  const orderMax = model.frontEnd === null ? ORDER_MAX_OF_PICKED : ORDER_MAX_OF_TLA;
+  if (names.order <= (ofOrder ? orderMax : ORDER_MAX)) return allRenamingsOf(model, names);
   const same = { rank: 0, to: names.positionOf };
   const swaps = [new Renaming(model, names, same), ...swapsOf(model, names, false)];
   if (!ofOrder) return swaps;
@@ -113,7 +116,7 @@ export class Audit {
       return new RenamedInstances(`action ${action.name}`, instances, parts);
     });
     this.plain = plainAudit(context, this.#renamedInstances, () =>
-      this.isActive ? this.#renamingsForOrder : [],
+      !this.isActive ? [] : this.#hasTooManyRenamings ? null : this.#renamingsForOrder,
     );
   }
 
@@ -181,6 +184,7 @@ export class Audit {
   }
 
   #audit<Made>(evaluation: AuditedEvaluation<Made>, readsOrder: boolean): readonly Read[] {
+    if (readsOrder && this.#hasTooManyRenamings) return this.#refuseUntested(evaluation);
     const { of, places, content } = evaluation;
     const isChosen = this.#plan.isChosen({ of, places, content, readsOrder });
     if (!isChosen && (this.#plan.isSample || this.#passesShortAudit(evaluation))) return NOTHING;
@@ -235,6 +239,10 @@ export class Audit {
       return false;
     }
     return false;
+  }
+
+  get #hasTooManyRenamings(): boolean {
+    return this.#context.model.frontEnd !== null && this.#context.parts.names.order > ORDER_MAX_OF_TLA;
   }
 
   get #renamingsForOrder(): readonly Renaming[] {
@@ -327,6 +335,15 @@ export class Audit {
       2 * evaluation.of,
       impure(evaluation.name, evaluation.impurity, evaluation.culprit),
     );
+  }
+
+  #refuseUntested(evaluation: RepeatableEvaluation): readonly Read[] {
+    const { of, name, culprit } = evaluation;
+    const sites = new Set<OrderSite>();
+    collectingOrderSites(sites, () => evaluation.isRepeatable());
+    const finding = `there are too many permutations to test ${name}, which may be asymmetric`;
+    this.#specErrors.note(2 * of + 1, new AsymmetryError(finding, "", culprit, [...sites]));
+    return NOTHING;
   }
 
   #refuseAsymmetric(

@@ -29,11 +29,11 @@ interface Subject<Result, Bound> {
   describe(result: Result, renaming: Renaming | null): string;
 }
 
-/** `renamings` returns the renamings to try. Both returned functions say whether the evaluation is symmetric. */
+/** `renamings` lists the renamings to try; null if there are too many. Both returned functions test for symmetry. */
 export function plainAudit(
   { model, parts, transitions: { plain } }: AuditContext,
   renamedInstances: readonly RenamedInstances<Instance>[],
-  renamings: () => readonly Renaming[],
+  renamings: () => readonly Renaming[] | null,
 ) {
   /** The results of earlier evaluations, by function, and by instance and the parts that determine the result. */
   const known = new PartCache<string, string>(CACHED_SIZE_MAX);
@@ -72,7 +72,7 @@ export function plainAudit(
     const { of, made, ids } = subject;
     const own = new Set(made.reads);
     const input = ids && made.reads.map(subject.slotOf).flatMap((slot) => [slot, -1 - ids[slot]]);
-    return renamings().every((renaming) => {
+    return !!renamings()?.every((renaming) => {
       const instance = subject.instanceUnder(renaming);
       if (instance === null) return false;
       const key = input && `${instance.ordinal} ${textOf(input, renaming)}`;
