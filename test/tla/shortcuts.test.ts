@@ -249,11 +249,11 @@ Sym == {(p :> q) @@ (q :> p) : p, q \in N}`,
   });
 
   test("is refused if a formula needs the test, and they are too many to try", () => {
-    expect(() => searched(queueing(9, "queue # SetToSeq(N)"))).toThrow(/too many permutations to test Inv/);
+    expect(() => searched(queueing(8, "queue # SetToSeq(N)"))).toThrow(/too many permutations to test Inv/);
   });
 
   test("is applied if no formula needs the test", () => {
-    expect(searched(queueing(9, "Len(queue) < 10"))).toEqual({ generated: 46, distinct: 10, violated: [] });
+    expect(searched(queueing(8, "Len(queue) < 9"))).toEqual({ generated: 37, distinct: 9, violated: [] });
   });
 });
 
