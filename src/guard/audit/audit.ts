@@ -337,6 +337,7 @@ export class Audit {
     );
   }
 
+  /** Refuses an evaluation that cannot be audited. It is repeated only to find the constructs that read an order. */
   #refuseUntested(evaluation: RepeatableEvaluation): readonly Read[] {
     const { of, name, culprit } = evaluation;
     const sites = new Set<OrderSite>();

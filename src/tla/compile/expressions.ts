@@ -352,10 +352,9 @@ export class ExpressionWriter {
     // Inline the call, because ENABLED must see the action that a parameter stands for.
     if (hasEnabled && free.size > 0 && !isRecursive(definition)) return this.result(expand(term));
     const code = this.#unit.refer(this.#unit.linker.operator(definition));
+    if (free.size > 0 || level > LEVEL.state || hasEffect) return `${code}.run(s,${this.passed(term)})`;
     // A constant body has its own cache, which reports an asymmetric value on each use. `memoized` would hide that.
-    return free.size === 0 && level === LEVEL.state && !hasEffect
-      ? `s.memoized(${code})`
-      : `${code}.run(s,${this.passed(term)})`;
+    return level === LEVEL.constant ? `${code}.run(s)` : `s.memoized(${code})`;
   }
 
   /** For a CHOOSE, the code returns the chosen member's value at the path `keys`. */
