@@ -211,6 +211,52 @@ Sym == Permutations(N)`;
   expect(() => searched({ text, config: "CONSTANT N = {n1, n2, n3} SYMMETRY Sym" })).toThrow(AsymmetryError);
 });
 
+test.each([
+  ["a power set", raw`SUBSET {Boss}`],
+  ["a filter", raw`{S \in SUBSET N : Leader(S) \in S}`],
+])("an asymmetry is found in %s that an operator returns for every argument", (_, quorums) => {
+  const text = raw`, TLC
+CONSTANTS N, Boss
+VARIABLE votes
+Leader(config) == Boss
+Quorums(epoch) == ${quorums}
+ASSUME {Boss} \in Quorums(1)
+Init == votes = {}
+Next == \E n \in N : votes' = {n}
+Inv == votes = {} \/ votes \in Quorums(2)
+Sym == Permutations(N)`;
+  for (const boss of ["n1", "n2", "n3"]) {
+    const config = `CONSTANTS N = {n1, n2, n3} Boss = ${boss} SYMMETRY Sym INVARIANT Inv`;
+    expect(() => searched({ text, config })).toThrow(AsymmetryError);
+  }
+});
+
+describe("a symmetry with more than 720 permutations", () => {
+  /** The nodes join a queue in any order. */
+  const queueing = (count: number, invariant: string): TlaCase => ({
+    text: raw`, TLC, SequencesExt
+CONSTANT N
+VARIABLE queue
+Init == queue = <<>>
+Next == \E n \in N \ ToSet(queue) : queue' = Append(queue, n)
+Inv == ${invariant}
+Sym == {(p :> q) @@ (q :> p) : p, q \in N}`,
+    config: `CONSTANT N = {${Array.from({ length: count }, (_, n) => `n${n}`)}} SYMMETRY Sym INVARIANT Inv`,
+  });
+
+  test("is refused if only one of them shows an asymmetry", () => {
+    expect(() => searched(queueing(7, "queue # SetToSeq(N)"))).toThrow(/Inv is not symmetric/);
+  });
+
+  test("is refused if a formula needs the test, and they are too many to try", () => {
+    expect(() => searched(queueing(8, "queue # SetToSeq(N)"))).toThrow(/too many permutations to test Inv/);
+  });
+
+  test("is applied if no formula needs the test", () => {
+    expect(searched(queueing(8, "Len(queue) < 9"))).toEqual({ generated: 37, distinct: 9, violated: [] });
+  });
+});
+
 test("a fold whose lambda writes a register depends on the order", () => {
   const commutesWith = (item: string): boolean => {
     const text = raw`---- MODULE M ----
