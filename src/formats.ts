@@ -25,21 +25,6 @@ export const FORMATS = {
  * Increment this with every correction that may change which states a search stores, how it counts them, or its verdict
  * on a stored state. This covers the engine, the API that specs call, and Immutable.js. A search resumes from the
  * states of an earlier engine only if src/check/upgrade/corrections.ts shows that no correction affects them. Each
- * number needs an entry there.
- *
- * 1: the releases 8f02618, 990d50c and 1ed564e, which did not store the number.
- * 2: see "Corrected verdicts" of 0.2.0 in CHANGELOG.md.
- * 3: a checkpoint of engine 2 may name the wrong state layout, or hold states that a move to disk had overwritten.
- * 4: engine 3 chose different representatives, and its audit could miss an asymmetric delivery.
- * 5: engine 4 could store two representatives of a state if a spec with `m.ignore` began with messages, put members of
- *    split variables in different buckets, and could add a key in `update()` where Immutable.js does not.
- * 6: engine 5 compared values by the identity of decoded objects, applied `m.ignore` where it could change a verdict,
- *    took filtered ranges by member, and evaluated some ENABLED formulas of instances wrongly.
- * 7: engine 6 accepted specs that lose a change or spread a record, and did not sort the fields of a new value object.
- * 8: engine 7 accepted changes that were lost in helpers, loops and optional chains, and `equals` of some literals.
- * 9: engine 8 accepted a state that `&&` drops, and applied `m.ignore` to queues in which a fault blocks only some messages.
- * 10: engine 9 took some clocks for only printed, and missed a TLA+ asymmetry in a lazy constant or in TLCModelValue.
- * 11: engine 10 could store a state twice with `m.ignore`, and did not split what a VIEW hides under SYMMETRY.
- * 12: engine 11 missed the effects of methods, and errors that were caught, in a print that depends on a clock.
+ * number needs an entry there. The releases 8f02618, 990d50c and 1ed564e stored no number, and count as engine 1.
  */
-export const ENGINE = 12;
+export const ENGINE = 13;

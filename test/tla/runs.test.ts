@@ -165,6 +165,12 @@ Next == Raise \/ (Total(LAMBDA p : IF TLCSet(1, flag[p]) THEN 1 ELSE 0) = 2 /\ L
   expect(checked(one, { trustsSymmetry: true }).code).toBe(0);
 });
 
+test.each(["a", "b"])("SYMMETRY is not applied if the list of all registers names the peer %s", (peer) => {
+  const definitions = `CONSTANT Boss ASSUME TLCSet(1, Boss) Next == Raise Low == flag[TLCGet("all")[1][1]] = 0`;
+  const { code, symmetry } = checked(flagging(definitions, `CONSTANT Boss = ${peer} INVARIANT Low`));
+  expect([code, symmetry]).toEqual([12, []]);
+});
+
 test("a register that only the postcondition reads keeps SYMMETRY, unless a quantifier writes it", () => {
   const summary = (write: string) => {
     const definitions = `Next == Raise Note == ${write} Zero == TLCGet(1) = 0`;

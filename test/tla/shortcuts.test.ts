@@ -231,6 +231,21 @@ Sym == Permutations(N)`;
   }
 });
 
+test("an asymmetry is found in the domain of a constant function", () => {
+  const text = raw`, TLC
+CONSTANTS N, Boss, None
+VARIABLE x
+F[S \in {T \in SUBSET N : Boss \in T}] == IF Cardinality(S) > 5 THEN F[S] ELSE 1
+Init == x = None
+Next == x' \in N
+Inv == x # None => (F @@ [S \in {{x}} |-> 7])[{x}] = 7
+Sym == Permutations(N)`;
+  for (const boss of ["n1", "n2", "n3"]) {
+    const config = `CONSTANTS N = {n1, n2, n3} Boss = ${boss} None = None SYMMETRY Sym INVARIANT Inv`;
+    expect(() => searched({ text, config })).toThrow(AsymmetryError);
+  }
+});
+
 describe("a symmetry with more than 720 permutations", () => {
   /** The nodes join a queue in any order. */
   const queueing = (count: number, invariant: string): TlaCase => ({

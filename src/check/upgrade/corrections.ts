@@ -30,6 +30,12 @@ interface Correction {
 
 const always = (): boolean => true;
 
+const OF_SYMMETRY_TEST: Correction = {
+  subject: "the test of SYMMETRY",
+  affects: ({ search, words, tla }) =>
+    tla !== null && isSymmetric(search) && !words.includes("--trust-symmetry"),
+};
+
 /** The corrections that each engine version made. A version that is not listed is assumed to affect every search. */
 export const CORRECTIONS: Readonly<Record<number, readonly Correction[]>> = {
   2: [{ subject: "symmetry, m.ignore and faults (see the changelog of 0.2.0)", affects: always }],
@@ -65,11 +71,7 @@ export const CORRECTIONS: Readonly<Record<number, readonly Correction[]>> = {
   9: [{ subject: "m.ignore on queues, and states that && drops", affects: ({ tla }) => tla === null }],
   10: [
     { subject: "the detection of clocks and random numbers", affects: ({ tla }) => tla === null },
-    {
-      subject: "the test of SYMMETRY",
-      affects: ({ search, words, tla }) =>
-        tla !== null && isSymmetric(search) && !words.includes("--trust-symmetry"),
-    },
+    OF_SYMMETRY_TEST,
   ],
   11: [
     { subject: "m.ignore", affects: ({ search }) => "ignoring reads fields" in search.tables },
@@ -79,6 +81,7 @@ export const CORRECTIONS: Readonly<Record<number, readonly Correction[]>> = {
     },
   ],
   12: [{ subject: "the detection of effects in prints of a clock", affects: ({ tla }) => tla === null }],
+  13: [OF_SYMMETRY_TEST],
 };
 
 function isSymmetric({ model }: Evidence["search"]): boolean {

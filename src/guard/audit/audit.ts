@@ -52,8 +52,7 @@ import { plainAudit } from "./plain-audit.ts";
  */
 const ORDER_MAX = 24;
 const ORDER_MAX_OF_PICKED = 720;
-/** The limit for such evaluations in TLA+. Above it, the search turns SYMMETRY off instead of trusting a sample. */
-const ORDER_MAX_OF_TLA = 5040;
+const ORDER_MAX_OF_TLA = 5040; // above it, the search turns SYMMETRY off instead of trusting a sample
 
 /** How many evaluations of each function are repeated at the end: the first ones, and those with the least hash. */
 const SAVED_FIRST = 8;

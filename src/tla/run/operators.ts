@@ -63,7 +63,7 @@ function statistics(host: Host) {
 /** Returns the numbered or the named registers. Each value is a sequence with one item, as for TLC with one worker. */
 function allOf(host: Host, areNamed: boolean): Value {
   const entries = [...host.run.registers].filter(([key]) => isString(key) === areNamed);
-  return fromEntries(entries.map(([key, value]) => [key, tupleOf([value])]));
+  return fromEntries(entries.map(([key]) => [key, tupleOf([read(host, key)!])]));
 }
 
 function getter(key: string, effects: Native["effects"], valueIn: (host: Host) => Value): [string, Native] {

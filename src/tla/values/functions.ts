@@ -164,7 +164,7 @@ export class DefinedFunction extends LazyFunction {
     const name = typeof key !== "object" || key instanceof Atom ? key : codeOf(key);
     this.#known ??= new Map();
     let value = this.#known.get(name);
-    if (value === undefined && this.hasKey(key)) {
+    if (value === undefined && noting(this, () => this.hasKey(key))) {
       value = this.#rule(key);
       if (this.#known.size === MEMOIZED_MAX) this.#known.clear();
       this.#known.set(name, value);
@@ -181,8 +181,8 @@ export class DefinedFunction extends LazyFunction {
 
   force(): Mapping {
     if (this.readsOrder) noteOrderRead();
-    this.#written ??= tabulate(this.#domain, (key) =>
-      this.#known === null ? this.#rule(key) : this.at(key)!,
+    this.#written ??= noting(this, () =>
+      tabulate(this.#domain, (key) => (this.#known === null ? this.#rule(key) : this.at(key)!)),
     );
     return this.#written;
   }
