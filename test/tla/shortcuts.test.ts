@@ -231,6 +231,18 @@ Sym == Permutations(N)`;
   }
 });
 
+test("an asymmetry is found in ToTrace of states that have the same position", () => {
+  const text = raw`, TLC, TLCExt
+CONSTANTS N, None
+VARIABLE x
+Init == x = None
+Next == x' \in N
+Inv == ToTrace([state |-> {<<1, n>> : n \in N \cup {x}}])[2] # x
+Sym == Permutations(N)`;
+  const config = "CONSTANTS N = {n1, n2, n3} None = None SYMMETRY Sym INVARIANT Inv";
+  expect(() => searched({ text, config })).toThrow(AsymmetryError);
+});
+
 test("an asymmetry is found in the domain of a constant function", () => {
   const text = raw`, TLC
 CONSTANTS N, Boss, None

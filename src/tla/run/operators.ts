@@ -153,6 +153,8 @@ export const EXTENDED: Readonly<Record<string, Entry>> = {
     return recordOf(this, { action: setOf(edges), state: setOf(states) });
   }),
   ToTrace(counterexample) {
-    return tupleOf(members(apply(counterexample, this.names.string("state"))).map((one) => itemsOf(one)[1]));
+    const states = members(apply(counterexample, this.names.string("state")));
+    this.readsOrder(states);
+    return tupleOf(states.map((one) => itemsOf(one)[1]));
   },
 };

@@ -1,5 +1,4 @@
 /** Lazy sets of sets and functions: `SUBSET S`, `[S -> T]`, `[a : S]`, `S \X T`, `Seq(S)`. They list in TLC's order. */
-import { noteOrderRead } from "../../spec/values/order-reads.ts";
 import { cached } from "../../walk/cached.ts";
 import { apply, asMapping, domain } from "./functions.ts";
 import { equals, isFunction, isSet, LazySet, noting, type Result } from "./lazy.ts";
@@ -38,7 +37,6 @@ abstract class Space extends LazySet {
   override stream(): Iterable<Value> {
     if (this.written !== null || this.size <= (this.isLasting ? LISTED_CONSTANT_MAX : LISTED_MAX))
       return super.stream();
-    if (this.readsOrder) noteOrderRead();
     return noting(this, () => this.#generated());
   }
 
