@@ -150,6 +150,11 @@ const FORMS: readonly (readonly [expression: string, answer: boolean | string])[
   [`(() => { try { ${sometimes("own.a.b")}; } finally { return true; } })()`, "inside a try"],
   [`${sometimes("1")} && (() => { try { return JSON.parse("{"); } catch { return true; } })()`, true],
   [`(() => { try { throw new Error("own"); } catch { return ${sometimes("1")}; } })()`, true],
+  [sometimes("'a'.replace('b', () => { throw 1; })"), "calls Math.random()"],
+  [
+    "((own) => ((async () => { if (Math.random() < 2) console.assert(await 1); own = true; })().catch(() => {}), own))(false)",
+    "calls Math.random()",
+  ],
 ];
 
 const HEAD = `import { changed, defineSpec, integer, flag, same, value } from "dscheck";

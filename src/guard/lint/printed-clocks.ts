@@ -29,7 +29,7 @@ const CONVERSIONS = ["Math", "Number", "String", "Date", "JSON", "BigInt", "pars
 /** Methods that only read or format their object. */
 const READING = /^((get|to[A-Z]|pad|substr|replace)\w*|has|count|join|slice|split|valueOf)$/;
 
-const WITH_EFFECT = ["TaggedTemplateExpression", "YieldExpression", "AssignmentPattern", "ThisExpression"];
+const WITH_EFFECT = /^((TaggedTemplate|Yield|Await|This)Expression|AssignmentPattern|ThrowStatement)$/;
 
 type Call = NodeOf<"CallExpression" | "NewExpression">;
 
@@ -271,7 +271,7 @@ function flowsOnlyToPrints(
     for (const one of module.variableOf(isAssignment ? node.left : node)?.references ?? [])
       if (one.isReadOnly() && (isAssignment || one.identifier === node)) data.push(one.identifier as Node);
     const deletes = node.type === "UnaryExpression" && node.operator === "delete";
-    return !deletes && !WITH_EFFECT.includes(node.type) && partsOf(node).every(isInert);
+    return !deletes && !WITH_EFFECT.test(node.type) && partsOf(node).every(isInert);
   }
 
   /** Whether a value is inert, and is no object or function of the spec, through which later code could have effects. */
