@@ -9,6 +9,7 @@ import { Interval, members } from "../values/sets.ts";
 import { EMPTY_SET, mappingOf, type Value } from "../values/value.ts";
 import { agreesInAnyOrder } from "./any-order.ts";
 import { type Callback, type Host, type LibraryModule, taking } from "./native.ts";
+import { fromLeft } from "./sequences.ts";
 
 /** An operator that expands to a term, like a macro. Its arguments may be actions, or may stay unevaluated. */
 export interface Form {
@@ -42,10 +43,7 @@ function setAsFunction(this: Host, set: Result): Result {
   const groups: [key: Value, values: Value[]][] = [];
   // Members are sorted, so pairs with the same key are adjacent.
   for (const pair of members(set)) {
-    const [key, value] = (itemsOf(pair).length === 2 ? itemsOf(pair) : expected("a pair", pair)) as [
-      Value,
-      Value,
-    ];
+    const [key, value] = itemsOf(pair).length === 2 ? itemsOf(pair) : expected("a pair", pair);
     const last = groups.at(-1);
     if (last !== undefined && same(last[0], key)) last[1].push(value);
     else groups.push([key, [value]]);
@@ -71,11 +69,9 @@ export const Apalache: ModuleWithForms = {
         ? fail(`FunAsSeq: the length ${length} exceeds the capacity ${capacity}`)
         : tabulate(new Interval(1, integer(length)), (at) => apply(f, at)),
     ApaFoldSet: { arities: [2, 0, 0], totalAt: 0, run: foldSet },
-    ApaFoldSeqLeft: taking([2, 0, 0], (op, base, s) =>
-      itemsOf(s).reduce<Result>((total, item) => op(total, item), base),
-    ),
+    ApaFoldSeqLeft: taking([2, 0, 0], (op, base, s) => fromLeft(op, base, itemsOf(s))),
     Repeat: taking([2, 0, 0], (op, count, base) =>
-      members(new Interval(1, integer(count))).reduce<Result>((total, n) => op(total, n), base),
+      fromLeft(op, base, members(new Interval(1, integer(count)))),
     ),
     Guess(set) {
       return firstOf(this, "Guess", set);

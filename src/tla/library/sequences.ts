@@ -113,7 +113,7 @@ function selecting(method: "findIndex" | "findLastIndex") {
   });
 }
 
-function fromLeft(op: Callback, base: Result, items: readonly Value[]): Result {
+export function fromLeft(op: Callback, base: Result, items: readonly Value[]): Result {
   return items.reduce<Result>((sum, item) => op(sum, item), base);
 }
 

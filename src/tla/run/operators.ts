@@ -38,8 +38,7 @@ function keyOf(given: Result): Value {
 function read(host: Host, key: Result): Value | undefined {
   if (host.run.writesRegisters) expectKnown(host, `register ${textOf(keyOf(key))}`);
   const value = host.run.registers.get(keyOf(key));
-  // Reading a symmetric model value from a register breaks symmetry, and `readsOrder` reports that. It ignores a list
-  // with only one item, so pass the value twice.
+  // A symmetric model value in a register breaks symmetry. `readsOrder` ignores a list of one value, so pass it twice.
   if (value !== undefined) host.readsOrder([value, value]);
   return value;
 }

@@ -40,13 +40,7 @@ export class Symmetry {
     this.orbits = orbits;
     for (const [at, orbit] of this.orbits.entries()) for (const atom of orbit) atom.orbit = at;
     this.#swaps = this.orbits.flatMap((orbit) =>
-      orbit.slice(1).map(
-        (atom, at) =>
-          new Map([
-            [atom, orbit[at]],
-            [orbit[at], atom],
-          ]),
-      ),
+      orbit.slice(1).map((atom, at) => new Map<Atom, Atom>().set(atom, orbit[at]).set(orbit[at], atom)),
     );
   }
 
