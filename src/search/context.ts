@@ -90,7 +90,7 @@ export class WorkerContext {
     this.reporter = reporter;
     this.stats = statsOf(memory, worker);
     this.resultData = new ResultData(engine, options);
-    this.viewFilter = view && viewFilter(engine, view);
+    this.viewFilter = view && viewFilter(engine, view, options.audit !== false);
     this.temporal = model.frontEnd === null ? new TemporalSearch(engine) : new FormulaSearch(engine, view);
     this.barrier = new Barrier(memory.control, options.others === "together" ? options.workers : 1, worker);
     // Temporal properties need all states in memory at once.

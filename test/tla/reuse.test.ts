@@ -1,6 +1,7 @@
 /** A TLA+ search reuses values and skips reads. Each case has a result that a stale value or a missed read would change. */
 import { describe, expect, test } from "vitest";
 import type { SearchOptions } from "../../src/search/result.ts";
+import { AsymmetryError } from "../../src/spec/errors.ts";
 import { explore } from "../support/engine.ts";
 import type { TlaCase } from "./models.ts";
 import { modelOf } from "./support.ts";
@@ -157,6 +158,25 @@ Sym == Permutations(N)`,
   ])("computes each item from all that it reads: %s", (view, last) => {
     expect(searched(viewing(view, ODD, ODD), { trustsView: true }).distinct).toBe(83 + last);
   });
+});
+
+test.each(["a", "b", "c"])("SYMMETRY is not applied with a trusted VIEW that names the node %s", (boss) => {
+  const counting = (view: string): TlaCase => ({
+    text: raw`, TLC
+CONSTANTS N, Boss
+VARIABLES leader, count
+Sym == Permutations(N)
+Init == leader = Boss /\ count = [n \in N |-> 0]
+Next == count' = [count EXCEPT ![leader] = @ + 1] /\ UNCHANGED leader
+View == ${view}
+Low == count[leader] < 3`,
+    config: `CONSTANTS N = {a, b, c} Boss = ${boss} SYMMETRY Sym VIEW View INVARIANT Low`,
+  });
+  const violated = [["invariant", 3, ""]];
+  expect(() => searched(counting("count[Boss]"), { trustsView: true })).toThrow(AsymmetryError);
+  expect(searched(counting("count[Boss]"), { trustsView: true, symmetry: false }).failures).toEqual(violated);
+  expect(searched(counting("count[leader]"), { trustsView: true }).failures).toEqual(violated);
+  expect(() => searched(counting("count[Boss]"), { trustsView: true, audit: false })).not.toThrow();
 });
 
 // A hash has 30 bits, and those of the booleans equal those of -1 and -2.

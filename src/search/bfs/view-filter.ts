@@ -5,7 +5,9 @@
  */
 import type { Engine } from "../../engine/engine.ts";
 import { avalanche, equalWords, hashWords } from "../../engine/parts/words.ts";
+import { AsymmetryError } from "../../spec/errors.ts";
 import type { View } from "../../spec/model/front-end.ts";
+import { takeOrderRead } from "../../spec/values/order-reads.ts";
 import { HashIndex } from "../hash-index.ts";
 import { compareByContent } from "../trace/counterexample.ts";
 import { type Item, viewKeys } from "./view-keys.ts";
@@ -24,7 +26,7 @@ function areEqual(a: Key, b: Key): boolean {
   return equalWords(a, 0, b as Int32Array, b.length);
 }
 
-export function viewFilter(engine: Engine, view: View): (first: number) => number {
+export function viewFilter(engine: Engine, view: View, isAudited: boolean): (first: number) => number {
   const { model, memory, parts, space } = engine;
   const { blank, itemsIn } = viewKeys(engine, view);
   const index = new HashIndex();
@@ -61,11 +63,20 @@ export function viewFilter(engine: Engine, view: View): (first: number) => numbe
 
   function keyOf(state: number, ids: Int32Array): Key {
     load(state, ids);
-    if (view.hidden === null) return itemsIn(ids);
+    if (view.hidden === null) return symmetricItemsIn(ids);
     blank(ids);
     if (space.canonicalizer.nameCount === 0) return ids;
     // The stored representative depends on the hidden slots, so canonicalize again now that they are blank.
     parts.resizeIfNeeded();
     return space.canonicalizer.representative(ids, memory.arena);
+  }
+
+  /** A stored state is permuted, so a VIEW that singles out a model value would look at the wrong part of it. */
+  function symmetricItemsIn(ids: Int32Array): Item[] {
+    takeOrderRead();
+    const items = itemsIn(ids);
+    if (!takeOrderRead() || !isAudited || space.canonicalizer.nameCount === 0) return items;
+    const site = { construct: view.name, place: view.location };
+    throw new AsymmetryError("the VIEW may not be symmetric", "", null, [site]);
   }
 }
