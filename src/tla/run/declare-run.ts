@@ -7,7 +7,7 @@ import type { TlaModel } from "../model/tla-model.ts";
 import { type Program, searchedIn } from "../program.ts";
 import { type Use, useOf } from "../terms/effects.ts";
 import { expectSupported } from "../terms/supported.ts";
-import { searchInOrder } from "./ordered-search.ts";
+import { searchInOrder, thrown } from "./ordered-search.ts";
 import { timesMet } from "./possible.ts";
 import { LIVE } from "./run.ts";
 import { aliasesOf } from "./trace.ts";
@@ -61,9 +61,8 @@ export function declareRun(tla: TlaModel): OfRun {
           ? null
           : `POSTCONDITION ${name} is false`;
       } catch (error) {
-        if (error instanceof BeyondLimits) throw new UnsupportedError(error.message, error.at);
-        if (!(error instanceof NoValue)) throw error;
-        return `POSTCONDITION ${name} cannot be evaluated at line ${error.at?.line}: ${error.message}`;
+        const { message, location } = thrown(error);
+        return `POSTCONDITION ${name} cannot be evaluated at line ${location?.line}: ${message}`;
       }
     },
     aliases: (states) =>

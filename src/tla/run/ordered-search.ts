@@ -337,7 +337,7 @@ class OrderedSearch {
 }
 
 /** Returns the message and location of a spec error. Rethrows any other error. */
-function thrown(error: unknown): Pick<OrderedFinding, "message" | "location"> {
+export function thrown(error: unknown): Pick<OrderedFinding, "message" | "location"> {
   if (error instanceof BeyondLimits) throw new UnsupportedError(error.message, error.at);
   if (!(error instanceof NoValue)) throw error;
   return { message: error.message, location: error.at };
