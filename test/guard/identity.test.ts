@@ -144,6 +144,12 @@ const FORMS: readonly (readonly [expression: string, answer: boolean | string])[
   [sometimes("own.get(0).next", "List([{ n: 0, get next() { return this.n++; } }])"), HAS_CODE],
   [`(({ n, ...rest }) => ${sometimes("{ rest }")})({ n: 1, m: 2 })`, true],
   [sometimes("[...own]", "[1, 2].values()"), HAS_CODE],
+  [sometimes("[...own]", "{ *[Symbol.iterator]() {} }"), HAS_CODE],
+  ["((start) => (console.assert(true, (start ??= Date.now())), true))()", true],
+  [
+    "((start) => (console.assert(true, Date.now(), (start = Date.now()), (start &&= memo.clear())), true))()",
+    "calls Date.now()",
+  ],
   ["((own) => { if (Math.random() > 2) own = ''; console.assert(true, ...own); })([1].values())", HAS_CODE],
   [sometimes("'a'.replace('a', own.stop)", "{ stop: () => memo.clear() }"), HAS_CODE],
   [`(() => { try { return ${sometimes("own.a.b")}; } catch { return false; } })()`, "inside a try"],

@@ -143,7 +143,7 @@ function flowsOnlyToPrints(
       case "AssignmentExpression": {
         // In `a ||= f()`, `a` decides whether `f` runs.
         const decides = parent.left === node && ["||=", "&&=", "??="].includes(parent.operator);
-        return !decides && isPrintedVariable(parent.left) && isOnlyPrinted(parent);
+        return (!decides || isInert(parent)) && isPrintedVariable(parent.left) && isOnlyPrinted(parent);
       }
       case "CallExpression":
       case "NewExpression":

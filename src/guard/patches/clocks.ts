@@ -61,7 +61,8 @@ function isPlain(value: unknown, outer: readonly unknown[] = []): boolean {
   if (proxyOf(value) || value instanceof State || outer.includes(value)) return true;
   const isPlainPart = (part: unknown): boolean => isPlain(part, [...outer, value]);
   if (isCompound(value) && isImmutable(value)) return value.toSeq().every(isPlainPart);
-  const fields = Object.values(Object.getOwnPropertyDescriptors(value)).map((one) => one.get ?? one.value);
+  const described = Reflect.ownKeys(value).map((key) => Object.getOwnPropertyDescriptor(value, key)!);
+  const fields = described.map((one) => one.get ?? one.value);
   if (fields.some((one) => one instanceof StateVariable)) return true;
   const hasNoClass = [null, Object.prototype, Date.prototype].includes(Object.getPrototypeOf(value));
   return (hasNoClass || Array.isArray(value) || isCompound(value)) && fields.every(isPlainPart);
