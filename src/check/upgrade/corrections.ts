@@ -81,7 +81,7 @@ export const CORRECTIONS: Readonly<Record<number, readonly Correction[]>> = {
     },
   ],
   12: [{ subject: "the detection of effects in prints of a clock", affects: ({ tla }) => tla === null }],
-  13: [OF_SYMMETRY_TEST],
+  13: [OF_SYMMETRY_TEST, { subject: "prints of a clock", affects: ({ tla }) => tla === null }],
 };
 
 function isSymmetric({ model }: Evidence["search"]): boolean {
