@@ -3,6 +3,7 @@
  * the translator may rewrite it, and each phrase must occur in the translation. White space, parentheses, primes and
  * `[self]` are ignored.
  */
+import { cached } from "../walk/cached.ts";
 
 const TOKEN = /"(?:\\.|[^"\n])*"|\[\s*self\s*\]|:=|\|\||[<>=/]=|\|->|<<|>>|\\\/|\/\\|\\[a-zA-Z]+|\w+|\S/g;
 const SYNONYMS: ReadonlyMap<string, string> = new Map([
@@ -17,13 +18,16 @@ const SEPARATORS: ReadonlySet<string> = new Set(`${KEYWORDS} self [self] ; , : :
 /** After one of these tokens, `name =` and `name \in` may declare the name. */
 const DECLARING: ReadonlySet<string> = new Set("variable variables process procedure with ; ,".split(" "));
 const IGNORED: ReadonlySet<string> = new Set(["(", ")", "'", "[self]"]);
+const stemOf = (token: string): string => token.split("_", 1)[0];
 
 /** Returns the first phrase of the algorithm that the translation lacks, or null. The texts must have no comments. */
 export function missingPhrase(algorithm: string, translation: string): string | null {
   const known = tokensOf(translation).filter((token) => !IGNORED.has(token));
+  const starts = new Map<string, number[]>();
+  for (const [at, token] of known.entries()) cached(starts, stemOf(token), () => []).push(at);
   // The translator leaves out the labels and `while TRUE` if it needs no pc.
   const missing = phrasesOf(withMacrosExpanded(tokensOf(algorithm)), known.includes("pc")).find(
-    (phrase) => !["", "TRUE"].includes(phrase.join("")) && !occursIn(known, phrase),
+    (phrase) => !["", "TRUE"].includes(phrase.join("")) && !occursIn(known, starts, phrase),
   );
   return missing?.join(" ") ?? null;
 }
@@ -96,20 +100,16 @@ function partsOf(phrase: string[], before: string, after: string): string[][] {
   if (DECLARING.has(before) && ["=", "\\in"].includes(phrase[1] ?? ""))
     return [phrase.slice(0, 1), phrase.slice(2)];
   // The target of an assignment may end in a later phrase, as in `x[i, j] :=`.
-  const isOpen = count(phrase, "[") > count(phrase, "]") || phrase.at(-1) === ".";
+  const count = (sought: string): number => phrase.filter((token) => token === sought).length;
+  const isOpen = count("[") > count("]") || phrase.at(-1) === ".";
   const mayBeTarget =
     (after === ":=" || after === "[self]" || isOpen) && ["[", "."].includes(phrase[1] ?? "");
   return mayBeTarget ? [phrase.slice(0, 1), phrase.slice(1)] : [phrase];
 }
 
-function count(tokens: readonly string[], sought: string): number {
-  return tokens.filter((token) => token === sought).length;
-}
-
-/** Whether a phrase occurs in `tokens`. Allows a suffix with `_`, which the translator adds to clashing names. */
-function occursIn(tokens: readonly string[], phrase: readonly string[]): boolean {
-  const renamed = phrase.map((word) => `${word}_`);
-  return tokens.some((_, start) =>
-    phrase.every((word, at) => tokens[start + at] === word || tokens[start + at]?.startsWith(renamed[at])),
-  );
+/** `starts` has the positions of `tokens` by stem. A name may have a suffix with `_`, which resolves a clash. */
+function occursIn(tokens: readonly string[], starts: Map<string, number[]>, phrase: string[]): boolean {
+  const matches = (word: string, token = ""): boolean => token === word || token.startsWith(`${word}_`);
+  const beginsAt = (start: number): boolean => phrase.every((word, at) => matches(word, tokens[start + at]));
+  return starts.get(stemOf(phrase[0]))?.some(beginsAt) ?? false;
 }
