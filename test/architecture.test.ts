@@ -51,6 +51,7 @@ const specs = filesUnder("specs").filter(isTypeScript);
 const imports = [...sources, ...specs].flatMap((file) => importsOf(file, read(file)));
 
 type Layer =
+  | "util"
   | "formats"
   | "spec"
   | "store"
@@ -75,7 +76,7 @@ function layerOf(file: string): Layer | null {
   if (file === "src/check.ts" || file === "src/replay.ts" || file === "src/index.ts") return "front";
   if (file === FORMATS) return "formats";
   if (file.startsWith("src/engine/store/")) return "store";
-  return (/^(?:src\/(spec|tla|engine|guard|walk|conform|diff|mutate|driver|search|report|viewer|explore|check|cli)|(specs))\//
+  return (/^(?:src\/(util|spec|tla|engine|guard|walk|conform|diff|mutate|driver|search|report|viewer|explore|check|cli)|(specs))\//
     .exec(file)
     ?.slice(1)
     .find(Boolean) ?? null) as Layer | null;
@@ -89,9 +90,10 @@ const PATCHES = "src/guard/patches/index.ts";
 
 /** What each layer may import: prefixes of files, or packages. Built-in modules have a list of their own. */
 const MAY_IMPORT: Readonly<Record<Layer, readonly string[]>> = {
+  util: [],
   formats: [],
   spec: ["src/spec/", "immutable"],
-  tla: ["src/tla/", "src/spec/", "src/walk/cached.ts", PATCHES, "immutable"],
+  tla: ["src/tla/", "src/spec/", PATCHES, "immutable"],
   store: ["src/engine/store/"],
   engine: ["src/engine/", "src/spec/", "immutable"],
   guard: ["src/guard/", "src/engine/", "src/walk/", "src/spec/", "immutable", "acorn", "eslint-scope"],
@@ -133,7 +135,6 @@ const MAY_IMPORT: Readonly<Record<Layer, readonly string[]>> = {
     FORMATS,
     "src/report/",
     "src/search/result.ts",
-    "src/walk/cached.ts",
     "src/walk/trace.ts",
     // What the trace viewer shows, as data.
     "src/viewer/source.ts",
@@ -148,7 +149,6 @@ const MAY_IMPORT: Readonly<Record<Layer, readonly string[]>> = {
     // What the live page and its server tell each other, as data.
     "src/explore/api.ts",
     "src/search/result.ts",
-    "src/walk/cached.ts",
     "src/walk/trace.ts",
     "src/report/run-info.ts",
     // A report of another run, which the page opens.
@@ -252,6 +252,8 @@ function wrong({ file, specifier, target }: Import): string | null {
   if (builtinModules.includes(target)) return `${says} without "node:"`;
   const layer = layerOf(file);
   if (layer === null) return `${file} is in no layer`;
+  // General helpers lie below all layers.
+  if (target.startsWith("src/util/") && layer !== "specs") return null;
   const allowed = MAY_IMPORT[layer].some((entry) =>
     entry.endsWith("/") ? target.startsWith(entry) : target === entry,
   );

@@ -3,7 +3,7 @@
 import { hash, isCollection, isList, isRecord } from "immutable";
 import { type Codec, compareBytes } from "../engine/parts/codec.ts";
 import { recordTypeOf } from "../spec/values/record-types.ts";
-import { cached } from "../walk/cached.ts";
+import { cached } from "../util/maps.ts";
 
 export function isSame(codec: Codec, one: unknown, other: unknown): boolean {
   if (one === other) return true;

@@ -24,7 +24,7 @@ import { is } from "immutable";
 import { type Instance, messagesFor } from "../engine/evaluation/instances.ts";
 import type { Operation } from "../spec/state/state.ts";
 import { type Channel, SENDING } from "../spec/state/state-variable.ts";
-import { addTo } from "../walk/cached.ts";
+import { addTo } from "../util/maps.ts";
 import type { Parts } from "../walk/stepper.ts";
 import type { Claim, Line } from "./claims.ts";
 import { fits } from "./pattern.ts";

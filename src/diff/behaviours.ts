@@ -9,7 +9,7 @@
  * steps. As in a check, a state outside the constraint can be entered but is not expanded.
  */
 
-import { cached } from "../walk/cached.ts";
+import { cached } from "../util/maps.ts";
 import type { Parts, Stepper, Successor } from "../walk/stepper.ts";
 import { MemoizedSteps, type Numbers } from "./memoized-steps.ts";
 

@@ -16,7 +16,7 @@
  * from a pair (a, S) if a or a member of S is unexpanded. A difference that is found is then still real, but may not be
  * a shortest one. If none is found, the result is "undecided".
  */
-import { addTo, cached } from "../walk/cached.ts";
+import { addTo, cached } from "../util/maps.ts";
 import { BEFORE, HIDDEN, type TransitionSystem } from "./behaviours.ts";
 
 export interface Difference {

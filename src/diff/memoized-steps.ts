@@ -14,7 +14,7 @@ import { droppedFrom } from "../engine/ignore/ignored.ts";
 import { RuleError } from "../spec/errors.ts";
 import type { Operation } from "../spec/state/state.ts";
 import { Disabled } from "../spec/state/state-variable.ts";
-import { cached } from "../walk/cached.ts";
+import { cached } from "../util/maps.ts";
 import { actionText, messageToItf } from "../walk/step-text.ts";
 import type { Parts, Stepper, Successor } from "../walk/stepper.ts";
 import type { TraceMessage } from "../walk/trace.ts";

@@ -8,7 +8,7 @@ import { format, partPath, recordFields } from "../report/itf.ts";
 import type { Model } from "../spec/model/model.ts";
 import type { StateVariable } from "../spec/state/state-variable.ts";
 import { nameOfId } from "../spec/values/ids.ts";
-import { cached } from "../walk/cached.ts";
+import { cached } from "../util/maps.ts";
 import type { Parts, Successor } from "../walk/stepper.ts";
 import type { Itf, TraceMessage } from "../walk/trace.ts";
 import { messagesOf } from "../walk/trace-step.ts";

@@ -20,7 +20,7 @@ import { factsAt } from "../spec/source-facts.ts";
 import { State } from "../spec/state/state.ts";
 import { type Id, type IdSet, membersOf } from "../spec/values/ids.ts";
 import { HIDDEN, value } from "../spec/values/value.ts";
-import { cached } from "../walk/cached.ts";
+import { cached } from "../util/maps.ts";
 import { isFields } from "../walk/pattern.ts";
 import { auditDigests, expectSameLibrary, expectSteps } from "./digest-audit.ts";
 import { connectInProcess } from "./in-process.ts";

@@ -4,7 +4,7 @@
  */
 
 import type { Model } from "../spec/model/model.ts";
-import { cached } from "../walk/cached.ts";
+import { cached } from "../util/maps.ts";
 import { type Expansion, type Parts, Stepper } from "../walk/stepper.ts";
 
 export class MemoizingStepper extends Stepper {

@@ -13,7 +13,7 @@ import type { PropertyDefinition, SourceLocation } from "../spec/model/definitio
 import type { Model } from "../spec/model/model.ts";
 import { noInitialState } from "../spec/model/wording.ts";
 import type { StateView } from "../spec/state/state.ts";
-import { cached, firstByKey } from "../walk/cached.ts";
+import { cached, firstByKey } from "../util/maps.ts";
 import { differentInitialStates, stepChoice } from "../walk/choice.ts";
 import { failedProperties, reachedAt } from "../walk/evaluate.ts";
 import { findingsAt } from "../walk/scenario.ts";

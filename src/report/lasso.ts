@@ -3,7 +3,7 @@
  * stops (stutters forever), `loopTo` is the last step itself; see `Ending`.
  */
 import type { PropertyResult } from "../search/result.ts";
-import { groups } from "../walk/cached.ts";
+import { groups } from "../util/maps.ts";
 import type { Ending, FairProcess } from "../walk/trace.ts";
 import { listed, plural } from "./layout.ts";
 

@@ -3,7 +3,7 @@
 import { type FunctionKind, inWords, watchCalls } from "../engine/evaluation/call-frame.ts";
 import { evaluationBegins, evaluationEnds, watchOuterChanges } from "../guard/outer-changes.ts";
 import { refuseMisuse } from "../guard/patches/collections.ts";
-import { cached } from "../walk/cached.ts";
+import { cached } from "../util/maps.ts";
 import { callBegins, callEnds, publishCalls } from "./spec-calls.ts";
 import "../guard/patches/index.ts";
 import { refuseExit, replaceConsole } from "../guard/patches/spec-console.ts";

@@ -5,7 +5,7 @@
  * A slot holds a count of call starts and ends, the length of the name (0 outside a call), and the name in UTF-8.
  */
 import type { Spec } from "../spec/define-spec.ts";
-import { cached } from "../walk/cached.ts";
+import { cached } from "../util/maps.ts";
 
 const SLOT_BYTES = 256;
 const SLOT_WORDS = SLOT_BYTES / 4;

@@ -3,7 +3,7 @@
  * the translator may rewrite it, and each phrase must occur in the translation. White space, parentheses, primes and
  * `[self]` are ignored.
  */
-import { cached } from "../walk/cached.ts";
+import { cached } from "../util/maps.ts";
 
 const TOKEN = /"(?:\\.|[^"\n])*"|\[\s*self\s*\]|:=|\|\||[<>=/]=|\|->|<<|>>|\\\/|\/\\|\\[a-zA-Z]+|\w+|\S/g;
 const SYNONYMS: ReadonlyMap<string, string> = new Map([

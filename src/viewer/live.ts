@@ -19,7 +19,7 @@ import {
 } from "../explore/api.ts";
 import type { Change } from "../report/changes.ts";
 import { useNotation } from "../report/notation.ts";
-import { addTo } from "../walk/cached.ts";
+import { addTo } from "../util/maps.ts";
 import type { TraceStep } from "../walk/trace.ts";
 import { changeText } from "./diagram/lanes.ts";
 import type { Snapshot } from "./source.ts";

@@ -16,7 +16,7 @@ import {
 import { jsonMistake } from "../report/json-mistake.ts";
 import { grouped, plural } from "../report/layout.ts";
 import { inNotation } from "../report/notation.ts";
-import { addTo } from "../walk/cached.ts";
+import { addTo } from "../util/maps.ts";
 import type { Itf, ItfState, TraceStep } from "../walk/trace.ts";
 import { BLANK_STEP } from "../walk/trace.ts";
 import type { ShownTrace, Snapshot } from "./source.ts";

@@ -2,7 +2,7 @@
  * Distinguishes steps that have the same text, such as two messages between the same nodes or two outcomes of one
  * action, so that a trace can be written to a file and replayed. Steps that lead to the same state count as one.
  */
-import { firstByKey } from "./cached.ts";
+import { firstByKey } from "../util/maps.ts";
 import { isFields, matches } from "./pattern.ts";
 import { argumentsOf } from "./step-text.ts";
 import type { Parts, Stepper, Successor } from "./stepper.ts";

@@ -4,7 +4,7 @@
  */
 
 import { EvaluationError, messageOf, SpecError } from "../spec/errors.ts";
-import { firstByKey } from "./cached.ts";
+import { firstByKey } from "../util/maps.ts";
 import { differentInitialStates, differentStates, initialChoice, stepChoice } from "./choice.ts";
 import { type Failure, failedActions, failedProperties, type Path, reachedAt } from "./evaluate.ts";
 import { matches } from "./pattern.ts";

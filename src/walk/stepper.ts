@@ -31,7 +31,7 @@ import { initializerName } from "../spec/model/wording.ts";
 import type { Operation, StateView } from "../spec/state/state.ts";
 import { Disabled, SENDING, type StateVariable } from "../spec/state/state-variable.ts";
 import { withNames } from "../spec/values/ids.ts";
-import { cached } from "./cached.ts";
+import { cached } from "../util/maps.ts";
 import { actionText, boundText, messageToItf, stateToItf } from "./step-text.ts";
 import type { ItfState, TraceMessage } from "./trace.ts";
 

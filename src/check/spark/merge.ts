@@ -6,7 +6,7 @@
 
 import { avalanche } from "../../engine/parts/words.ts";
 import { grown } from "../../search/grown.ts";
-import { cached } from "../../walk/cached.ts";
+import { cached } from "../../util/maps.ts";
 import { BlockWriter, decodeBlock, keyOf, type PartContent } from "./state-block.ts";
 
 const SLOTS_FIRST = 2 ** 10;

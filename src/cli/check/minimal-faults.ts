@@ -10,7 +10,7 @@
 
 import type { CheckReport } from "../../report/formats/json.ts";
 import type { PropertyResult } from "../../search/result.ts";
-import { addTo } from "../../walk/cached.ts";
+import { addTo } from "../../util/maps.ts";
 
 export type Budgets = Readonly<Record<string, number>>;
 

@@ -12,7 +12,7 @@ import { plural } from "../../report/layout.ts";
 import { type ProgressLine, progressLine } from "../../report/progress/progress.ts";
 import type { SourceRoot } from "../../report/source-root.ts";
 import { paintFor } from "../../report/text/style.ts";
-import { cached } from "../../walk/cached.ts";
+import { cached } from "../../util/maps.ts";
 import type { Arguments } from "../arguments.ts";
 import { repositoryRoot } from "../git.ts";
 import { rawOptions, resources } from "../raw-options.ts";

@@ -14,7 +14,7 @@ import {
 import { categoryId, sarifDocument } from "../../report/formats/sarif.ts";
 import { duration, grouped, plural } from "../../report/layout.ts";
 import { repositoryPath } from "../../report/source-root.ts";
-import { addTo, firstByKey } from "../../walk/cached.ts";
+import { addTo, firstByKey } from "../../util/maps.ts";
 import { jsonText } from "../terminal.ts";
 import { type CiRow, isUnfinished } from "./ci-text.ts";
 

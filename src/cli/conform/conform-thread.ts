@@ -15,7 +15,7 @@ import { instancesOf } from "../../engine/evaluation/instances.ts";
 import { plural } from "../../report/layout.ts";
 import { logLine } from "../../report/printable.ts";
 import { EvaluationError, SpecError } from "../../spec/errors.ts";
-import { cached } from "../../walk/cached.ts";
+import { cached } from "../../util/maps.ts";
 import { chunksOf, jsonLines, LogError, STANDARD_INPUT } from "./json-lines.ts";
 import { type FileLog, mergedLog, orderedLog } from "./logs.ts";
 import { prefixTrace } from "./prefix-trace.ts";

@@ -3,7 +3,7 @@
 import type { EventReader, Line } from "../../conform/claims.ts";
 import { MapError } from "../../conform/pattern.ts";
 import type { Head, Log } from "../../conform/search.ts";
-import { cached } from "../../walk/cached.ts";
+import { cached } from "../../util/maps.ts";
 import { type JsonLine, LogError } from "./json-lines.ts";
 
 export interface FileLog extends Log {

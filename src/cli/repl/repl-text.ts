@@ -15,7 +15,7 @@ import {
   violationLines,
   whyLines,
 } from "../../report/text/trace-text.ts";
-import { addTo } from "../../walk/cached.ts";
+import { addTo } from "../../util/maps.ts";
 import type { Itf, TraceMessage, ViolationKind } from "../../walk/trace.ts";
 
 /** How many enabled steps are listed automatically. The command `steps` lists them all. */

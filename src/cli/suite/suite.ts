@@ -16,7 +16,7 @@ import { shellCommand } from "../../check/system/shell.ts";
 import { packageVersion } from "../../check/version.ts";
 import { errorReport } from "../../report/formats/failed-run.ts";
 import type { CheckReport } from "../../report/formats/json.ts";
-import { addTo } from "../../walk/cached.ts";
+import { addTo } from "../../util/maps.ts";
 import type { RecordedCheck } from "../ci/config.ts";
 import type { Resources } from "../raw-options.ts";
 import { differencesFrom, optionsOf, wordsOf } from "../recorded-check.ts";

@@ -8,7 +8,7 @@ import { KEY_OF_ENTRY } from "../../engine/split/key-reads.ts";
 import type { RenamedInstances, Renaming } from "../../engine/symmetry/renamings.ts";
 import type { ActionEvaluation, ObservedValues } from "../../engine/transitions/action-evaluations.ts";
 import { EvaluationError, IMPURITY, RuleError } from "../../spec/errors.ts";
-import { addTo } from "../../walk/cached.ts";
+import { addTo } from "../../util/maps.ts";
 import {
   type AuditContext,
   type AuditedEvaluation,

@@ -10,7 +10,7 @@ import type { PartStore } from "../../engine/parts/part-store.ts";
 import { avalanche, equalWords } from "../../engine/parts/words.ts";
 import { KEY_POSITION, keyOfField } from "../../engine/split/key-reads.ts";
 import type { Renaming } from "../../engine/symmetry/renamings.ts";
-import { cached } from "../../walk/cached.ts";
+import { cached } from "../../util/maps.ts";
 import type { NamePattern } from "./name-pattern.ts";
 
 export type AuditContext = ReturnType<typeof auditContext>;

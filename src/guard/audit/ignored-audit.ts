@@ -26,7 +26,7 @@ import { type ActionEvaluation, writesOf } from "../../engine/transitions/action
 import { RuleError } from "../../spec/errors.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 import { show } from "../../spec/values/show.ts";
-import { cached } from "../../walk/cached.ts";
+import { cached } from "../../util/maps.ts";
 import { type Choice, chosenValues } from "./chosen-values.ts";
 import { deliveryTrials, type Trial, type TryDelivery } from "./ignored-deliveries.ts";
 import { ignoredLooks, type Look, type Missing } from "./ignored-looks.ts";

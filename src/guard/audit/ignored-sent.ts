@@ -6,7 +6,7 @@ import { locateMessage } from "../../spec/state/messages.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 import type { Addressed } from "../../spec/state/variables.ts";
 import { show } from "../../spec/values/show.ts";
-import { addTo } from "../../walk/cached.ts";
+import { addTo } from "../../util/maps.ts";
 import type { Trial } from "./ignored-deliveries.ts";
 
 /** The id of a message, and the link that it is sent on. */

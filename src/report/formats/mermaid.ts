@@ -3,7 +3,7 @@
  * drawn at the step that receives it, and labelled with the step that sent it. A lost message ends in a cross. Notes
  * show local changes and the messages in flight at the end. Steps relevant to the failure are highlighted.
  */
-import { addTo } from "../../walk/cached.ts";
+import { addTo } from "../../util/maps.ts";
 import type { TraceStep, Violation } from "../../walk/trace.ts";
 import { formatMessage } from "../itf.ts";
 import { fairRows, loopText, repeats } from "../lasso.ts";

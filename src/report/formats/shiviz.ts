@@ -8,7 +8,7 @@
  * happens-before edge. Neither does reading another node's variables, as abstract specs do.
  */
 
-import { addTo } from "../../walk/cached.ts";
+import { addTo } from "../../util/maps.ts";
 import type { TraceStep, Violation } from "../../walk/trace.ts";
 import { formatMessage, mapEntries, nodeName, same, tupleItems } from "../itf.ts";
 import { afterLast } from "../lasso.ts";

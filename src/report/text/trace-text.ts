@@ -1,6 +1,6 @@
 /** A counterexample as text: what each step did and changed, and why the property failed at the end. */
 
-import { groups } from "../../walk/cached.ts";
+import { groups } from "../../util/maps.ts";
 import type {
   Ending,
   Itf,

@@ -8,7 +8,7 @@
 import { isCollection, isList, isRecord } from "immutable";
 import type { Channel, Mailbox, StateVariable } from "../../spec/state/state-variable.ts";
 import { isValueObject } from "../../spec/values/value.ts";
-import { cached } from "../../walk/cached.ts";
+import { cached } from "../../util/maps.ts";
 
 export interface StoredStates {
   readonly variables: readonly StateVariable[];

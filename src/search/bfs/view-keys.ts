@@ -4,7 +4,7 @@ import { PartCache } from "../../engine/parts/part-cache.ts";
 import { hashOfText } from "../../engine/parts/words.ts";
 import { EvaluationError, messageOf } from "../../spec/errors.ts";
 import type { View } from "../../spec/model/front-end.ts";
-import { cached } from "../../walk/cached.ts";
+import { cached } from "../../util/maps.ts";
 
 /** The size of each of the two generations of the cache of items, in characters. */
 const CACHED_MAX = 2 ** 24;

@@ -2,7 +2,7 @@
 
 import { appendFileSync, closeSync, openSync, readSync, rmSync, statfsSync } from "node:fs";
 import { join } from "node:path";
-import { cached } from "../../walk/cached.ts";
+import { cached } from "../../util/maps.ts";
 import { type Storage, StorageError } from "./storage.ts";
 
 export class DirectoryStorage implements Storage {

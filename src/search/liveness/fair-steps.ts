@@ -16,7 +16,7 @@ import type { Permutation } from "../../engine/symmetry/permutation.ts";
 import { RenamedInstances } from "../../engine/symmetry/renamings.ts";
 import type { CompiledOutcome } from "../../engine/transitions/action-evaluations.ts";
 import { RuleError, rangesNotClosed } from "../../spec/errors.ts";
-import { cached } from "../../walk/cached.ts";
+import { cached } from "../../util/maps.ts";
 
 /** The bit for "blocked by a constraint" in a bit set of bounds and budgets. */
 export const CONSTRAINT_BIT = 1 << 31;

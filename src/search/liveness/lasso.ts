@@ -8,7 +8,7 @@
  * state that satisfies one more fair process, and then returns.
  */
 import type { CheckInstance } from "../../engine/properties/check.ts";
-import { cached } from "../../walk/cached.ts";
+import { cached } from "../../util/maps.ts";
 import {
   compareSteps,
   type Path,

@@ -13,7 +13,7 @@ import { IntList } from "../../spec/int-list.ts";
 import type { PropertyDefinition } from "../../spec/model/definitions.ts";
 import type { GraphLasso, StateGraph } from "../../spec/model/formulas.ts";
 import type { View } from "../../spec/model/front-end.ts";
-import { cached } from "../../walk/cached.ts";
+import { cached } from "../../util/maps.ts";
 import { initialStates } from "../bfs/initial-states.ts";
 import { viewKeys } from "../bfs/view-keys.ts";
 import { HashIndex } from "../hash-index.ts";

@@ -4,7 +4,7 @@
  */
 import type { OrderSite } from "../../spec/errors.ts";
 import { collectingOrderSites, noteOrderRead, takeOrderRead } from "../../spec/values/order-reads.ts";
-import { cached } from "../../walk/cached.ts";
+import { cached } from "../../util/maps.ts";
 import { attempt, fail, isStackOverflow, NoValue, type Place, TooDeep } from "../errors.ts";
 import type { Host } from "../library/native.ts";
 import { appliesItself, isFunctionTerm } from "../terms/forms.ts";

@@ -1,7 +1,7 @@
 /** The functions and classes that generated code may call. The code refers to them by their names in RUNTIME. */
 
 import { noteOrderRead } from "../../spec/values/order-reads.ts";
-import { cached } from "../../walk/cached.ts";
+import { cached } from "../../util/maps.ts";
 import { attempt, BeyondLimits, fail, NoValue, type Place } from "../errors.ts";
 import type { Host } from "../library/native.ts";
 import type { Variable } from "../terms/term.ts";

@@ -7,7 +7,7 @@ import type { Model } from "../../spec/model/model.ts";
 import type { OfRun } from "../../spec/model/ordered.ts";
 import type { StateView } from "../../spec/state/state.ts";
 import { takeOrderRead } from "../../spec/values/order-reads.ts";
-import { cached } from "../../walk/cached.ts";
+import { cached } from "../../util/maps.ts";
 import type { Compiled } from "../compile/compiler.ts";
 import { Frame } from "../compile/frame.ts";
 import { attempt, BeyondLimits, FalseAssertion, type Place } from "../errors.ts";

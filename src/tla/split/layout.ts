@@ -13,7 +13,7 @@ import type { Model } from "../../spec/model/model.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 import type { Cell } from "../../spec/state/variables.ts";
 import { type Id, type IdSet, membersOf } from "../../spec/values/ids.ts";
-import { cached } from "../../walk/cached.ts";
+import { cached } from "../../util/maps.ts";
 import type { Variable } from "../terms/term.ts";
 import { textOf } from "../values/text.ts";
 import { Atom, hasSymmetric, keysOf, Mapping, type Value } from "../values/value.ts";

@@ -3,7 +3,7 @@
  * memoized under the values of the parts that it read.
  */
 import type { StateGraph } from "../../spec/model/formulas.ts";
-import { cached } from "../../walk/cached.ts";
+import { cached } from "../../util/maps.ts";
 import type { Atom, Formula, Shortcut } from "./formula.ts";
 
 /** A predicate on a step and the state in which the step begins. */

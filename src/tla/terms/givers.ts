@@ -5,7 +5,7 @@
  * tell them apart.
  */
 
-import { cached } from "../../walk/cached.ts";
+import { cached } from "../../util/maps.ts";
 import { isFixed } from "./level.ts";
 import { type Definition, type Giver, type Term, termsIn } from "./term.ts";
 

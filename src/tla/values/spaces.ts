@@ -1,5 +1,5 @@
 /** Lazy sets of sets and functions: `SUBSET S`, `[S -> T]`, `[a : S]`, `S \X T`, `Seq(S)`. They list in TLC's order. */
-import { cached } from "../../walk/cached.ts";
+import { cached } from "../../util/maps.ts";
 import { apply, asMapping, domain } from "./functions.ts";
 import { equals, isFunction, isSet, LazySet, noting, type Result } from "./lazy.ts";
 import { areSame } from "./order.ts";

@@ -5,7 +5,7 @@
 
 import { mapEntries, recordFields, same, tupleItems } from "../../report/itf.ts";
 import { followMessages, isTransport, type MessageCopy, nodesOf } from "../../report/messages.ts";
-import { groups } from "../../walk/cached.ts";
+import { groups } from "../../util/maps.ts";
 import type { Itf, TraceStep } from "../../walk/trace.ts";
 import type { ShownTrace, Subject } from "../source.ts";
 import { chainOf, mostRelevant } from "./chain.ts";

@@ -4,7 +4,7 @@
  */
 import { type Change, changesOf, isSetChange, itemTexts } from "../../report/changes.ts";
 import { format, mapEntries, recordFields } from "../../report/itf.ts";
-import { cached } from "../../walk/cached.ts";
+import { cached } from "../../util/maps.ts";
 import type { Itf, TraceStep } from "../../walk/trace.ts";
 import type { Failure, Subject } from "../source.ts";
 

@@ -5,7 +5,7 @@
  */
 
 import type { MessageCopy, Mutable } from "../../report/messages.ts";
-import { cached } from "../../walk/cached.ts";
+import { cached } from "../../util/maps.ts";
 import type { TraceStep } from "../../walk/trace.ts";
 import { type Diagram, rowOf } from "./diagram.ts";
 import type { MessageLabel } from "./message-labels.ts";

@@ -10,7 +10,7 @@ import {
 } from "../../report/itf.ts";
 import { truncated } from "../../report/layout.ts";
 import type { MessageCopy } from "../../report/messages.ts";
-import { addTo } from "../../walk/cached.ts";
+import { addTo } from "../../util/maps.ts";
 import type { Itf } from "../../walk/trace.ts";
 
 export interface MessageLabel {

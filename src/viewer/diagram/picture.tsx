@@ -1,7 +1,7 @@
 /** Renders the SVG beside the rows: lanes, role bands, message lines, marks, values and labels. */
 
 import { useMemo } from "preact/hooks";
-import { cached } from "../../walk/cached.ts";
+import { cached } from "../../util/maps.ts";
 import type { UiState } from "../ui-state.ts";
 import { rowOf } from "./diagram.ts";
 import { valueChange } from "./lanes.ts";
