@@ -1,7 +1,6 @@
 import { availableParallelism } from "node:os";
 import { fileURLToPath } from "node:url";
 import { configDefaults, defineConfig } from "vitest/config";
-import { NIGHTLY_FILES, SLOW_FILES } from "./test/slow-files.ts";
 import { plainExports } from "./test/support/plain-exports.ts";
 
 // They need a browser, Spark, Go, a grammar, or hours: npm run test:browser, test:spark, test:systems, test:grammar, test:nightly.
@@ -13,7 +12,7 @@ const OTHERS = [
   "test/nightly/**",
 ];
 
-const LEFT_OUT = process.env.DSCHECK_SHORT === "1" ? NIGHTLY_FILES : [];
+const SLOW = "test/**/*.slow.test.ts";
 
 export default defineConfig({
   plugins: [plainExports],
@@ -27,17 +26,19 @@ export default defineConfig({
     setupFiles: ["test/support/patches.ts"],
     testTimeout: 180_000,
     hookTimeout: 180_000,
-    // What belongs to neither list of files is quick: a new file runs with `npm test` until it is found to be slow.
     projects: [
       {
         extends: true,
         test: {
           name: "quick",
           include: ["test/**/*.test.ts"],
-          exclude: [...configDefaults.exclude, ...OTHERS, ...SLOW_FILES],
+          exclude: [...configDefaults.exclude, ...OTHERS, SLOW],
         },
       },
-      { extends: true, test: { name: "slow", include: [...SLOW_FILES], exclude: [...LEFT_OUT] } },
+      {
+        extends: true,
+        test: { name: "slow", include: [SLOW], exclude: [...configDefaults.exclude, ...OTHERS] },
+      },
     ],
   },
 });

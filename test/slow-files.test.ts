@@ -1,22 +1,13 @@
 /** `npm test` and `npm run test:slow` run every test file between them, and none twice. */
 import { spawnSync } from "node:child_process";
-import { existsSync, readdirSync } from "node:fs";
+import { readdirSync } from "node:fs";
 import { join, relative } from "node:path";
 import { expect, test } from "vitest";
 import { slashed } from "../src/check/paths.ts";
 import { cleanEnvironment, ROOT } from "./cli/binary.ts";
-import { NIGHTLY_FILES, SLOW_FILES } from "./slow-files.ts";
 
 /** They have configurations of their own. */
 const OTHERS = /^test\/(?:browser|spark|systems|nightly|tla\/grammar)\//;
-
-test("every slow file is there", () => {
-  expect(SLOW_FILES.filter((file) => !existsSync(join(ROOT, file)))).toEqual([]);
-});
-
-test("every nightly file is a slow one", () => {
-  expect(NIGHTLY_FILES.filter((file) => !SLOW_FILES.includes(file))).toEqual([]);
-});
 
 test("every test file is either quick or slow, by what vitest itself finds", () => {
   const words = ["node_modules/vitest/vitest.mjs", "list", "--filesOnly", "--json"];
@@ -32,6 +23,6 @@ test("every test file is either quick or slow, by what vitest itself finds", () 
     .map((name) => slashed(join("test", name)))
     .filter((file) => file.endsWith(".test.ts") && !OTHERS.test(file));
   expect(listed.sort()).toEqual(
-    files.map((file) => `${SLOW_FILES.includes(file) ? "slow" : "quick"} ${file}`).sort(),
+    files.map((file) => `${file.endsWith(".slow.test.ts") ? "slow" : "quick"} ${file}`).sort(),
   );
 });

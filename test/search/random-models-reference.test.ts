@@ -1,6 +1,6 @@
 /**
  * The search against the reference search, which shares nothing with it but the spec's functions, on random specs: with one worker,
- * without symmetry. random-models.test.ts has the oracle, symmetry and worker threads.
+ * without symmetry. random-models.slow.test.ts has the oracle, symmetry and worker threads.
  */
 import fc from "fast-check";
 import { expect, test } from "vitest";

@@ -1,7 +1,7 @@
 /**
  * docs/REFERENCE.md and docs/RECIPES.md are complete and true: there is an entry for everything that a spec can use, signatures are
  * those of the built package, examples compile and are checked, and what commands print and how many states something costs is what
- * comes out. `DSCHECK_FULL=1 npx vitest run test/reference.test.ts -u` writes both anew.
+ * comes out. `DSCHECK_FULL=1 npx vitest run test/reference.slow.test.ts -u` writes both anew.
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
