@@ -10,8 +10,9 @@ import type { Model } from "../../spec/model/model.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
 import { wrongOption } from "../errors.ts";
 import type { CheckOptions } from "./check-options.ts";
+import { labelOf } from "./option-reader.ts";
 import type { GivenParameter } from "./option-table.ts";
-import { type CheckedOptions, labelOf } from "./options.ts";
+import type { CheckedOptions } from "./options.ts";
 
 /** Returns the parameter values that were given, for `Spec.resolve`. */
 export function givenParameters(
