@@ -377,8 +377,8 @@ describe("layers", () => {
     expect(onCycles(edges)).toEqual([]);
   });
 
-  test("no files of src or specs import each other in a circle, not even for types", () => {
-    const edges = imports.filter(({ lazy }) => !lazy).map(({ file, target }) => [file, target] as const);
+  test("no files of src or specs import each other in a circle, not even for types or through import()", () => {
+    const edges = imports.map(({ file, target }) => [file, target] as const);
     expect(edges.length).toBeGreaterThan(500);
     expect(onCycles(edges)).toEqual([]);
   });

@@ -2,7 +2,7 @@
 
 import type { CiRow } from "../../src/cli/ci/ci-text.ts";
 import { checkReport } from "../../src/report/formats/json.ts";
-import type { ReportInput } from "../../src/report/formats/kinds.ts";
+import type { ReportInput } from "../../src/report/formats/report-input.ts";
 import type { RunInfo } from "../../src/report/run-info.ts";
 import { paintFor } from "../../src/report/text/style.ts";
 import type { TextOptions } from "../../src/report/text/text.ts";

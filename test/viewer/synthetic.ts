@@ -2,7 +2,7 @@
  * Traces made by a small simulation, for the viewer: nodes that send, lose, double and receive messages, crash,
  * restart and are cut off. The same for the same numbers. Contents mean nothing; shapes are those of real traces.
  */
-import type { ReportInput } from "../../src/report/formats/kinds.ts";
+import type { ReportInput } from "../../src/report/formats/report-input.ts";
 import type { Declared } from "../../src/report/run-info.ts";
 import type { Itf, TraceMessage, TraceStep, Violation } from "../../src/walk/trace.ts";
 import * as results from "../report/results.ts";

@@ -6,15 +6,13 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join, sep } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Rule } from "../../guard/lint/rule.ts";
-import { EXIT, UserError, wrongOption } from "../errors.ts";
+import { EXIT, UserError } from "../errors.ts";
 import { displayPath } from "../paths.ts";
 import { removeDirectory, temporaryDirectory } from "../system/temporary-directory.ts";
-import { type BundledFiles, compile, compiledFiles, type Texts } from "./compile.ts";
+import { compile, type Texts } from "./compile.ts";
 import { refuseEncoding } from "./encoding.ts";
 import { filesOf, type Link, linksOf, readersOf } from "./metafile.ts";
-import { refinementEntry } from "./refinement-entry.ts";
 import { type Locator, locator } from "./source-map.ts";
-import { isTla, type TlaFiles } from "./tla-files.ts";
 
 /** The bundles that are not yet disposed, by directory. The value is null while the bundle is being built. */
 const bundles = new Map<string, Bundle | null>();
@@ -43,20 +41,6 @@ export function placeInSpec(thrown: unknown): string | null {
     if (place !== null) return `${displayPath(place.file)}:${place.line}`;
   }
   return null;
-}
-
-export async function bundleSpec(path: string, files: TlaFiles): Promise<Bundle> {
-  const entry = refinementEntry(path, files);
-  if (isTla(path)) return (await import("./tla-bundle.ts")).bundleTla(path, files);
-  const option = ["config", "library"].find((name) => name in files);
-  if (option === undefined) return bundle(path, new Map(), [], entry);
-  throw wrongOption(`--${option} has no effect: ${displayPath(path)} is not a TLA+ spec`);
-}
-
-/** Returns the files that the bundle of a TypeScript or TLA+ spec depends on. */
-export async function bundledFiles(path: string, files: TlaFiles = {}): Promise<BundledFiles> {
-  if (isTla(path)) return (await import("./tla-bundle.ts")).filesOfTla(path, files);
-  return compiledFiles(path, refinementEntry(path, files));
 }
 
 /**

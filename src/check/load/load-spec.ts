@@ -11,7 +11,8 @@ import { placedError } from "../error-data.ts";
 import { describeThrown, EXIT, UserError } from "../errors.ts";
 import { exitCodeOfError } from "../exit-code.ts";
 import { displayPath } from "../paths.ts";
-import { type Bundle, bundle, bundleSpec } from "./bundle.ts";
+import { type Bundle, bundle } from "./bundle.ts";
+import { bundleSpec } from "./bundle-spec.ts";
 import { specPath } from "./spec-path.ts";
 import type { TlaFiles } from "./tla-files.ts";
 

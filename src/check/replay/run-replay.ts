@@ -3,8 +3,8 @@
 import { scenarioOf } from "../../report/claim.ts";
 import { emptyResult } from "../../report/formats/failed-run.ts";
 import { checkReport, SCHEMA_VERSION } from "../../report/formats/json.ts";
-import type { ReportInput } from "../../report/formats/kinds.ts";
 import { type ReplayFinding, type ReplayReport, replayedSteps } from "../../report/formats/replay-json.ts";
+import type { ReportInput } from "../../report/formats/report-input.ts";
 import { useNotation } from "../../report/notation.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { SearchResult, Verdict } from "../../search/result.ts";

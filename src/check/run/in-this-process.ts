@@ -5,7 +5,7 @@
 
 import { unknownRun } from "../../report/formats/failed-run.ts";
 import { checkReport } from "../../report/formats/json.ts";
-import type { ReportInput } from "../../report/formats/kinds.ts";
+import type { ReportInput } from "../../report/formats/report-input.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import { warningsOf } from "../../report/warnings.ts";
 import type {
@@ -19,7 +19,8 @@ import { NeverLoaded, RefusedSpec, search } from "../../search/search.ts";
 import type { Violation } from "../../walk/trace.ts";
 import { type ErrorData, thrownFrom } from "../error-data.ts";
 import { errorOf, expectedExitCode, isMet } from "../exit-code.ts";
-import { type Bundle, bundleData, bundleSpec } from "../load/bundle.ts";
+import { type Bundle, bundleData } from "../load/bundle.ts";
+import { bundleSpec } from "../load/bundle-spec.ts";
 import { type VariablesRead, variablesRead } from "../load/content-hash.ts";
 import { fileWarnings } from "../load/data-files.ts";
 import { declaredInSource, sourcePlace } from "../load/source-map.ts";

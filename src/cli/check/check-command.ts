@@ -6,7 +6,7 @@ import { type CommandHooks, runCheck, startCheck } from "../../check/run/check.t
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
 import { shellCommand } from "../../check/system/shell.ts";
-import type { ReportInput } from "../../report/formats/kinds.ts";
+import type { ReportInput } from "../../report/formats/report-input.ts";
 import { progressLine } from "../../report/progress/progress.ts";
 import type { SearchHooks } from "../../search/result.ts";
 import type { Arguments } from "../arguments.ts";

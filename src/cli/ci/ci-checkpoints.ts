@@ -16,7 +16,7 @@ import { aboutIn, removeIfEmpty } from "../../check/checkpoints/checkpoints.ts";
 import { differenceFrom, type SearchedSpec, searchedSpec } from "../../check/checkpoints/same-spec.ts";
 import { otherSearches, ownDirectory } from "../../check/checkpoints/versions.ts";
 import { orElse } from "../../check/errors.ts";
-import { bundleSpec } from "../../check/load/bundle.ts";
+import { bundleSpec } from "../../check/load/bundle-spec.ts";
 import { codeHash, environmentHashes, hashOf } from "../../check/load/content-hash.ts";
 import { checkOptions } from "../../check/options/options.ts";
 import { displayPath } from "../../check/paths.ts";
@@ -42,34 +42,44 @@ import type { LoadedConfig } from "./load-config.ts";
 const DIGITS = 16;
 
 /** The checkpoint directory of one check. It is locked against other processes until `settle` is called. */
-export type SavedSearch = NonNullable<Awaited<ReturnType<CiCheckpoints["begin"]>>>;
+export interface SavedSearch {
+  readonly directory: string;
+  /** The number of distinct states in the checkpoint that this run resumes; 0 if the search starts from scratch. */
+  readonly statesBefore: number;
+  /** Removes the checkpoint if the search is over, and unlocks. Returns the number of states still stored, or 0. */
+  readonly settle: (result: SearchResult | null) => number;
+}
 
-export type CiCheckpoints = ReturnType<typeof ciCheckpoints>;
-
-export function ciCheckpoints(
-  cache: string,
-  config: LoadedConfig,
-  base: Base | null,
-  warn: (message: string) => void,
-) {
-  const root = join(cache, "checkpoints");
-  const inside = git(["rev-parse", "--show-prefix"], config.directory) ?? "";
+/** The checkpoints of one configuration in a cache. */
+export class CiCheckpoints {
+  readonly #root: string;
   /** The prefix of all directories of this configuration. It does not depend on where the repository is cloned. */
-  const prefix = short(`${inside}${basename(config.file)}`);
-  return { removeGone, begin };
+  readonly #prefix: string;
+  readonly #config: LoadedConfig;
+  readonly #base: Base | null;
+  readonly #warn: (message: string) => void;
+
+  constructor(cache: string, config: LoadedConfig, base: Base | null, warn: (message: string) => void) {
+    const inside = git(["rev-parse", "--show-prefix"], config.directory) ?? "";
+    this.#root = join(cache, "checkpoints");
+    this.#prefix = short(`${inside}${basename(config.file)}`);
+    this.#config = config;
+    this.#base = base;
+    this.#warn = warn;
+  }
 
   /** Removes the checkpoints of checks that are neither in the configuration nor in the base. */
-  function removeGone(): void {
-    const checks = [...config.checks, ...(base?.checks ?? [])];
-    const known = checks.map((check) => startOf(check));
-    for (const name of names(prefix)) {
+  removeGone(): void {
+    const checks = [...this.#config.checks, ...(this.#base?.checks ?? [])];
+    const known = checks.map((check) => this.#startOf(check));
+    for (const name of this.#names(this.#prefix)) {
       if (known.some((start) => name.startsWith(start))) continue;
-      const manifest = manifestIn(ownDirectory(join(root, name)));
+      const manifest = manifestIn(ownDirectory(join(this.#root, name)));
       const { path, words } = (manifest?.about ?? { path: "a spec", words: [] }) as SearchedSpec;
       const what = [basename(path), ...words].join(" ");
-      remove(
+      this.#remove(
         name,
-        `removing a checkpoint (${statesOf(manifest)}), because ${displayPath(config.file)} no longer lists its check: ${what}`,
+        `removing a checkpoint (${statesOf(manifest)}), because ${displayPath(this.#config.file)} no longer lists its check: ${what}`,
       );
     }
   }
@@ -78,8 +88,27 @@ export function ciCheckpoints(
    * Locks the checkpoint directory of a check, to resume or start its search. Returns null if the check must run
    * without a checkpoint, or if another process holds the lock. Throws a UserError if the cache cannot be written.
    */
-  async function begin(check: CiCheck, resources: Resources) {
-    const raw = { ...optionsOf(check), ...resources, checkpoint: root };
+  async begin(check: CiCheck, resources: Resources): Promise<SavedSearch | null> {
+    const now = await this.#presentSpec(check, resources);
+    if (now === null) return null;
+    const name = this.#nameOf(check, now.about);
+    await this.#settleOthers(check, now.about, name);
+    const named = join(this.#root, name);
+    const release = this.#lock(check, named);
+    if (release === null) return null;
+    this.#removeUnusable(check, ownDirectory(named), now.about);
+    const directory = ownDirectory(named);
+    if (isEmpty(directory)) this.#upgrade(check, directory, now);
+    return {
+      directory,
+      statesBefore: manifestIn(directory)?.states ?? 0,
+      settle: (result) => this.#settle(directory, result, release),
+    };
+  }
+
+  /** Describes the search of a check. Returns null if the check must run without a checkpoint. */
+  async #presentSpec(check: CiCheck, resources: Resources): Promise<PresentSpec | null> {
+    const raw = { ...optionsOf(check), ...resources, checkpoint: this.#root };
     const options = checkOptions(raw, "program");
     // A check that is expected to stop at a limit needs no checkpoint, because stopping is its final result.
     if (options.expect?.outcome === "stopped") return null;
@@ -90,63 +119,53 @@ export function ciCheckpoints(
     bundled.dispose();
     // Use no checkpoint if the spec may read files, because the next run could not tell whether they have changed.
     if (about.readers.length > 0) return null;
-    const name = nameOf(check, about);
-    await settleOthers(check, about, name);
-    const named = join(root, name);
-    const release = lock(check, named);
-    if (release === null) return null;
-    const before = ownDirectory(named);
-    const why = whyNot(before, about);
-    if (why !== null) {
-      warn(restartMessage(check, before, why));
-      removeCheckpoint(before);
-    }
-    const directory = ownDirectory(named);
-    if (isEmpty(directory)) upgrade(check, directory, { about, inputs: bundled.inputs });
-    return {
-      directory,
-      /** The number of distinct states in the checkpoint that this run resumes; 0 if the search starts from scratch. */
-      statesBefore: manifestIn(directory)?.states ?? 0,
-      /** Removes the checkpoint if the search is over, and unlocks. Returns the number of states still stored, or 0. */
-      settle: (result: SearchResult | null): number => {
-        if (result !== null && isOver(result)) removeCheckpoint(directory);
-        const states = manifestIn(directory)?.states ?? 0;
-        release();
-        removeIfEmpty(root);
-        return states;
-      },
-    };
+    return { about, inputs: bundled.inputs };
+  }
+
+  #removeUnusable(check: CiCheck, directory: string, about: SearchedSpec): void {
+    const why = whyNot(directory, about);
+    if (why === null) return;
+    this.#warn(restartMessage(check, directory, why));
+    removeCheckpoint(directory);
+  }
+
+  #settle(directory: string, result: SearchResult | null, release: () => void): number {
+    if (result !== null && isOver(result)) removeCheckpoint(directory);
+    const states = manifestIn(directory)?.states ?? 0;
+    release();
+    removeIfEmpty(this.#root);
+    return states;
   }
 
   /** Copies another dscheck version's checkpoint into `own`, if it belongs to the same search and is not outdated. */
-  function upgrade(check: CiCheck, own: string, now: PresentSpec): void {
+  #upgrade(check: CiCheck, own: string, now: PresentSpec): void {
     let line: string | null = null;
-    for (const name of names(startOf(check)))
-      for (const { directory, version, states, isLater } of otherSearches(join(root, name))) {
+    for (const name of this.#names(this.#startOf(check)))
+      for (const { directory, version, states, isLater } of otherSearches(join(this.#root, name))) {
         const why = isLater ? `is from a newer dscheck (${version})` : takeOver(directory, own, now);
         if (why === null) return;
         line ??= `${check.name}: the search starts over, because its checkpoint (${plural(states, "state")}) ${why}; the checkpoint remains in ${displayPath(directory)}, so that dscheck ${version} can still resume it`;
       }
-    if (line !== null) warn(line);
+    if (line !== null) this.#warn(line);
   }
 
-  function lock(check: CiCheck, directory: string): (() => void) | null {
-    attempt(`cannot write to the cache ${root}`, () => mkdirSync(directory, { recursive: true }));
+  #lock(check: CiCheck, directory: string): (() => void) | null {
+    attempt(`cannot write to the cache ${this.#root}`, () => mkdirSync(directory, { recursive: true }));
     try {
       return lockCheckpoint(directory);
     } catch (error) {
-      warn(`${check.name}: starting over without a checkpoint: ${(error as Error).message}`);
+      this.#warn(`${check.name}: starting over without a checkpoint: ${(error as Error).message}`);
       return null;
     }
   }
 
   /** Returns the prefix of all directory names of a check. */
-  function startOf(check: CiCheck): string {
-    return `${prefix}-${short(check.name)}-`;
+  #startOf(check: CiCheck): string {
+    return `${this.#prefix}-${short(check.name)}-`;
   }
 
-  function nameOf(check: CiCheck, { code, environment }: Pick<SearchedSpec, "code" | "environment">): string {
-    return `${startOf(check)}${short(JSON.stringify([code, environment]))}`;
+  #nameOf(check: CiCheck, { code, environment }: Pick<SearchedSpec, "code" | "environment">): string {
+    return `${this.#startOf(check)}${short(JSON.stringify([code, environment]))}`;
   }
 
   /**
@@ -154,35 +173,35 @@ export function ciCheckpoints(
    * Another build of dscheck may have stored the current search under a different name. Such a directory is not
    * removed, but renamed to `own`.
    */
-  async function settleOthers(check: CiCheck, about: SearchedSpec, own: string): Promise<void> {
-    const others = names(startOf(check)).filter((name) => name !== own);
+  async #settleOthers(check: CiCheck, about: SearchedSpec, own: string): Promise<void> {
+    const others = this.#names(this.#startOf(check)).filter((name) => name !== own);
     if (others.length === 0) return;
-    const ofBase = await nameOfBase(check);
+    const ofBase = await this.#nameOfBase(check);
     for (const name of others.filter((name) => name !== ofBase)) {
-      const directory = ownDirectory(join(root, name));
+      const directory = ownDirectory(join(this.#root, name));
       const why = whyNot(directory, about);
-      if (why !== null || isEmpty(directory) || !rename(name, own))
-        remove(name, restartMessage(check, directory, why ?? "is a duplicate"));
+      if (why !== null || isEmpty(directory) || !this.#rename(name, own))
+        this.#remove(name, restartMessage(check, directory, why ?? "is a duplicate"));
     }
   }
 
-  async function nameOfBase({ name }: CiCheck): Promise<string | null> {
-    const then = base?.checks.find((check) => check.name === name);
+  async #nameOfBase({ name }: CiCheck): Promise<string | null> {
+    const then = this.#base?.checks.find((check) => check.name === name);
     const bundled = then && (await bundleSpec(then.path, then.files ?? {}).catch(() => null));
     if (!then || !bundled) return null;
     const code = await codeHash(bundled);
     const environment = environmentHashes(bundled);
     bundled.dispose();
-    return nameOf(then, { code, environment });
+    return this.#nameOf(then, { code, environment });
   }
 
-  function names(start: string): string[] {
-    return orElse(() => readdirSync(root), []).filter((name) => name.startsWith(start));
+  #names(start: string): string[] {
+    return orElse(() => readdirSync(this.#root), []).filter((name) => name.startsWith(start));
   }
 
   /** Renames directory `name` to `own`. Returns false if `own` exists, or if another version or process uses `name`. */
-  function rename(name: string, own: string): boolean {
-    const [from, to] = [name, own].map((one) => join(root, one)) as [string, string];
+  #rename(name: string, own: string): boolean {
+    const [from, to] = [name, own].map((one) => join(this.#root, one)) as [string, string];
     if (existsSync(to) || otherSearches(from).length > 0) return false;
     try {
       lockCheckpoint(from)();
@@ -193,12 +212,12 @@ export function ciCheckpoints(
     }
   }
 
-  function remove(name: string, why: string): void {
-    const directory = join(root, name);
+  #remove(name: string, why: string): void {
+    const directory = join(this.#root, name);
     try {
       const release = lockCheckpoint(directory);
       const own = ownDirectory(directory);
-      if (!isEmpty(own)) warn(why);
+      if (!isEmpty(own)) this.#warn(why);
       if (otherSearches(directory).length > 0) removeCheckpoint(own);
       else {
         // Windows may refuse to delete the open lock file. Leave it to `release`, which also removes the directory.

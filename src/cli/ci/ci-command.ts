@@ -20,7 +20,7 @@ import type { CiCheck } from "../recorded-check.ts";
 import { documentText, paint, print, printOn, warn } from "../terminal.ts";
 import { type LookedUp, lookUp, runChecks } from "./ci.ts";
 import { type Base, baseOfEnvironment, readBase } from "./ci-base.ts";
-import { ciCheckpoints } from "./ci-checkpoints.ts";
+import { CiCheckpoints } from "./ci-checkpoints.ts";
 import { clearReports, isOnGithub, reportToGithub, writeReports } from "./ci-reports.ts";
 import { type CiRow, ciEnd, ciReport, ciRowLines } from "./ci-text.ts";
 import { configFile, type LoadedConfig, readConfig } from "./load-config.ts";
@@ -52,7 +52,7 @@ async function ci(given: Arguments, json: boolean): Promise<number> {
   if (!json) await printOn(`${plural(config.checks.length, "check")} in ${displayPath(config.file)}\n`);
   const cacheRoot = cacheDirectory(given, config);
   const cache = cacheRoot === null ? null : resultCache(cacheRoot, warn);
-  const checkpoints = cacheRoot === null ? null : ciCheckpoints(cacheRoot, config, base, warn);
+  const checkpoints = cacheRoot === null ? null : new CiCheckpoints(cacheRoot, config, base, warn);
   const sources = { cache, base, changedOnly: flags.has("changed-only") };
   const checks = await lookUp(config.checks, sources);
   await refuseWrong(checks);

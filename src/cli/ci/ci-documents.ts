@@ -1,7 +1,6 @@
 /** The reports that cover all checks of a configuration: JUnit, SARIF, annotations and the Markdown summary. */
 
 import { type Annotation, annotationLine, annotationsOf } from "../../report/formats/github.ts";
-import type { ReportInput } from "../../report/formats/kinds.ts";
 import { escaped, markdownReport, rowText } from "../../report/formats/markdown.ts";
 import {
   blocksWithin,
@@ -11,6 +10,7 @@ import {
   SUMMARY_BYTES_MAX,
   WHY_LEFT_OUT,
 } from "../../report/formats/page-size.ts";
+import type { ReportInput } from "../../report/formats/report-input.ts";
 import { categoryId, sarifDocument } from "../../report/formats/sarif.ts";
 import { duration, grouped, plural } from "../../report/layout.ts";
 import { repositoryPath } from "../../report/source-root.ts";

@@ -1,6 +1,6 @@
 /** Formats the results of `dscheck ci` as text and as a JSON document. */
 
-import type { ReportInput } from "../../report/formats/kinds.ts";
+import type { ReportInput } from "../../report/formats/report-input.ts";
 import { duration, hang, plural } from "../../report/layout.ts";
 import type { Paint } from "../../report/text/style.ts";
 import { warningsOf, warningText } from "../../report/warnings.ts";

@@ -11,7 +11,7 @@ import { CheckProcess } from "../../check/run/process.ts";
 import { shellCommand } from "../../check/system/shell.ts";
 import { packageVersion } from "../../check/version.ts";
 import { failedInput } from "../../report/formats/failed-run.ts";
-import type { ReportInput } from "../../report/formats/kinds.ts";
+import type { ReportInput } from "../../report/formats/report-input.ts";
 import { plural } from "../../report/layout.ts";
 import { verdictInWords } from "../../report/text/verdict-text.ts";
 import { warningText } from "../../report/warnings.ts";

@@ -6,7 +6,7 @@
  */
 
 import { wrongOption } from "../../check/errors.ts";
-import type { ReportInput } from "../../report/formats/kinds.ts";
+import type { ReportInput } from "../../report/formats/report-input.ts";
 import { levelOf, type WarningKind, warningsOf, warningText } from "../../report/warnings.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import type { Model } from "../../spec/model/model.ts";

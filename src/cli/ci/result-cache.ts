@@ -19,7 +19,7 @@ import { randomUUID } from "node:crypto";
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { EXIT, UserError } from "../../check/errors.ts";
-import { bundleSpec } from "../../check/load/bundle.ts";
+import { bundleSpec } from "../../check/load/bundle-spec.ts";
 import {
   changedVariable,
   codeHash,
@@ -32,7 +32,7 @@ import { isTla } from "../../check/load/tla-files.ts";
 import { pathInside } from "../../check/paths.ts";
 import { FORMATS } from "../../formats.ts";
 import { decoded } from "../../report/decoded.ts";
-import type { ReportInput } from "../../report/formats/kinds.ts";
+import type { ReportInput } from "../../report/formats/report-input.ts";
 import { replaceFile } from "../../search/checkpoint/replace-file.ts";
 import type { CiCheck } from "../recorded-check.ts";
 import { decisiveOptions } from "../recorded-check.ts";

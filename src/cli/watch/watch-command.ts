@@ -10,7 +10,7 @@ import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { errorData } from "../../check/error-data.ts";
 import { EXIT, writeInternalError, wrongOption } from "../../check/errors.ts";
-import { bundledFiles } from "../../check/load/bundle.ts";
+import { bundledFiles } from "../../check/load/bundle-spec.ts";
 import type { VariablesRead } from "../../check/load/content-hash.ts";
 import { dataFiles } from "../../check/load/data-files.ts";
 import { specPath } from "../../check/load/spec-path.ts";

@@ -3,7 +3,7 @@ import type { SearchFailure, SearchResult } from "../../search/result.ts";
 import type { Place } from "../../walk/trace.ts";
 import type { RunInfo } from "../run-info.ts";
 import { type CheckReport, checkReport, type ReportedError } from "./json.ts";
-import type { ReportInput } from "./kinds.ts";
+import type { ReportInput } from "./report-input.ts";
 
 export interface FailedRun {
   readonly version: string;

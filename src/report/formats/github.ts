@@ -3,8 +3,8 @@ import type { Place } from "../../walk/trace.ts";
 import { plural, truncated } from "../layout.ts";
 import { printable } from "../printable.ts";
 import { repositoryPath, type SourceRoot } from "../source-root.ts";
-import type { ReportInput } from "./kinds.ts";
 import { lastPlace, type Remark, remarksOf } from "./remarks.ts";
+import type { ReportInput } from "./report-input.ts";
 
 /** The runner truncates longer messages (actions/runner, ExecutionContext.cs: `_maxIssueMessageLength`). */
 const MESSAGE_MAX = 4_096;

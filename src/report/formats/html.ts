@@ -12,7 +12,7 @@ import { inNotation } from "../notation.ts";
 import { storyOf } from "../story.ts";
 import { headline } from "../text/trace-text.ts";
 import { verdictInWords } from "../text/verdict-text.ts";
-import type { ReportInput } from "./kinds.ts";
+import type { ReportInput } from "./report-input.ts";
 
 /** Returns a page with all counterexamples of a run, or with the verdict if there are none. */
 export function htmlReport(input: ReportInput): string {

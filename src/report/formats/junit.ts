@@ -18,8 +18,8 @@ import { textReport } from "../text/text.ts";
 import { violationLines } from "../text/trace-text.ts";
 import { isError, verdictInWords } from "../text/verdict-text.ts";
 import { levelOf, placeOf, type Warning, warningsOf } from "../warnings.ts";
-import type { ReportInput } from "./kinds.ts";
 import { lastPlace, shortTitle } from "./remarks.ts";
+import type { ReportInput } from "./report-input.ts";
 
 type XMLBuilder = ReturnType<typeof import("xmlbuilder2").create>;
 

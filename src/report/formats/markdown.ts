@@ -14,10 +14,10 @@ import { changeSummaries, messageSummaries, readSummaries } from "../text/step-s
 import { stateLines } from "../text/trace-text.ts";
 import { verdictInWords } from "../text/verdict-text.ts";
 import { placeOf, warningsOf } from "../warnings.ts";
-import type { ReportInput } from "./kinds.ts";
 import { DIAGRAM_MAX, mermaidDiagram } from "./mermaid.ts";
 import { blocksWithin, bytesOf, cutPage, rowsWithin, SUMMARY_BYTES_MAX, WHY_LEFT_OUT } from "./page-size.ts";
 import { shortTitle } from "./remarks.ts";
+import type { ReportInput } from "./report-input.ts";
 
 const CELL_MAX = 2_000;
 /** Room reserved for the notes about omitted steps, diagrams and initial states. */

@@ -13,7 +13,7 @@ import { readSummaries } from "../text/step-summary.ts";
 import { headline } from "../text/trace-text.ts";
 import { isError, verdictInWords } from "../text/verdict-text.ts";
 import { levelOf, placeOf, type WarningKind, warningsOf } from "../warnings.ts";
-import type { ReportInput } from "./kinds.ts";
+import type { ReportInput } from "./report-input.ts";
 
 export type RemarkKind =
   | "violated"

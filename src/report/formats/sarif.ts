@@ -14,8 +14,8 @@ import type { RunInfo } from "../run-info.ts";
 import { isAbsolute, repositoryPath, uriOf } from "../source-root.ts";
 import { changeSummaries, messageSummaries } from "../text/step-summary.ts";
 import { verdictInWords } from "../text/verdict-text.ts";
-import type { ReportInput } from "./kinds.ts";
 import { type Remark, type RemarkKind, remarksOf } from "./remarks.ts";
+import type { ReportInput } from "./report-input.ts";
 
 export const SARIF_SCHEMA =
   "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json";

@@ -1,0 +1,21 @@
+/** Chooses the bundler for a spec's language. The TLA+ front end is loaded only for a TLA+ spec. */
+import { wrongOption } from "../errors.ts";
+import { displayPath } from "../paths.ts";
+import { type Bundle, bundle } from "./bundle.ts";
+import { type BundledFiles, compiledFiles } from "./compile.ts";
+import { refinementEntry } from "./refinement-entry.ts";
+import { isTla, type TlaFiles } from "./tla-files.ts";
+
+export async function bundleSpec(path: string, files: TlaFiles): Promise<Bundle> {
+  const entry = refinementEntry(path, files);
+  if (isTla(path)) return (await import("./tla-bundle.ts")).bundleTla(path, files);
+  const option = ["config", "library"].find((name) => name in files);
+  if (option === undefined) return bundle(path, new Map(), [], entry);
+  throw wrongOption(`--${option} has no effect: ${displayPath(path)} is not a TLA+ spec`);
+}
+
+/** Returns the files that the bundle of a TypeScript or TLA+ spec depends on. */
+export async function bundledFiles(path: string, files: TlaFiles = {}): Promise<BundledFiles> {
+  if (isTla(path)) return (await import("./tla-bundle.ts")).filesOfTla(path, files);
+  return compiledFiles(path, refinementEntry(path, files));
+}

@@ -1,0 +1,26 @@
+/** The data from which every report format is written. */
+import type { SearchResult } from "../../search/result.ts";
+import type { Expected, RunInfo } from "../run-info.ts";
+import type { SourceRoot } from "../source-root.ts";
+import type { AllowedWarnings } from "../warnings.ts";
+import type { CheckReport } from "./json.ts";
+
+export interface ReportInput {
+  readonly run: RunInfo;
+  readonly result: SearchResult;
+  readonly expected: Expected | null;
+  /** Whether to include the full state at every step. */
+  readonly fullStates: boolean;
+  /** Whether to include the counts for each action, in formats that omit them by default. */
+  readonly coverage?: boolean;
+  readonly verbose?: boolean;
+  /** The environment variables that the search read, with hashes of their values. */
+  readonly variablesRead?: readonly (readonly [name: string, hash: string])[];
+  readonly report: CheckReport;
+  /** Set in CI, where warnings that are not allowed count as errors. */
+  readonly allowed?: AllowedWarnings;
+  /** Set in CI, to make paths relative to the repository's root. */
+  readonly sourceRoot?: SourceRoot | undefined;
+  /** The user's category for GitHub code scanning. By default it is derived from the spec and its parameters. */
+  readonly category?: string | undefined;
+}
