@@ -10,9 +10,6 @@ import Pool from "worker-threads-pool";
 import { SplitWanted } from "../engine/split/split-wanted.ts";
 import { FULL, STOP } from "../engine/stop.ts";
 import { CONTROL, CONTROL_WORDS, memoryOf, type SharedMemory } from "../engine/store/memory.ts";
-import { distinctChanges, type OuterChange } from "../guard/outer-changes.ts";
-import { withCauses } from "../walk/ranking.ts";
-import type { Violation } from "../walk/trace.ts";
 import type { CheckpointWriter } from "./checkpoint/checkpoint-writer.ts";
 import { threadOptions } from "./node-options.ts";
 import type {
@@ -24,10 +21,10 @@ import type {
   SearchResult,
   UnloadedSpec,
 } from "./result.ts";
-import type { Outcomes } from "./result-data.ts";
 import { callMemory } from "./spec-calls.ts";
 import { type Ended, resultOf } from "./summary.ts";
-import { Watch } from "./watch.ts";
+import { Watch, type Watched } from "./watch.ts";
+import { WorkerReports } from "./worker-reports.ts";
 import type { FirstLoaded, WorkerData, WorkerMessage } from "./worker-thread.ts";
 
 /** How long to wait for terminated threads to exit. */
@@ -41,16 +38,6 @@ const NO_HEAP =
 
 /** The exit code of a thread whose top-level `await` never settles. */
 const NEVER_LOADED = 13;
-
-/** The first spec error that one worker found. `place` orders the errors of all workers. */
-interface PlacedRefusal {
-  readonly place: number;
-  readonly failure: SearchFailure;
-}
-
-function byPlace(a: PlacedRefusal, b: PlacedRefusal): number {
-  return a.place - b.place || (a.failure.message < b.failure.message ? -1 : 1);
-}
 
 /** The first worker could not load the spec. The `cause` is the reason that `prepare` returned. */
 export class RefusedSpec extends Error {
@@ -68,217 +55,248 @@ export class NeverLoaded extends Error {
  */
 export async function search(
   spec: LoadedSpec | UnloadedSpec,
-  given: SearchOptions,
+  options: SearchOptions,
   hooks: SearchHooks = {},
 ): Promise<SearchResult> {
-  let options = given;
-  const control = new Int32Array(new SharedArrayBuffer(4 * CONTROL_WORDS));
-  const calls = callMemory(options.workers);
-  const pool = new Pool({ max: options.workers });
-  const workers: Worker[] = [];
-  let started = 0;
-  const finished = new Set<Worker>();
-  /** The workers that have reported all their results except the causes of violations. */
-  const reported = new Set<number>();
-  let loaded: (FirstLoaded & { readonly memory: SharedMemory }) | null = null;
-  let outcomes: Outcomes | null = null;
-  /** The module variables that the spec has changed. Each worker reports its own, so there may be duplicates. */
-  const changes: OuterChange[] = [];
-  /** Ordered by length, kind and name. */
-  const violations: Violation[] = [];
-  let failure: SearchFailure | null = null;
-  const refusals: PlacedRefusal[] = [];
-  let givenUp: Ended["givenUp"] = null;
-  let checkpoints: CheckpointWriter | null = null;
-  let isOver = false;
-  let end: (error?: unknown) => void;
-  const ended = new Promise<void>((resolve, reject) => {
-    end = (error) => {
-      isOver = true;
-      if (error === undefined) resolve();
-      else reject(error);
-    };
-  });
-  const watch = new Watch({ control, calls, giveUp, useWorkers: startUntil, conclude }, options, hooks);
-  return options.checkpoint === undefined ? searched() : searchedWith(options.checkpoint);
+  const running = new RunningSearch(spec, options, hooks);
+  return options.checkpoint === undefined ? running.searched() : running.searchedWith(options.checkpoint);
+}
 
-  async function searchedWith(checkpoint: CheckpointOptions): Promise<SearchResult> {
+/** One search, as the main thread sees it: starts the workers, receives their messages, and ends them. */
+class RunningSearch {
+  readonly #spec: LoadedSpec | UnloadedSpec;
+  /** `workers` becomes 1 if the loaded spec needs the ordered search. */
+  #options: SearchOptions;
+  readonly #hooks: SearchHooks;
+  readonly #control = new Int32Array(new SharedArrayBuffer(4 * CONTROL_WORDS));
+  readonly #calls: SharedArrayBuffer;
+  readonly #watch: Watch;
+  #checkpoints: CheckpointWriter | null = null;
+
+  readonly #pool: Pool;
+  readonly #workers: Worker[] = [];
+  #started = 0;
+  /** The workers that have reported all their results except the causes of violations. */
+  readonly #reported = new Set<number>();
+  readonly #finished = new Set<Worker>();
+
+  #loaded: (FirstLoaded & { readonly memory: SharedMemory }) | null = null;
+  readonly #reports = new WorkerReports();
+  #failure: SearchFailure | null = null;
+  #givenUp: Ended["givenUp"] = null;
+
+  #isOver = false;
+  #settle!: (error: unknown) => void;
+  readonly #ended = new Promise<void>((resolve, reject) => {
+    this.#settle = (error) => (error === undefined ? resolve() : reject(error));
+  });
+
+  constructor(spec: LoadedSpec | UnloadedSpec, options: SearchOptions, hooks: SearchHooks) {
+    this.#spec = spec;
+    this.#options = options;
+    this.#hooks = hooks;
+    this.#calls = callMemory(options.workers);
+    this.#pool = new Pool({ max: options.workers });
+    const watched: Watched = {
+      control: this.#control,
+      calls: this.#calls,
+      giveUp: (unended) => this.#giveUp(unended),
+      useWorkers: (count) => this.#startUntil(count),
+      conclude: (atLimit) => this.#conclude(atLimit),
+    };
+    this.#watch = new Watch(watched, options, hooks);
+  }
+
+  async searchedWith(checkpoint: CheckpointOptions): Promise<SearchResult> {
     // These modules are imported lazily, because they load much of the engine.
     const { isResumable } = await import("./checkpoint/checkpoint.ts");
     const { readManifest } = await import("./checkpoint/checkpoint-file.ts");
     const { CheckpointWriter } = await import("./checkpoint/checkpoint-writer.ts");
-    if (checkpoint.resume) watch.secondsBefore = readManifest(checkpoint.directory)?.seconds ?? 0;
-    checkpoints = new CheckpointWriter(checkpoint, {
-      about: hooks.aboutCheckpoint ?? null,
-      onFailed: hooks.onCheckpointFailed ?? (() => {}),
-      seconds: () => watch.seconds,
+    if (checkpoint.resume) this.#watch.secondsBefore = readManifest(checkpoint.directory)?.seconds ?? 0;
+    this.#checkpoints = new CheckpointWriter(checkpoint, {
+      about: this.#hooks.aboutCheckpoint ?? null,
+      onFailed: this.#hooks.onCheckpointFailed ?? (() => {}),
+      seconds: () => this.#watch.seconds,
     });
     let result: SearchResult | null = null;
     try {
-      result = await searched();
+      result = await this.searched();
       return result;
     } finally {
       // The shared memory outlives the workers, so a last checkpoint can be written even if they were terminated.
-      await checkpoints.end(result !== null && isResumable(result, options.keepGoing));
+      await this.#checkpoints.end(result !== null && isResumable(result, this.#options.keepGoing));
     }
   }
 
-  async function searched(): Promise<SearchResult> {
+  async searched(): Promise<SearchResult> {
     try {
-      start(0);
-      await ended;
-      watch.look();
-      if (outcomes !== null)
-        outcomes = { ...outcomes, specWarnings: [...outcomes.specWarnings, ...distinctChanges(changes)] };
-      const { memory = null, actions = [] } = loaded ?? {};
-      return resultOf({ control, memory, actions, outcomes, violations, failure, givenUp }, options, watch);
+      this.#start(0);
+      await this.#ended;
+      this.#watch.look();
+      return this.#result();
     } finally {
-      watch.end();
-      // A thread that is blocked in a system call, as in execSync(), exits only when the call returns.
-      await Promise.race([
-        Promise.all(workers.map((worker) => worker.terminate())),
-        timeout(watch.isHurried ? END_MS / 10 : END_MS, null, { ref: false }),
-      ]);
+      this.#watch.end();
+      await this.#terminateWorkers();
     }
+  }
+
+  #result(): SearchResult {
+    const ended: Ended = {
+      control: this.#control,
+      memory: this.#loaded?.memory ?? null,
+      actions: this.#loaded?.actions ?? [],
+      outcomes: this.#reports.outcomes,
+      violations: this.#reports.violations,
+      failure: this.#failure,
+      givenUp: this.#givenUp,
+    };
+    return resultOf(ended, this.#options, this.#watch);
+  }
+
+  async #terminateWorkers(): Promise<void> {
+    // A thread that is blocked in a system call, as in execSync(), exits only when the call returns.
+    await Promise.race([
+      Promise.all(this.#workers.map((worker) => worker.terminate())),
+      timeout(this.#watch.isHurried ? END_MS / 10 : END_MS, null, { ref: false }),
+    ]);
+  }
+
+  #start(worker: number): void {
+    this.#started++;
+    const toLoad = this.#loaded?.spec ?? this.#spec;
+    const workerData: WorkerData = {
+      spec: "moduleUrl" in toLoad ? toLoad : { preparedBy: toLoad.preparedBy },
+      options: this.#options,
+      worker,
+      control: this.#control.buffer as SharedArrayBuffer,
+      calls: this.#calls,
+      buffers: this.#loaded?.buffers ?? null,
+    };
+    this.#pool.acquire(
+      new URL("./worker-thread.js", import.meta.url),
+      { workerData, ...threadOptions(), resourceLimits: { maxOldGenerationSizeMb: this.#heapMiB() } },
+      (error, thread) => {
+        if (error !== null) return this.#fail(`a worker thread did not start: ${error.message}`);
+        this.#workers.push(thread);
+        if ("ask" in toLoad)
+          toLoad.ask.then(
+            (ask) => thread.postMessage(ask),
+            (thrown) => this.#end(thrown),
+          );
+        this.#listenTo(thread);
+      },
+    );
+  }
+
+  #listenTo(thread: Worker): void {
+    thread.on("message", (message: WorkerMessage) => this.#receive(message, thread));
+    // Without this handler, Node.js drops a message that it cannot decode. The message may be a violation.
+    thread.on("messageerror", ({ message }) => this.#fail(`${UNREADABLE} (${message})`));
+    thread.on("error", (thrown: unknown) => {
+      if ((thrown as { code?: unknown } | null)?.code === "ERR_WORKER_OUT_OF_MEMORY") this.#fail(NO_HEAP);
+      else this.#end(thrown);
+    });
+    thread.on("exit", (code) => {
+      // A spec may end its own thread with any exit code. Fail, or the other workers would wait forever.
+      if (this.#finished.has(thread)) return;
+      if (code === NEVER_LOADED && this.#loaded === null) this.#end(new NeverLoaded());
+      else this.#fail(`a worker thread exited unexpectedly with code ${code}`);
+    });
   }
 
   /**
    * The heap limit of a worker. Node.js kills a thread that exceeds it (about 4 GiB by default), and the results are
    * lost. The limit is therefore at least --max-memory, so that the search first stops in an orderly way.
    */
-  function heapMiB(): number {
-    return Math.ceil(Math.max(options.memoryBytesMax, getHeapStatistics().heap_size_limit) / 2 ** 20);
-  }
-
-  function start(worker: number): void {
-    started++;
-    const toLoad = loaded?.spec ?? spec;
-    const workerData: WorkerData = {
-      spec: "moduleUrl" in toLoad ? toLoad : { preparedBy: toLoad.preparedBy },
-      options,
-      worker,
-      control: control.buffer as SharedArrayBuffer,
-      calls,
-      buffers: loaded?.buffers ?? null,
-    };
-    pool.acquire(
-      new URL("./worker-thread.js", import.meta.url),
-      { workerData, ...threadOptions(), resourceLimits: { maxOldGenerationSizeMb: heapMiB() } },
-      (error, thread) => {
-        if (error !== null) return fail(`a worker thread did not start: ${error.message}`);
-        workers.push(thread);
-        if ("ask" in toLoad) toLoad.ask.then((ask) => thread.postMessage(ask), end);
-        thread.on("message", (message: WorkerMessage) => receive(message, thread));
-        // Without this handler, Node.js drops a message that it cannot decode. The message may be a violation.
-        thread.on("messageerror", ({ message }) => fail(`${UNREADABLE} (${message})`));
-        thread.on("error", (thrown: unknown) => {
-          if ((thrown as { code?: unknown } | null)?.code === "ERR_WORKER_OUT_OF_MEMORY") fail(NO_HEAP);
-          else end(thrown);
-        });
-        thread.on("exit", (code) => {
-          // A spec may end its own thread with any exit code. Fail, or the other workers would wait forever.
-          if (finished.has(thread)) return;
-          if (code === NEVER_LOADED && loaded === null) end(new NeverLoaded());
-          else fail(`a worker thread exited unexpectedly with code ${code}`);
-        });
-      },
-    );
+  #heapMiB(): number {
+    return Math.ceil(Math.max(this.#options.memoryBytesMax, getHeapStatistics().heap_size_limit) / 2 ** 20);
   }
 
   /** Starts workers until there are `count`, or as many as the options allow. */
-  function startUntil(count: number): void {
-    if (isOver) return;
-    while (started < Math.min(count, options.workers)) start(started);
+  #startUntil(count: number): void {
+    if (this.#isOver) return;
+    while (this.#started < Math.min(count, this.#options.workers)) this.#start(this.#started);
   }
 
-  function taking(): number {
-    return (options.others === "together" ? options.workers : 1) + control[CONTROL.joined];
+  #taking(): number {
+    return (this.#options.others === "together" ? this.#options.workers : 1) + this.#control[CONTROL.joined];
   }
 
-  function receive(message: WorkerMessage, from: Worker): void {
+  #receive(message: WorkerMessage, from: Worker): void {
     switch (message.type) {
-      case "loaded": {
-        const memory = memoryOf(message.loaded.buffers);
-        loaded = { ...message.loaded, memory };
-        if (loaded.isOrdered) options = { ...options, workers: 1 };
-        hooks.onLoaded?.(loaded.loadInfo);
-        watch.begin(memory);
-        if (!loaded.isOrdered) checkpoints?.begin(memory);
-        if ((options.others ?? "needed") !== "needed") startUntil(options.workers);
-        return;
-      }
+      case "loaded":
+        return this.#begin(message.loaded);
       case "schema":
-        if (checkpoints !== null) checkpoints.schema = message.schema;
+        if (this.#checkpoints !== null) this.#checkpoints.schema = message.schema;
         return;
       case "restart":
-        watch.secondsBefore = 0;
-        hooks.onRestart?.(message.why);
+        this.#watch.secondsBefore = 0;
+        this.#hooks.onRestart?.(message.why);
         return;
       case "growing":
-        watch.growing = message.growing;
+        this.#watch.growing = message.growing;
         return;
       case "refused":
-        return end(new RefusedSpec("a worker thread could not load the spec", { cause: message.why }));
+        return this.#end(new RefusedSpec("a worker thread could not load the spec", { cause: message.why }));
       case "split":
-        return end(new SplitWanted(message.plans));
+        return this.#end(new SplitWanted(message.plans));
       case "outcomes":
-        outcomes = message.outcomes;
-        return;
-      case "reported":
-        changes.push(...message.changes);
-        // Wait for all workers before ending early: a worker that has not reported may still send a spec error.
-        if (reported.add(message.worker).size >= taking()) watch.explaining = reported;
-        return;
       case "violation":
-        violations[message.place] = message.violation;
-        return;
       case "causes":
-        violations[message.place] &&= withCauses(violations[message.place], message.causes);
-        return;
       case "refusal":
-        refusals.push(message);
+        return this.#reports.add(message);
+      case "reported":
+        this.#reports.changes.push(...message.changes);
+        // Wait for all workers before ending early: a worker that has not reported may still send a spec error.
+        if (this.#reported.add(message.worker).size >= this.#taking())
+          this.#watch.explaining = this.#reported;
         return;
       case "failed":
-        failure ??= message.failure;
-        return end();
+        this.#failure ??= message.failure;
+        return this.#end();
       case "capacity":
-        control[CONTROL.full] = FULL.indexOf(message.full);
-        control[CONTROL.interrupt] = STOP.capacity;
-        return end();
+        this.#control[CONTROL.full] = FULL.indexOf(message.full);
+        this.#control[CONTROL.interrupt] = STOP.capacity;
+        return this.#end();
       case "finished":
-        if (finished.add(from).size < taking()) return;
-        conclude();
+        if (this.#finished.add(from).size < this.#taking()) return;
+        this.#conclude();
     }
   }
 
+  /** Starts everything that had to wait until the first worker loaded the spec. */
+  #begin(loaded: FirstLoaded): void {
+    const memory = memoryOf(loaded.buffers);
+    this.#loaded = { ...loaded, memory };
+    if (loaded.isOrdered) this.#options = { ...this.#options, workers: 1 };
+    this.#hooks.onLoaded?.(loaded.loadInfo);
+    this.#watch.begin(memory);
+    if (!loaded.isOrdered) this.#checkpoints?.begin(memory);
+    if ((this.#options.others ?? "needed") !== "needed") this.#startUntil(this.#options.workers);
+  }
+
   /** Ends the search after the verdict is reported. `atLimit` is true if a limit cut the analysis of causes short. */
-  function conclude(atLimit = false): void {
-    if (atLimit) cutShort();
-    // Report the first spec error in a fixed order. All workers saw the same levels, so every run picks the same error.
-    failure ??= refusals.sort(byPlace)[0]?.failure ?? null;
-    end();
+  #conclude(atLimit = false): void {
+    if (atLimit) this.#reports.cutShort();
+    this.#failure ??= this.#reports.firstRefusal();
+    this.#end();
   }
 
-  function giveUp(unended: string | null): void {
-    givenUp = { unended };
-    cutShort();
-    end();
+  #giveUp(unended: string | null): void {
+    this.#givenUp = { unended };
+    this.#reports.cutShort();
+    this.#end();
   }
 
-  /** Sets `isCutShort` on each violation whose causes the workers have not reported yet. */
-  function cutShort(): void {
-    for (const [at, violation] of violations.entries())
-      if (violation !== undefined && mayHaveCauses(violation))
-        violations[at] = { ...violation, isCutShort: true };
+  #fail(message: string): void {
+    if (this.#isOver) return;
+    this.#failure ??= { kind: "system", message, action: null, location: null };
+    this.#end();
   }
 
-  function fail(message: string): void {
-    if (isOver) return;
-    failure ??= { kind: "system", message, action: null, location: null };
-    end();
+  /** Lets `searched` return its result, or throw `error` if there is one. Only the first call counts. */
+  #end(error?: unknown): void {
+    this.#isOver = true;
+    this.#settle(error);
   }
-}
-
-function mayHaveCauses({ kind, causes, ending }: Violation): boolean {
-  return causes === undefined && ending === undefined && kind !== "deadlock";
 }

@@ -1,0 +1,69 @@
+/** Collects on the main thread what the workers of a search have found. */
+
+import { distinctChanges, type OuterChange } from "../guard/outer-changes.ts";
+import { withCauses } from "../walk/ranking.ts";
+import type { Violation } from "../walk/trace.ts";
+import type { SearchFailure } from "./result.ts";
+import type { Outcomes } from "./result-data.ts";
+import type { WorkerMessage } from "./worker-thread.ts";
+
+/** The first spec error that one worker found. `place` orders the errors of all workers. */
+interface PlacedRefusal {
+  readonly place: number;
+  readonly failure: SearchFailure;
+}
+
+function byPlace(a: PlacedRefusal, b: PlacedRefusal): number {
+  return a.place - b.place || (a.failure.message < b.failure.message ? -1 : 1);
+}
+
+/** A message that only adds to the result, and does not affect the course of the search. */
+type Finding = Extract<WorkerMessage, { type: "outcomes" | "violation" | "causes" | "refusal" }>;
+
+export class WorkerReports {
+  #outcomes: Outcomes | null = null;
+  /** The module variables that the spec has changed. Each worker reports its own, so there may be duplicates. */
+  readonly changes: OuterChange[] = [];
+  /** Ordered by length, kind and name. */
+  readonly violations: Violation[] = [];
+  readonly #refusals: PlacedRefusal[] = [];
+
+  /** Null if the workers did not finish. */
+  get outcomes(): Outcomes | null {
+    if (this.#outcomes === null) return null;
+    const specWarnings = [...this.#outcomes.specWarnings, ...distinctChanges(this.changes)];
+    return { ...this.#outcomes, specWarnings };
+  }
+
+  add(message: Finding): void {
+    switch (message.type) {
+      case "outcomes":
+        this.#outcomes = message.outcomes;
+        return;
+      case "violation":
+        this.violations[message.place] = message.violation;
+        return;
+      case "causes":
+        this.violations[message.place] &&= withCauses(this.violations[message.place], message.causes);
+        return;
+      case "refusal":
+        this.#refusals.push(message);
+    }
+  }
+
+  /** Returns the first spec error in a fixed order. All workers saw the same levels, so every run picks the same error. */
+  firstRefusal(): SearchFailure | null {
+    return this.#refusals.sort(byPlace)[0]?.failure ?? null;
+  }
+
+  /** Sets `isCutShort` on each violation whose causes the workers have not reported yet. */
+  cutShort(): void {
+    for (const [at, violation] of this.violations.entries())
+      if (violation !== undefined && mayHaveCauses(violation))
+        this.violations[at] = { ...violation, isCutShort: true };
+  }
+}
+
+function mayHaveCauses({ kind, causes, ending }: Violation): boolean {
+  return causes === undefined && ending === undefined && kind !== "deadlock";
+}
