@@ -95,7 +95,7 @@ export interface RunInfo {
   } | null;
   /** The properties that each reduction depends on (`m.restsOn`); absent if the spec has no reductions. */
   readonly reductions?: readonly { readonly name: string; readonly restsOn: readonly string[] }[];
-  /** The assumptions declared with `m.assume`; absent if there are none. */
+  /** The assumptions that are known before the search, such as those of `m.assume`; absent if there are none. */
   readonly assumed?: readonly string[];
   readonly trustsSymmetry?: true;
   /** The real library of `m.implementation`. */

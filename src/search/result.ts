@@ -184,6 +184,8 @@ export interface SearchResult {
   readonly crowdedVariables?: readonly string[];
   /** Functions that read a whole split variable in many states; absent if none. */
   readonly wholeReaders?: readonly WholeReader[];
+  /** Unchecked claims on which the verdict depends, and which only the search could reveal; absent if none. */
+  readonly assumed?: readonly string[];
   /** The networks on which `m.ignore` was switched off; left out if none. */
   readonly ignoreOff?: readonly IgnoreOff[];
   /** The networks whose `m.ignore` test was learned, in `rounds` searches, except for `keptTypes`; absent if none. */

@@ -6,6 +6,7 @@
 import { FORMATS } from "../../formats.ts";
 import type { BoundResult, PropertyResult, SearchResult, Verdict } from "../../search/result.ts";
 import type { FairProcess, Itf, ItfState, TraceStep, Violation } from "../../walk/trace.ts";
+import { assumptionsOf } from "../assumptions.ts";
 import {
   type Change,
   changesByPosition,
@@ -139,6 +140,7 @@ export function checkReport(
   ending: Ending,
   fullStates: boolean,
 ): CheckReport {
+  const assumed = assumptionsOf(run, result);
   return {
     dscheck: run.version,
     schemaVersion: SCHEMA_VERSION,
@@ -167,7 +169,7 @@ export function checkReport(
       },
     }),
     ...(result.ignoreLearned && { ignoreLearned: result.ignoreLearned }),
-    ...(run.assumed === undefined ? {} : { assumed: run.assumed }),
+    ...(assumed.length === 0 ? {} : { assumed }),
     ...(run.uncovered === undefined ? {} : { uncovered: run.uncovered }),
     bounds: result.bounds,
     ...(run.faults === undefined ? {} : { faults: run.faults }),

@@ -1,15 +1,16 @@
 /** The verdict as a sentence, for all report formats. It never claims more than "holds" within named bounds. */
 import type { PropertyResult, SearchResult } from "../../search/result.ts";
 import type { Violation } from "../../walk/trace.ts";
+import { assumptionsText, claimsAbsence } from "../assumptions.ts";
 import { isTemporal, loopText } from "../lasso.ts";
 import { bytes, capital, grouped, listed, plural, unbroken } from "../layout.ts";
-import { assumedInWords, isComplete, REFINES, type RunInfo } from "../run-info.ts";
+import { isComplete, REFINES, type RunInfo } from "../run-info.ts";
 import { thrower } from "./trace-text.ts";
 
 /** Returns the verdict. If it claims that something holds, appends the assumptions behind that claim. */
 export function verdictInWords(run: RunInfo, result: SearchResult): string {
   const outcome = outcomeInWords(run, result);
-  const isAbsent = isComplete(result) || result.properties.some(({ verdict }) => verdict === "holds");
+  const isAbsent = claimsAbsence(result);
   const isAuditCut =
     run.implementation && run.audited && result.stopped?.by === "seconds" && result.states.queued === 0;
   if (!isAbsent) return isAuditCut ? `${outcome} The audit of the driver's digests did not finish.` : outcome;
@@ -20,7 +21,7 @@ export function verdictInWords(run: RunInfo, result: SearchResult): string {
   const digests =
     run.implementation &&
     `This verdict on ${run.implementation.library} rests on the driver's digests. ${audit}`;
-  return [outcome, digests, run.assumed && assumedInWords(run.assumed), uncovered].filter(Boolean).join(" ");
+  return [outcome, digests, assumptionsText(run, result), uncovered].filter(Boolean).join(" ");
 }
 
 /** Returns the outcome in one sentence. A run that stopped at a limit says that it has no verdict. */

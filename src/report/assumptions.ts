@@ -1,0 +1,19 @@
+/** The unchecked assumptions of a verdict. Every report takes them from here, so a new source needs no change there. */
+import type { SearchResult } from "../search/result.ts";
+import { assumedInWords, isComplete, type RunInfo } from "./run-info.ts";
+
+/** Returns the assumptions that were known before the search, and then those that the search met. */
+export function assumptionsOf(run: RunInfo, result: SearchResult): string[] {
+  return [...new Set([...(run.assumed ?? []), ...(result.assumed ?? [])])];
+}
+
+/** Whether the verdict says that some violation does not exist. A counterexample needs no assumption. */
+export function claimsAbsence(result: SearchResult): boolean {
+  return isComplete(result) || result.properties.some(({ verdict }) => verdict === "holds");
+}
+
+/** Returns the sentence that names the assumptions, or null if the verdict rests on none. */
+export function assumptionsText(run: RunInfo, result: SearchResult): string | null {
+  const claims = assumptionsOf(run, result);
+  return claims.length > 0 && claimsAbsence(result) ? assumedInWords(claims) : null;
+}
