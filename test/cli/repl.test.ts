@@ -5,7 +5,7 @@ import { join, resolve } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { checkOptions } from "../../src/check/options/options.ts";
 import { sampleOf } from "../support/full.ts";
-import { BINARY, cleanEnvironment, dscheck, type Ran, ROOT, Scratch } from "./binary.ts";
+import { BINARY, cleanEnvironment, dscheck, type Ran, ROOT, Scratch, specText } from "./binary.ts";
 
 const DIE_HARD = join(ROOT, "specs/classic/die-hard.ts");
 const RAFT = join(ROOT, "specs/raft.ts");
@@ -287,6 +287,17 @@ test("a script ends at the first command that fails, and may have comments and a
   expect(stderr).toBe('dscheck: line 4: nope is not defined; type "state" to list the variables\n');
   expect(code).toBe(1);
   expect(repl([DIE_HARD], ["quit", "nope"]).code).toBe(0);
+});
+
+test("a variable hides the short form of a command, and its full name before an operator", () => {
+  const model = 'm.cell("q", 7); m.cell("b", 2); m.cell("steps", 4);';
+  const file = scratch.write("short-names.ts", specText({ model }));
+  const expressions = ["q", "b", "b + 1", "steps + 1", "(steps)"];
+  const printed = answers([file], [...expressions, "steps", "Switch", "Switch", "back", "on", "b 1", "on"]);
+  expect(printed.splice(0, expressions.length)).toEqual(["7", "2", "3", "5", "4"]);
+  const [steps, , , , afterBack, , afterShortBack] = printed;
+  expect(steps).toContain("Switch");
+  expect([afterBack, afterShortBack]).toEqual(["true", "false"]);
 });
 
 describe("what never returns", () => {

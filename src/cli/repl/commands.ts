@@ -32,13 +32,26 @@ export function wrongLine(message: string): UserError {
   return new UserError(EXIT.different, message);
 }
 
-/** Parses a line; `rest` is the argument or "". Returns null if it is not a command. Throws if it lacks an argument. */
-export function commandIn(line: string): { readonly name: CommandName; readonly rest: string } | null {
+/** Matches text that starts with a binary operator: `+ 1`, `\in Nat`. */
+const OPERATOR = /^(?:[^\w\s(]+|\\[a-z]+)\s/;
+
+/**
+ * Parses a line; `rest` is the argument or "". Returns null if it is not a command. Throws if it lacks an argument.
+ * `defined` are the names that the spec or the user has defined. They hide the short form of a command. They hide its
+ * full name only before an operator, so that every command stays available.
+ */
+export function commandIn(
+  line: string,
+  defined: readonly string[],
+): { readonly name: CommandName; readonly rest: string } | null {
   // Do not match an expression that begins with a command word: `state.size`, `steps = 3`.
   const [, word, rest = ""] = /^([a-z]+|\?)(?:\s+([^=].*))?$/s.exec(line) ?? [];
   if (word === undefined) return null;
   const name = COMMAND_NAMES.find((known) => known === word || helpOf(known).short === word);
   if (name === undefined) return null;
+  // `b 2` cannot be an expression.
+  const mayBeExpression = word === name ? OPERATOR.test(rest) : !/^\d+$/.test(rest);
+  if (mayBeExpression && defined.includes(word)) return null;
   const { takes } = helpOf(name);
   if (rest !== "" && takes === undefined) return null;
   if (rest === "" && takes !== undefined && !takes.startsWith("["))

@@ -27,7 +27,14 @@ export interface Beginning {
   readonly at: string | null;
 }
 
-export type Opened = ReturnType<typeof use>;
+export interface Opened {
+  readonly run: LoadedModel["run"];
+  /** The parameters that differ from their defaults, as `name=value`. */
+  readonly set: readonly string[];
+  readonly path: Path;
+  /** The names that expressions can use. */
+  readonly names: readonly string[];
+}
 
 let model: LoadedModel | null = null;
 let options: CheckedOptions | null = null;
@@ -60,7 +67,7 @@ export async function open(beginning: Beginning): Promise<Opened> {
   return use(loaded, loaded.session.pathOf(trace));
 }
 
-function use(loaded: LoadedModel, path: Path) {
+function use(loaded: LoadedModel, path: Path): Opened {
   model?.dispose();
   model = loaded;
   const { run, spec } = loaded;
@@ -71,13 +78,11 @@ function use(loaded: LoadedModel, path: Path) {
       : tlaExpressions(frontEnd, run);
   return {
     run,
-    /** The parameters that differ from their defaults, as `name=value`. */
     set: Object.entries(run.parameters)
       .filter(([name, value]) => spec.parameters[name]?.default !== value)
       .map(([name, value]) => `${name}=${value}`),
     path,
-    /** The names that expressions can use. */
-    names: expressions.names() as readonly string[],
+    names: expressions.names(),
   };
 }
 

@@ -6,7 +6,7 @@ import { writeFileSync } from "node:fs";
 import { EXIT, UserError } from "../../check/errors.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
 import { shellWord } from "../../check/system/shell.ts";
-import { linkText, type Path } from "../../explore/api.ts";
+import { linkText, type Path, type StateAnswer } from "../../explore/api.ts";
 import { plural } from "../../report/layout.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import { specFrom } from "../check/report-files.ts";
@@ -14,7 +14,7 @@ import { attempt } from "../files.ts";
 import { paint, width } from "../terminal.ts";
 import { COMMAND_NAMES, type CommandName, commandIn, helpLines, wrongLine } from "./commands.ts";
 import { replText } from "./repl-text.ts";
-import type { Beginning } from "./repl-thread.ts";
+import type { Beginning, Opened } from "./repl-thread.ts";
 
 /** The default of --max-states for `until`. A model with three servers takes about ten seconds to get this far. */
 const STATES_MAX = 10_000;
@@ -25,103 +25,137 @@ const SILENCE_MS = 1000;
 /** How long a search may take to return its partial result after Ctrl-C, before its thread is terminated. */
 const PATIENCE_MS = 1000;
 
-export type Session = Awaited<ReturnType<typeof beginSession>>;
+type ReplThread = SpecThread<typeof import("./repl-thread.ts")>;
+
+type Print = (text: string) => Promise<void>;
+
+interface Loaded {
+  readonly thread: ReplThread;
+  readonly opened: Opened;
+  readonly here: StateAnswer;
+}
 
 /** Loads the spec, and prints the first state or the given path. */
-export async function beginSession(beginning: Beginning, print: (text: string) => Promise<void>) {
-  let thread = startThread();
+export async function beginSession(beginning: Beginning, print: Print): Promise<Session> {
+  const thread = startThread();
+  const opened = await thread.call("open", beginning);
+  const here = await thread.call("describe", opened.path);
+  const session = new Session(beginning, print, { thread, opened, here });
+  await session.printOpening();
+  return session;
+}
+
+export class Session {
+  readonly #beginning: Beginning;
+  readonly #print: Print;
   /** Non-zero if a search must stop; read by `find` in repl-thread.ts. */
-  const stop = new Int32Array(new SharedArrayBuffer(4));
-  let opened = await thread.call("open", beginning);
+  readonly #stop = new Int32Array(new SharedArrayBuffer(4));
+  #thread: ReplThread;
+  #opened: Opened;
   /** The last state of the path. */
-  let here = await thread.call("describe", opened.path);
-  let saidOutdated = false;
-  const texts = () => replText(opened.run, { paint: paint(), width: width() });
-  const isTla = (): boolean => opened.run.declared.notation !== undefined;
-  await say(texts().opening(opened.set));
-  // If the session starts with a given path, print all of its steps.
-  await say(
-    here.steps.length > 1 ? texts().trace(here) : [...texts().lastStep(here), ...texts().news(here, null)],
-  );
-  await offer();
-  return { run: runLine, interrupt, complete, end: () => thread.end() };
+  #here: StateAnswer;
+  #saidOutdated = false;
+
+  constructor(beginning: Beginning, print: Print, { thread, opened, here }: Loaded) {
+    this.#beginning = beginning;
+    this.#print = print;
+    this.#thread = thread;
+    this.#opened = opened;
+    this.#here = here;
+  }
+
+  async printOpening(): Promise<void> {
+    const texts = this.#texts();
+    const here = this.#here;
+    await this.#say(texts.opening(this.#opened.set));
+    // If the session starts with a given path, print all of its steps.
+    await this.#say(
+      here.steps.length > 1 ? texts.trace(here) : [...texts.lastStep(here), ...texts.news(here, null)],
+    );
+    await this.#offer();
+  }
 
   /** Handles Ctrl-C. A search stops and reports its partial result; any other work is terminated with its thread. */
-  function interrupt(): void {
-    const busy = thread;
+  interrupt(): void {
+    const busy = this.#thread;
     // Pairs with the atomic load in `find` (repl-thread.ts), which tests the flag before every state.
-    if (Atomics.exchange(stop, 0, 1) === 0)
+    if (Atomics.exchange(this.#stop, 0, 1) === 0)
       setTimeout(() => {
-        if (Atomics.load(stop, 0) !== 0) busy.interrupt();
+        if (Atomics.load(this.#stop, 0) !== 0) busy.interrupt();
       }, PATIENCE_MS).unref();
     else busy.interrupt();
   }
 
   /** Executes a line. Returns false if it ends the session. Throws a UserError if the line fails. */
-  async function runLine(line: string): Promise<boolean> {
-    Atomics.store(stop, 0, 0);
+  async run(line: string): Promise<boolean> {
+    Atomics.store(this.#stop, 0, 0);
     try {
       const text = line.trim();
       if (text === "" || text.startsWith("//")) return true;
-      const command = commandIn(text);
+      const actions = this.#opened.run.declared.actions.map(({ name }) => name);
+      const command = commandIn(text, [...this.#opened.names, ...actions]);
       if (command?.name === "quit") return false;
-      if (command !== null) await runCommand(command.name, command.rest);
-      else if (!(await takeStep(text))) await evaluate(text);
-      await reportOutdated();
+      if (command !== null) await this.#runCommand(command.name, command.rest);
+      else if (!(await this.#takeStep(text))) await this.#evaluate(text);
+      await this.#reportOutdated();
       return true;
     } catch (error) {
-      if (thread.hasFailed) await restart(error as Error);
+      if (this.#thread.hasFailed) await this.#restart(error as Error);
       throw error;
     } finally {
-      Atomics.store(stop, 0, 0);
+      Atomics.store(this.#stop, 0, 0);
     }
   }
 
   /** Returns the completions of a line in the form that readline expects. */
-  function complete(line: string): [string[], string] {
-    const actions = here.offers.map(({ action }) => action);
+  complete(line: string): [string[], string] {
+    const actions = this.#here.offers.map(({ action }) => action);
     const whole = [...actions, ...COMMAND_NAMES].filter((one) => line !== "" && one.startsWith(line));
     if (whole.length > 0) return [whole, line];
     const [word] = /[\w$]+$/.exec(line) ?? [""];
     const before = line.slice(0, line.length - word.length);
-    const names = before.endsWith(".") ? fields() : opened.names;
+    const names = before.endsWith(".") ? this.#fields() : this.#opened.names;
     return [word === "" && !before.endsWith(".") ? [] : names.filter((name) => name.startsWith(word)), word];
   }
 
-  async function runCommand(name: Exclude<CommandName, "quit">, rest: string): Promise<void> {
+  async end(): Promise<void> {
+    await this.#thread.end();
+  }
+
+  async #runCommand(name: Exclude<CommandName, "quit">, rest: string): Promise<void> {
     switch (name) {
       case "back":
-        return goBackTo(here.steps.length - 1 - numberIn(rest === "" ? "1" : rest, "back"));
+        return this.#goBackTo(this.#here.steps.length - 1 - numberIn(rest === "" ? "1" : rest, "back"));
       case "goto":
-        return goBackTo(numberIn(rest, "goto"));
+        return this.#goBackTo(numberIn(rest, "goto"));
       case "until":
-        return until(rest);
+        return this.#until(rest);
       case "state":
-        expectState();
-        return say(texts().state(here));
+        this.#expectState();
+        return this.#say(this.#texts().state(this.#here));
       case "steps": {
-        const lines = texts().stepList(here, rest);
-        return say(
+        const lines = this.#texts().stepList(this.#here, rest);
+        return this.#say(
           lines.length > 0 ? lines : [rest === "" ? "no step is enabled" : `no enabled step matches ${rest}`],
         );
       }
       case "trace":
-        expectState();
-        return say(texts().trace(here));
+        this.#expectState();
+        return this.#say(this.#texts().trace(this.#here));
       case "save":
-        return save(rest);
+        return this.#save(rest);
       case "link":
-        return say(links());
+        return this.#say(this.#links());
       case "reload":
-        return reload();
+        return this.#reload();
       case "help":
-        return say(helpLines(width(), isTla()));
+        return this.#say(helpLines(width(), this.#isTla()));
     }
   }
 
   /** Takes the step that `text` names by number or action. Returns false if `text` does not name a step. */
-  async function takeStep(text: string): Promise<boolean> {
-    const { offers, path } = here;
+  async #takeStep(text: string): Promise<boolean> {
+    const { offers, path } = this.#here;
     if (/^\d+$/.test(text)) {
       const at = Number(text) - 1;
       if (offers[at] === undefined)
@@ -130,13 +164,13 @@ export async function beginSession(beginning: Beginning, print: (text: string) =
             ? "no step is enabled in this state"
             : `there is no step ${text}; choose 1 to ${offers.length}`,
         );
-      await advance([...path, at]);
+      await this.#advance([...path, at]);
       return true;
     }
     const bare = (action: string): string => action.replaceAll(/\s+/g, "");
     const exact = offers.flatMap(({ action }, at) => (bare(action) === bare(text) ? [at] : []));
     const [, name = text] = /^([\w $]+?)\s*\(.*\)$/s.exec(text) ?? [];
-    const { actions, variables } = opened.run.declared;
+    const { actions, variables } = this.#opened.run.declared;
     const isNamed = (one: { readonly name: string }): boolean => one.name === name;
     if (exact.length === 0 && (!actions.some(isNamed) || variables.some(isNamed))) return false;
     const meant =
@@ -144,7 +178,7 @@ export async function beginSession(beginning: Beginning, print: (text: string) =
         ? exact
         : offers.flatMap(({ actionName }, at) => (actionName === name ? [at] : []));
     if (meant.length === 1) {
-      await advance([...path, meant[0]]);
+      await this.#advance([...path, meant[0]]);
       return true;
     }
     const enabled = offers.map(({ action }) => action);
@@ -157,118 +191,120 @@ export async function beginSession(beginning: Beginning, print: (text: string) =
     throw wrongLine(`${text} is ambiguous; type a step number: ${choices.join(" or ")}`);
   }
 
-  async function evaluate(text: string): Promise<void> {
-    expectState();
-    const { value, names } = await thread.call("evaluate", here.path, text);
-    opened = { ...opened, names };
-    await say(texts().result(value, text, here));
+  async #evaluate(text: string): Promise<void> {
+    this.#expectState();
+    const { value, names } = await this.#thread.call("evaluate", this.#here.path, text);
+    this.#opened = { ...this.#opened, names };
+    await this.#say(this.#texts().result(value, text, this.#here));
   }
 
-  async function until(text: string): Promise<void> {
-    expectState();
-    const { path } = here;
-    const statesMax = beginning.options.search.statesMax ?? STATES_MAX;
-    const says = (): unknown => process.stdout.isTTY && print("(Press Ctrl-C to stop the search.)\n");
+  async #until(text: string): Promise<void> {
+    this.#expectState();
+    const { path } = this.#here;
+    const statesMax = this.#beginning.options.search.statesMax ?? STATES_MAX;
+    const says = (): unknown => process.stdout.isTTY && this.#print("(Press Ctrl-C to stop the search.)\n");
     const silence = setTimeout(says, SILENCE_MS);
-    const found = await thread.call("find", path, text, statesMax, stop).finally(() => clearTimeout(silence));
+    const found = await this.#thread
+      .call("find", path, text, statesMax, this.#stop)
+      .finally(() => clearTimeout(silence));
     const looked = `${plural(found.states, "state")}, up to ${plural(found.depth, "step")} from here`;
     if (found.path === null)
       throw wrongLine(
         found.ended === "all"
           ? `the expression is false in every state that is reachable from here${found.isCut ? " within the bounds" : ""} (${plural(found.states, "state")})`
-          : `no matching state was found in ${looked}; ${found.ended === "limit" ? `the state limit was reached. Restart the repl with a higher --max-states. For a faster search, run dscheck check with ${isTla() ? "the negated expression as an INVARIANT" : "the expression in m.reachable()"}` : "the search was interrupted"}`,
+          : `no matching state was found in ${looked}; ${found.ended === "limit" ? `the state limit was reached. Restart the repl with a higher --max-states. For a faster search, run dscheck check with ${this.#isTla() ? "the negated expression as an INVARIANT" : "the expression in m.reachable()"}` : "the search was interrupted"}`,
       );
-    if (found.path.length === path.length) await say(["The expression is already true in this state."]);
-    else await advance(found.path);
+    if (found.path.length === path.length) await this.#say(["The expression is already true in this state."]);
+    else await this.#advance(found.path);
   }
 
-  async function save(file: string): Promise<void> {
-    const { run } = opened;
-    const text = await thread.call("scenario", here.path, specFrom({ run })(file));
+  async #save(file: string): Promise<void> {
+    const { run } = this.#opened;
+    const text = await this.#thread.call("scenario", this.#here.path, specFrom({ run })(file));
     attempt(`cannot write ${file}`, () => writeFileSync(file, text));
-    await say([
-      `Saved ${plural(here.steps.length - 1, "step")} to ${file}. To replay: npx dscheck replay ${shellWord(file)}`,
+    await this.#say([
+      `Saved ${plural(this.#here.steps.length - 1, "step")} to ${file}. To replay: npx dscheck replay ${shellWord(file)}`,
     ]);
   }
 
-  async function reload(): Promise<void> {
-    const { opened: reloaded, remark } = await thread.call("reload", here.path);
-    opened = reloaded;
-    await moveTo(opened.path);
-    saidOutdated = false;
-    await say([`Reloaded${remark === null ? "" : `; ${remark}`}.`, ...texts().place(here)]);
-    await offer();
+  async #reload(): Promise<void> {
+    const { opened: reloaded, remark } = await this.#thread.call("reload", this.#here.path);
+    this.#opened = reloaded;
+    await this.#moveTo(this.#opened.path);
+    this.#saidOutdated = false;
+    await this.#say([`Reloaded${remark === null ? "" : `; ${remark}`}.`, ...this.#texts().place(this.#here)]);
+    await this.#offer();
   }
 
   /** Advances to `path`, which must extend the current path, and prints each new step. */
-  async function advance(path: Path): Promise<void> {
+  async #advance(path: Path): Promise<void> {
     let news: string[] = [];
-    for (let length = here.path.length + 1; length <= path.length; length++) {
-      const before = here;
-      await moveTo(path.slice(0, length));
+    for (let length = this.#here.path.length + 1; length <= path.length; length++) {
+      const before = this.#here;
+      await this.#moveTo(path.slice(0, length));
       const separated = news.length > 0 ? [""] : [];
-      news = texts().news(here, before.steps.length === 0 ? null : before);
-      await say([...separated, ...texts().lastStep(here), ...news]);
+      news = this.#texts().news(this.#here, before.steps.length === 0 ? null : before);
+      await this.#say([...separated, ...this.#texts().lastStep(this.#here), ...news]);
     }
-    await offer();
+    await this.#offer();
   }
 
   /** Goes back to the state after step number `step`. */
-  async function goBackTo(step: number): Promise<void> {
-    const last = here.steps.length - 1;
+  async #goBackTo(step: number): Promise<void> {
+    const last = this.#here.steps.length - 1;
     if (step < 0 || step > last)
       throw wrongLine(
         last <= 0
           ? "cannot go back: no step has been taken yet"
           : `the path has ${plural(last, "step")}; ${step < 0 ? "cannot go back past the initial state" : `there is no step ${step}`}`,
       );
-    await moveTo(here.path.slice(0, step + 1));
-    await say(texts().place(here));
-    await offer();
+    await this.#moveTo(this.#here.path.slice(0, step + 1));
+    await this.#say(this.#texts().place(this.#here));
+    await this.#offer();
   }
 
-  async function moveTo(path: Path): Promise<void> {
-    here = await thread.call("describe", path);
+  async #moveTo(path: Path): Promise<void> {
+    this.#here = await this.#thread.call("describe", path);
   }
 
-  async function offer(): Promise<void> {
-    await say(["", ...texts().offerList(here)]);
+  async #offer(): Promise<void> {
+    await this.#say(["", ...this.#texts().offerList(this.#here)]);
   }
 
   /** Replaces a terminated thread, and restores the path if the spec is unchanged. Then throws `error` with a note. */
-  async function restart(error: Error): Promise<never> {
-    const { path, digest } = here;
-    await thread.end();
-    thread = startThread();
-    opened = await thread.call("open", beginning);
-    await moveTo(path);
-    const isSame = here.digest === digest;
-    if (!isSame) await moveTo([]);
+  async #restart(error: Error): Promise<never> {
+    const { path, digest } = this.#here;
+    await this.#thread.end();
+    this.#thread = startThread();
+    this.#opened = await this.#thread.call("open", this.#beginning);
+    await this.#moveTo(path);
+    const isSame = this.#here.digest === digest;
+    if (!isSame) await this.#moveTo([]);
     throw new UserError(
       error instanceof UserError ? error.code : EXIT.system,
       `${error.message}; ${isSame ? "your steps are kept, but the values that you stored with NAME = EXPRESSION are lost" : "the spec has changed since it was loaded, so all your steps were undone"}`,
     );
   }
 
-  async function reportOutdated(): Promise<void> {
-    if (saidOutdated || !(await thread.call("isOutdated"))) return;
-    saidOutdated = true;
-    await say([paint().unsure('The spec has changed on disk; type "reload" to load it.')]);
+  async #reportOutdated(): Promise<void> {
+    if (this.#saidOutdated || !(await this.#thread.call("isOutdated"))) return;
+    this.#saidOutdated = true;
+    await this.#say([paint().unsure('The spec has changed on disk; type "reload" to load it.')]);
   }
 
-  function expectState(): void {
-    if (here.steps.length === 0) throw wrongLine("there is no state yet; pick an initial state first");
+  #expectState(): void {
+    if (this.#here.steps.length === 0) throw wrongLine("there is no state yet; pick an initial state first");
   }
 
-  function links(): string[] {
-    const { path, digest } = here;
-    const { command } = opened.run;
+  #links(): string[] {
+    const { path, digest } = this.#here;
+    const { command } = this.#opened.run;
     const link = `${command} --at ${linkText({ path, digest })}`;
     return [link, link.replace(" repl ", " explore ")];
   }
 
   /** Returns the names of all record fields in the current state, for completion. */
-  function fields(): string[] {
+  #fields(): string[] {
     const found = new Set<string>();
     const collect = (value: unknown): void => {
       if (typeof value !== "object" || value === null) return;
@@ -277,16 +313,24 @@ export async function beginSession(beginning: Beginning, print: (text: string) =
         collect(part);
       }
     };
-    for (const variable of Object.values(here.steps.at(-1)?.state ?? {})) collect(variable);
+    for (const variable of Object.values(this.#here.steps.at(-1)?.state ?? {})) collect(variable);
     return [...found].sort();
   }
 
-  async function say(lines: readonly string[]): Promise<void> {
-    await print(`${lines.join("\n")}\n`);
+  #texts() {
+    return replText(this.#opened.run, { paint: paint(), width: width() });
+  }
+
+  #isTla(): boolean {
+    return this.#opened.run.declared.notation !== undefined;
+  }
+
+  async #say(lines: readonly string[]): Promise<void> {
+    await this.#print(`${lines.join("\n")}\n`);
   }
 }
 
-function startThread(): SpecThread<typeof import("./repl-thread.ts")> {
+function startThread(): ReplThread {
   return new SpecThread(new URL("./repl-thread.js", import.meta.url));
 }
 
