@@ -6,7 +6,7 @@ import { start } from "./page/app.tsx";
 import { ExploreBar } from "./page/explore-bar.tsx";
 import { KEYS, liveKeys } from "./page/keys.ts";
 import { LivePanel } from "./page/live-panel.tsx";
-import { createUiState } from "./ui-state.ts";
+import { UiState } from "./ui-state.ts";
 
 /** The interval between status requests, normally and while a search runs. */
 const POLL_MS = 2000;
@@ -21,7 +21,7 @@ async function open(): Promise<void> {
   try {
     const source = await openLiveSource();
     addEventListener("popstate", () => source.followAddress());
-    const ui = createUiState(source.snapshot, null);
+    const ui = new UiState(source.snapshot, null);
     start(ui, root, [...KEYS, ...liveKeys(source)], <LivePanel ui={ui} source={source} />);
     render(<ExploreBar source={source} />, bar);
     poll(source);

@@ -3,7 +3,7 @@
  * browser's back and forward buttons undo and redo steps, and several tabs can show different paths.
  */
 
-import { signal } from "@preact/signals";
+import { type Signal, signal } from "@preact/signals";
 import {
   type ErrorAnswer,
   type Link,
@@ -40,7 +40,23 @@ const POST = { method: "POST" };
 
 const DEADLOCK = "deadlock";
 
-export type LiveSource = ReturnType<typeof liveSource>;
+/** An offer as the live panel lists it. */
+interface Choice extends Offer {
+  /** Short badges. */
+  readonly notes: readonly string[];
+}
+
+/** The data of the explore bar and the live panel. */
+export interface LiveState extends StateAnswer {
+  readonly choices: readonly Choice[];
+  /** The properties that `jump` accepts. */
+  readonly jumps: readonly string[];
+  readonly status: StatusAnswer;
+  readonly isThere: boolean;
+  readonly isBusy: boolean;
+  readonly lastError: string | null;
+  readonly notice: string | null;
+}
 
 /** Opens the path in the page's URL. Rejects if the server does not respond. */
 export async function openLiveSource(): Promise<LiveSource> {
@@ -49,132 +65,163 @@ export async function openLiveSource(): Promise<LiveSource> {
   const answer = await ask<StateAnswer>(`state?path=${pathText(link?.path ?? [])}`);
   const notice = link === null ? fragmentMistake() : noticeOf(link, answer);
   setFragment(answer, "replace");
-  return liveSource(model, answer, notice);
+  return new LiveSource(model, answer, notice);
 }
 
-/** `notice` is one line about the path. The source's commands never throw, but set `lastError`. */
-function liveSource({ run, status }: ModelAnswer, here: StateAnswer, notice: string | null) {
-  let steps = withRelevance(here.steps, here.relevant);
+/** The source's commands never throw, but set `lastError`. */
+export class LiveSource {
+  readonly snapshot: Signal<Snapshot>;
+  readonly state: Signal<LiveState>;
+  #run: ModelAnswer["run"];
+  #status: StatusAnswer;
+  #here: StateAnswer;
+  #steps: readonly TraceStep[];
   /** The path as it was before the user went back. It is used to mark a choice as "taken before". */
-  let farthest = here.path;
+  #farthest: Path;
+  /** One line about the path. */
+  #notice: string | null;
   /** Whether a request is pending. Commands are ignored meanwhile. */
-  let isBusy = false;
+  #isBusy = false;
   /** Whether the server responds. */
-  let isThere = true;
-  let lastError: string | null = null;
-  const snapshot = signal(snapshotNow());
-  const state = signal(stateNow());
-  return {
-    snapshot,
-    state,
-    goTo,
-    pick: (index: number) => goTo([...here.path, index]),
-    /** Truncates the path after `step`. -1 also removes the initial state. */
-    backTo: (step: number) => goTo(here.path.slice(0, step + 1)),
-    /** Replaces the path with a shortest trace that violates `property`, which must be in `jumps`. */
-    jump: (property: string) => void perform(() => jump(property)),
-    link: () => `${location.href.replace(/#.*$/, "")}#${linkText(here)}`,
-    scenario: () => ask<{ name: string; text: string }>(`scenario?path=${pathText(here.path)}`),
-    startSearch: () => void perform(() => askStatus("search", POST)),
-    /** Works even while `jump` waits for the search. Ignores errors, because the next poll reports them. */
-    stopSearch: () => void askStatus("stop", POST).catch(() => {}),
-    followAddress,
-    reload,
-    dismissNotice,
-    poll,
-  };
+  #isThere = true;
+  #lastError: string | null = null;
+
+  constructor({ run, status }: ModelAnswer, here: StateAnswer, notice: string | null) {
+    this.#run = run;
+    this.#status = status;
+    this.#here = here;
+    this.#steps = withRelevance(here.steps, here.relevant);
+    this.#farthest = here.path;
+    this.#notice = notice;
+    this.snapshot = signal(this.#snapshotNow());
+    this.state = signal(this.#stateNow());
+  }
+
+  pick(index: number): void {
+    this.goTo([...this.#here.path, index]);
+  }
+
+  /** Truncates the path after `step`. -1 also removes the initial state. */
+  backTo(step: number): void {
+    this.goTo(this.#here.path.slice(0, step + 1));
+  }
+
+  /** Replaces the path with a shortest trace that violates `property`, which must be in `jumps`. */
+  jump(property: string): void {
+    void this.#perform(() => this.#showViolation(property));
+  }
+
+  link(): string {
+    return `${location.href.replace(/#.*$/, "")}#${linkText(this.#here)}`;
+  }
+
+  scenario(): Promise<{ name: string; text: string }> {
+    return ask(`scenario?path=${pathText(this.#here.path)}`);
+  }
+
+  startSearch(): void {
+    void this.#perform(() => this.#askStatus("search", POST));
+  }
+
+  /** Works even while `jump` waits for the search. Ignores errors, because the next poll reports them. */
+  stopSearch(): void {
+    void this.#askStatus("stop", POST).catch(() => {});
+  }
 
   /** Loads the path in the page's URL after the user or the browser has changed the URL. */
-  function followAddress(): void {
-    if (fragment() === linkText(here)) return;
+  followAddress(): void {
+    if (fragment() === linkText(this.#here)) return;
     const link = parseLink(fragment());
     if (link === null) {
-      lastError = fragmentMistake();
-      notify();
-    } else void perform(() => show(link.path, "replace", link.digest));
+      this.#lastError = fragmentMistake();
+      this.#notify();
+    } else void this.#perform(() => this.#show(link.path, "replace", link.digest));
   }
 
-  function goTo(path: Path): void {
-    void perform(() => show(path, "push"));
+  goTo(path: Path): void {
+    void this.#perform(() => this.#show(path, "push"));
   }
 
-  function reload(): void {
-    void perform(async () => {
-      const { path, told } = await ask<ReloadAnswer>("reload", { ...POST, body: pathText(here.path) });
-      await show(path, "replace");
-      notice = `The spec was reloaded${told === null ? "" : `; ${told}`}.`;
+  reload(): void {
+    void this.#perform(async () => {
+      const { path, told } = await ask<ReloadAnswer>("reload", { ...POST, body: pathText(this.#here.path) });
+      await this.#show(path, "replace");
+      this.#notice = `The spec was reloaded${told === null ? "" : `; ${told}`}.`;
     });
   }
 
-  function dismissNotice(): void {
-    notice = null;
-    notify();
+  dismissNotice(): void {
+    this.#notice = null;
+    this.#notify();
   }
 
   /** Fetches the server's status. The page calls this periodically. */
-  async function poll(): Promise<void> {
+  async poll(): Promise<void> {
     try {
       const latest = await ask<StatusAnswer>("status");
-      const isOther = latest.loading !== here.loading;
+      const isOther = latest.loading !== this.#here.loading;
       // Another tab has reloaded the spec.
-      if (isOther && !isBusy) await perform(() => show(here.path, "replace", here.digest));
-      else if (!isThere || JSON.stringify(latest) !== JSON.stringify(status)) {
-        isThere = true;
-        status = latest;
-        notify();
+      if (isOther && !this.#isBusy)
+        await this.#perform(() => this.#show(this.#here.path, "replace", this.#here.digest));
+      else if (!this.#isThere || JSON.stringify(latest) !== JSON.stringify(this.#status)) {
+        this.#isThere = true;
+        this.#status = latest;
+        this.#notify();
       }
     } catch (error) {
       if (error instanceof AskError) throw error;
-      if (!isThere) return;
-      isThere = false;
-      notify();
+      if (!this.#isThere) return;
+      this.#isThere = false;
+      this.#notify();
     }
   }
 
   /** Runs a command, unless another command is running. Reports errors in `lastError`. */
-  async function perform(command: () => Promise<void>): Promise<void> {
-    if (isBusy) return;
-    isBusy = true;
-    lastError = null;
-    notify();
+  async #perform(command: () => Promise<void>): Promise<void> {
+    if (this.#isBusy) return;
+    this.#isBusy = true;
+    this.#lastError = null;
+    this.#notify();
     try {
       await command();
-      isThere = true;
+      this.#isThere = true;
     } catch (error) {
-      if (error instanceof AskError) lastError = error.message;
-      else isThere = false;
+      if (error instanceof AskError) this.#lastError = error.message;
+      else this.#isThere = false;
     }
-    isBusy = false;
-    notify();
+    this.#isBusy = false;
+    this.#notify();
     // The user may have moved through the browser's history while the command ran.
-    if (lastError === null && isThere) followAddress();
+    if (this.#lastError === null && this.#isThere) this.followAddress();
   }
 
-  async function show(path: Path, how: "push" | "replace", digest: string | null = null): Promise<void> {
-    const known = here;
+  async #show(path: Path, how: "push" | "replace", digest: string | null = null): Promise<void> {
+    const known = this.#here;
     const askFrom = (from: number) => ask<StateAnswer>(`state?path=${pathText(path)}&from=${from}`);
     let answer = await askFrom(commonLength(path, known.path));
     if (answer.loading !== known.loading) {
-      ({ run, status } = await ask<ModelAnswer>("model"));
+      const model = await ask<ModelAnswer>("model");
+      this.#run = model.run;
+      this.#status = model.status;
       answer = await askFrom(0);
     }
-    here = answer;
-    steps = withRelevance([...steps.slice(0, answer.from), ...answer.steps], answer.relevant);
-    if (commonLength(answer.path, farthest) < answer.path.length || answer.loading !== known.loading)
-      farthest = answer.path;
-    notice = noticeOf({ path, digest }, answer);
+    this.#here = answer;
+    this.#steps = withRelevance([...this.#steps.slice(0, answer.from), ...answer.steps], answer.relevant);
+    if (commonLength(answer.path, this.#farthest) < answer.path.length || answer.loading !== known.loading)
+      this.#farthest = answer.path;
+    this.#notice = noticeOf({ path, digest }, answer);
     setFragment(answer, how);
   }
 
-  async function jump(property: string): Promise<void> {
-    if (status.search.state !== "done") {
-      await askStatus("search", POST);
-      while (status.search.state === "running") {
+  async #showViolation(property: string): Promise<void> {
+    if (this.#status.search.state !== "done") {
+      await this.#askStatus("search", POST);
+      while (this.#status.search.state === "running") {
         await new Promise((done) => setTimeout(done, 200));
-        await askStatus("status");
+        await this.#askStatus("status");
       }
     }
-    const { search } = status;
+    const { search } = this.#status;
     if (search.state === "failed") throw new AskError(`the search failed: ${search.message}`);
     if (search.state !== "done") throw new AskError("the search was cancelled from another browser tab");
     const found = search.found.find((one) => one.property === property);
@@ -182,46 +229,55 @@ function liveSource({ run, status }: ModelAnswer, here: StateAnswer, notice: str
       throw new AskError(
         `${property === DEADLOCK ? "no deadlock" : `no violation of ${property}`} was found`,
       );
-    await show(found.path, "push");
+    await this.#show(found.path, "push");
   }
 
-  async function askStatus(what: string, init?: RequestInit): Promise<void> {
-    status = await ask(what, init);
-    notify();
+  async #askStatus(what: string, init?: RequestInit): Promise<void> {
+    this.#status = await ask(what, init);
+    this.#notify();
   }
 
-  function notify(): void {
-    snapshot.value = snapshotNow();
-    state.value = stateNow();
+  #notify(): void {
+    this.snapshot.value = this.#snapshotNow();
+    this.state.value = this.#stateNow();
   }
 
-  /** Returns the data of the explore bar and the live panel. */
-  function stateNow() {
-    const { path, offers } = here;
-    const { search } = status;
+  #stateNow(): LiveState {
+    const { path, offers } = this.#here;
+    const { search } = this.#status;
     // If the user has gone back to this state, this is the choice that they took from it before.
-    const taken = commonLength(path, farthest) === path.length ? farthest[path.length] : undefined;
-    const choices = offers.map((offer, at) => choiceOf(offer, at === taken, run.networks));
-    const declared = run.declared.properties.filter(({ kind }) => kind !== "reachable");
+    const taken =
+      commonLength(path, this.#farthest) === path.length ? this.#farthest[path.length] : undefined;
+    const choices = offers.map((offer, at) => choiceOf(offer, at === taken, this.#run.networks));
+    const declared = this.#run.declared.properties.filter(({ kind }) => kind !== "reachable");
     const jumps =
       search.state === "done"
         ? [...new Set(search.found.map(({ property }) => property))]
         : [...declared.map(({ name }) => name), DEADLOCK];
-    return { ...here, choices, jumps, status, isThere, isBusy, lastError, notice };
+    return {
+      ...this.#here,
+      choices,
+      jumps,
+      status: this.#status,
+      isThere: this.#isThere,
+      isBusy: this.#isBusy,
+      lastError: this.#lastError,
+      notice: this.#notice,
+    };
   }
 
-  function snapshotNow(): Snapshot {
-    useNotation(run.declared.notation);
-    const { search } = status;
+  #snapshotNow(): Snapshot {
+    useNotation(this.#run.declared.notation);
+    const { search } = this.#status;
     return {
       subject: {
-        ...run,
-        command: `${run.command} --at ${linkText(here)}`,
+        ...this.#run,
+        command: `${this.#run.command} --at ${linkText(this.#here)}`,
         verdict: null,
         facts: search.state === "done" ? [{ label: "search", value: search.summary }] : [],
         bounds: [],
       },
-      traces: [{ title: here.title, steps, failure: here.failures[0] ?? null }],
+      traces: [{ title: this.#here.title, steps: this.#steps, failure: this.#here.failures[0] ?? null }],
     };
   }
 }
@@ -262,8 +318,7 @@ function commonLength(a: Path, b: Path): number {
   return length;
 }
 
-/** Returns an offer as the live panel lists it. `notes` are short badges. */
-function choiceOf(offer: Offer, wasTaken: boolean, networks: readonly string[]) {
+function choiceOf(offer: Offer, wasTaken: boolean, networks: readonly string[]): Choice {
   const { repeats } = offer;
   const notes = [
     ...(wasTaken ? ["taken before"] : []),

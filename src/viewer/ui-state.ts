@@ -3,7 +3,7 @@
  * component is redrawn only when a value that it read has changed.
  */
 
-import { computed, effect, type ReadonlySignal, signal } from "@preact/signals";
+import { computed, effect, type ReadonlySignal, type Signal, signal } from "@preact/signals";
 import { repeats } from "../report/lasso.ts";
 import { useNotation } from "../report/notation.ts";
 import type { TraceStep } from "../walk/trace.ts";
@@ -18,160 +18,156 @@ export type Theme = "light" | "dark" | "system";
 /** A trace with more steps than this opens with only the causes of the failure shown. */
 const LONG = 20;
 
-export type UiState = ReturnType<typeof createUiState>;
-
-/** `reports` is null on a live page. */
-export function createUiState(source: ReadonlySignal<Snapshot>, reports: ReportSource | null) {
-  const isLive = reports === null;
-  // A live page manages its URL itself (see live.ts), and always opens at the last step.
-  const start = targetOf(isLive ? "" : location.hash);
-  const snapshot = signal(source.value);
-  const traceAt = signal(Math.min(start.trace, snapshot.value.traces.length - 1));
-  const hiddenLanes = signal<ReadonlySet<string>>(new Set());
+export class UiState {
+  /** Null on a live page. */
+  readonly reports: ReportSource | null;
+  readonly snapshot: Signal<Snapshot>;
+  readonly traceAt = signal(0);
+  /** The step that the user asked for. It may lie beyond the end of the trace. */
+  readonly #wanted = signal(0);
+  readonly search = signal("");
+  readonly changedOnly = signal(false);
+  readonly whyOpen = signal(true);
+  readonly theme = signal<Theme>("system");
+  readonly helpOpen = signal(false);
+  /** While this is true, all rows are drawn instead of only the visible rows. */
+  readonly printing = signal(false);
+  readonly hiddenLanes = signal<ReadonlySet<string>>(new Set());
   /** The user's choice for `causeOnly`. Null until the user chooses, so that the trace's default applies. */
-  const causeChoice = signal<boolean | null>(null);
+  readonly #causeChoice = signal<boolean | null>(null);
   /** A status message for screen readers. */
-  const notice = signal("");
+  readonly notice = signal("");
 
-  const trace = computed<ShownTrace>(() => snapshot.value.traces[traceAt.value] ?? snapshot.value.traces[0]);
-  const steps = computed(() => trace.value.steps);
+  readonly trace = computed<ShownTrace>(
+    () => this.snapshot.value.traces[this.traceAt.value] ?? this.snapshot.value.traces[0],
+  );
+  readonly steps = computed(() => this.trace.value.steps);
   /** The position of the first step of a lasso's loop; null if no step repeats. */
-  const loopStart = computed(() => {
-    const ending = trace.value.failure?.ending;
-    return ending !== undefined && repeats(ending, steps.value.length - 1) ? ending.loopTo + 1 : null;
+  readonly loopStart = computed(() => {
+    const ending = this.trace.value.failure?.ending;
+    return ending !== undefined && repeats(ending, this.steps.value.length - 1) ? ending.loopTo + 1 : null;
   });
-  const wanted = signal(start.step);
   /** The position of the selected step; -1 if the trace is empty. */
-  const position = computed(() => Math.min(Math.max(0, wanted.value), steps.value.length - 1));
-  const diagram = computed<Diagram>(() => diagramOf(trace.value, snapshot.value.subject));
-  const lanes = computed(() => diagram.value.lanes.filter(({ name }) => !hiddenLanes.value.has(name)));
+  readonly position = computed(() => Math.min(Math.max(0, this.#wanted.value), this.steps.value.length - 1));
+  readonly diagram = computed<Diagram>(() => diagramOf(this.trace.value, this.snapshot.value.subject));
+  readonly lanes = computed(() =>
+    this.diagram.value.lanes.filter(({ name }) => !this.hiddenLanes.value.has(name)),
+  );
   /** Whether only the causes of the failure are shown. This is the default for a long trace. */
-  const causeOnly = computed(
-    () => causeChoice.value ?? (steps.value.length - 1 > LONG && diagram.value.chain.size > 0),
+  readonly causeOnly = computed(
+    () =>
+      this.#causeChoice.value ?? (this.steps.value.length - 1 > LONG && this.diagram.value.chain.size > 0),
   );
-  const shown = computed(() =>
-    shownSteps(steps.value, diagram.value, { hiddenLanes: hiddenLanes.value, causeOnly: causeOnly.value }),
+  readonly shown = computed(() =>
+    shownSteps(this.steps.value, this.diagram.value, {
+      hiddenLanes: this.hiddenLanes.value,
+      causeOnly: this.causeOnly.value,
+    }),
   );
-  const laneNames = computed(() => lanes.value.map(({ name }) => name));
+  readonly #laneNames = computed(() => this.lanes.value.map(({ name }) => name));
+  readonly step = computed<TraceStep | null>(() => this.steps.value[this.position.value] ?? null);
+  readonly before = computed<TraceStep | null>(() => this.steps.value[this.position.value - 1] ?? null);
+  readonly lines = computed(() =>
+    linesOf(this.steps.value, this.diagram.value, this.shown.value, this.#laneNames.value),
+  );
+  /** For each lane: the row intervals in which its node is down. */
+  readonly down = computed(
+    () =>
+      new Map(
+        this.#laneNames.value.map((lane) => [lane, downRows(this.diagram.value, this.shown.value, lane)]),
+      ),
+  );
 
-  // The listener is also called at once, so the notation is set before any value is formatted.
-  source.subscribe((now) => {
+  constructor(source: ReadonlySignal<Snapshot>, reports: ReportSource | null) {
+    this.reports = reports;
+    this.snapshot = signal(source.value);
+    // A live page manages its URL itself (see live.ts), and always opens at the last step.
+    const start = targetOf(reports === null ? "" : location.hash);
+    this.traceAt.value = Math.min(start.trace, source.value.traces.length - 1);
+    this.#wanted.value = start.step;
+    // The listener is also called at once, so the notation is set before any value is formatted.
+    source.subscribe((now) => this.#showSnapshot(now));
+    // Show the step that the URL names, even if the default filter would hide it.
+    if (Number.isFinite(start.step)) this.select(start.step);
+  }
+
+  #showSnapshot(now: Snapshot): void {
+    const isLive = this.reports === null;
     useNotation(now.subject.declared.notation);
-    const was = steps.peek().length;
-    const shown = snapshot.peek().traces;
-    snapshot.value = now;
-    if (!isLive && snapshot.peek().traces !== shown) selectTrace(0);
+    const was = this.steps.peek().length;
+    const tracesBefore = this.snapshot.peek().traces;
+    this.snapshot.value = now;
+    if (!isLive && this.snapshot.peek().traces !== tracesBefore) this.selectTrace(0);
     // When a live path grows or shrinks, select its last step.
-    if (isLive && steps.peek().length !== was) wanted.value = steps.peek().length - 1;
-  });
+    if (isLive && this.steps.peek().length !== was) this.#wanted.value = this.steps.peek().length - 1;
+  }
 
   /** Selects a step. If the step is hidden, clears the filters. */
-  function select(at: number): void {
-    const to = Math.min(Math.max(0, at), steps.value.length - 1);
-    if (!shown.value.includes(to)) showAll();
-    wanted.value = to;
+  select(at: number): void {
+    const to = Math.min(Math.max(0, at), this.steps.value.length - 1);
+    if (!this.shown.value.includes(to)) this.showAll();
+    this.#wanted.value = to;
   }
 
   /** Moves the selection by `rows` visible rows. From the last step of a lasso, +1 goes to the start of the loop. */
-  function move(rows: number): void {
-    if (shown.value.length === 0) return;
-    const row = rowOf(shown.value, position.value);
+  move(rows: number): void {
+    if (this.shown.value.length === 0) return;
+    const row = rowOf(this.shown.value, this.position.value);
     const from = Number.isInteger(row) ? row : rows > 0 ? Math.floor(row) : Math.ceil(row);
-    const last = shown.value.length - 1;
-    const again = loopStart.value;
+    const last = this.shown.value.length - 1;
+    const again = this.loopStart.value;
     if (again !== null && rows === 1 && from === last) {
-      wanted.value = shown.value.find((at) => at >= again)!;
+      this.#wanted.value = this.shown.value.find((at) => at >= again)!;
       return;
     }
-    wanted.value = shown.value[Math.min(Math.max(0, from + rows), last)];
+    this.#wanted.value = this.shown.value[Math.min(Math.max(0, from + rows), last)];
   }
 
   /** Selects the next or the previous step that the failed property depends on. */
-  function moveToRelevant(direction: 1 | -1): void {
-    for (let at = position.value + direction; at >= 0 && at < steps.value.length; at += direction)
-      if (steps.value[at].relevant) {
-        select(at);
+  moveToRelevant(direction: 1 | -1): void {
+    for (let at = this.position.value + direction; at >= 0 && at < this.steps.value.length; at += direction)
+      if (this.steps.value[at].relevant) {
+        this.select(at);
         return;
       }
-    notice.value = direction > 0 ? "No later step is marked ★" : "No earlier step is marked ★";
+    this.notice.value = direction > 0 ? "No later step is marked ★" : "No earlier step is marked ★";
   }
 
-  function selectTrace(at: number): void {
-    traceAt.value = at;
-    hiddenLanes.value = new Set();
-    causeChoice.value = null;
-    wanted.value = Number.POSITIVE_INFINITY;
+  selectTrace(at: number): void {
+    this.traceAt.value = at;
+    this.hiddenLanes.value = new Set();
+    this.#causeChoice.value = null;
+    this.#wanted.value = Number.POSITIVE_INFINITY;
   }
 
-  function toggleLane(name: string): void {
-    const next = new Set(hiddenLanes.value);
+  toggleLane(name: string): void {
+    const next = new Set(this.hiddenLanes.value);
     if (!next.delete(name)) next.add(name);
     // A diagram without lanes would be empty, so hiding the last lane shows all lanes again.
-    hiddenLanes.value = next.size === diagram.value.lanes.length ? new Set() : next;
-    selectShown();
+    this.hiddenLanes.value = next.size === this.diagram.value.lanes.length ? new Set() : next;
+    this.#selectShown();
   }
 
-  function showCauseOnly(only: boolean): void {
-    causeChoice.value = only;
-    selectShown();
+  showCauseOnly(only: boolean): void {
+    this.#causeChoice.value = only;
+    this.#selectShown();
   }
 
-  function showAll(): void {
-    hiddenLanes.value = new Set();
-    causeChoice.value = false;
+  showAll(): void {
+    this.hiddenLanes.value = new Set();
+    this.#causeChoice.value = false;
   }
 
   /** If a filter has hidden the selected step, selects the closest shown step before it. */
-  function selectShown(): void {
-    if (shown.value.length === 0) return;
-    wanted.value = shown.value[Math.floor(rowOf(shown.value, position.value))];
+  #selectShown(): void {
+    if (this.shown.value.length === 0) return;
+    this.#wanted.value = this.shown.value[Math.floor(rowOf(this.shown.value, this.position.value))];
   }
 
-  function open(target: LinkTarget): void {
-    traceAt.value = Math.min(target.trace, snapshot.value.traces.length - 1);
-    select(target.step);
+  open(target: LinkTarget): void {
+    this.traceAt.value = Math.min(target.trace, this.snapshot.value.traces.length - 1);
+    this.select(target.step);
   }
-
-  // Show the step that the URL names, even if the default filter would hide it.
-  if (Number.isFinite(start.step)) select(start.step);
-
-  return {
-    reports,
-    snapshot,
-    traceAt,
-    trace,
-    steps,
-    loopStart,
-    position,
-    step: computed<TraceStep | null>(() => steps.value[position.value] ?? null),
-    before: computed<TraceStep | null>(() => steps.value[position.value - 1] ?? null),
-    diagram,
-    lanes,
-    shown,
-    lines: computed(() => linesOf(steps.value, diagram.value, shown.value, laneNames.value)),
-    /** For each lane: the row intervals in which its node is down. */
-    down: computed(
-      () => new Map(laneNames.value.map((lane) => [lane, downRows(diagram.value, shown.value, lane)])),
-    ),
-    hiddenLanes,
-    causeOnly,
-    search: signal(""),
-    changedOnly: signal(false),
-    whyOpen: signal(true),
-    theme: signal<Theme>("system"),
-    helpOpen: signal(false),
-    /** While this is true, all rows are drawn instead of only the visible rows. */
-    printing: signal(false),
-    notice,
-    select,
-    move,
-    moveToRelevant,
-    selectTrace,
-    toggleLane,
-    showCauseOnly,
-    showAll,
-    open,
-  };
 }
 
 /** Keeps the URL fragment and the selected step in sync, in both directions. */

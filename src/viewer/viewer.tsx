@@ -5,7 +5,7 @@ import { unpackSnapshot } from "./pack.ts";
 import { start } from "./page/app.tsx";
 import { KEYS } from "./page/keys.ts";
 import { fromText, reportSource } from "./report-source.ts";
-import { createUiState, followAddress } from "./ui-state.ts";
+import { followAddress, UiState } from "./ui-state.ts";
 
 async function open(): Promise<void> {
   const data = document.getElementById("data");
@@ -15,7 +15,7 @@ async function open(): Promise<void> {
   const source = reportSource(unpackSnapshot(await fromText(own)));
   let carried = carriedIn(location.hash);
   if (carried !== "") await source.openLink(carried);
-  const ui = createUiState(source.snapshot, source);
+  const ui = new UiState(source.snapshot, source);
   followAddress(ui);
   start(ui, root, KEYS);
   source.snapshot.subscribe(({ subject: { spec, verdict } }) => {

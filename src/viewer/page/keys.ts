@@ -69,7 +69,7 @@ export const KEYS: readonly Key[] = [
 ];
 
 /** The additional keys of a live page. */
-export function liveKeys({ state, pick, backTo }: LiveSource): Key[] {
+export function liveKeys(source: LiveSource): Key[] {
   return [
     {
       keys: ["1", "2", "3", "4", "5", "6", "7", "8", "9"],
@@ -77,14 +77,15 @@ export function liveKeys({ state, pick, backTo }: LiveSource): Key[] {
       meaning: "take the step with this number",
       act: (v, key) => {
         const index = Number(key) - 1;
-        if (v.position.value === v.steps.value.length - 1 && index < state.value.offers.length) pick(index);
+        if (v.position.value === v.steps.value.length - 1 && index < source.state.value.offers.length)
+          source.pick(index);
       },
     },
     {
       keys: ["Backspace"],
       shown: "Backspace",
       meaning: "undo the last step",
-      act: (v) => v.steps.value.length > 0 && backTo(v.steps.value.length - 2),
+      act: (v) => v.steps.value.length > 0 && source.backTo(v.steps.value.length - 2),
     },
   ];
 }
