@@ -9,6 +9,7 @@
  * steps. As in a check, a state outside the constraint can be entered but is not expanded.
  */
 
+import { BreadthFirst } from "../util/breadth-first.ts";
 import { cached } from "../util/maps.ts";
 import type { Parts, Stepper, Successor } from "../walk/stepper.ts";
 import { MemoizedSteps, type Numbers } from "./memoized-steps.ts";
@@ -73,10 +74,8 @@ export function behavioursOf(stepper: Stepper, observer: Observer, statesMax: nu
     steps.firstStep.push(steps.label.length);
   };
   const memoized = new MemoizedSteps(stepper);
-  const idOf = new Map<string, number>();
-  // The queue, indexed by state id minus FIRST. An entry becomes null when its state is expanded.
-  const waiting: (Numbers | null)[] = [];
-  const enter = (state: Numbers): number => cached(idOf, state.join(), () => FIRST + waiting.push(state) - 1);
+  const states = new BreadthFirst<Numbers>();
+  const enter = (state: Numbers): number => FIRST + states.add(state.join(), state);
   addState(
     stepper
       .initialStates()
@@ -84,11 +83,11 @@ export function behavioursOf(stepper: Stepper, observer: Observer, statesMax: nu
   );
   // ENDED has no steps.
   addState([]);
-  let next = 0;
-  // Test the limit only between states, so that every state is either fully expanded or not at all.
-  for (; next < waiting.length && waiting.length <= statesMax; next++) {
-    const state = waiting[next]!;
-    waiting[next] = null;
+  let expandedCount = 0;
+  for (const { state } of states) {
+    // Test the limit only between states, so that every state is either fully expanded or not at all.
+    if (states.size > statesMax) break;
+    expandedCount++;
     const parts = memoized.partsOf(state);
     const isInside = stepper.isInside(parts);
     const { successors, cut } = isInside ? memoized.expand(state) : { successors: [], cut: true };
@@ -97,10 +96,10 @@ export function behavioursOf(stepper: Stepper, observer: Observer, statesMax: nu
       addState(label === HIDDEN ? [] : [[label, ENDED]]);
     } else addState(successors.map((one) => [labels.idOf(observer.step(parts, one)), enter(one.numbers)]));
   }
-  for (let at = next; at < waiting.length; at++) addState([]);
+  for (let at = expandedCount; at < states.size; at++) addState([]);
   return {
-    stateCount: FIRST + waiting.length,
-    expandedCount: FIRST + next,
+    stateCount: FIRST + states.size,
+    expandedCount: FIRST + expandedCount,
     firstStep: Int32Array.from(steps.firstStep),
     label: Int32Array.from(steps.label),
     target: Int32Array.from(steps.target),

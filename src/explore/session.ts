@@ -13,6 +13,7 @@ import type { PropertyDefinition, SourceLocation } from "../spec/model/definitio
 import type { Model } from "../spec/model/model.ts";
 import { noInitialState } from "../spec/model/wording.ts";
 import type { StateView } from "../spec/state/state.ts";
+import { BreadthFirst } from "../util/breadth-first.ts";
 import { cached, firstByKey } from "../util/maps.ts";
 import { differentInitialStates, stepChoice } from "../walk/choice.ts";
 import { failedProperties, reachedAt } from "../walk/evaluate.ts";
@@ -162,30 +163,28 @@ export class Session {
     const { path: start, states } = this.#follow(path);
     const here = expectState(states.at(-1));
     if (this.#asked(here, test)) return { path: start, states: 1, depth: 0, isCut: false, ended: "found" };
-    const seen = new Set([this.#stepper.keyOf(here)]);
+    const seen = new BreadthFirst<{ path: Path; parts: Parts; isInside: boolean }>();
+    // The user may have stepped outside a constraint. The first state is expanded even then.
+    seen.add(this.#stepper.keyOf(here), { path: start, parts: here, isInside: true });
     let isCut = false;
-    let level = [{ path: start, parts: here }];
     let farthest = 0;
-    for (let depth = 1; level.length > 0; depth++) {
-      const next: typeof level = [];
-      for (const { path: before, parts: from } of level) {
-        isCut ||= this.#stepper.expand(from).cut;
-        for (const [choice, { parts }] of this.#choicesAt(from).entries()) {
-          const key = this.#stepper.keyOf(parts);
-          if (seen.has(key)) continue;
-          const progress = { path: null, states: seen.size, depth, isCut };
-          if (isStopped()) return { ...progress, ended: "stopped" };
-          if (seen.size >= statesMax) return { ...progress, ended: "limit" };
-          seen.add(key);
-          farthest = depth;
-          const after = [...before, choice];
-          if (this.#asked(parts, test))
-            return { ...progress, states: seen.size, path: after, ended: "found" };
-          if (this.#stepper.isInside(parts)) next.push({ path: after, parts });
-          else isCut = true;
-        }
+    for (const { state: from, depth } of seen) {
+      farthest = depth;
+      if (!from.isInside) continue;
+      isCut ||= this.#stepper.expand(from.parts).cut;
+      for (const [choice, { parts }] of this.#choicesAt(from.parts).entries()) {
+        const key = this.#stepper.keyOf(parts);
+        if (seen.has(key)) continue;
+        const progress = { path: null, states: seen.size, depth: depth + 1, isCut };
+        if (isStopped()) return { ...progress, ended: "stopped" };
+        if (seen.size >= statesMax) return { ...progress, ended: "limit" };
+        const after = [...from.path, choice];
+        if (this.#asked(parts, test))
+          return { ...progress, states: seen.size + 1, path: after, ended: "found" };
+        const isInside = this.#stepper.isInside(parts);
+        isCut ||= !isInside;
+        seen.add(key, { path: after, parts, isInside });
       }
-      level = next;
     }
     return { path: null, states: seen.size, depth: farthest, isCut, ended: "all" };
   }

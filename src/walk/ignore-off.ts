@@ -15,6 +15,7 @@ import {
 import type { PropertyDefinition } from "../spec/model/definitions.ts";
 import type { Model } from "../spec/model/model.ts";
 import type { IgnoreOff } from "../spec/state/ignoring.ts";
+import { BreadthFirst } from "../util/breadth-first.ts";
 import { type Parts, readerOf, Stepper, type Successor } from "./stepper.ts";
 
 export interface Walk {
@@ -38,14 +39,13 @@ export function withNeededMessages(model: Model, walk: Walk): Model {
 
 function firstReason(stepper: Stepper, { properties, statesMax }: Walk): IgnoreOff | null {
   const checked = stepper.model.checkedProperties(properties);
-  const states = new Map(stepper.initialStates().map((parts) => [stepper.keyOf(parts), parts]));
-  let count = 0;
-  // The map is also the queue: the loop visits the entries that it adds.
-  for (const parts of states.values()) {
-    if (++count > statesMax) break;
+  const states = new BreadthFirst<Parts>();
+  for (const parts of stepper.initialStates()) states.add(stepper.keyOf(parts), parts);
+  for (const { state: parts, index } of states) {
+    if (index >= statesMax) break;
     const successors = stepper.isInside(parts) ? stepper.expand(parts).successors : [];
     for (const reason of reasonsIn(stepper, checked, parts, successors)) return reason;
-    for (const { parts: next } of successors) states.set(stepper.keyOf(next), next);
+    for (const { parts: next } of successors) states.add(stepper.keyOf(next), next);
   }
   return null;
 }

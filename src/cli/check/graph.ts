@@ -5,6 +5,7 @@
  */
 import type { SearchOptions } from "../../search/result.ts";
 import type { Model } from "../../spec/model/model.ts";
+import { BreadthFirst } from "../../util/breadth-first.ts";
 import { withNeededMessages } from "../../walk/ignore-off.ts";
 import { type Expansion, type Parts, type PropertyInstance, Stepper } from "../../walk/stepper.ts";
 import type { ItfState } from "../../walk/trace.ts";
@@ -52,7 +53,9 @@ export interface GraphOptions extends Pick<SearchOptions, "depthMax" | "properti
 interface Found extends Pick<GraphState, "number" | "initial" | "depth" | "from" | "unexplored"> {
   readonly parts: Parts;
   /** Null if the state is not explored. */
-  expansion: Expansion | null;
+  readonly expansion: Expansion | null;
+  /** The state number of each successor in `expansion`. */
+  readonly targets: readonly number[];
 }
 
 /**
@@ -61,23 +64,22 @@ interface Found extends Pick<GraphState, "number" | "initial" | "depth" | "from"
  */
 export function exploreGraph(model: Model, options: GraphOptions): StateGraph | null {
   const stepper = new Stepper(withNeededMessages(model, options));
-  const byKey = findStates(stepper, options);
-  if (byKey === null) return null;
-  const found = [...byKey.values()];
+  const found = findStates(stepper, options);
+  if (found === null) return null;
   const checked = new Set(model.checkedProperties(options.properties).map(({ name }) => name));
   const wanted = ({ property }: PropertyInstance): boolean => checked.has(property.name);
-  const steps = found.flatMap(({ parts, number, expansion }) =>
+  const steps = found.flatMap(({ parts, number, expansion, targets }) =>
     (expansion?.successors ?? []).map(
-      (successor): GraphStep => ({
+      (successor, at): GraphStep => ({
         from: number,
-        to: byKey.get(stepper.keyOf(successor.parts))!.number,
+        to: targets[at],
         action: successor.text,
         fault: successor.fault !== null,
         violated: stepper.violatedSteps(parts, successor).filter(wanted).map(nameOf),
       }),
     ),
   );
-  const states = found.map(({ parts, expansion, ...place }): GraphState => {
+  const states = found.map(({ parts, expansion, targets: _, ...place }): GraphState => {
     const broken = stepper.violatedInvariants(parts).filter(wanted).map(nameOf);
     const thrown = (expansion?.errors ?? []).map(({ text, message }) => `${text}: ${message.split("\n")[0]}`);
     const isEnd = expansion?.successors.length === 0 && expansion.errors.length === 0;
@@ -97,32 +99,23 @@ export function exploreGraph(model: Model, options: GraphOptions): StateGraph | 
 }
 
 /** Finds all states without evaluating properties, so that a model that is too large is rejected cheaply. */
-function findStates(stepper: Stepper, { statesMax, depthMax }: GraphOptions): Map<string, Found> | null {
-  const byKey = new Map<string, Found>();
-  const add = (parts: Parts, from: Found | null): void => {
-    const key = stepper.keyOf(parts);
-    if (byKey.has(key)) return;
-    const depth = from === null ? 0 : from.depth + 1;
-    byKey.set(key, {
-      parts,
-      number: byKey.size + 1,
-      initial: from === null,
-      depth,
-      from: from?.number ?? null,
-      unexplored:
-        stepper.constraintsBroken(parts).length > 0 ? "constraint" : depth === depthMax ? "depth" : null,
-      expansion: null,
-    });
-  };
+function findStates(stepper: Stepper, { statesMax, depthMax }: GraphOptions): Found[] | null {
+  const states = new BreadthFirst<Pick<Found, "parts" | "from">>();
+  const add = (parts: Parts, from: number | null): number =>
+    states.add(stepper.keyOf(parts), { parts, from }) + 1;
   for (const parts of stepper.initialStates()) add(parts, null);
-  // The map is also the queue: it grows during the iteration.
-  for (const state of byKey.values()) {
-    if (byKey.size > statesMax) return null;
-    if (state.unexplored !== null) continue;
-    state.expansion = stepper.expand(state.parts);
-    for (const { parts } of state.expansion.successors) add(parts, state);
+  const found: Found[] = [];
+  for (const { state, index, depth } of states) {
+    if (states.size > statesMax) return null;
+    const { parts, from } = state;
+    const number = index + 1;
+    const isOutside = stepper.constraintsBroken(parts).length > 0;
+    const unexplored = isOutside ? "constraint" : depth === depthMax ? "depth" : null;
+    const expansion = unexplored === null ? stepper.expand(parts) : null;
+    const targets = (expansion?.successors ?? []).map((successor) => add(successor.parts, number));
+    found.push({ parts, number, initial: from === null, depth, from, unexplored, expansion, targets });
   }
-  return byKey;
+  return found;
 }
 
 function nameOf({ property, instance }: PropertyInstance): string {
