@@ -6,7 +6,7 @@ import type { Program } from "../program.ts";
 import type { Split } from "../split/views.ts";
 import type { Term } from "../terms/term.ts";
 import { judgesOf } from "./judge.ts";
-import { dividerOf, type Piece } from "./pieces.ts";
+import { Divider, type Piece } from "./pieces.ts";
 import { profileOf } from "./sampling-profile.ts";
 import { ONE_ROW, type TlaAction } from "./split.ts";
 
@@ -16,7 +16,7 @@ const divisions = new WeakMap<Program, Map<string, Division>>();
 
 export class Division {
   readonly #program: Program;
-  readonly #divider: (kind: "action" | "predicate") => ReturnType<typeof dividerOf>;
+  readonly #divider: (kind: "action" | "predicate") => Divider;
   readonly #actions = new Map<TlaAction, Pieces<Solver>>();
   readonly #predicates = new Map<Term, Pieces<Compiled<boolean>>>();
 
@@ -33,7 +33,7 @@ export class Division {
   constructor(program: Program, splits: readonly Split[], divides: boolean) {
     const judgeOf = divides ? judgesOf(program, splits, profileOf(program).sample) : null;
     this.#program = program;
-    this.#divider = (kind) => dividerOf(program, splits, judgeOf?.(kind) ?? (() => false));
+    this.#divider = (kind) => new Divider(program, splits, judgeOf?.(kind) ?? (() => false));
   }
 
   action(action: TlaAction): Pieces<Solver> {

@@ -19,300 +19,316 @@ const CHAINS = new Map<string, Operator>(
   Object.entries({ "/\\": "and", "\\/": "or", "\\X": "product" } as const),
 );
 
-export function expressionReader(cursor: Cursor, letUnit: () => Unit) {
-  // The column of the innermost bullet.
-  let margin = -1;
-  let nesting = 0;
-  // For each symbol that opens an expression, the function that reads the rest.
-  const readers = new Map<string, (opening: Token) => Expression>([
-    ["(", parentheses],
-    ["{", braces],
-    ["[", brackets],
-    ["<<", angles],
-    ["IF", ifThenElse],
-    ["CASE", cases],
-    ["LET", letIn],
-    ["LAMBDA", lambda],
-    ["WF_", fairness],
-    ["SF_", fairness],
-    ["@", ({ place }) => named({ name: "@", place, args: [] })],
-    ...["\\A", "\\E", "\\AA", "\\EE", "CHOOSE"].map((symbol) => [symbol, quantifier] as const),
-  ]);
-  return { expression, argument, bounds: boundList };
+/** Reads the rest of an expression, after the token that opens it. */
+type RestReader = (this: ExpressionReader, opening: Token) => Expression;
 
-  function expression(waiting: Waiting | null = null): Expression {
-    if (++nesting > NESTING_MAX) throw cursor.unexpected(`at most ${NESTING_MAX} levels of nesting`);
-    let left = operand();
+export class ExpressionReader {
+  readonly #cursor: Cursor;
+  /** Reads one definition of a LET. */
+  readonly #letUnit: () => Unit;
+  /** The column of the innermost bullet. */
+  #margin = -1;
+  #nesting = 0;
+  /** For each symbol that opens an expression, the function that reads the rest. */
+  readonly #readers = new Map<string, RestReader>([
+    ["(", this.#parentheses],
+    ["{", this.#braces],
+    ["[", this.#brackets],
+    ["<<", this.#angles],
+    ["IF", this.#ifThenElse],
+    ["CASE", this.#cases],
+    ["LET", this.#letIn],
+    ["LAMBDA", this.#lambda],
+    ["WF_", this.#fairness],
+    ["SF_", this.#fairness],
+    ["@", ({ place }) => named({ name: "@", place, args: [] })],
+    ...["\\A", "\\E", "\\AA", "\\EE", "CHOOSE"].map((symbol) => [symbol, this.#quantifier] as const),
+  ]);
+
+  constructor(cursor: Cursor, letUnit: () => Unit) {
+    this.#cursor = cursor;
+    this.#letUnit = letUnit;
+  }
+
+  expression(waiting: Waiting | null = null): Expression {
+    if (++this.#nesting > NESTING_MAX)
+      throw this.#cursor.unexpected(`at most ${NESTING_MAX} levels of nesting`);
+    let left = this.#operand();
     for (;;) {
-      const symbol = following();
+      const symbol = this.#following();
       const precedence = INFIX.get(symbol);
-      if (precedence === undefined || !bindsTighter(symbol, precedence, waiting)) break;
+      if (precedence === undefined || !this.#bindsTighter(symbol, precedence, waiting)) break;
       const chain = CHAINS.get(symbol);
-      const { place } = cursor.peek();
+      const { place } = this.#cursor.peek();
       const args = [left];
       do {
-        cursor.next();
-        args.push(expression({ ...precedence, symbol }));
-      } while (chain !== undefined && following() === symbol);
+        this.#cursor.next();
+        args.push(this.expression({ ...precedence, symbol }));
+      } while (chain !== undefined && this.#following() === symbol);
       left = chain ? form(chain, args, left.place) : named({ name: symbol, place, args }, left.place);
     }
-    nesting--;
+    this.#nesting--;
     return left;
   }
 
   /** Reads an expression, or an operator symbol without operands. */
-  function argument(): Expression {
-    const symbol = cursor.symbol();
-    const isAlone = [",", ")"].includes(cursor.symbol(1));
-    const beginsExpression = PREFIX.has(symbol) || cursor.peek().isBullet;
+  argument(): Expression {
+    const symbol = this.#cursor.symbol();
+    const isAlone = [",", ")"].includes(this.#cursor.symbol(1));
+    const beginsExpression = PREFIX.has(symbol) || this.#cursor.peek().isBullet;
     if (isOperator(symbol) && (isAlone || !beginsExpression))
-      return named({ ...cursor.nextAsName(), args: [] });
-    return expression();
+      return named({ ...this.#cursor.nextAsName(), args: [] });
+    return this.expression();
   }
 
-  function boundList(): BoundSyntax[] {
-    return cursor.list(() => oneBound(true)).flat();
+  bounds(): BoundSyntax[] {
+    return this.#cursor.list(() => this.#oneBound(true)).flat();
   }
 
-  function oneBound(needsSet: boolean): BoundSyntax[] {
-    const isTuple = cursor.take("<<");
-    const names = cursor.list(() => cursor.name());
-    if (isTuple) cursor.expect(">>");
-    const hasSet = needsSet || cursor.symbol() !== ":";
-    if (hasSet) cursor.expect("\\in");
-    const set = hasSet ? expression() : null;
+  #oneBound(needsSet: boolean): BoundSyntax[] {
+    const isTuple = this.#cursor.take("<<");
+    const names = this.#cursor.list(() => this.#cursor.name());
+    if (isTuple) this.#cursor.expect(">>");
+    const hasSet = needsSet || this.#cursor.symbol() !== ":";
+    if (hasSet) this.#cursor.expect("\\in");
+    const set = hasSet ? this.expression() : null;
     return isTuple ? [{ names, isTuple, set }] : names.map((name) => ({ names: [name], isTuple, set }));
   }
 
   /** Returns the next symbol, or "" if that token ends the current list item by being at or left of its bullet. */
-  function following(): string {
-    return cursor.peek().indent > margin ? cursor.symbol() : "";
+  #following(): string {
+    return this.#cursor.peek().indent > this.#margin ? this.#cursor.symbol() : "";
   }
 
-  function bindsTighter(symbol: string, { low, high }: Precedence, waiting: Waiting | null): boolean {
+  #bindsTighter(symbol: string, { low, high }: Precedence, waiting: Waiting | null): boolean {
     if (waiting === null || low > waiting.high) return true;
     if (high < waiting.low || (symbol === waiting.symbol && waiting.isAssociative)) return false;
     throw new TlaError(
       "syntax",
-      cursor.peek().place,
+      this.#cursor.peek().place,
       `precedence conflict between ${waiting.symbol} and ${symbol}; add parentheses`,
     );
   }
 
-  function operand(): Expression {
-    const symbol = cursor.symbol();
-    if (cursor.peek().isBullet) return bullets();
+  #operand(): Expression {
+    const symbol = this.#cursor.symbol();
+    if (this.#cursor.peek().isBullet) return this.#bullets();
     const precedence = PREFIX.get(symbol);
-    if (precedence === undefined) return suffixes(primary());
-    const { place } = cursor.next();
+    if (precedence === undefined) return this.#suffixes(this.#primary());
+    const { place } = this.#cursor.next();
     const name = symbol === "-" ? "-." : symbol;
-    return named({ name, place, args: [expression({ ...precedence, symbol })] });
+    return named({ name, place, args: [this.expression({ ...precedence, symbol })] });
   }
 
-  function bullets(): Expression {
-    const { text, indent, place } = cursor.peek();
-    const outer = margin;
-    margin = indent;
+  #bullets(): Expression {
+    const { text, indent, place } = this.#cursor.peek();
+    const outer = this.#margin;
+    this.#margin = indent;
     const items: Expression[] = [];
-    while (cursor.peek().indent === indent && cursor.peek().isBullet && cursor.take(text)) {
-      if (cursor.peek().indent <= indent) throw cursor.unexpected(`an expression to the right of ${text}`);
-      items.push(expression());
+    while (this.#cursor.peek().indent === indent && this.#cursor.peek().isBullet && this.#cursor.take(text)) {
+      if (this.#cursor.peek().indent <= indent)
+        throw this.#cursor.unexpected(`an expression to the right of ${text}`);
+      items.push(this.expression());
     }
-    margin = outer;
+    this.#margin = outer;
     return form(CHAINS.get(text)!, items, place);
   }
 
-  function suffixes(first: Expression): Expression {
+  #suffixes(first: Expression): Expression {
     for (let left = first; ; ) {
-      const symbol = following();
-      if (POSTFIX.has(symbol)) left = named({ ...cursor.nextAsName(), args: [left] }, left.place);
-      else if (symbol === "[" || symbol === ".") left = form("apply", [left, key()], left.place);
+      const symbol = this.#following();
+      if (POSTFIX.has(symbol)) left = named({ ...this.#cursor.nextAsName(), args: [left] }, left.place);
+      else if (symbol === "[" || symbol === ".") left = form("apply", [left, this.#key()], left.place);
       else return left;
     }
   }
 
   /** Reads `.field` or `[a, b]`. */
-  function key(): Expression {
-    if (cursor.take(".")) return field();
-    const opening = cursor.peek();
-    cursor.expect("[");
-    const keys = cursor.list(() => expression());
-    cursor.expect("]", opening);
+  #key(): Expression {
+    if (this.#cursor.take(".")) return this.#field();
+    const opening = this.#cursor.peek();
+    this.#cursor.expect("[");
+    const keys = this.#cursor.list(() => this.expression());
+    this.#cursor.expect("]", opening);
     return keys.length === 1 ? keys[0] : form("tuple", keys, opening.place);
   }
 
-  function field(): Expression {
-    const isKeyword = /^[A-Z]+$/.test(cursor.symbol());
-    const { name, place } = isKeyword ? cursor.nextAsName() : cursor.name("the name of a field");
+  #field(): Expression {
+    const isKeyword = /^[A-Z]+$/.test(this.#cursor.symbol());
+    const { name, place } = isKeyword ? this.#cursor.nextAsName() : this.#cursor.name("the name of a field");
     return { kind: "string", text: name, place };
   }
 
-  function primary(): Expression {
-    const token = cursor.peek();
+  #primary(): Expression {
+    const token = this.#cursor.peek();
     const { kind, text, place } = token;
-    if (kind === "name" || kind === "step" || (isOperator(cursor.symbol()) && cursor.symbol(1) === "("))
-      return nameOrLabel();
-    const read = kind === "symbol" ? readers.get(text) : null;
-    if (kind === "end" || read === undefined) throw cursor.unexpected("an expression");
-    cursor.next();
-    if (read !== null) return read(token);
+    if (
+      kind === "name" ||
+      kind === "step" ||
+      (isOperator(this.#cursor.symbol()) && this.#cursor.symbol(1) === "(")
+    )
+      return this.#nameOrLabel();
+    const read = kind === "symbol" ? this.#readers.get(text) : null;
+    if (kind === "end" || read === undefined) throw this.#cursor.unexpected("an expression");
+    this.#cursor.next();
+    if (read !== null) return read.call(this, token);
     if (kind === "string") return { kind, text, place };
     if (kind === "number") return { kind, value: Number(text), written: token.written, place };
     return { kind: "unsupported", construct: `the real number ${text}`, remedy: "use integers", place };
   }
 
-  function nameOrLabel(): Expression {
-    const first = applied();
+  #nameOrLabel(): Expression {
+    const first = this.#applied();
     const { name, place } = first;
-    if (cursor.take("::")) return { kind: "group", label: name, body: expression(), place };
+    if (this.#cursor.take("::")) return { kind: "group", label: name, body: this.expression(), place };
     const parts = [first];
-    while (following() === "!" && cursor.take("!")) parts.push(applied());
+    while (this.#following() === "!" && this.#cursor.take("!")) parts.push(this.#applied());
     return { kind: "name", parts, place };
   }
 
-  function applied(): Applied {
-    const { kind, place } = cursor.peek();
-    if (kind === "end") throw cursor.unexpected("a name");
-    const name = cursor.symbol() === "(" ? "" : cursor.next().text;
-    if (following() !== "(") return { name, place, args: [] };
-    const opening = cursor.next();
-    const given = cursor.list(() => cursor.withText(() => argument()));
-    cursor.expect(")", opening);
+  #applied(): Applied {
+    const { kind, place } = this.#cursor.peek();
+    if (kind === "end") throw this.#cursor.unexpected("a name");
+    const name = this.#cursor.symbol() === "(" ? "" : this.#cursor.next().text;
+    if (this.#following() !== "(") return { name, place, args: [] };
+    const opening = this.#cursor.next();
+    const given = this.#cursor.list(() => this.#cursor.withText(() => this.argument()));
+    this.#cursor.expect(")", opening);
     return { name, place, args: given.map(([arg]) => arg), written: given.map(([, text]) => text) };
   }
 
-  function parentheses(opening: Token): Expression {
-    const body = expression();
-    cursor.expect(")", opening);
+  #parentheses(opening: Token): Expression {
+    const body = this.expression();
+    this.#cursor.expect(")", opening);
     return { kind: "group", label: null, body, place: opening.place };
   }
 
-  function braces(opening: Token): Expression {
+  #braces(opening: Token): Expression {
     const { place } = opening;
-    const items = cursor.symbol() === "}" ? [] : cursor.list(() => expression());
+    const items = this.#cursor.symbol() === "}" ? [] : this.#cursor.list(() => this.expression());
     let set = form("set", items, place);
-    if (items.length === 1 && cursor.take(":")) {
+    if (items.length === 1 && this.#cursor.take(":")) {
       const bound = asBound(items[0]);
       set = bound
-        ? { kind: "binder", binder: "filter", bounds: [bound], body: expression(), place }
-        : { kind: "binder", binder: "map", bounds: boundList(), body: items[0], place };
+        ? { kind: "binder", binder: "filter", bounds: [bound], body: this.expression(), place }
+        : { kind: "binder", binder: "map", bounds: this.bounds(), body: items[0], place };
     }
-    cursor.expect("}", opening);
+    this.#cursor.expect("}", opening);
     return set;
   }
 
-  function brackets(opening: Token): Expression {
+  #brackets(opening: Token): Expression {
     const { place } = opening;
-    const separator = cursor.symbol(1);
+    const separator = this.#cursor.symbol(1);
     let made: Expression;
     if (separator === "|->" || separator === ":") {
-      const fields = cursor.list(() => [field(), after(separator)]);
+      const fields = this.#cursor.list(() => [this.#field(), this.#after(separator)]);
       made = form(separator === ":" ? "records" : "record", fields.flat(), place);
-    } else if (isFunctionAhead())
-      made = { kind: "binder", binder: "function", bounds: boundList(), body: after("|->"), place };
+    } else if (isFunctionAhead(this.#cursor))
+      made = { kind: "binder", binder: "function", bounds: this.bounds(), body: this.#after("|->"), place };
     else {
-      made = expression();
-      if (cursor.take("]_")) return form("[A]_v", [made, readSubscript()], place);
-      if (cursor.take("->")) made = form("functions", [made, expression()], place);
-      else if (!cursor.take("EXCEPT")) throw cursor.unexpected("EXCEPT, ->, |-> or ]_");
+      made = this.expression();
+      if (this.#cursor.take("]_")) return form("[A]_v", [made, this.#readSubscript()], place);
+      if (this.#cursor.take("->")) made = form("functions", [made, this.expression()], place);
+      else if (!this.#cursor.take("EXCEPT")) throw this.#cursor.unexpected("EXCEPT, ->, |-> or ]_");
       else
-        do made = change(made, place);
-        while (cursor.take(","));
+        do made = this.#change(made, place);
+        while (this.#cursor.take(","));
     }
-    cursor.expect("]", opening);
+    this.#cursor.expect("]", opening);
     return made;
   }
 
-  /** Whether the brackets that were just opened contain `|->` at their top level. */
-  function isFunctionAhead(): boolean {
-    for (let ahead = 0, depth = 0; depth >= 0 && cursor.peek(ahead).kind !== "end"; ahead++) {
-      const symbol = cursor.symbol(ahead);
-      if (depth === 0 && (symbol === "|->" || symbol === "EXCEPT")) return symbol === "|->";
-      if (symbol === "[") depth++;
-      else if (symbol === "]" || symbol === "]_") depth--;
-    }
-    return false;
+  #change(base: Expression, place: Place): Expression {
+    this.#cursor.expect("!");
+    const path = [this.#key()];
+    while ([".", "["].includes(this.#cursor.symbol())) path.push(this.#key());
+    return { kind: "except", base, path, body: this.#after("="), place };
   }
 
-  function change(base: Expression, place: Place): Expression {
-    cursor.expect("!");
-    const path = [key()];
-    while ([".", "["].includes(cursor.symbol())) path.push(key());
-    return { kind: "except", base, path, body: after("="), place };
-  }
-
-  function angles(opening: Token): Expression {
-    const items = cursor.symbol() === ">>" ? [] : cursor.list(() => expression());
-    if (items.length === 1 && cursor.take(">>_"))
-      return form("<<A>>_v", [items[0], readSubscript()], opening.place);
-    cursor.expect(">>", opening);
+  #angles(opening: Token): Expression {
+    const items = this.#cursor.symbol() === ">>" ? [] : this.#cursor.list(() => this.expression());
+    if (items.length === 1 && this.#cursor.take(">>_"))
+      return form("<<A>>_v", [items[0], this.#readSubscript()], opening.place);
+    this.#cursor.expect(">>", opening);
     return form("tuple", items, opening.place);
   }
 
   /** Reads the subscript `v` of `[A]_v` or `WF_v(A)`. After WF_ or SF_, `(A)` is not read as arguments of `v`. */
-  function readSubscript(isOfFairness = false): Expression {
-    const { kind, place } = cursor.peek();
-    if (kind !== "name" || !isOfFairness) return primary();
+  #readSubscript(isOfFairness = false): Expression {
+    const { kind, place } = this.#cursor.peek();
+    if (kind !== "name" || !isOfFairness) return this.#primary();
     const parts: Applied[] = [];
-    do parts.push(hasOwnArguments() ? applied() : { ...cursor.name(), args: [] });
-    while (cursor.take("!"));
+    do parts.push(hasOwnArguments(this.#cursor) ? this.#applied() : { ...this.#cursor.name(), args: [] });
+    while (this.#cursor.take("!"));
     return { kind: "name", parts, place };
   }
 
-  function hasOwnArguments(): boolean {
-    if (cursor.symbol(1) !== "(") return false;
-    let ahead = 2;
-    for (let depth = 1; depth > 0 && cursor.peek(ahead).kind !== "end"; ahead++)
-      depth += Number(cursor.symbol(ahead) === "(") - Number(cursor.symbol(ahead) === ")");
-    return ["(", "!"].includes(cursor.symbol(ahead));
-  }
-
-  function fairness(opening: Token): Expression {
-    const subscript = readSubscript(true);
-    const action = after("(", opening);
-    cursor.expect(")", opening);
+  #fairness(opening: Token): Expression {
+    const subscript = this.#readSubscript(true);
+    const action = this.#after("(", opening);
+    this.#cursor.expect(")", opening);
     return form(opening.text === "WF_" ? "WF" : "SF", [action, subscript], opening.place);
   }
 
-  function ifThenElse(opening: Token): Expression {
-    const args = [expression(), after("THEN", opening), after("ELSE", opening)];
+  #ifThenElse(opening: Token): Expression {
+    const args = [this.expression(), this.#after("THEN", opening), this.#after("ELSE", opening)];
     return form("if", args, opening.place);
   }
 
-  function cases(opening: Token): Expression {
+  #cases(opening: Token): Expression {
     const args: Expression[] = [];
     do {
-      if (args.length === 0 || !cursor.take("OTHER")) args.push(expression());
-      args.push(after("->", opening));
-    } while (args.length % 2 === 0 && following() === "[]" && cursor.take("[]"));
+      if (args.length === 0 || !this.#cursor.take("OTHER")) args.push(this.expression());
+      args.push(this.#after("->", opening));
+    } while (args.length % 2 === 0 && this.#following() === "[]" && this.#cursor.take("[]"));
     return form("case", args, opening.place);
   }
 
-  function letIn(opening: Token): Expression {
+  #letIn(opening: Token): Expression {
     const units: Unit[] = [];
-    do units.push(letUnit());
-    while (cursor.peek().kind === "name" || ["RECURSIVE", "-."].includes(cursor.symbol()));
-    return { kind: "let", units, body: after("IN", opening), place: opening.place };
+    do units.push(this.#letUnit());
+    while (this.#cursor.peek().kind === "name" || ["RECURSIVE", "-."].includes(this.#cursor.symbol()));
+    return { kind: "let", units, body: this.#after("IN", opening), place: opening.place };
   }
 
-  function lambda(opening: Token): Expression {
-    const parameters = cursor.list(() => cursor.name());
-    return { kind: "lambda", parameters, body: after(":", opening), place: opening.place };
+  #lambda(opening: Token): Expression {
+    const parameters = this.#cursor.list(() => this.#cursor.name());
+    return { kind: "lambda", parameters, body: this.#after(":", opening), place: opening.place };
   }
 
-  function quantifier(opening: Token): Expression {
+  #quantifier(opening: Token): Expression {
     const { text, place } = opening;
-    const bounds = oneBound(false);
-    if (cursor.take(",")) bounds.push(...boundList());
+    const bounds = this.#oneBound(false);
+    if (this.#cursor.take(",")) bounds.push(...this.bounds());
     if (text === "CHOOSE" && bounds.length > 1)
       throw new TlaError("syntax", place, "expected one name or one tuple of names after CHOOSE");
-    return { kind: "binder", binder: text as Binder, bounds, body: after(":", opening), place };
+    return { kind: "binder", binder: text as Binder, bounds, body: this.#after(":", opening), place };
   }
 
-  function after(symbol: string, opening?: Token): Expression {
-    cursor.expect(symbol, opening);
-    return expression();
+  #after(symbol: string, opening?: Token): Expression {
+    this.#cursor.expect(symbol, opening);
+    return this.expression();
   }
+}
+
+/** Whether the brackets that were just opened contain `|->` at their top level. */
+function isFunctionAhead(cursor: Cursor): boolean {
+  for (let ahead = 0, depth = 0; depth >= 0 && cursor.peek(ahead).kind !== "end"; ahead++) {
+    const symbol = cursor.symbol(ahead);
+    if (depth === 0 && (symbol === "|->" || symbol === "EXCEPT")) return symbol === "|->";
+    if (symbol === "[") depth++;
+    else if (symbol === "]" || symbol === "]_") depth--;
+  }
+  return false;
+}
+
+function hasOwnArguments(cursor: Cursor): boolean {
+  if (cursor.symbol(1) !== "(") return false;
+  let ahead = 2;
+  for (let depth = 1; depth > 0 && cursor.peek(ahead).kind !== "end"; ahead++)
+    depth += Number(cursor.symbol(ahead) === "(") - Number(cursor.symbol(ahead) === ")");
+  return ["(", "!"].includes(cursor.symbol(ahead));
 }
 
 export function isOperator(symbol: string): boolean {

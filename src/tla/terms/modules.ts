@@ -18,7 +18,7 @@ import type {
 } from "../syntax/tree.ts";
 import type { Names } from "../values/names.ts";
 import type { Answers } from "./answers.ts";
-import { counted, declareLocal, type Environment, isBuiltInName, resolverOf } from "./resolve.ts";
+import { counted, declareLocal, type Environment, isBuiltInName, Resolver } from "./resolve.ts";
 import { type DefinitionMeaning, isDeclared, type Meaning, Scope } from "./scope.ts";
 import { type Definition, type Giver, type Local, newLocal, type Term, type Variable } from "./term.ts";
 
@@ -50,7 +50,7 @@ export class Modules {
   readonly conflicts = new Map<object, Name>();
   readonly open: ModuleSyntax[] = [];
   readonly root: Scope;
-  readonly #resolver: Instance["resolver"];
+  readonly #resolver: Resolver;
 
   constructor(root: ModuleSyntax, files: ReadonlyMap<string, ModuleSyntax>, names: Names, answers: Answers) {
     this.answers = answers;
@@ -119,7 +119,7 @@ class Instance implements Environment {
   readonly names: Names;
   readonly answers: Answers;
   readonly own: Variable[];
-  readonly resolver = resolverOf(this);
+  readonly resolver = new Resolver(this);
   readonly #all: Modules;
   /** Returns the term that is substituted for a constant or variable. Null for the root module. */
   readonly #substitute: ((declared: Declared) => Term) | null;

@@ -64,10 +64,14 @@ export function declareLocal(scope: Scope, name: Name | Declared, role: "bound" 
   return local;
 }
 
-export function resolverOf(around: Environment) {
-  return { term: termOf, binder: binderOf, argument };
+export class Resolver {
+  readonly #around: Environment;
 
-  function termOf(expression: Expression, scope: Scope): Term {
+  constructor(around: Environment) {
+    this.#around = around;
+  }
+
+  term(expression: Expression, scope: Scope): Term {
     const { place } = expression;
     switch (expression.kind) {
       case "number":
@@ -79,39 +83,39 @@ export function resolverOf(around: Environment) {
           place,
         };
       case "string":
-        return literal(around.names.string(expression.text), place);
+        return literal(this.#around.names.string(expression.text), place);
       case "group":
-        return termOf(expression.body, scope);
+        return this.term(expression.body, scope);
       case "unsupported":
         return expression;
       case "name": {
-        const { arities, call } = callee(expression, scope);
-        return around.answers.to(call(argumentsOf(expression.parts.at(-1)!, arities, scope)));
+        const { arities, call } = this.#callee(expression, scope);
+        return this.#around.answers.to(call(this.#argumentsOf(expression.parts.at(-1)!, arities, scope)));
       }
       case "form":
         if (expression.operator === "record" || expression.operator === "records")
           checkFields(expression.args);
-        return operationOf(
+        return this.#operationOf(
           expression.operator,
-          expression.args.map((arg) => termOf(arg, scope)),
+          expression.args.map((arg) => this.term(arg, scope)),
           place,
         );
       case "binder":
-        return binderOf(expression, scope, null);
+        return this.binder(expression, scope, null);
       case "let": {
         const inner = new Scope(scope);
-        return around
+        return this.#around
           .defineAll(expression.units, inner)
           .reduceRight<Term>(
             (body, local) => ({ kind: "let", local, body, place }),
-            termOf(expression.body, inner),
+            this.term(expression.body, inner),
           );
       }
       case "except": {
         const inner = new Scope(scope);
         const old = declareLocal(inner, { name: "@", place }, "bound");
-        const [base, ...path] = [expression.base, ...expression.path].map((one) => termOf(one, scope));
-        return { kind: "except", base: base, path, old, body: termOf(expression.body, inner), place };
+        const [base, ...path] = [expression.base, ...expression.path].map((one) => this.term(one, scope));
+        return { kind: "except", base: base, path, old, body: this.term(expression.body, inner), place };
       }
       case "lambda":
         throw wrong(
@@ -122,83 +126,91 @@ export function resolverOf(around: Environment) {
   }
 
   /** Resolves a binder. `name` is the function's name in a definition `f[x \in S] == e`, and otherwise null. */
-  function binderOf(
+  binder(
     { binder, bounds: written, body, place }: ExpressionOf<"binder">,
     scope: Scope,
     name: Name | null,
   ): Term {
     const inner = new Scope(scope);
     const bounds = written.map(({ names, isTuple, set }) => ({
-      set: set && termOf(set, scope),
+      set: set && this.term(set, scope),
       locals: names.map((one) => declareLocal(inner, one, "bound")),
       isTuple,
     }));
     const self = name && declareLocal(inner, { name: name.name, place }, "bound");
-    return { kind: "binder", binder, bounds, self, body: termOf(body, inner), place };
+    return { kind: "binder", binder, bounds, self, body: this.term(body, inner), place };
   }
 
   /** Resolves an argument: to a plain term if `arity` is 0, and otherwise to a lambda. */
-  function argument(expression: Expression, arity: number, scope: Scope): Term {
-    if (arity === 0) return termOf(expression, scope);
+  argument(expression: Expression, arity: number, scope: Scope): Term {
+    if (arity === 0) return this.term(expression, scope);
     const { place } = expression;
     if (expression.kind === "lambda" && expression.parameters.length === arity) {
       const inner = new Scope(scope);
       const parameters = expression.parameters.map((one) => declareLocal(inner, one, "parameter"));
-      return { kind: "lambda", parameters, body: termOf(expression.body, inner), place };
+      return { kind: "lambda", parameters, body: this.term(expression.body, inner), place };
     }
     if (expression.kind === "name" && expression.parts.at(-1)!.args.length === 0) {
-      const { arities, call } = callee(expression, scope);
+      const { arities, call } = this.#callee(expression, scope);
       if (arities.length === arity && arities.every((one) => one === 0)) return lambda(arity, call, place);
     }
     throw wrong(place, `expected an operator that takes ${counted(arity)}`);
   }
 
-  function operationOf(operator: Operator, args: readonly Term[], place: Place): Term {
+  #operationOf(operator: Operator, args: readonly Term[], place: Place): Term {
     const term = { kind: "operator", operator, args, place } as const;
     return ["ENABLED", "WF", "SF", "\\cdot"].includes(operator)
-      ? { ...term, own: around.own }
-      : around.answers.to(term);
+      ? { ...term, own: this.#around.own }
+      : this.#around.answers.to(term);
   }
 
-  function argumentsOf({ name, place, args }: Applied, arities: readonly number[], scope: Scope): Term[] {
+  #argumentsOf({ name, place, args }: Applied, arities: readonly number[], scope: Scope): Term[] {
     if (args.length !== arities.length)
       throw wrong(place, `${name} takes ${counted(arities.length)}, not ${args.length}`);
-    return args.map((arg, at) => argument(arg, arities[at], scope));
+    return args.map((arg, at) => this.argument(arg, arities[at], scope));
   }
 
-  function callee({ parts, place }: ExpressionOf<"name">, scope: Scope): Callee {
+  #callee(expression: ExpressionOf<"name">, scope: Scope): Callee {
+    return this.#builtInCallee(expression) ?? this.#declaredCallee(expression, scope);
+  }
+
+  #builtInCallee({ parts, place }: ExpressionOf<"name">): Callee | null {
     const first = parts[0];
     const value = VALUES.get(first.name);
     if (value !== undefined) return { arities: [], call: () => literal(value, place) };
     const [operator, arity = 0] = BUILT_IN.get(first.name) ?? [];
-    if (operator !== undefined)
-      return {
-        arities: Array<number>(arity).fill(0),
-        call: (args) => operationOf(operator, args, place),
-      };
+    if (operator === undefined) return null;
+    return {
+      arities: Array<number>(arity).fill(0),
+      call: (args) => this.#operationOf(operator, args, place),
+    };
+  }
+
+  #declaredCallee({ parts, place }: ExpressionOf<"name">, scope: Scope): Callee {
+    const first = parts[0];
     const parameters: Local[] = [];
     const given: Term[] = [];
     let meaning = scope.get(first);
-    const enclosing = around.enclosingOf(first.name, meaning);
+    const enclosing = this.#around.enclosingOf(first.name, meaning);
     let at = 0;
     while (meaning.kind === "instance") {
       const { name } = parts[at];
       parameters.push(...meaning.parameters);
-      given.push(...argumentsOf(parts[at], aritiesOf(meaning.parameters), scope));
+      given.push(...this.#argumentsOf(parts[at], aritiesOf(meaning.parameters), scope));
       if (++at === parts.length) throw wrong(place, `${name} is an instance of a module; write ${name}!Name`);
       meaning = meaning.scope.get(parts[at]);
     }
     const selectors = parts.slice(at + 1);
     let definition = meaning.kind === "definition" ? meaning.definition : null;
     if (selectors.length > 0) {
-      definition = meaning.kind === "definition" ? selected(meaning, selectors) : null;
+      definition = meaning.kind === "definition" ? this.#selected(meaning, selectors) : null;
       const construct = `the subexpression name ${parts.map(({ name }) => name).join("!")}`;
       if (definition === null)
         return {
           arities: parts.at(-1)!.args.map(() => 0),
           call: () => ({ kind: "unsupported", construct, remedy: "give it its own definition", place }),
         };
-      given.push(...argumentsOf(parts[at], aritiesOf(definition.parameters), scope));
+      given.push(...this.#argumentsOf(parts[at], aritiesOf(definition.parameters), scope));
     }
     if (meaning.kind === "variable")
       return {
@@ -213,7 +225,7 @@ export function resolverOf(around: Environment) {
       };
     }
     const written = parts.flatMap((part) => part.written ?? []);
-    const called = at === 0 ? definition! : around.alias(definition!, parameters);
+    const called = at === 0 ? definition! : this.#around.alias(definition!, parameters);
     return {
       arities: aritiesOf(called.parameters.slice(given.length)),
       call: (args) => ({
@@ -221,19 +233,16 @@ export function resolverOf(around: Environment) {
         definition: called,
         args: [...given, ...args],
         written,
-        own: around.own,
+        own: this.#around.own,
         ...(enclosing && { definedBy: enclosing }),
         place,
       }),
     };
   }
 
-  function selected(
-    { definition, source }: DefinitionMeaning,
-    selectors: readonly Applied[],
-  ): Definition | null {
+  #selected({ definition, source }: DefinitionMeaning, selectors: readonly Applied[]): Definition | null {
     const part = source && subexpression(source.body, selectors);
-    return part ? { ...definition, body: termOf(part, new Scope(source.scope, true)) } : null;
+    return part ? { ...definition, body: this.term(part, new Scope(source.scope, true)) } : null;
   }
 }
 
