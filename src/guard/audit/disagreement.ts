@@ -3,7 +3,7 @@
 import type { SpecErrors } from "../../engine/evaluation/spec-errors.ts";
 import { Audit } from "./audit.ts";
 import type { AuditContext } from "./audited-evaluation.ts";
-import type { Disagreement } from "./cross-check.ts";
+import type { Disagreement } from "./cross-check-state.ts";
 import { Verified } from "./verified.ts";
 
 /** The run has no verdict, because it is unknown whether the search or the cross-check is right. */

@@ -68,8 +68,14 @@ class NotKnown extends Error {
   override readonly name = "NotKnown";
 }
 
-export function ignoredLooks({ parts, transitions, ignored }: Engine, values: ChosenValues) {
+export interface IgnoredLooks {
   /** The evaluations to try at the end, when all messages are known. */
+  readonly pending: Look[];
+  note(instance: Instance, message: number, ids: Int32Array, evaluation: ActionEvaluation): boolean;
+  retry(look: Look, missingAt: MissingAt): Noticed | null;
+}
+
+export function ignoredLooks({ parts, transitions, ignored }: Engine, values: ChosenValues): IgnoredLooks {
   const pending: Look[] = [];
   return { pending, note, retry };
 

@@ -11,7 +11,7 @@ import { AuditPlan } from "../../guard/audit/audit-plan.ts";
 import { auditContext, sortedText } from "../../guard/audit/audited-evaluation.ts";
 import { crossCheck } from "../../guard/audit/cross-check.ts";
 import { settle } from "../../guard/audit/disagreement.ts";
-import { type IgnoredAudit, ignoredAudit } from "../../guard/audit/ignored-audit.ts";
+import { IgnoredAudit } from "../../guard/audit/ignored-audit.ts";
 import { mute } from "../../guard/patches/spec-console.ts";
 import { RuleError } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model/model.ts";
@@ -78,14 +78,14 @@ export class AuditHooks {
     checks.onEvaluation = (evaluation) => audit.afterAnswer(evaluation);
     engine.ignored.onAsked = (asked) => audit.afterIgnoring(asked);
     if (model.ignores.length === 0) return;
-    const ignored = ignoredAudit(
+    const ignored = new IgnoredAudit(
       engine,
       (error) => specErrors.note(Number.MAX_SAFE_INTEGER, error),
       () => memory.control[CONTROL.interrupt] !== STOP.none,
       options.checkpoint !== undefined,
     );
     this.#ignored = ignored;
-    transitions.onChange = ignored.note;
+    transitions.onChange = (...change) => ignored.note(...change);
   }
 
   /** Builds the initial states a second time, and records a spec error if they differ. */
