@@ -11,7 +11,8 @@
 
 import type { Engine } from "../../engine/engine.ts";
 import type { TemporalDecision } from "../../engine/properties/findings.ts";
-import { type FairGraph, fairComponents } from "./fair-components.ts";
+import { type CycleGraph, cycleGraph } from "./cycle-graph.ts";
+import { fairComponents, type Renamings } from "./fair-components.ts";
 import type { FairSteps } from "./fair-steps.ts";
 import type { Nodes, TemporalProperty } from "./nodes.ts";
 import { knownRenamings } from "./renamings.ts";
@@ -26,62 +27,69 @@ export interface Decision {
   readonly componentOf: ReadonlyMap<number, number>;
 }
 
-/** The states that may lie on cycles. `states` holds their ids, and `refusedBy` the bounds that block each process. */
-interface CycleGraph extends FairGraph {
-  readonly states: Int32Array;
-  readonly refusedBy: Int32Array;
-}
-
 /** Combines a stored state and an instance of a property into one number. */
 export function nodeOf({ check }: TemporalProperty, state: number, value: number): number {
   return state * check.instances.length + value;
 }
 
-/** Returns the function that decides a property. All properties share the graph, which is built on first use. */
-export function fairSccCheck({ space, memory, parts }: Engine, nodes: Nodes, steps: FairSteps) {
-  const renamingsOf = knownRenamings(parts.names, steps, nodes);
-  const ids = new Int32Array(space.from.length);
-  let knownGraph: CycleGraph | null = null;
+/** Decides one property at a time. All properties share the graph, which is built on first use. */
+export class FairSccCheck {
+  readonly #engine: Engine;
+  readonly #nodes: Nodes;
+  readonly #steps: FairSteps;
+  readonly #renamingsOf: (property: TemporalProperty) => Renamings;
+  /** The state that was loaded last. */
+  readonly #ids: Int32Array;
+  #knownGraph: CycleGraph | null = null;
   /** The states where no fair process is enabled, each with the bounds that block fair processes there, as bits. */
-  let knownStops: ReadonlyMap<number, number> | null = null;
-  return decide;
+  #knownStops: ReadonlyMap<number, number> | null = null;
 
-  function decide(property: TemporalProperty): Decision {
+  constructor(engine: Engine, nodes: Nodes, steps: FairSteps) {
+    this.#engine = engine;
+    this.#nodes = nodes;
+    this.#steps = steps;
+    this.#renamingsOf = knownRenamings(engine.parts.names, steps, nodes);
+    this.#ids = new Int32Array(engine.space.from.length);
+  }
+
+  decide(property: TemporalProperty): Decision {
     for (const refusedCounts of [true, false]) {
-      const ends = endsOf(property, refusedCounts);
-      const components = componentsOf(property, refusedCounts);
+      const ends = this.#endsOf(property, refusedCounts);
+      const components = this.#componentsOf(property, refusedCounts);
       if (ends.size === 0 && components.length === 0) continue;
       if (!refusedCounts) {
-        const refusedBy = refusing(property, ends, components.flat());
+        const refusedBy = this.#refusing(property, ends, components.flat());
         return { verdict: "undecided", refusedBy, ends, componentOf: new Map() };
       }
       return {
         verdict: "violated",
         refusedBy: 0,
-        ends: underAllNames(property, ends),
-        componentOf: componentsUnderAllNames(property, components),
+        ends: this.#underAllNames(property, ends),
+        componentOf: this.#componentsUnderAllNames(property, components),
       };
     }
-    const verdict = isEverPending(property) ? "holds" : "vacuous";
+    const verdict = this.#isEverPending(property) ? "holds" : "vacuous";
     return { verdict, refusedBy: 0, ends: new Set(), componentOf: new Map() };
   }
 
-  function isEverPending(property: TemporalProperty): boolean {
+  #isEverPending(property: TemporalProperty): boolean {
+    const { space } = this.#engine;
     const { idCount } = space.table.roots;
     for (let state = 0; state < idCount; state++)
-      if (property.check.instances.some(({ ordinal }) => nodes.isPending(property, state, ordinal)))
+      if (property.check.instances.some(({ ordinal }) => this.#nodes.isPending(property, state, ordinal)))
         return true;
     return false;
   }
 
   /** Returns the nodes where a violating behaviour may end. */
-  function endsOf(property: TemporalProperty, refusedCounts: boolean): Set<number> {
+  #endsOf(property: TemporalProperty, refusedCounts: boolean): Set<number> {
+    const { space } = this.#engine;
     const ends = new Set<number>();
-    for (const [state, refusedBy] of allStops()) {
+    for (const [state, refusedBy] of this.#allStops()) {
       if (refusedCounts && refusedBy !== 0) continue;
-      space.table.load(state, ids);
+      space.table.load(state, this.#ids);
       for (const instance of property.check.instances)
-        if (isOpenAt(property, state, instance.ordinal, ids))
+        if (this.#isOpenAt(property, state, instance.ordinal, this.#ids))
           ends.add(nodeOf(property, state, instance.ordinal));
     }
     return ends;
@@ -92,13 +100,15 @@ export function fairSccCheck({ space, memory, parts }: Engine, nodes: Nodes, ste
    * nodes of all instances that are false there. This is needed because symmetry can make several instances equivalent
    * in a state, and which of them a trace reaches depends on its path.
    */
-  function underAllNames(property: TemporalProperty, ends: ReadonlySet<number>): Set<number> {
+  #underAllNames(property: TemporalProperty, ends: ReadonlySet<number>): Set<number> {
+    const { space } = this.#engine;
     const { instances } = property.check;
     const all = new Set<number>();
     for (const state of new Set([...ends].map((node) => Math.floor(node / instances.length)))) {
-      space.table.load(state, ids);
+      space.table.load(state, this.#ids);
       for (const instance of instances)
-        if (!nodes.isTrue(property.check, instance, ids)) all.add(nodeOf(property, state, instance.ordinal));
+        if (!this.#nodes.isTrue(property.check, instance, this.#ids))
+          all.add(nodeOf(property, state, instance.ordinal));
     }
     return all;
   }
@@ -107,10 +117,7 @@ export function fairSccCheck({ space, memory, parts }: Engine, nodes: Nodes, ste
    * Maps each node to its component. If a renaming leaves a node's state unchanged, the renamed node gets the same
    * component. Two components that share a node in this way are merged.
    */
-  function componentsUnderAllNames(
-    property: TemporalProperty,
-    components: readonly number[][],
-  ): Map<number, number> {
+  #componentsUnderAllNames(property: TemporalProperty, components: readonly number[][]): Map<number, number> {
     const valueCount = property.check.instances.length;
     const componentOf = new Map<number, number>();
     const joined = components.map((_, at) => at);
@@ -121,7 +128,7 @@ export function fairSccCheck({ space, memory, parts }: Engine, nodes: Nodes, ste
     };
     components.forEach((members, component) => {
       for (const node of members)
-        for (const same of sameNodes(property, node, valueCount)) {
+        for (const same of this.#sameNodes(property, node, valueCount)) {
           const other = componentOf.get(same);
           if (other === undefined) componentOf.set(same, component);
           else joined[rootOf(other)] = rootOf(component);
@@ -131,66 +138,71 @@ export function fairSccCheck({ space, memory, parts }: Engine, nodes: Nodes, ste
     return componentOf;
   }
 
-  function sameNodes(property: TemporalProperty, node: number, valueCount: number): Iterable<number> {
+  #sameNodes(property: TemporalProperty, node: number, valueCount: number): Iterable<number> {
+    const { space, memory } = this.#engine;
     if (valueCount === 1 || space.canonicalizer.nameCount === 0) return [node];
     const state = Math.floor(node / valueCount);
-    space.table.load(state, ids);
-    const same = space.canonicalizer.automorphisms(ids, memory.arena);
+    space.table.load(state, this.#ids);
+    const same = space.canonicalizer.automorphisms(this.#ids, memory.arena);
     const values = new Set([node % valueCount]);
-    for (const value of values) for (const { rank } of same) values.add(nodes.moved(property, rank)[value]);
+    for (const value of values)
+      for (const { rank } of same) values.add(this.#nodes.moved(property, rank)[value]);
     return [...values].map((value) => nodeOf(property, state, value));
   }
 
   /** Returns whether a node has an obligation that its own state does not fulfil. */
-  function isOpenAt(property: TemporalProperty, state: number, value: number, ids: Int32Array): boolean {
+  #isOpenAt(property: TemporalProperty, state: number, value: number, ids: Int32Array): boolean {
     return (
-      nodes.isPending(property, state, value) &&
-      !nodes.isTrue(property.check, property.check.instances[value], ids)
+      this.#nodes.isPending(property, state, value) &&
+      !this.#nodes.isTrue(property.check, property.check.instances[value], ids)
     );
   }
 
-  function allStops(): ReadonlyMap<number, number> {
-    if (knownStops !== null) return knownStops;
+  #allStops(): ReadonlyMap<number, number> {
+    const { memory, space } = this.#engine;
+    if (this.#knownStops !== null) return this.#knownStops;
     const stops = new Map<number, number>();
     const { marks } = memory;
     const count = space.table.roots.idCount;
     for (let state = 0; state < count; state++) {
-      if (marks[state] === 0 || !space.table.has(state) || !isOpenAnywhere(state)) continue;
-      const { possible, refused } = steps.of(ids);
+      if (marks[state] === 0 || !space.table.has(state) || !this.#isOpenAnywhere(state)) continue;
+      const { possible, refused } = this.#steps.of(this.#ids);
       if (possible.size > 0) continue;
       let refusedBy = 0;
       for (const by of refused.values()) refusedBy |= by;
       stops.set(state, refusedBy);
     }
-    knownStops = stops;
+    this.#knownStops = stops;
     return stops;
   }
 
   /** Returns whether a state has any unfulfilled obligation. Also loads the state into `ids`. */
-  function isOpenAnywhere(state: number): boolean {
-    space.table.load(state, ids);
-    return nodes.properties.some((property) =>
-      property.check.instances.some(({ ordinal }) => isOpenAt(property, state, ordinal, ids)),
+  #isOpenAnywhere(state: number): boolean {
+    const { space } = this.#engine;
+    space.table.load(state, this.#ids);
+    return this.#nodes.properties.some((property) =>
+      property.check.instances.some(({ ordinal }) => this.#isOpenAt(property, state, ordinal, this.#ids)),
     );
   }
 
-  function componentsOf(property: TemporalProperty, refusedCounts: boolean): number[][] {
-    const graph = cycles();
+  #componentsOf(property: TemporalProperty, refusedCounts: boolean): number[][] {
+    const { space } = this.#engine;
+    const graph = this.#cycles();
     if (graph.size === 0) return [];
     const { check, kind } = property;
     const valueCount = check.instances.length;
     const region = new Uint8Array(graph.size * valueCount);
     const recurring = kind === "eventuallyAlways" ? new Uint8Array(region.length) : null;
     for (let x = 0; x < graph.size; x++) {
-      space.table.load(graph.states[x], ids);
+      space.table.load(graph.states[x], this.#ids);
       for (let value = 0; value < valueCount; value++) {
-        const isOpen = isOpenAt(property, graph.states[x], value, ids) ? 1 : 0;
+        const isOpen = this.#isOpenAt(property, graph.states[x], value, this.#ids) ? 1 : 0;
         region[x * valueCount + value] = recurring === null ? isOpen : 1;
         if (recurring !== null) recurring[x * valueCount + value] = isOpen;
       }
     }
-    const sought = { valueCount, region, recurring, refusedCounts, isStrong: steps.isStrong };
-    return fairComponents(graph, renamingsOf(property), sought).map((component) =>
+    const sought = { valueCount, region, recurring, refusedCounts, isStrong: this.#steps.isStrong };
+    return fairComponents(graph, this.#renamingsOf(property), sought).map((component) =>
       Array.from(component, (node) => {
         const state = graph.states[Math.floor(node / valueCount)];
         return nodeOf(property, state, node % valueCount);
@@ -198,63 +210,17 @@ export function fairSccCheck({ space, memory, parts }: Engine, nodes: Nodes, ste
     );
   }
 
-  /** Returns the graph of the states that may lie on cycles, which are the states that trimming.ts did not remove. */
-  function cycles(): CycleGraph {
-    if (knownGraph !== null) return knownGraph;
-    const { table } = space;
-    const { words } = nodes;
-    const states: number[] = [];
-    const count = table.roots.idCount;
-    // The in-degree is no longer needed, so its word now holds the state's number in the graph, from 1.
-    for (let state = 0; state < count; state++)
-      if (words[nodes.countAt(state)] > 0 && table.has(state))
-        words[nodes.countAt(state)] = states.push(state);
-    const [firstStep, to, rank, by]: number[][] = [[0], [], [], []];
-    const [firstProcess, process, isRefused, refusedBy]: number[][] = [[0], [], [], []];
-    for (const state of states) {
-      table.load(state, ids);
-      const outgoing = steps.of(ids);
-      for (const change of outgoing.changes) {
-        const found = space.locate(change.to);
-        const number = found.state < 0 ? 0 : words[nodes.countAt(found.state)];
-        if (number <= 0) continue;
-        to.push(number - 1);
-        rank.push(found.rank);
-        by.push(change.process);
-      }
-      firstStep.push(to.length);
-      for (const one of [...outgoing.possible, ...outgoing.refused.keys()]) {
-        process.push(one);
-        isRefused.push(outgoing.refused.has(one) ? 1 : 0);
-        refusedBy.push(outgoing.refused.get(one) ?? 0);
-      }
-      firstProcess.push(process.length);
-    }
-    knownGraph = {
-      size: states.length,
-      states: Int32Array.from(states),
-      firstStep: Int32Array.from(firstStep),
-      to: Int32Array.from(to),
-      rank: Int32Array.from(rank),
-      by: Int32Array.from(by),
-      firstProcess: Int32Array.from(firstProcess),
-      process: Int32Array.from(process),
-      isRefused: Uint8Array.from(isRefused),
-      refusedBy: Int32Array.from(refusedBy),
-    };
-    return knownGraph;
+  #cycles(): CycleGraph {
+    this.#knownGraph ??= cycleGraph(this.#engine, this.#nodes, this.#steps);
+    return this.#knownGraph;
   }
 
   /** Returns the bounds, as bits, that block fair processes in the nodes where a behaviour could end or stay. */
-  function refusing(
-    { check }: TemporalProperty,
-    ends: ReadonlySet<number>,
-    staying: readonly number[],
-  ): number {
+  #refusing({ check }: TemporalProperty, ends: ReadonlySet<number>, staying: readonly number[]): number {
     const valueCount = check.instances.length;
     let bits = 0;
-    for (const node of ends) bits |= allStops().get(Math.floor(node / valueCount))!;
-    const graph = cycles();
+    for (const node of ends) bits |= this.#allStops().get(Math.floor(node / valueCount))!;
+    const graph = this.#cycles();
     const inside = new Set(staying.map((node) => Math.floor(node / valueCount)));
     for (let x = 0; x < graph.size; x++) {
       if (!inside.has(graph.states[x])) continue;

@@ -30,7 +30,7 @@ export class Obligations extends TemporalPass {
           (trigger !== null && nodes.isTrue(trigger, trigger.instances[value], ids));
         if (!isPending) continue;
         const bit = firstBit + value;
-        // Set the bit in this state too, because a behaviour may end here and fairSccCheck must see the obligation.
+        // Set the bit in this state too, because a behaviour may end here and FairSccCheck must see the obligation.
         nodes.setPending(property, state, value);
         if (nodes.isTrue(check, instance, ids)) continue;
         open[at + (bit >>> 5)] |= 1 << (bit & 31);

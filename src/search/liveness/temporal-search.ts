@@ -12,7 +12,7 @@ import { PHASE, type PhaseId } from "../phase.ts";
 import { TRACE } from "../trace/control.ts";
 import { markedPath, type TraceContext, traceOf } from "../trace/counterexample.ts";
 import { AT_END, Distances, STEP_COST } from "./distances.ts";
-import { type Decision, fairSccCheck } from "./fair-scc-check.ts";
+import { type Decision, FairSccCheck } from "./fair-scc-check.ts";
 import { type FairSteps, fairSteps } from "./fair-steps.ts";
 import { InDegrees } from "./in-degrees.ts";
 import { lassoOf } from "./lasso.ts";
@@ -28,7 +28,7 @@ export class TemporalSearch {
   readonly #engine: Engine;
   readonly #nodes: Nodes;
   readonly #steps: FairSteps;
-  readonly #decisionOn: (property: TemporalProperty) => Decision;
+  readonly #sccCheck: FairSccCheck;
   /** Filled only in the worker of rank 0. */
   readonly #decisions = new Map<TemporalProperty, Decision>();
 
@@ -37,7 +37,7 @@ export class TemporalSearch {
     this.#engine = engine;
     this.#nodes = new Nodes(model, checks, parts.names, memory);
     this.#steps = fairSteps(engine);
-    this.#decisionOn = fairSccCheck(engine, this.#nodes, this.#steps);
+    this.#sccCheck = new FairSccCheck(engine, this.#nodes, this.#steps);
     this.#distances = new Distances(space, memory, this.#nodes);
     this.inDegrees = new InDegrees(space, memory, this.#nodes, model);
     this.trimming = new Trimming(space, memory, this.#nodes);
@@ -90,7 +90,7 @@ export class TemporalSearch {
 
   decide(): void {
     for (const property of this.#nodes.properties) {
-      const decision = this.#decisionOn(property);
+      const decision = this.#sccCheck.decide(property);
       this.#decisions.set(property, decision);
       this.#engine.findings.noteDecision(property.check, decision.verdict, decision.refusedBy);
     }
