@@ -13,8 +13,8 @@ import type { Line } from "./claims.ts";
 import { isSame } from "./equality.ts";
 import { type Attempt, nearestAttempt } from "./nearest.ts";
 import { valueAtPath } from "./pattern.ts";
+import type { Log } from "./problem.ts";
 import type { BrokenProperty, Condition, Mismatch, SpecValue, StepAt } from "./result.ts";
-import type { Log } from "./search.ts";
 import { alone, type Call, type Steps } from "./steps.ts";
 
 /** Access to the spec's source text. */

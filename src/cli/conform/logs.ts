@@ -2,7 +2,7 @@
 
 import type { EventReader, Line } from "../../conform/claims.ts";
 import { MapError } from "../../conform/pattern.ts";
-import type { Head, Log } from "../../conform/search.ts";
+import type { Head, Log } from "../../conform/problem.ts";
 import { cached } from "../../util/maps.ts";
 import { type JsonLine, LogError } from "./json-lines.ts";
 
