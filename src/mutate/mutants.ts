@@ -51,198 +51,213 @@ const BOOLEAN_NAMES = /^(?:is|has|may|can|does|must|should|includes|every|some|e
 
 /** Returns all mutants in source order. Throws a SyntaxError if the source does not parse. */
 export function mutantsIn(source: string): Mutant[] {
-  const found: Mutant[] = [];
+  const finder = new MutantFinder(source);
+  finder.visit(parse(source));
+  return finder.found.sort((a, b) => a.start - b.start || b.end - a.end);
+}
+
+class MutantFinder {
+  readonly found: Mutant[] = [];
+  readonly #source: string;
   /** The expression of the innermost enclosing expression statement. */
-  let enclosing: Node | null = null;
-  visit(parse(source));
-  return found.sort((a, b) => a.start - b.start || b.end - a.end);
+  #enclosing: Node | null = null;
+
+  constructor(source: string) {
+    this.#source = source;
+  }
 
   /** Finds the mutants in `node`. `isCovered`: the parent's mutants have the same effect as making `node` constant. */
-  function visit(node: Node, isCovered = false): void {
+  visit(node: Node, isCovered = false): void {
     switch (node.type) {
-      case "IfStatement": {
-        const { test, consequent, alternate } = node;
-        if (RECORDS.test(textOf(consequent))) return;
-        const statement = { start: node.start, end: node.end, text: "" };
-        if (alternate) addCondition(test);
-        else add(leaves(consequent) ? "guard" : "condition", test, "false", statement);
-        visit(test, true);
-        visit(consequent);
-        if (alternate) visit(alternate);
-        return;
-      }
-      case "ConditionalExpression": {
-        const { test, consequent, alternate } = node;
-        for (const kept of [consequent, alternate]) add("condition", node, textOf(kept));
-        visit(test, true);
-        visit(consequent, isCovered);
-        visit(alternate, isCovered);
-        return;
-      }
+      case "IfStatement":
+        return this.#visitIf(node);
+      case "ConditionalExpression":
+        return this.#visitConditional(node, isCovered);
       case "LogicalExpression":
-        return visitLogical(node, isCovered);
+        return this.#visitLogical(node, isCovered);
       case "BinaryExpression":
-        return visitBinary(node, isCovered);
+        return this.#visitBinary(node, isCovered);
       case "UnaryExpression":
-        if (node.operator === "!" && !isCovered) addCondition(node);
-        return visit(node.argument, true);
+        if (node.operator === "!" && !isCovered) this.#addCondition(node);
+        return this.visit(node.argument, true);
       case "Literal":
         if (isCovered) return;
-        if (typeof node.value === "boolean") add("constant", node, String(!node.value));
-        if (typeof node.value === "number") add("constant", node, String(node.value + 1));
+        if (typeof node.value === "boolean") this.#add("constant", node, String(!node.value));
+        if (typeof node.value === "number") this.#add("constant", node, String(node.value + 1));
         return;
       case "CallExpression":
-        return visitCall(node);
+        return this.#visitCall(node);
       case "ChainExpression":
-        return visitOptional(node.expression);
+        return this.#visitOptional(node.expression);
       case "MemberExpression":
-        visit(node.object);
-        if (node.computed) visit(node.property, true);
+        this.visit(node.object);
+        if (node.computed) this.visit(node.property, true);
         return;
       case "Property":
-        if (node.computed) visit(node.key, true);
-        return visit(node.value);
+        if (node.computed) this.visit(node.key, true);
+        return this.visit(node.value);
       case "ArrowFunctionExpression":
       case "FunctionExpression":
       case "FunctionDeclaration":
-        return visit(node.body);
+        return this.visit(node.body);
       case "WhileStatement":
       case "DoWhileStatement":
         // Do not mutate the condition: an always-true loop would never end.
-        visit(node.test, true);
-        return visit(node.body);
+        this.visit(node.test, true);
+        return this.visit(node.body);
       case "ForStatement":
-        for (const part of [node.init, node.test]) if (part) visit(part, true);
-        return visit(node.body);
+        for (const part of [node.init, node.test]) if (part) this.visit(part, true);
+        return this.visit(node.body);
       case "SwitchCase":
-        for (const statement of node.consequent) visit(statement);
+        for (const statement of node.consequent) this.visit(statement);
         return;
       case "VariableDeclarator":
-        if (node.init) visit(node.init);
+        if (node.init) this.visit(node.init);
         return;
       case "AssignmentExpression":
-        return visit(node.right);
-      case "ExpressionStatement": {
-        const outer = enclosing;
-        enclosing = node.expression;
-        visit(node.expression);
-        enclosing = outer;
-        return;
-      }
+        return this.visit(node.right);
+      case "ExpressionStatement":
+        return this.#visitStatement(node);
       case "ImportDeclaration":
       case "UpdateExpression":
         return;
       default:
-        for (const part of partsOf(node)) visit(part);
+        for (const part of partsOf(node)) this.visit(part);
     }
   }
 
-  /** Returns the source of an expression including its parentheses, so that it can be embedded in another. */
-  function textOf(node: Node): string {
-    const { start, end } = withParentheses(node);
-    return source.slice(start, end);
+  #visitIf(node: NodeOf<"IfStatement">): void {
+    const { test, consequent, alternate } = node;
+    if (RECORDS.test(this.#textOf(consequent))) return;
+    const statement = { start: node.start, end: node.end, text: "" };
+    if (alternate) this.#addCondition(test);
+    else this.#add(leaves(consequent) ? "guard" : "condition", test, "false", statement);
+    this.visit(test, true);
+    this.visit(consequent);
+    if (alternate) this.visit(alternate);
   }
 
-  function add(operator: Operator, { start, end }: Node, text: string, shown?: Edit): void {
-    const isStatement = start === enclosing?.start;
-    // Skip an expression that is only the first part of a statement, such as `a` in `a && f();`. switched-source.ts
-    // would put it in parentheses, and a line that starts with `(` could continue the previous line.
-    if (isStatement && end !== enclosing!.end) return;
-    found.push({ operator, start, end, text, isStatement, ...(shown === undefined ? {} : { shown }) });
+  #visitConditional(node: NodeOf<"ConditionalExpression">, isCovered: boolean): void {
+    const { test, consequent, alternate } = node;
+    for (const kept of [consequent, alternate]) this.#add("condition", node, this.#textOf(kept));
+    this.visit(test, true);
+    this.visit(consequent, isCovered);
+    this.visit(alternate, isCovered);
   }
 
-  function addCondition(node: Node): void {
-    for (const text of ["true", "false"]) add("condition", node, text);
+  #visitStatement(node: NodeOf<"ExpressionStatement">): void {
+    const outer = this.#enclosing;
+    this.#enclosing = node.expression;
+    this.visit(node.expression);
+    this.#enclosing = outer;
   }
 
-  function visitLogical(node: NodeOf<"LogicalExpression">, isCovered: boolean): void {
-    const operands = operandsOf(node);
+  #visitLogical(node: NodeOf<"LogicalExpression">, isCovered: boolean): void {
+    const operands = this.#operandsOf(node);
     if (node.operator !== "??") {
-      if (!isCovered && operands.every(isBoolean)) addCondition(node);
+      if (!isCovered && operands.every(isBoolean)) this.#addCondition(node);
       for (const [at, operand] of operands.entries()) {
         // Keep a last operand that is not boolean: in `isLeader && s.set(...)`, it is the state that is returned.
         if (!isCovered && at > 0 && at === operands.length - 1 && !isBoolean(operand)) continue;
-        const ends = operands.map((one) => withParentheses(one));
+        const ends = operands.map((one) => this.#withParentheses(one));
         const from = at === 0 ? node.start : ends[at - 1].end;
         const to = at === 0 ? ends[1].start : ends[at].end;
-        const text = source.slice(node.start, from) + source.slice(to, node.end);
+        const text = this.#source.slice(node.start, from) + this.#source.slice(to, node.end);
         const [one, other] = operands;
         const { start, end } = at === 0 ? other : one;
-        add("condition", node, operands.length > 2 ? text : source.slice(start, end));
+        this.#add("condition", node, operands.length > 2 ? text : this.#source.slice(start, end));
       }
     }
     const last = operands.at(-1)!;
-    for (const operand of operands) visit(operand, isCovered || operand !== last || isBoolean(operand));
+    for (const operand of operands) this.visit(operand, isCovered || operand !== last || isBoolean(operand));
   }
 
-  /** Flattens `a && b && c` into its three operands. A parenthesized operand is not flattened. */
-  function operandsOf(node: NodeOf<"LogicalExpression">): Node[] {
+  #visitBinary(node: NodeOf<"BinaryExpression">, isCovered: boolean): void {
     const { left, operator, right } = node;
-    const isSame = left.type === "LogicalExpression" && left.operator === operator;
-    const isChain = isSame && withParentheses(left).start === left.start;
-    return [...(isChain ? operandsOf(left) : [left]), right];
-  }
-
-  function withParentheses({ start, end }: Node): Pick<Edit, "start" | "end"> {
-    for (;;) {
-      const before = /\(\s*$/.exec(source.slice(Math.max(0, start - 200), start));
-      const after = /^\s*\)/.exec(source.slice(end, end + 200));
-      if (before === null || after === null) return { start, end };
-      start -= before[0].length;
-      end += after[0].length;
-    }
-  }
-
-  function visitBinary(node: NodeOf<"BinaryExpression">, isCovered: boolean): void {
-    const { left, operator, right } = node;
-    const [a, b] = [textOf(left), textOf(right)];
-    if (COMPARISONS.has(operator) && !isCovered) addCondition(node);
+    const [a, b] = [this.#textOf(left), this.#textOf(right)];
+    if (COMPARISONS.has(operator) && !isCovered) this.#addCondition(node);
     const boundary = BOUNDARIES[operator];
-    if (boundary !== undefined) add("boundary", node, `${a} ${boundary} ${b}`);
+    if (boundary !== undefined) this.#add("boundary", node, `${a} ${boundary} ${b}`);
     if (operator === "+" || operator === "-") {
       if (right.type === "Literal") {
-        if (typeof right.value === "number") add("arithmetic", node, a);
+        if (typeof right.value === "number") this.#add("arithmetic", node, a);
       } else if (!isText(left) && !isText(right))
-        add("arithmetic", node, `${a} ${operator === "+" ? "-" : "+"} ${b}`);
+        this.#add("arithmetic", node, `${a} ${operator === "+" ? "-" : "+"} ${b}`);
     }
-    for (const operand of [left, right]) visit(operand, true);
+    for (const operand of [left, right]) this.visit(operand, true);
   }
 
-  function visitCall(node: NodeOf<"CallExpression">): void {
+  #visitCall(node: NodeOf<"CallExpression">): void {
     const { callee, arguments: given } = node;
     if (callee.type === "MemberExpression" && callee.property.type === "Identifier" && !callee.computed) {
       const { name } = callee.property;
-      if (UPDATES.has(name)) add("update", node, textOf(callee.object));
-      if (textOf(callee.object) === "Math" && /^(?:max|min)$/.test(name) && given.length === 2)
-        for (const kept of given) add("arithmetic", node, textOf(kept));
-      if (name === "merge") for (const fields of given) addFields(fields);
+      if (UPDATES.has(name)) this.#add("update", node, this.#textOf(callee.object));
+      if (this.#textOf(callee.object) === "Math" && /^(?:max|min)$/.test(name) && given.length === 2)
+        for (const kept of given) this.#add("arithmetic", node, this.#textOf(kept));
+      if (name === "merge") for (const fields of given) this.#addFields(fields);
     }
     // A capitalized function is taken to be a record constructor, whose argument lists the fields.
     if (callee.type === "Identifier" && /^[A-Z]/.test(callee.name))
-      for (const fields of given) addFields(fields);
-    visit(callee);
-    for (const one of given) visit(one);
+      for (const fields of given) this.#addFields(fields);
+    this.visit(callee);
+    for (const one of given) this.visit(one);
+  }
+
+  /** In an optional chain `a?.b(c).d(e)`, mutates only the arguments. Wrapping a link would break the short circuit. */
+  #visitOptional(node: Node): void {
+    if (node.type === "CallExpression") {
+      this.#visitOptional(node.callee);
+      for (const one of node.arguments) this.visit(one);
+    } else if (node.type === "MemberExpression") this.#visitOptional(node.object);
+    else if (node.type !== "Identifier") for (const part of partsOf(node)) this.#visitOptional(part);
+  }
+
+  #add(operator: Operator, { start, end }: Node, text: string, shown?: Edit): void {
+    const isStatement = start === this.#enclosing?.start;
+    // Skip an expression that is only the first part of a statement, such as `a` in `a && f();`. switched-source.ts
+    // would put it in parentheses, and a line that starts with `(` could continue the previous line.
+    if (isStatement && end !== this.#enclosing!.end) return;
+    this.found.push({ operator, start, end, text, isStatement, ...(shown === undefined ? {} : { shown }) });
+  }
+
+  #addCondition(node: Node): void {
+    for (const text of ["true", "false"]) this.#add("condition", node, text);
   }
 
   /** Adds one mutant for each field, which removes the field and its comma. */
-  function addFields(node: Node): void {
+  #addFields(node: Node): void {
     if (node.type !== "ObjectExpression" || node.properties.length < 2) return;
     const { properties } = node;
     for (const [at, { start, end }] of properties.entries()) {
       const next = properties[at + 1];
       const [from, to] = next === undefined ? [properties[at - 1].end, end] : [start, next.start];
-      const text = source.slice(node.start, from) + source.slice(to, node.end);
-      add("field", node, text);
+      const text = this.#source.slice(node.start, from) + this.#source.slice(to, node.end);
+      this.#add("field", node, text);
     }
   }
 
-  /** In an optional chain `a?.b(c).d(e)`, mutates only the arguments. Wrapping a link would break the short circuit. */
-  function visitOptional(node: Node): void {
-    if (node.type === "CallExpression") {
-      visitOptional(node.callee);
-      for (const one of node.arguments) visit(one);
-    } else if (node.type === "MemberExpression") visitOptional(node.object);
-    else if (node.type !== "Identifier") for (const part of partsOf(node)) visitOptional(part);
+  /** Flattens `a && b && c` into its three operands. A parenthesized operand is not flattened. */
+  #operandsOf(node: NodeOf<"LogicalExpression">): Node[] {
+    const { left, operator, right } = node;
+    const isSame = left.type === "LogicalExpression" && left.operator === operator;
+    const isChain = isSame && this.#withParentheses(left).start === left.start;
+    return [...(isChain ? this.#operandsOf(left) : [left]), right];
+  }
+
+  /** Returns the source of an expression including its parentheses, so that it can be embedded in another. */
+  #textOf(node: Node): string {
+    const { start, end } = this.#withParentheses(node);
+    return this.#source.slice(start, end);
+  }
+
+  #withParentheses({ start, end }: Node): Pick<Edit, "start" | "end"> {
+    for (;;) {
+      const before = /\(\s*$/.exec(this.#source.slice(Math.max(0, start - 200), start));
+      const after = /^\s*\)/.exec(this.#source.slice(end, end + 200));
+      if (before === null || after === null) return { start, end };
+      start -= before[0].length;
+      end += after[0].length;
+    }
   }
 }
 

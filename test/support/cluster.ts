@@ -2,7 +2,7 @@
 import { type Cluster, searchOn } from "../../src/check/spark/cluster-search.ts";
 import { coordinatorOf } from "../../src/check/spark/coordinator.ts";
 import type { Counted, Progressed } from "../../src/check/spark/counts.ts";
-import { type Expander, expanderOf, type Level, type Marked } from "../../src/check/spark/expander.ts";
+import { Expander, type Level, type Marked } from "../../src/check/spark/expander.ts";
 import type { Found } from "../../src/check/spark/level-tables.ts";
 import { Merge } from "../../src/check/spark/merge.ts";
 import { IgnoreOffWanted } from "../../src/engine/ignore/ignore-off.ts";
@@ -92,7 +92,7 @@ async function exploreOnce(model: Model, given: Partial<SearchOptions>, tasks: T
   const options = { ...DEFAULTS, ...given, audit: false as const, workers: 1 };
   takeSpecError();
   const head = coordinatorOf(model, options, reusedMemory(model, 5));
-  const cluster = new ClusterHere(() => expanderOf(model, options, reusedMemory(model, 6)), tasks);
+  const cluster = new ClusterHere(() => new Expander(model, options, reusedMemory(model, 6)), tasks);
   const { outcomes, violations } = await searchOn(cluster, async (name, ...given) =>
     Reflect.apply(head[name], head, given),
   );

@@ -6,6 +6,7 @@
  * if this process has recorded what the property reads in the parent state. But the parent may have been checked by
  * another process. So this process checks every incoming state again before it expands that state.
  */
+import type { Engine } from "../../engine/engine.ts";
 import type { Finding } from "../../engine/properties/findings.ts";
 import type { Pass } from "../../engine/state-space.ts";
 import { CONTROL, type SharedMemory } from "../../engine/store/memory.ts";
@@ -39,58 +40,62 @@ export interface Marked {
   readonly marks: Uint8Array;
 }
 
-export type Expander = ReturnType<typeof expanderOf>;
+export class Expander {
+  readonly #memory: SharedMemory;
+  readonly #tables: LevelTables;
+  readonly #engine: Engine;
+  readonly #breadthFirst: BreadthFirst;
+  readonly #marking: Marking;
 
-export function expanderOf(model: Model, options: SearchOptions, memory: SharedMemory) {
-  const tables = new LevelTables(model, options, memory);
-  const { engine, specErrors } = tables;
-  const { space, checks, findings } = engine;
-  const { control, stats } = memory;
-  const { length } = space.from;
-  const breadthFirst = new BreadthFirst(engine, {
-    deadlock: options.deadlock,
-    worker: 0,
-    sample: null,
-    isFull,
-  });
-  const marking = new Marking(engine);
-  return { expand, mark };
+  constructor(model: Model, options: SearchOptions, memory: SharedMemory) {
+    this.#memory = memory;
+    this.#tables = new LevelTables(model, options, memory);
+    this.#engine = this.#tables.engine;
+    this.#breadthFirst = new BreadthFirst(this.#engine, {
+      deadlock: options.deadlock,
+      worker: 0,
+      sample: null,
+      isFull: () => this.#isFull(),
+    });
+    this.#marking = new Marking(this.#engine);
+  }
 
-  function isFull(): boolean {
+  #isFull(): boolean {
+    const { space } = this.#engine;
     const { roots, inner } = space.table;
     return roots.idCount >= roots.room || inner.idCount >= inner.room;
   }
 
   /** Yields the successors of the states in `blocks`, by partition. May omit a successor that is itself in `blocks`. */
-  function* expand(
-    blocks: Iterable<Uint8Array>,
-    level: Level,
-    partitions: number,
-  ): Generator<Found, Counted> {
-    begin(level);
+  *expand(blocks: Iterable<Uint8Array>, level: Level, partitions: number): Generator<Found, Counted> {
+    const { specErrors } = this.#tables;
+    const { stats, control } = this.#memory;
+    this.#begin(level);
     stats.fill(0);
     control[BFS.boundsHit] = 0;
     for (const block of blocks)
-      for (let left = tables.read(block); left.length > 0; ) {
-        left = expandSome(left);
-        yield* tables.stored(control[CONTROL.levelEnd], partitions);
+      for (let left = this.#tables.read(block); left.length > 0; ) {
+        left = this.#expandSome(left);
+        yield* this.#tables.stored(control[CONTROL.levelEnd], partitions);
       }
-    engine.checkIgnoredSteps();
+    this.#engine.checkIgnoredSteps();
     if (specErrors.first !== null) throw specErrors.first.error;
     return {
       stats: [...stats],
       boundsHit: control[BFS.boundsHit],
       returnedSame: control[CONTROL.returnedSame] !== 0,
-      notes: [...tables.notes],
+      notes: [...this.#tables.notes],
       failure: null,
     };
   }
 
-  function begin({ depth, notes }: Level): void {
+  #begin({ depth, notes }: Level): void {
+    const { checks, findings } = this.#engine;
+    const { control } = this.#memory;
     control[CONTROL.depth] = depth;
     control[DISK.onDisk] = 0;
-    tables.notes.fill(0);
-    tables.notes.set(notes);
+    this.#tables.notes.fill(0);
+    this.#tables.notes.set(notes);
     for (const check of checks.all) {
       const { kind, property } = check;
       check.active = kind === "reachable" ? property!.expected : property?.isInitial !== true;
@@ -102,14 +107,16 @@ export function expanderOf(model: Model, options: SearchOptions, memory: SharedM
    * Expands `states` until the tables are full, and returns the states that were not expanded. The state table then
    * holds the input states first, followed by their successors.
    */
-  function expandSome(states: Int32Array): Int32Array {
+  #expandSome(states: Int32Array): Int32Array {
+    const { length } = this.#engine.space.from;
+    const { space } = this.#engine;
     const { roots } = space.table;
     const count = Math.min(states.length / length, STATES_MAX, Math.floor(SOURCE_SHARE * roots.room));
     const first = states.subarray(0, count * length);
-    recheck(first);
-    tables.replaceAll([first]);
-    takeRange(memory, 0, roots.idCount);
-    const rest = run(breadthFirst);
+    this.#recheck(first);
+    this.#tables.replaceAll([first]);
+    takeRange(this.#memory, 0, roots.idCount);
+    const rest = this.#run(this.#breadthFirst);
     if (rest.length === 0) return states.subarray(count * length);
     const left = new Int32Array(rest.length * length + states.length - first.length);
     for (const [n, state] of rest.entries())
@@ -119,8 +126,10 @@ export function expanderOf(model: Model, options: SearchOptions, memory: SharedM
   }
 
   /** Rechecks incoming states, to record what each property reads. A new finding here means that the spec is impure. */
-  function recheck(states: Int32Array): void {
-    const { notes } = tables;
+  #recheck(states: Int32Array): void {
+    const { length } = this.#engine.space.from;
+    const { findings, checks } = this.#engine;
+    const { notes } = this.#tables;
     // The last notes are warnings about a TLA+ spec, which any evaluation may add.
     const before = notes.slice(0, notes.length - findings.slips.length);
     for (let at = 0; at < states.length; at += length) {
@@ -134,11 +143,13 @@ export function expanderOf(model: Model, options: SearchOptions, memory: SharedM
       throw new RuleError(
         "a property gave different results for the same state; properties must not read time, Math.random or module variables, and must treat interchangeable ids alike",
       );
-    tables.forgetOutdated();
+    this.#tables.forgetOutdated();
   }
 
   /** Runs a pass over the current range of states. Returns the states that were left over for lack of room. */
-  function run(pass: BreadthFirst | Marking): number[] {
+  #run(pass: BreadthFirst | Marking): number[] {
+    const { control } = this.#memory;
+    const { space } = this.#engine;
     for (;;) {
       if (pass instanceof BreadthFirst) pass.refresh();
       space.run(pass satisfies Pass);
@@ -146,78 +157,85 @@ export function expanderOf(model: Model, options: SearchOptions, memory: SharedM
       if (control[CONTROL.interrupt] !== 0) throw new Error("a Spark task was interrupted");
       const isDone = space.deferred.length === 0 && control[CONTROL.levelNext] >= control[CONTROL.levelEnd];
       if (isDone) return [];
-      if (tables.mustWiden || isFull()) {
+      if (this.#tables.mustWiden || this.#isFull()) {
         const rest = space.deferred.splice(0).map((state) => (state < 0 ? ~state : state));
         for (let state = control[CONTROL.levelNext]; state < control[CONTROL.levelEnd]; state++)
           rest.push(state);
         return rest;
       }
-      tables.makeRoom();
+      this.#tables.makeRoom();
     }
   }
 
   /** Implements `Cluster.mark` (cluster-search.ts) for the states in `blocks`. */
-  function* mark(
+  *mark(
     blocks: Iterable<Uint8Array>,
     level: Level,
     target: number,
     above: readonly Marked[],
   ): Generator<Marked, void> {
-    begin(level);
+    const { control } = this.#memory;
+    const { findings } = this.#engine;
+    this.#begin(level);
     const finding = findings.violations()[target];
     const isLast = finding.levelDepth === level.depth;
     control[TRACE.targetDepth] = finding.levelDepth;
     // The state table will hold the states of `above` first, and this level's states after them. Marking assumes that
     // order only for a search on disk. So set the disk flag, although this search is not on disk.
     control[DISK.onDisk] = 1;
-    marking.target = finding;
-    const base = above.map(({ block, marks }) => ({ states: tables.read(block), marks }));
+    this.#marking.target = finding;
+    const base = above.map(({ block, marks }) => ({ states: this.#tables.read(block), marks }));
     for (const block of blocks) {
-      const states = tables.read(block);
-      if (isLast) noteReads(finding, states);
-      yield* markSome(states, base);
+      const states = this.#tables.read(block);
+      if (isLast) this.#noteReads(finding, states);
+      yield* this.#markSome(states, base);
     }
   }
 
   /** Evaluates the violated property to record what it reads. `states` are from the level before the violating step. */
-  function noteReads({ check }: Finding, states: Int32Array): void {
+  #noteReads({ check }: Finding, states: Int32Array): void {
+    const { findings } = this.#engine;
+    const { length } = this.#engine.space.from;
     if (check === null) return;
     for (let at = 0; at < states.length; at += length)
       findings.checkState(check, states.subarray(at, at + length), null);
-    tables.forgetOutdated();
+    this.#tables.forgetOutdated();
   }
 
-  function* markSome(
+  *#markSome(
     states: Int32Array,
     base: readonly { readonly states: Int32Array; readonly marks: Uint8Array }[],
   ): Iterable<Marked> {
+    const { control } = this.#memory;
+    const { length } = this.#engine.space.from;
+    const { space, checks } = this.#engine;
     const { table } = space;
     for (const check of checks.all) check.active = false;
     for (;;) {
-      tables.empty();
-      let isStored = base.every(({ states }) => tables.insertAll(states));
+      this.#tables.empty();
+      let isStored = base.every(({ states }) => this.#tables.insertAll(states));
       const first = table.roots.idCount;
-      isStored &&= tables.insertAll(states);
+      isStored &&= this.#tables.insertAll(states);
       if (isStored) {
-        memory.marks.fill(0, 0, table.roots.idCount);
+        this.#memory.marks.fill(0, 0, table.roots.idCount);
         let at = 0;
         for (const { marks } of base) {
-          memory.marks.set(marks, at);
+          this.#memory.marks.set(marks, at);
           at += marks.length;
         }
-        takeRange(memory, first, table.roots.idCount);
-        if (run(marking).length === 0) break;
+        takeRange(this.#memory, first, table.roots.idCount);
+        if (this.#run(this.#marking).length === 0) break;
       }
-      if (!tables.mustWiden) throw new Error("a Spark task has too little memory for its states");
+      if (!this.#tables.mustWiden) throw new Error("a Spark task has too little memory for its states");
     }
     const ids = new Int32Array(length);
     const marks: number[] = [];
     for (let state = control[CONTROL.levelStart]; state < table.roots.idCount; state++) {
-      if (memory.marks[state] === 0) continue;
+      if (this.#memory.marks[state] === 0) continue;
       table.load(state, ids);
-      tables.writer.add(ids);
-      marks.push(memory.marks[state]);
+      this.#tables.writer.add(ids);
+      marks.push(this.#memory.marks[state]);
     }
-    if (marks.length > 0) yield { block: tables.writer.finish(), marks: Uint8Array.from(marks) };
+    if (marks.length > 0) yield { block: this.#tables.writer.finish(), marks: Uint8Array.from(marks) };
   }
 }

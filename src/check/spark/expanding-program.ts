@@ -13,7 +13,7 @@ import { SpecError } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
 import { type Counted, NOTHING } from "./counts.ts";
-import { type Expander, expanderOf, type Level, type Marked } from "./expander.ts";
+import { Expander, type Level, type Marked } from "./expander.ts";
 import { type Frame, frameOf, LENGTHS_BYTES, lengthsIn } from "./frames.ts";
 import { layoutOf, reserveTables } from "./level-tables.ts";
 import { Merge } from "./merge.ts";
@@ -104,7 +104,7 @@ function expanding(): Expander {
     throw new SpecError(
       "the spec has other variables or actions on a Spark executor than on this machine; it must not depend on the machine that loads it",
     );
-  expander ??= expanderOf(model!, job.options, reserveTables(model!, job.options.memoryBytesMax));
+  expander ??= new Expander(model!, job.options, reserveTables(model!, job.options.memoryBytesMax));
   return expander;
 }
 
