@@ -24,6 +24,8 @@ export default defineConfig({
     // Otherwise each use of a name from immutable goes through a Proxy.
     deps: { interopDefault: false },
     setupFiles: ["test/support/patches.ts"],
+    // Thousands of checks would each start the compiler. The tests of types, and those that act as a new user, undo this.
+    env: { DSCHECK_TYPES: "off" },
     testTimeout: 180_000,
     hookTimeout: 180_000,
     projects: [

@@ -10,6 +10,7 @@ import { copyFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { isBuilt, recordBuild, sourcesHash } from "./build-record.js";
+import { writeImmutableTypes } from "./immutable-types.js";
 
 const root = fileURLToPath(new URL("../", import.meta.url));
 
@@ -28,6 +29,7 @@ if (isBuilt(root)) {
   // The Python scripts for Spark must be next to the JavaScript that they communicate with.
   for (const name of ["driver.py", "expanding.py"])
     copyFileSync(join(root, "src/check/spark", name), join(root, "dist/check/spark", name));
+  writeImmutableTypes(root);
   await import("./pack.js");
   await import("./viewer/build.js");
   recordBuild(root, sources);

@@ -3,6 +3,7 @@ import type { AppliedFault, PropertyResult, Remark, SearchResult } from "../sear
 import type { Place } from "../walk/trace.ts";
 import { listed } from "./layout.ts";
 import type { Notation } from "./notation.ts";
+import type { TypeCheck } from "./type-check.ts";
 
 /** The declarations of a model, for reports that list or draw them. */
 export interface Declared {
@@ -106,6 +107,8 @@ export interface RunInfo {
   readonly startAfter?: readonly string[];
   /** Absent if the model has no faults. */
   readonly faults?: readonly FaultScope[];
+  /** Absent if the type check is off, or the spec is not TypeScript. */
+  readonly types?: TypeCheck;
   readonly deadlockChecked: boolean;
   readonly audited: boolean;
 }

@@ -62,6 +62,7 @@ export function usersEnvironment(): NodeJS.ProcessEnv {
     ...Object.fromEntries(kept),
     NODE_EXTRA_CA_CERTS,
     NO_COLOR: "1",
+    DSCHECK_TYPES: undefined,
     npm_config_update_notifier: "false",
   };
 }

@@ -120,6 +120,15 @@ function watch(files: Readonly<Record<string, string>>, ...words: string[]): Wat
   return watching;
 }
 
+test("a file with only types is watched, and a type error is a difference", async () => {
+  const last = 'import type { Last } from "./types.ts";\nexport const last: Last = 3;';
+  const files = { "counter.ts": spec(), "lib/last.ts": last, "lib/types.ts": "export type Last = number;" };
+  const it = watch(files, "--types", "note");
+  expect(await it.printed("(Ctrl-C to stop)")).toContain("counter.ts and 2 files");
+  it.save("lib/types.ts", "export type Last = 4;");
+  expect(await it.printed("Types")).toMatch(/type errors +0 -> 1.*Types +lib\/last.ts:2: /s);
+});
+
 test("a file that a spec in TLA+ reads is watched, also while it is missing", async () => {
   const it = new Watching({
     "M.tla": '---- MODULE M ----\nEXTENDS Json\nASSUME JsonDeserialize("data.json")\n====',

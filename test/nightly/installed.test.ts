@@ -101,10 +101,10 @@ describe.each([
     expect(ran(first, "npm", "install", ...QUIET)).toMatchObject({ code: 0 });
     expectRun("specs/lock-service.ts", 13, "VIOLATED: step property NoStaleWrite after 7 steps", first);
     expectRun("ci", 0, "3 of 3 checks as expected", first);
-    const { devDependencies } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8")) as {
-      readonly devDependencies: { readonly typescript: string };
+    const { optionalDependencies } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8")) as {
+      readonly optionalDependencies: { readonly typescript: string };
     };
-    const compiler = `typescript@${devDependencies.typescript}`;
+    const compiler = `typescript@${optionalDependencies.typescript}`;
     expect(ran(first, "npm", "install", "--save-dev", ...QUIET, compiler)).toMatchObject({ code: 0 });
     expect(ran(first, "npx", "--no-install", "tsc", "--noEmit")).toEqual({ code: 0, stdout: "", stderr: "" });
   });

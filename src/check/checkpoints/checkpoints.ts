@@ -3,6 +3,7 @@
 import { rmdirSync } from "node:fs";
 import { relative, resolve } from "node:path";
 import { grouped } from "../../report/layout.ts";
+import type { TypesMode } from "../../report/type-check.ts";
 import { CheckpointError, isResumable } from "../../search/checkpoint/checkpoint.ts";
 import {
   damageIn,
@@ -23,6 +24,8 @@ import { otherSearches, ownDirectory, resumedDirectory } from "./versions.ts";
 export interface CheckpointAbout extends SearchedSpec {
   /** Whether the directory also stores the states that did not fit in memory (`--disk`). */
   readonly isDisk: boolean;
+  /** The value of `--types`, if it was given. `dscheck resume` keeps it, but accepts another. */
+  readonly types?: TypesMode;
 }
 
 /** Returns `about` for storing. The spec's path becomes relative to `directory`, so the two can be moved together. */

@@ -1,4 +1,6 @@
 /** The options of `check()`. The command's flags have the same names. */
+
+import type { TypesMode } from "../../report/type-check.ts";
 import type { Progress } from "../../search/result.ts";
 
 export interface CheckOptions {
@@ -60,6 +62,11 @@ export interface CheckOptions {
   readonly fullStates?: boolean;
   /** The expected outcome, as for `--expect`. It changes only `exitCode`. */
   readonly expect?: string;
+  /**
+   * TypeScript only: "note" (the default) lists likely type errors in the report's `types`. "error" also sets its
+   * `error` and `exitCode`, but not its `verdict`. "off" skips the type check.
+   */
+  readonly types?: TypesMode;
   readonly onProgress?: (progress: Progress) => void;
   /** Aborting the signal ends the check with a partial result. */
   readonly signal?: AbortSignal;

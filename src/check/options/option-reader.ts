@@ -54,6 +54,15 @@ export class OptionReader {
     return given;
   }
 
+  choice<Choice extends string>(key: keyof CheckOptions, choices: readonly Choice[]): Choice | null {
+    const given = this.raw[key];
+    if (given === undefined) return null;
+    const chosen = choices.find((choice) => choice === given);
+    if (chosen === undefined)
+      throw this.wrong(key, `unknown value ${show(given)}; choose from ${choices.join(", ")}`);
+    return chosen;
+  }
+
   audit(): SearchOptions["audit"] {
     const given = this.raw.audit;
     if (given === "full" || given === "sample") return given;

@@ -244,6 +244,15 @@ export const OPTION_TABLE = {
     inConfig: true,
     isOfOneSearch: true,
   },
+  types: {
+    of: ["check", "resume", "ci", "spark"],
+    value: "MODE",
+    help: "how to treat likely type errors in a TypeScript spec: 'error' fails the check, 'note' prints them (default), 'off' skips the type check",
+    helpOf: { ci: "error, note or off: overrides the field types of the configuration and its checks" },
+    // The types are checked anew in every run, so cached results and checkpoints do not depend on this option.
+    decides: "nothing",
+    inConfig: true,
+  },
   workers: {
     of: ["check", "resume", "suite", "explore", "diff", "ci", "reproduce", "mutate", "conform"],
     value: "N",

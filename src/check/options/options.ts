@@ -4,6 +4,7 @@
  */
 
 import type { TlaFiles } from "../../report/run-info.ts";
+import { TYPES_MODES, type TypesMode } from "../../report/type-check.ts";
 import type { CheckpointOptions, SearchOptions } from "../../search/result.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import { wrongOption } from "../errors.ts";
@@ -27,6 +28,8 @@ export interface CheckedOptions {
   readonly given: GivenOptions;
   readonly fullStates: boolean;
   readonly expect: Expectation | null;
+  /** Null if the option is not given; types/type-request.ts then chooses the mode. */
+  readonly types: TypesMode | null;
   /** The seed of a simulation; null for a complete search. */
   readonly seed: number | null;
   /** The command that repeats the run, if it cannot be derived from the options. */
@@ -59,6 +62,7 @@ export function checkOptions(raw: RawOptions, caller: Caller): CheckedOptions {
     given: givenOptions(raw, kind.seed),
     fullStates: reader.flag("fullStates", false),
     expect: readExpectation(reader, search),
+    types: reader.choice("types", TYPES_MODES),
     seed: kind.seed,
   };
 }

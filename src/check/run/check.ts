@@ -7,6 +7,8 @@ import { specPath } from "../load/spec-path.ts";
 import type { CheckOptions } from "../options/check-options.ts";
 import { type Caller, type CheckedOptions, checkOptions, type RawOptions } from "../options/options.ts";
 import { withHugePages } from "../system/huge-pages.ts";
+import { searchWithTypes } from "../types/beside-search.ts";
+import { typeRequest } from "../types/type-request.ts";
 import type { CheckHooks, FinishedRun } from "./in-this-process.ts";
 import { CheckProcess } from "./process.ts";
 
@@ -42,17 +44,21 @@ export async function runCheck(
   const path = specPath(specFileOrUrl);
   const { onProgress, signal } = raw as Pick<CheckOptions, "onProgress" | "signal">;
   const hooks = {
-    ...(onEnding && { onEnding }),
     ...(onProgress === undefined ? {} : { onProgress }),
     ...(signal === undefined ? {} : { signal }),
   };
+  const request = typeRequest(path, options);
   const { checkpoint } = options.search;
   const release = checkpoint === undefined ? null : await holdCheckpoint(checkpoint);
   try {
     const own = started ?? startCheck();
-    if (own !== null) return await own.check(path, options, hooks);
-    const { checkHere } = await import("./in-this-process.ts");
-    return await checkHere(path, options, hooks);
+    return await searchWithTypes(request, signal, async (compiled) => {
+      // After `onEnding`, an interrupt may end this process without removing the compiler's files.
+      const all = { ...hooks, ...(onEnding && { onEnding: () => void compiled.then(onEnding) }) };
+      if (own !== null) return own.check(path, options, all);
+      const { checkHere } = await import("./in-this-process.ts");
+      return checkHere(path, options, all);
+    });
   } finally {
     release?.();
   }

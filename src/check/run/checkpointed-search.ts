@@ -19,7 +19,11 @@ export async function prepareCheckpointing(
   const { directory, isDisk } = checkpoint;
   const own = ownDirectory(directory);
   // Hash the source files now: after a later edit they would describe a different spec.
-  const about = { ...(await searchedSpec(path, bundled, options)), isDisk };
+  const about = {
+    ...(await searchedSpec(path, bundled, options)),
+    isDisk,
+    ...(options.types && { types: options.types }),
+  };
   const say = (text: string): void => void process.stderr.write(`dscheck: ${text}\n`);
   const onRestart = (why: string): void =>
     say(`the checkpoint in ${directory} ${why}; the search restarts with the same options`);

@@ -8,6 +8,9 @@ import { commandFor } from "../../check/options/check-words.ts";
 import { type CheckedOptions, checkOptions, type RawOptions } from "../../check/options/options.ts";
 import { CheckProcess } from "../../check/run/process.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
+import { typeError } from "../../check/types/beside-search.ts";
+import { checkTypes } from "../../check/types/check-types.ts";
+import { typeRequest } from "../../check/types/type-request.ts";
 import type { CheckReport } from "../../report/formats/json.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import type { Arguments } from "../arguments.ts";
@@ -71,7 +74,12 @@ export async function minimalFaultsCommand(given: Arguments, json: boolean): Pro
   };
   const isAskedForAll = !given.values.has("property");
   const others = raw.deadlock !== false && isAskedForAll ? [DEADLOCK] : [];
-  const propertiesOf = await declaredProperties(path, raw, limits);
+  const request = typeRequest(path, options);
+  const [compiled, propertiesOf] = await Promise.all([
+    request && checkTypes(request, interrupted),
+    declaredProperties(path, raw, limits),
+  ]);
+  const types = compiled?.types;
   const { breaking, declared, ...found } = await minimalFaults(limits, { propertiesOf, check }, others);
   showProgress("");
   if (interrupted.aborted) return EXIT.interrupted;
@@ -82,8 +90,9 @@ export async function minimalFaultsCommand(given: Arguments, json: boolean): Pro
     const selected = declared.includes(property) ? [property] : [];
     return commandFor(given.spec!, optionsWith(faults, { ...raw, properties: selected }), false);
   };
-  const exitCode = found.undecided !== null ? EXIT.stopped : first === undefined ? EXIT.ok : EXIT.different;
-  const report = { limits, fixed, ...found, properties, command: first ? commandOf(first) : null };
+  const searchCode = found.undecided !== null ? EXIT.stopped : first === undefined ? EXIT.ok : EXIT.different;
+  const exitCode = (types && typeError(types))?.code ?? searchCode;
+  const report = { limits, fixed, ...found, properties, types, command: first ? commandOf(first) : null };
   await stopHandlingInterrupts();
   await print(json ? documentText({ ...report, exitCode }) : minimalFaultsText(report, paint(), width()));
   return exitCode;

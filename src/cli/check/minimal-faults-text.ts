@@ -2,12 +2,15 @@
 import { columns, hang, plural } from "../../report/layout.ts";
 import { assumedInWords } from "../../report/run-info.ts";
 import type { Paint } from "../../report/text/style.ts";
+import { typesLines } from "../../report/text/types-text.ts";
+import type { TypeCheck } from "../../report/type-check.ts";
 import type { Breaking, Budgets, MinimalFaults } from "./minimal-faults.ts";
 
 interface MinimalFaultsReport extends Omit<MinimalFaults, "breaking" | "declared"> {
   readonly limits: Budgets;
   /** The fault budgets that --faults does not vary, such as the spec's defaults. They apply to every combination. */
   readonly fixed: Budgets;
+  readonly types?: TypeCheck | undefined;
   /** The command that prints the first trace; null if no property is violated. */
   readonly command: string | null;
   readonly properties: readonly { readonly property: string; readonly breaking: readonly Breaking[] }[];
@@ -61,6 +64,7 @@ export function minimalFaultsText(report: MinimalFaultsReport, paint: Paint, wid
       `These reachability goals were not checked: ${goals.join(", ")}. To check them, run without --minimal-faults.`,
     );
   }
+  lines.push(...typesLines(report.types, { paint, width, compact: true }));
   if (command !== null) lines.push("", "To print the first trace:", command);
   return `${lines.join("\n")}\n`;
 }

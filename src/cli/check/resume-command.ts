@@ -4,6 +4,7 @@
  */
 import { checkpointIn } from "../../check/checkpoints/checkpoints.ts";
 import { restoredFiles } from "../../check/load/tla-files.ts";
+import { optionWords } from "../../check/options/option-table.ts";
 import { displayPath } from "../../check/paths.ts";
 import { type Arguments, parseArguments } from "../arguments.ts";
 import { commandOptions } from "../raw-options.ts";
@@ -12,7 +13,8 @@ import { checkCommand } from "./check-command.ts";
 export async function resumeCommand(given: Arguments, json: boolean): Promise<number> {
   const directory = given.spec!;
   const { about } = checkpointIn(directory);
-  const before = parseArguments(["check", displayPath(about.path), ...about.words]);
+  const types = optionWords({ types: about.types });
+  const before = parseArguments(["check", displayPath(about.path), ...about.words, ...types]);
   const files = restoredFiles(about.path, commandOptions(before).files);
   return checkCommand(
     {

@@ -23,6 +23,7 @@ import { type Base, baseOfEnvironment, readBase } from "./ci-base.ts";
 import { CiCheckpoints } from "./ci-checkpoints.ts";
 import { clearReports, isOnGithub, reportToGithub, writeReports } from "./ci-reports.ts";
 import { type CiRow, ciEnd, ciReport, ciRowLines } from "./ci-text.ts";
+import { ciTypes } from "./ci-types.ts";
 import { configFile, type LoadedConfig, readConfig } from "./load-config.ts";
 import { resultCache } from "./result-cache.ts";
 
@@ -42,7 +43,7 @@ export async function ciCommand(given: Arguments, json: boolean): Promise<number
 async function ci(given: Arguments, json: boolean): Promise<number> {
   const { values, flags } = given;
   // Validate the options now, before any check runs.
-  const { secondsMax } = checkOptions(rawOptions(given), "command").search;
+  const { search, types } = checkOptions(rawOptions(given), "command");
   const config = await readConfig(configFile(values.get("config")?.[0] ?? null));
   const base = await baseFor(given, config);
   clearReports(config);
@@ -54,7 +55,8 @@ async function ci(given: Arguments, json: boolean): Promise<number> {
   const cache = cacheRoot === null ? null : resultCache(cacheRoot, warn);
   const checkpoints = cacheRoot === null ? null : new CiCheckpoints(cacheRoot, config, base, warn);
   const sources = { cache, base, changedOnly: flags.has("changed-only") };
-  const checks = await lookUp(config.checks, sources);
+  const typesOf = ciTypes({ flag: types, config: config.types }, interrupted);
+  const checks = await lookUp(config.checks, sources, typesOf);
   await refuseWrong(checks);
   checkpoints?.removeGone();
   const progress = new Map<number, ProgressLine>();
@@ -63,7 +65,7 @@ async function ci(given: Arguments, json: boolean): Promise<number> {
     checkpoints,
     failFast: flags.has("fail-fast"),
     resources: resources(given),
-    secondsMax,
+    secondsMax: search.secondsMax,
     signal: interrupted,
     onProgress: (check, now) =>
       cached(progress, check.index, () => progressOf(check, checks.length)).show(now),

@@ -1,7 +1,7 @@
 /** The reports that cover all checks of a configuration: JUnit, SARIF, annotations and the Markdown summary. */
 
 import { type Annotation, annotationLine, annotationsOf } from "../../report/formats/github.ts";
-import { escaped, markdownReport, rowText } from "../../report/formats/markdown.ts";
+import { escaped, markdownReport, rowText, typesParagraphs } from "../../report/formats/markdown.ts";
 import {
   blocksWithin,
   bytesOf,
@@ -114,6 +114,7 @@ export function ciMarkdown(rows: readonly CiRow[], end: string, bytesMax = SUMMA
     ...rows.flatMap(({ place, unusedAllowances }) =>
       unusedAllowances.flatMap((text) => ["", escaped(`${place}: ${text}`)]),
     ),
+    ...typeNotes(rows, bytesMax / 8),
   ].join("\n");
   const failed = rows.filter((row) => row.good === false && row.input !== null);
   const shown = blocksWithin(failed, bytesMax - bytesOf(table) - 1_000, ({ input, differences }, share) => {
@@ -122,6 +123,15 @@ export function ciMarkdown(rows: readonly CiRow[], end: string, bytesMax = SUMMA
   });
   const others = leftOut(failed.length - shown.length, "more failed check");
   return cutPage(`${[table, ...shown, ...others.slice(1)].join("\n\n")}\n`, bytesMax);
+}
+
+/** Returns the notes on the types of the checks that passed, each once. A failed check has a section of its own. */
+function typeNotes(rows: readonly CiRow[], bytesMax: number): string[] {
+  const notes = [
+    ...new Set(rows.flatMap(({ good, input }) => (good ? typesParagraphs(input?.run.types) : []))),
+  ];
+  const shown = rowsWithin(notes, bytesMax, (text) => text);
+  return [...shown.flatMap((text) => ["", text]), ...leftOut(notes.length - shown.length, "more note")];
 }
 
 /** Returns a blank line and a sentence that says how many items were omitted; no lines if `count` is 0. */

@@ -3,6 +3,7 @@
 import type { ReportInput } from "../../report/formats/report-input.ts";
 import { duration, hang, plural } from "../../report/layout.ts";
 import type { Paint } from "../../report/text/style.ts";
+import { findingsInWords } from "../../report/type-check.ts";
 import { warningsOf, warningText } from "../../report/warnings.ts";
 import type { Verdict } from "../../search/result.ts";
 import type { CiCheck } from "../recorded-check.ts";
@@ -67,6 +68,7 @@ export function ciRowLines(row: CiRow, paint: Paint): string[] {
           ({ kind }) => kind === "slip" || kind === "stuck" || kind === "configuration",
         );
   for (const warning of specWarnings) say(`warning: ${warningText(warning)}`);
+  for (const text of findingsInWords(input?.run.types, true)) say(`types: ${text}`);
   for (const text of unusedAllowances) say(`${place}: ${text}`);
   if (good === false && input !== null && !isUnfinished(row)) lines.push(`${indent}  ${input.run.command}`);
   return lines;
@@ -153,6 +155,7 @@ export function ciReport(rows: readonly CiRow[], files: readonly WrittenFile[]):
       verdict: row.input?.result.verdict ?? null,
       states: row.input?.result.states ?? null,
       error: row.input?.report.error ?? null,
+      types: row.input?.run.types,
       seconds: row.input?.report.time.wallSeconds ?? null,
       command: row.input?.run.command ?? null,
       reports: written(row.index),

@@ -14,6 +14,7 @@ import { failedInput } from "../../report/formats/failed-run.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
 import { plural } from "../../report/layout.ts";
 import { verdictInWords } from "../../report/text/verdict-text.ts";
+import { type TypeCheck, typeFailure } from "../../report/type-check.ts";
 import { warningText } from "../../report/warnings.ts";
 import type { Progress } from "../../search/result.ts";
 import type { Resources } from "../raw-options.ts";
@@ -22,6 +23,7 @@ import { differencesFrom, optionsOf, wordsOf } from "../recorded-check.ts";
 import type { Base } from "./ci-base.ts";
 import type { CiCheckpoints, SavedSearch } from "./ci-checkpoints.ts";
 import type { CiRow } from "./ci-text.ts";
+import { rowWithTypes, type TypesOf } from "./ci-types.ts";
 import { coverageOf } from "./coverage.ts";
 import { isCacheable, type Key, keyOf, type ResultCache } from "./result-cache.ts";
 
@@ -50,6 +52,7 @@ export interface LookedUp {
   readonly key: Key | null;
   readonly isUnchanged: boolean;
   readonly known: ReportInput | null;
+  readonly types: TypeCheck | undefined;
   /** Whether the check has to run: it has no cached result, and --changed-only does not skip it. */
   readonly runs: boolean;
 }
@@ -57,13 +60,16 @@ export interface LookedUp {
 export async function lookUp(
   checks: readonly CiCheck[],
   { cache, base, changedOnly }: Pick<CiOptions, "cache" | "base" | "changedOnly">,
+  typesOf: TypesOf,
 ): Promise<LookedUp[]> {
   const found: LookedUp[] = [];
   for (const check of checks) {
-    const key = await currentKey(check);
+    const [key, types] = await Promise.all([currentKey(check), typesOf(check)]);
     const isUnchanged = key !== null && ((await base?.isUnchanged(check, key)) ?? false);
     const known = key === null ? null : (cache?.read(key.hash, check.path) ?? null);
-    found.push({ check, key, isUnchanged, known, runs: known === null && !(isUnchanged && changedOnly) });
+    // The key misses a change to a file with only types, so a type error must prevent the skip.
+    const isSkipped = isUnchanged && changedOnly && typeFailure(types) === null;
+    found.push({ check, key, isUnchanged, known, types, runs: known === null && !isSkipped });
   }
   return found;
 }
@@ -84,7 +90,10 @@ export async function runChecks(checks: readonly LookedUp[], options: CiOptions)
   };
   for (const looked of checks) {
     const over = isOver();
-    const row = over === null ? await rowOf(looked, options, secondsLeft()) : notRun(looked.check, over);
+    const row =
+      over === null
+        ? rowWithTypes(await rowOf(looked, options, secondsLeft()), looked.types)
+        : notRun(looked.check, over);
     rows.push(row);
     options.onRow(row);
   }

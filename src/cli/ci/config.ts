@@ -13,11 +13,12 @@
  * validates the values at run time, since a configuration may be written in JavaScript.
  */
 import type { CheckOptions } from "../../check/options/check-options.ts";
+import type { TypesMode } from "../../report/type-check.ts";
 
 /** One check: a spec, its parameter values, the properties to check, the expected result and the limits. */
 export interface CheckConfig
   extends Pick<CheckOptions, "symmetry" | "deadlock" | "properties" | "continue" | "audit" | "split">,
-    Pick<CheckOptions, "trustView" | "trustSymmetry" | "maxDepth" | "maxMemory"> {
+    Pick<CheckOptions, "trustView" | "trustSymmetry" | "maxDepth" | "maxMemory" | "types"> {
   /** The path of the spec, relative to the configuration file. */
   readonly spec: string;
   /** TLA+ only: the `.cfg` file, relative to the configuration file. By default `Foo.tla` uses `Foo.cfg`. */
@@ -81,6 +82,8 @@ export type CiReport = "junit" | "sarif" | "markdown" | "html" | "itf" | "scenar
 
 export interface CiConfig {
   readonly checks: readonly CheckConfig[];
+  /** As for `--types`. It applies to each check of a TypeScript spec that has no such field. Default: "note". */
+  readonly types?: TypesMode;
   /** The directory for reports, relative to the configuration file. Default: "dscheck-report". */
   readonly reportDirectory?: string;
   /** The reports to write. Default: all. */

@@ -10,6 +10,8 @@ import { foundFiles, mapFiles } from "../../check/load/tla-files.ts";
 import { optionWords } from "../../check/options/option-table.ts";
 import { checkOptions } from "../../check/options/options.ts";
 import { displayPath } from "../../check/paths.ts";
+import { typeRequest } from "../../check/types/type-request.ts";
+import { TYPES_MODES, type TypesMode } from "../../report/type-check.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import { isFields } from "../../walk/pattern.ts";
 import type { Place } from "../../walk/trace.ts";
@@ -32,6 +34,7 @@ export interface LoadedConfig {
   readonly file: string;
   readonly directory: string;
   readonly checks: readonly CiCheck[];
+  readonly types: TypesMode | null;
   readonly reportDirectory: string;
   readonly reports: readonly CiReport[];
 }
@@ -89,7 +92,7 @@ export async function loadConfig(file: string): Promise<LoadedConfig> {
 /** Validates the argument of `defineConfig`. */
 function validated(file: string, argument: unknown, callLine: number): LoadedConfig {
   const lines = readFileSync(file, "utf8").split("\n");
-  const definition = objectOf(argument, "defineConfig()", ["checks", "reportDirectory", "reports"]);
+  const definition = objectOf(argument, "defineConfig()", ["checks", "types", "reportDirectory", "reports"]);
   const { checks, reportDirectory = "dscheck-report", reports = CI_REPORTS } = definition;
   if (!Array.isArray(checks) || checks.length === 0)
     throw wrong("checks", `expected a list of at least one check, got ${show(checks)}`);
@@ -99,6 +102,13 @@ function validated(file: string, argument: unknown, callLine: number): LoadedCon
   for (const report of reports as unknown[])
     if (!CI_REPORTS.some((known) => known === report))
       throw wrong("reports", `unknown report ${show(report)}; choose from ${CI_REPORTS.join(", ")}`, report);
+  const types = TYPES_MODES.find((mode) => mode === definition.types) ?? null;
+  if (types === null && definition.types !== undefined)
+    throw wrong(
+      "types",
+      `unknown value ${show(definition.types)}; choose from ${TYPES_MODES.join(", ")}`,
+      definition.types,
+    );
   const directory = dirname(file);
   const read = checks.map((check: unknown, index) => checkOf(check, index));
   for (const { index, name, spec } of read) {
@@ -110,6 +120,7 @@ function validated(file: string, argument: unknown, callLine: number): LoadedCon
     file,
     directory,
     checks: read,
+    types,
     reportDirectory: resolve(directory, reportDirectory),
     reports: reports as readonly CiReport[],
   };
@@ -132,7 +143,9 @@ function validated(file: string, argument: unknown, callLine: number): LoadedCon
     if (check.allow !== undefined && expect !== "holds")
       throw wrong(what, `"allow" has no effect if "expect" is ${show(expect)}; remove "allow"`, spec);
     try {
-      checkOptions(optionsOf({ ...check, parameters, expect }), "program");
+      const options = checkOptions(optionsOf({ ...check, parameters, expect }), "program");
+      // This refuses the field types for a spec in another language.
+      typeRequest(path, options, "off");
     } catch (error) {
       if (error instanceof UserError) throw wrong(what, error.message, spec);
       throw error;

@@ -42,7 +42,7 @@ export function versionThread(source: VersionSource) {
 
   async function checked(given: GivenParameters, options: RawOptions): Promise<CheckedVersion> {
     const { values: set, code } = await thread.call("declare", given);
-    const raw = { ...options, set, continue: true, signal: interrupted };
+    const raw = { ...options, set, continue: true, types: "off", signal: interrupted };
     const { run, result, internalError } = await runCheck(source.path, raw, "program");
     // If the search failed, there are no behaviours to compare, so the diff ends. A violation does not end the diff.
     if (internalError !== null) throw new InternalError(internalError);

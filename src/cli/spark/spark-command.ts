@@ -8,6 +8,8 @@ import { checkHere } from "../../check/run/in-this-process.ts";
 import type { ClusterStorage } from "../../check/spark/spark-cluster.ts";
 import type { DriverOptions } from "../../check/spark/spark-driver.ts";
 import { sparkSearch } from "../../check/spark/spark-search.ts";
+import { searchWithTypes } from "../../check/types/beside-search.ts";
+import { typeRequest } from "../../check/types/type-request.ts";
 import type { Arguments } from "../arguments.ts";
 import { expectEffect, runAndReport } from "../check/check-command.ts";
 import { reportTargets } from "../check/report-files.ts";
@@ -32,7 +34,9 @@ export async function sparkCommand(given: Arguments, json: boolean): Promise<num
   expectEffect(given, json, targets);
   const path = specPath(given.spec!);
   const { report } = await runAndReport(given, { json, targets, estimate: false }, (hooks) =>
-    checkHere(path, options, hooks, sparkSearch(spark, storage)),
+    searchWithTypes(typeRequest(path, options), hooks.signal, () =>
+      checkHere(path, options, hooks, sparkSearch(spark, storage)),
+    ),
   );
   return report.exitCode;
 }

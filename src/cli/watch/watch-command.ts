@@ -20,6 +20,8 @@ import { displayPath } from "../../check/paths.ts";
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import { CheckProcess } from "../../check/run/process.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
+import { searchWithTypes } from "../../check/types/beside-search.ts";
+import { typeRequest } from "../../check/types/type-request.ts";
 import { grouped, plural } from "../../report/layout.ts";
 import { progressLine } from "../../report/progress/progress.ts";
 import type { Progress } from "../../search/result.ts";
@@ -44,6 +46,8 @@ export async function watchCommand(given: Arguments, json: boolean): Promise<num
     );
   if (given.flags.has("quiet") && given.flags.has("full-states"))
     throw wrongOption("--full-states has no effect with --quiet; remove one");
+  if (given.values.get("types")?.[0] === "error")
+    throw wrongOption("--types error has no effect with --watch, which always exits with 0; remove one");
   await watchUntilInterrupted(specPath(given.spec!), commandOptions(given), given.flags);
   return EXIT.ok;
 }
@@ -54,6 +58,7 @@ async function watchUntilInterrupted(
   options: CheckedOptions,
   flags: Arguments["flags"],
 ): Promise<void> {
+  const request = typeRequest(path, options);
   const watcher = fileWatcher(onSave);
   let current: CheckProcess | null = null;
   let line = progressLine(null);
@@ -66,6 +71,8 @@ async function watchUntilInterrupted(
   let filesReported = 0;
   /** The data files that the last run read or tried to read. */
   let data: readonly string[] = [];
+  /** The files that the last type check read. The bundle lacks those with only types. */
+  let typed: readonly string[] = [];
 
   watcher.watch([path]);
   interruptible();
@@ -84,24 +91,34 @@ async function watchUntilInterrupted(
     const { files, complete } = await bundledFiles(path, options.files);
     if (current !== run) return;
     // A spec that does not compile yields only some of its files, so keep watching the files known from before.
-    watcher.watch(complete ? [...files, ...data] : [...new Set([...files, ...watcher.watched()])]);
+    watcher.watch(complete ? [...files, ...data, ...typed] : [...new Set([...files, ...watcher.watched()])]);
     const onProgress = (progress: Progress): void => {
       if (current === run) line.show(progress);
     };
     const onRead = (read: VariablesRead): void => {
       if (current !== run) return;
       data = dataFiles(read, path).all;
-      watcher.watch([...files, ...(complete ? [] : watcher.watched()), ...data]);
+      watcher.watch([...files, ...(complete ? [] : watcher.watched()), ...data, ...typed]);
       // A data file that this run read for the first time may have changed before it was watched.
       const { changed } = dataFiles(read, path);
       if (changed.length > 0) onSave(changed);
     };
     try {
-      const checked = await run.check(path, options, { onProgress, onRead });
+      const checked = await searchWithTypes(request, interrupted, (compiled) => {
+        void compiled.then((found) => {
+          if (current === run && found?.types.notChecked === null) watchTyped(found.files);
+        });
+        return run.check(path, options, { onProgress, onRead });
+      });
       if (current === run) await done(checked);
     } catch (error) {
       if (current === run) await fail(error);
     }
+  }
+
+  function watchTyped(files: readonly string[]): void {
+    typed = files;
+    watcher.watch([...watcher.watched(), ...files]);
   }
 
   async function abortRun(): Promise<void> {

@@ -9,13 +9,15 @@ import type { CheckReport, ReportedViolation } from "../../report/formats/json.t
 import { columns, grouped, hang, plural } from "../../report/layout.ts";
 import { boundsInWords, coverageInWords } from "../../report/text/coverage-text.ts";
 import { type TextOptions, violationLines } from "../../report/text/trace-text.ts";
+import { typesLines } from "../../report/text/types-text.ts";
 import { verdictInWords } from "../../report/text/verdict-text.ts";
 import { warningText } from "../../report/warnings.ts";
 
 export function differenceText(before: CheckReport, after: FinishedRun, options: TextOptions): string {
   const { run, result, report } = after;
   const rows = differences(before, report);
-  if (rows.length === 0) return `No difference: ${inShort(report)}.\n`;
+  const types = typesLines(run.types, options);
+  if (rows.length === 0) return [`No difference: ${inShort(report)}.`, ...types, ""].join("\n");
   const { paint, width } = options;
   const good = report.verdict === "holds" || report.verdict === "holds-within";
   const colour = good ? paint.good : report.verdict === "stopped" ? paint.unsure : paint.bad;
@@ -29,6 +31,7 @@ export function differenceText(before: CheckReport, after: FinishedRun, options:
   blocks.push(columns(rows, "", width), [
     ...row("Warning", report.warnings.map(warningText)).map(paint.unsure),
     ...verdict,
+    ...types,
     ...row("Bounds", report.verdict === "holds-within" ? [boundsInWords(result, true)] : []),
     ...row("Coverage", coverageInWords(run, result, true)),
     `States    ${counts(report)}`,
@@ -54,6 +57,7 @@ export function differences(before: CheckReport, after: CheckReport): string[][]
     ]);
   return [
     ...changed("", ({ spec, verdict }) => ({ spec, verdict })),
+    ...changed("", ({ types }) => ({ "type errors": types?.mistakes.length })),
     ...changed("parameter ", ({ parameters }) => parameters),
     ...changed("", ({ symmetry }) => ({ symmetry: symmetry.join(", ") })),
     ...changed("", ({ states: { generated, distinct, depth } }) => ({ generated, distinct, depth })),

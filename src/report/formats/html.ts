@@ -12,6 +12,7 @@ import { inNotation } from "../notation.ts";
 import { storyOf } from "../story.ts";
 import { headline } from "../text/trace-text.ts";
 import { verdictInWords } from "../text/verdict-text.ts";
+import { typesInWords } from "../type-check.ts";
 import type { ReportInput } from "./report-input.ts";
 
 /** Returns a page with all counterexamples of a run, or with the verdict if there are none. */
@@ -88,6 +89,7 @@ function snapshotOf({ run, result }: ReportInput): Snapshot {
     };
   });
   const { states } = result;
+  const types = typesInWords(run.types, true).join(" ");
   const symmetry = result.symmetry.length === 0 ? "none" : result.symmetry.join(", ");
   const { version, spec, file, parameters, command, declared, networks, budgets, meanings } = run;
   return {
@@ -96,6 +98,7 @@ function snapshotOf({ run, result }: ReportInput): Snapshot {
       verdict: result.verdict,
       facts: [
         { label: "verdict", value: verdictInWords(run, result) },
+        ...(types === "" ? [] : [{ label: "types", value: types }]),
         {
           label: "states",
           value: `${grouped(states.generated)} generated, ${grouped(states.distinct)} distinct, ${grouped(states.queued)} queued`,

@@ -20,6 +20,7 @@ import { inNotation } from "../notation.ts";
 import type { AddedProperty, Declared, Expected, FaultScope, RunInfo, TlaFiles } from "../run-info.ts";
 import { storyOf } from "../story.ts";
 import { headline } from "../text/trace-text.ts";
+import type { TypeCheck } from "../type-check.ts";
 import { type Warning, warningsOf } from "../warnings.ts";
 
 export const SCHEMA_VERSION = FORMATS.report;
@@ -117,6 +118,8 @@ export interface CheckReport extends TlaFiles {
   /** The TLA+ construct that forced a search in TLC's order, with one worker and no cache; absent if none. */
   readonly inOrder?: string;
   readonly warnings: readonly Warning[];
+  /** The result of the type check; absent if it is off, or the spec is not TypeScript. */
+  readonly types?: TypeCheck;
   /** The limit or interrupt that ended the run without a verdict, or null. */
   readonly stopped: SearchResult["stopped"];
   /** Set if only a sample was searched (`--simulate`). Traces may then not be shortest. */

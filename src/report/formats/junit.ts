@@ -17,6 +17,7 @@ import { paintFor } from "../text/style.ts";
 import { textReport } from "../text/text.ts";
 import { violationLines } from "../text/trace-text.ts";
 import { isError, verdictInWords } from "../text/verdict-text.ts";
+import { type TypeCheck, typeFailure, typesInWords } from "../type-check.ts";
 import { levelOf, placeOf, type Warning, warningsOf } from "../warnings.ts";
 import { lastPlace, shortTitle } from "./remarks.ts";
 import type { ReportInput } from "./report-input.ts";
@@ -165,7 +166,19 @@ function casesOf(input: ReportInput): Case[] {
     cases.push(
       runCase(`expected ${expected.outcome}`, "expected", "failure", "not the expected outcome", verdict),
     );
-  return cases;
+  return run.types === undefined ? cases : [...cases, ...typesCases(run.types)];
+}
+
+/** A mere note is a skipped case, which fails no build. Without a note, only the mode "error" has a case. */
+function typesCases(types: TypeCheck): Case[] {
+  const message = typesInWords(types, true).join(" ");
+  if (message === "") return types.mode === "error" ? [runCase("types", "types", "passed", "")] : [];
+  const failed = types.notChecked === null ? "failure" : "error";
+  const outcome = typeFailure(types) === null ? "skipped" : failed;
+  const text = typesInWords(types, false).join("\n");
+  return [
+    { ...runCase("types", "types", outcome, message, text), place: types.mistakes[0]?.location ?? null },
+  ];
 }
 
 function propertyCase(property: PropertyResult, input: ReportInput): Case {

@@ -13,6 +13,7 @@ import { storyOf } from "../story.ts";
 import { changeSummaries, messageSummaries, readSummaries } from "../text/step-summary.ts";
 import { stateLines } from "../text/trace-text.ts";
 import { verdictInWords } from "../text/verdict-text.ts";
+import { type TypeCheck, typesInWords } from "../type-check.ts";
 import { placeOf, warningsOf } from "../warnings.ts";
 import { DIAGRAM_MAX, mermaidDiagram } from "./mermaid.ts";
 import { blocksWithin, bytesOf, cutPage, rowsWithin, SUMMARY_BYTES_MAX, WHY_LEFT_OUT } from "./page-size.ts";
@@ -80,8 +81,13 @@ function head({ run, result, expected, sourceRoot }: ReportInput, room: number):
     ...[...shown, ...leftOut(warnings.length - shown.length, "more warning")].flatMap((text) => [text, ""]),
     `**${escaped(cutLine(verdictInWords(run, result)))}**`,
     "",
+    ...typesParagraphs(run.types).flatMap((text) => [text, ""]),
     ...table(["", ""], rows),
   ].join("\n");
+}
+
+export function typesParagraphs(types: TypeCheck | undefined): string[] {
+  return typesInWords(types, true).map((text) => `Types: ${escaped(cutLine(text))}`);
 }
 
 function propertyTable({ run, result, sourceRoot }: ReportInput, room: number): string {

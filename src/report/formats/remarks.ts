@@ -12,6 +12,7 @@ import { storyOf } from "../story.ts";
 import { readSummaries } from "../text/step-summary.ts";
 import { headline } from "../text/trace-text.ts";
 import { isError, verdictInWords } from "../text/verdict-text.ts";
+import { type TypeCheck, typeFailure, uncheckedInWords } from "../type-check.ts";
 import { levelOf, placeOf, type WarningKind, warningsOf } from "../warnings.ts";
 import type { ReportInput } from "./report-input.ts";
 
@@ -23,6 +24,7 @@ export type RemarkKind =
   | "error"
   | WarningKind
   | "not-checked"
+  | "types"
   | "stopped"
   | "unexpected";
 
@@ -37,6 +39,8 @@ export interface Remark {
   /** Where the property or action is declared; the first line of the spec if that is unknown. */
   readonly place: Place;
   readonly violation: Violation | null;
+  /** Distinguishes remarks of one kind that have neither a name nor a violation. It has no line number. */
+  readonly instance?: string;
   /** Whether `--expect` asked for this outcome. */
   readonly expected: boolean;
 }
@@ -98,6 +102,27 @@ export function remarksOf({ run, result, expected, allowed = {} }: ReportInput):
     const message = `Expected ${expected.outcome}, but got: ${verdictInWords(run, result)}`;
     say({ kind: "unexpected", level: "error", title: "not the expected outcome", message });
   }
+  return run.types === undefined ? remarks : [...remarks, ...typeRemarks(run.types, top)];
+}
+
+function typeRemarks(types: TypeCheck, top: Place): Remark[] {
+  const level = typeFailure(types) === null ? "warning" : "error";
+  const common = { kind: "types", level, name: null, violation: null, expected: false } as const;
+  const counts = new Map<string, number>();
+  const remarks = types.mistakes.map(({ code, message, location }): Remark => {
+    const count = (counts.get(message) ?? 0) + 1;
+    counts.set(message, count);
+    return {
+      ...common,
+      title: `Type error TS${code}`,
+      message,
+      place: location,
+      instance: `${count} ${message}`,
+    };
+  });
+  const unchecked = uncheckedInWords(types);
+  if (unchecked !== null)
+    remarks.push({ ...common, title: "Unchecked types", message: unchecked, place: top });
   return remarks;
 }
 

@@ -14,6 +14,7 @@ import type { RunInfo } from "../run-info.ts";
 import { isAbsolute, repositoryPath, uriOf } from "../source-root.ts";
 import { changeSummaries, messageSummaries } from "../text/step-summary.ts";
 import { verdictInWords } from "../text/verdict-text.ts";
+import { typeFailure } from "../type-check.ts";
 import { type Remark, type RemarkKind, remarksOf } from "./remarks.ts";
 import type { ReportInput } from "./report-input.ts";
 
@@ -68,6 +69,12 @@ const OWN_RULES: Readonly<Record<Exclude<RemarkKind, "violated" | "unreached" | 
     "A field or message type is spelled in two ways, is missing, or is never used.",
     "warning",
   ),
+  types: rule(
+    "dscheck/types",
+    "Type error",
+    "The TypeScript compiler found a likely mistake in the spec, or could not check it. Such a mistake can hide a violation.",
+    "warning",
+  ),
   "not-checked": rule(
     "dscheck/not-checked",
     "Not checked",
@@ -115,6 +122,7 @@ export function sarifDocument(input: ReportInput, identity: "parameters" | "spec
   const isResult = ({ kind }: Remark): boolean => kind !== "stopped" && kind !== "not-checked";
   const results = remarks.filter(isResult);
   const rules = [...propertyRules(input), ...ownRules(results)];
+  const failsOnlyByTypes = typeFailure(run.types) !== null && !remarks.some(({ kind }) => kind === "error");
   const notified = remarks.filter((remark) => remark.kind === "error" || !isResult(remark));
   return {
     $schema: SARIF_SCHEMA,
@@ -136,7 +144,7 @@ export function sarifDocument(input: ReportInput, identity: "parameters" | "spec
           {
             commandLine: run.command,
             // GitHub may reject an unsuccessful run, so a stop at a limit counts as successful and gets a notification.
-            executionSuccessful: report.error === null,
+            executionSuccessful: report.error === null || failsOnlyByTypes,
             exitCode: report.exitCode,
             exitCodeDescription: verdictInWords(run, result),
             toolExecutionNotifications: notified.map((remark) => notification(remark, input)),
@@ -224,8 +232,8 @@ function resultObject(remark: Remark, rules: readonly Rule[], input: ReportInput
 }
 
 /** Identifies a finding across runs. It omits locations and the trace, which unrelated edits would change. */
-function fingerprint({ kind, name, violation }: Remark, spec: readonly string[]): string {
-  return hashed([...spec, kind, name ?? "", violation?.instance ?? ""].join("\u0000"));
+function fingerprint({ kind, name, violation, instance }: Remark, spec: readonly string[]): string {
+  return hashed([...spec, kind, name ?? "", violation?.instance ?? instance ?? ""].join("\u0000"));
 }
 
 /** Returns the spec's name and its sorted parameters. */

@@ -7,6 +7,7 @@ import { boundsInWords, checkedInWords, coverageInWords } from "./coverage-text.
 import { faultsInWords } from "./faults-text.ts";
 import { ignoreAdvice, learningInWords, speedAdvice } from "./speed-advice.ts";
 import { causeLines, type TextOptions } from "./trace-text.ts";
+import { typesLines } from "./types-text.ts";
 import { verdictInWords } from "./verdict-text.ts";
 
 /** The stop reasons which mean that the model is too large for the available space or time. */
@@ -34,6 +35,7 @@ export function summaryLines(
     ),
     ...row("Expected", expected === null ? [] : [`${expected.outcome}: ${expected.met ? "met" : "NOT MET"}`]),
     ...row("Verdict", [verdictInWords(run, result)]).map(colour),
+    ...typesLines(run.types, options),
   ];
   // A counterexample is valid whatever the bounds are. They matter only if some property is said to hold.
   const hasScope =

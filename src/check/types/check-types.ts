@@ -1,0 +1,79 @@
+/**
+ * Type-checks a spec. The result is never stored: bundling erases types, so the hashes of the result cache and of
+ * checkpoints do not cover them.
+ */
+import type { TypeCheck, TypeMistake } from "../../report/type-check.ts";
+import { displayPath, slashed } from "../paths.ts";
+import { NotChecked } from "./compiler.ts";
+import { type CompilerOutput, type Diagnostic, quotedIn } from "./diagnostics.ts";
+import { isLikelyMistake, UNRESOLVED_IMPORT } from "./likely-mistakes.ts";
+import { aliasesFor, compileProject, isOwnDeclaration, OWN_ALIASES } from "./project.ts";
+import type { TypeRequest } from "./type-request.ts";
+
+export interface CheckedTypes {
+  readonly types: TypeCheck;
+  /** The user's files that the compiler read. Unlike a bundle's files, they include those with only types. */
+  readonly files: readonly string[];
+}
+
+/** The compiler's codes for syntax errors end here. */
+const SYNTAX_CODE_MAX = 1999;
+
+/** If the compiler is missing or fails, the result says so. */
+export async function checkTypes({ mode, roots }: TypeRequest, signal: AbortSignal): Promise<CheckedTypes> {
+  try {
+    const { diagnostics, files } = await compileWithAliases(roots, signal);
+    const own = diagnostics.filter(({ location }) => isUsersFile(location.file, roots));
+    expectFullCheck(diagnostics, roots);
+    const mistakes = own.filter(isLikelyMistake).map(mistakeOf);
+    return {
+      types: { mode, mistakes, unresolved: unresolvedImports(own), notChecked: null },
+      files: files.filter((file) => isUsersFile(file, roots)),
+    };
+  } catch (error) {
+    if (!(error instanceof NotChecked)) throw error;
+    return { types: { mode, mistakes: [], unresolved: [], notChecked: error.message }, files: [] };
+  }
+}
+
+/** Reads the user's tsconfig.json only if an import needs it, because that takes another run of the compiler. */
+async function compileWithAliases(roots: readonly string[], signal: AbortSignal): Promise<CompilerOutput> {
+  const output = await compileProject(roots, {}, signal);
+  if (unresolvedImports(output.diagnostics).length === 0) return output;
+  const aliases = await aliasesFor(roots[0], signal);
+  return aliases === null ? output : compileProject(roots, aliases, signal);
+}
+
+function unresolvedImports(diagnostics: readonly Diagnostic[]): string[] {
+  const unresolved = diagnostics.filter(({ code }) => code === UNRESOLVED_IMPORT);
+  return [...new Set(unresolved.map(({ lines }) => quotedIn(lines[0])[0]))];
+}
+
+/** Whether a file belongs to the same package as one of the roots, which may itself be installed. */
+function isUsersFile(file: string, roots: readonly string[]): boolean {
+  return !isOwnDeclaration(file) && roots.some((root) => packageOf(root) === packageOf(file));
+}
+
+/** Returns the directory of the installed package that holds a file; null if there is none. */
+function packageOf(file: string): string | null {
+  return /^.*\/node_modules\/(?:@[^/]+\/)?[^/]+/.exec(slashed(file))?.[0] ?? null;
+}
+
+/** Throws NotChecked if the absence of mistakes would mean nothing. */
+function expectFullCheck(diagnostics: readonly Diagnostic[], roots: readonly string[]): void {
+  const missing = unresolvedImports(diagnostics).find((name) => Object.hasOwn(OWN_ALIASES, name));
+  if (missing !== undefined) throw new NotChecked(`the compiler cannot read the declarations of ${missing}`);
+  // After a syntax error in any file, the compiler checks no types.
+  const unparsed = diagnostics.find(
+    ({ code, location }) => code <= SYNTAX_CODE_MAX && !isUsersFile(location.file, roots),
+  );
+  if (unparsed === undefined) return;
+  const { file, line } = unparsed.location;
+  throw new NotChecked(`the compiler cannot parse ${displayPath(file)}:${line}`);
+}
+
+/** Keeps the message and its most specific reason. */
+function mistakeOf({ code, lines, location }: Diagnostic): TypeMistake {
+  const message = lines.length === 1 ? lines[0] : `${lines[0]} ${lines.at(-1)}`;
+  return { code, message, location: { ...location, file: displayPath(location.file) } };
+}

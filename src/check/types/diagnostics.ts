@@ -1,0 +1,54 @@
+/** Parses the output of `tsc --pretty false --listFiles`. */
+import { isAbsolute, resolve } from "node:path";
+import type { Place } from "../../walk/trace.ts";
+import { pathInside } from "../paths.ts";
+import { NotChecked } from "./compiler.ts";
+
+export interface Diagnostic {
+  readonly code: number;
+  /** The message, and then ever more specific reasons for it. */
+  readonly lines: string[];
+  /** Its file is an absolute path. */
+  readonly location: Place;
+}
+
+export interface CompilerOutput {
+  readonly diagnostics: readonly Diagnostic[];
+  /** The absolute paths of the files that the compiler read, without those of the temporary project. */
+  readonly files: readonly string[];
+}
+
+const DIAGNOSTIC = /^(.+?)\((\d+),(\d+)\): error TS(\d+): (.*)$/s;
+
+/** `project` is the compiler's working directory. Throws NotChecked for an error that is about no source file. */
+export function parseOutput(output: string, project: string): CompilerOutput {
+  const diagnostics: Diagnostic[] = [];
+  const files: string[] = [];
+  for (const line of output.split(/\r?\n/)) {
+    const diagnostic = parseDiagnostic(line, project);
+    if (diagnostic !== null) diagnostics.push(diagnostic);
+    else if (line.startsWith(" ")) diagnostics.at(-1)?.lines.push(line.trim());
+    else if (isAbsolute(line)) files.push(resolve(line));
+    else if (line !== "") throw new NotChecked(`the compiler failed: ${line.replace(/\.$/, "")}`);
+  }
+  if (files.length === 0) throw new NotChecked("the compiler ended without a result");
+  return { diagnostics, files: files.filter((file) => pathInside(project, file) === null) };
+}
+
+function parseDiagnostic(text: string, project: string): Diagnostic | null {
+  const match = DIAGNOSTIC.exec(text);
+  if (match === null) return null;
+  const [, name, line, column, code, message] = match;
+  const file = resolve(project, name);
+  if (pathInside(project, file) !== null) return null;
+  return {
+    code: Number(code),
+    lines: [message],
+    location: { file, line: Number(line), column: Number(column) },
+  };
+}
+
+/** Returns the names and types that a line of a diagnostic quotes. The compiler offers them in no other form. */
+export function quotedIn(line: string): string[] {
+  return [...line.matchAll(/(?<!\w)'(.*?)'(?!\w)/g)].map(([, quoted]) => quoted);
+}

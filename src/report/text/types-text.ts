@@ -1,0 +1,19 @@
+/** The `Types` line of a text report. */
+import { hang, keepingWhole } from "../layout.ts";
+import { type TypeCheck, typeFailure, typesInWords } from "../type-check.ts";
+import type { TextOptions } from "./trace-text.ts";
+
+/** Returns no lines if the type check is off or found nothing. */
+export function typesLines(
+  types: TypeCheck | undefined,
+  { paint, width, compact = false }: Pick<TextOptions, "paint" | "width" | "compact">,
+): string[] {
+  const colour = typeFailure(types) === null ? paint.unsure : paint.bad;
+  const files = types?.mistakes.map(({ location }) => location.file) ?? [];
+  const lines = keepingWhole(files, () =>
+    typesInWords(types, compact).flatMap((text, at) =>
+      hang((at === 0 ? "Types" : "").padEnd(10), text, width),
+    ),
+  );
+  return lines.map(colour);
+}
