@@ -7,6 +7,7 @@ import type { Plans } from "../../engine/split/plan.ts";
 import { SplitWanted } from "../../engine/split/split-wanted.ts";
 import type { SearchHooks, SearchOptions, SearchResult, UnloadedSpec } from "../../search/result.ts";
 import { search } from "../../search/search.ts";
+import { writeInternalError } from "../errors.ts";
 import { restartOptions, resumedManifest } from "./restarted-search.ts";
 
 /**
@@ -36,6 +37,8 @@ export async function splitSearch(
     // The failure may be due to the split: a split model is larger, and may take steps that the unsplit one does not.
     // So search again without splitting, except after a failure of the kind "system".
     if (plans === null || found.failure === null || found.failure.kind === "system") return found;
+    // Report a bug here, so that every command shows it, however the next search ends.
+    if (found.failure.kind === "internal") writeInternalError(found.failure.message);
     const whole = await search(spec, stayingWhole(await restartOptions(now, hooks)), hooks);
     return { ...whole, whyWhole: found.failure };
   }

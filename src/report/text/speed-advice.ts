@@ -20,6 +20,10 @@ export function learningInWords({ ignoreLearned }: SearchResult): string[] {
 /** Returns a paragraph for each cause. `recipes` is the path of RECIPES.md. */
 export function speedAdvice(result: SearchResult, recipes = "RECIPES.md"): string[] {
   const { whyWhole, failure, slowVariables = [], crowdedVariables = [], wholeReaders = [] } = result;
+  if (whyWhole?.kind === "internal")
+    return [
+      `Each Set or Map was stored as one value, which is slow, because storing each key separately failed: ${whyWhole.message}. This is a bug in dscheck; please report it. The verdict is not affected.`,
+    ];
   if (whyWhole !== undefined && failure === null)
     return [
       `Each Set or Map was stored as one value, which is slow. dscheck tried to store each key separately, but got this error: ${whyWhole.message}`,
