@@ -7,7 +7,7 @@ import { Parser } from "yargs/helpers";
 import { wrongOption } from "../check/errors.ts";
 import { CHECK_FLAGS, COMMANDS, type Command, type Flag } from "../check/options/option-table.ts";
 import { listed } from "../report/layout.ts";
-import { didYouMean } from "../spec/did-you-mean.ts";
+import { didYouMean, nearestName } from "../spec/did-you-mean.ts";
 import { packagedSpec } from "./packaged-spec.ts";
 
 export const OPTIONS: Readonly<Record<string, Flag>> = {
@@ -223,7 +223,8 @@ function commandOf(
   // Reject an argument that looks like a misspelt command and not like a file name.
   if (first !== undefined && /^[a-z-]+$/i.test(first) && packagedSpec(first) === null) {
     const hint = didYouMean(first, COMMANDS);
-    if (hint.startsWith("; did") || forHelp) throw wrongOption(`unknown command ${first}${hint}`);
+    if (nearestName(first, COMMANDS) !== null || forHelp)
+      throw wrongOption(`unknown command ${first}${hint}`);
   }
   return { command: "check", named: false, rest: positional };
 }
@@ -259,8 +260,9 @@ function textsOf(name: string, given: unknown, command: Command): string[] | nul
   const option = Object.hasOwn(OPTIONS, name) ? OPTIONS[name] : undefined;
   if (option === undefined) {
     // A single letter is too short for a useful suggestion.
-    const hint = name.length === 1 ? "" : didYouMean(name, Object.keys(OPTIONS)).replace(/mean /, "mean --");
-    throw wrongOption(`unknown option ${label}${hint.startsWith("; did") ? hint : "; see dscheck --help"}`);
+    const nearest = name.length === 1 ? null : nearestName(name, Object.keys(OPTIONS));
+    const hint = nearest === null ? "see dscheck --help" : `did you mean --${nearest}?`;
+    throw wrongOption(`unknown option ${label}; ${hint}`);
   }
   if (!option.of.includes(command))
     throw wrongOption(`${label} has no effect on ${command}; it is an option of ${listed(option.of)}`);

@@ -1,6 +1,13 @@
-/** Returns `; did you mean X?` for the nearest known name, or a list of all known names if none is near. */
-export function didYouMean(name: string, known: readonly string[]): string {
-  let best = "";
+/** Returns `; did you mean X?` for the nearest known name. If none is near, returns `otherwise`, or lists all names. */
+export function didYouMean(name: string, known: readonly string[], otherwise?: string): string {
+  const nearest = nearestName(name, known);
+  if (nearest !== null) return `; did you mean ${nearest}?`;
+  return otherwise ?? (known.length === 0 ? "; there are none" : `; available: ${known.join(", ")}`);
+}
+
+/** Returns the known name of which `name` is most likely a misspelling; null if none is near. */
+export function nearestName(name: string, known: readonly string[]): string | null {
+  let best: string | null = null;
   let distance = Math.max(2, Math.floor(name.length / 3)) + 1;
   for (const candidate of known) {
     const d = editDistance(name.toLowerCase(), candidate.toLowerCase());
@@ -10,9 +17,7 @@ export function didYouMean(name: string, known: readonly string[]): string {
       best = candidate;
     }
   }
-  if (best !== "") return `; did you mean ${best}?`;
-  if (known.length === 0) return "; there are none";
-  return `; available: ${known.join(", ")}`;
+  return best;
 }
 
 /** Returns whether two names differ by a typo: one letter added, removed or replaced, or letters reordered. */

@@ -19,6 +19,15 @@ export class TlaError extends SpecError {
   }
 }
 
+/** No declaration or definition of a name is visible where the name is used. */
+export class UndefinedName extends TlaError {
+  readonly missing: string;
+  constructor(place: Place, missing: string, remedy: string) {
+    super("meaning", place, `${missing === "-." ? "unary -" : missing} is not defined${remedy}`);
+    this.missing = missing;
+  }
+}
+
 export function wrong(place: Place, message: string): TlaError {
   return new TlaError("meaning", place, message);
 }

@@ -7,8 +7,6 @@ import type { Remark } from "../spec/model/front-end.ts";
 import { missingPhrase } from "./pluscal-phrases.ts";
 import type { SourceText } from "./sources.ts";
 
-export const UNTRANSLATED = "The PlusCal algorithm has no translation";
-
 const ALGORITHM = /--(?:fair\s+)?algorithm\s+\w+/;
 const TRANSLATION = /^.*\bBEGIN +TRANSLATION\b(.*)\n((?:.*\n)*?).*\bEND +TRANSLATION\b/m;
 
@@ -27,7 +25,7 @@ export function pluscalRemark({ file, text: given }: SourceText): Remark | null 
     message: `${problem}; dscheck checks only the TLA+ translation, so run the PlusCal translator`,
   });
   const [, marker = "", translation = ""] = TRANSLATION.exec(whole) ?? [];
-  if (translation.trim() === "") return remark(UNTRANSLATED);
+  if (translation.trim() === "") return remark("The PlusCal algorithm has no translation");
   const recorded = /sum\(tla\+?\)\s*=\s*"([0-9a-f]+)"/i.exec(marker)?.[1];
   if (recorded !== undefined && Number.parseInt(recorded, 16) !== crc32(translation.replaceAll("\n", "")))
     return remark("The translation of the PlusCal algorithm was edited after it was generated");
@@ -35,6 +33,12 @@ export function pluscalRemark({ file, text: given }: SourceText): Remark | null 
   const added = missingPhrase(code, codeOf(translation));
   if (added === null) return null;
   return remark(`The translation of the PlusCal algorithm is out of date: it lacks \`${added}\``);
+}
+
+/** Returns whether the module has no translation of an algorithm, or an empty one. */
+export function lacksTranslation({ text }: SourceText): boolean {
+  const [, , translation = ""] = TRANSLATION.exec(text.replaceAll("\r\n", "\n")) ?? [];
+  return translation.trim() === "";
 }
 
 function isInBlockComment(before: string): boolean {

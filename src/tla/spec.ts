@@ -6,12 +6,12 @@ import { AssumptionError, ParameterError, UnsupportedError } from "../spec/error
 import { SEED } from "../spec/model/front-end.ts";
 import type { Model } from "../spec/model/model.ts";
 import type { ParameterValue } from "../spec/parameters.ts";
-import { BeyondLimits, isStackOverflow, TlaError } from "./errors.ts";
+import { BeyondLimits, isStackOverflow, TlaError, UndefinedName } from "./errors.ts";
 import { mistakesIn } from "./mistakes.ts";
 import { TlaModel } from "./model/tla-model.ts";
 import { declareNotation } from "./notation.ts";
 import { fileName, parametersOf, valueText } from "./parameters.ts";
-import { pluscalRemark, UNTRANSLATED } from "./pluscal.ts";
+import { lacksTranslation, pluscalRemark } from "./pluscal.ts";
 import { Program, type ProgramInput } from "./program.ts";
 import { declareRun, orderIn } from "./run/declare-run.ts";
 import { asymmetryIn } from "./symmetry-proof.ts";
@@ -66,13 +66,16 @@ function programOf(sources: TlaSources, constants: Readonly<Record<string, strin
 
 /** Loads a program. If names are missing because a PlusCal algorithm is untranslated, the error says so. */
 function loaded(sources: TlaSources, constants: Readonly<Record<string, string>>): Program {
-  const missing = sources.modules.map(pluscalRemark).find((one) => one?.message.startsWith(UNTRANSLATED));
+  const missing = sources.modules
+    .filter(lacksTranslation)
+    .map(pluscalRemark)
+    .find((one) => one !== null);
   const refusal = missing && new TlaError("meaning", missing.location!, missing.message);
   try {
     const program = new Program({ ...sources, constants, print: (line) => console.log("%s", line) });
     if (!refusal || program.variables.length > 0) return program;
   } catch (error) {
-    if (!refusal || !(error instanceof TlaError) || !error.message.includes("is not defined")) throw error;
+    if (!refusal || !(error instanceof UndefinedName)) throw error;
   }
   throw refusal;
 }

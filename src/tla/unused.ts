@@ -1,6 +1,6 @@
 /** Finds the parts of a spec and of its configuration that have no effect on a check, for warnings in the report. */
 import type { Remark } from "../spec/model/front-end.ts";
-import { type Place, TlaError } from "./errors.ts";
+import { type Place, TlaError, UndefinedName } from "./errors.ts";
 import type { Program } from "./program.ts";
 import type { SourceText } from "./sources.ts";
 import { parseConfig } from "./syntax/config.ts";
@@ -37,6 +37,6 @@ export function isDeclared(program: Program, name: string): boolean {
   } catch (error) {
     if (!(error instanceof TlaError)) throw error;
     // Any other error, such as missing arguments of an operator, shows that the name is declared.
-    return !error.message.startsWith(`${name} is not defined`);
+    return !(error instanceof UndefinedName && error.missing === name);
   }
 }

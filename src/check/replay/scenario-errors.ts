@@ -33,8 +33,7 @@ function stepText(reason: Reason, what: string, after: string, wanted: Scenario[
     case "not-enabled": {
       if (reason.thrown !== null) return `${what}, throws ${after}: ${reason.thrown}`;
       if (reason.enabled.length === 0) return `${what}, is not enabled ${after}; no action is enabled`;
-      const hint = didYouMean(wanted.action, reason.enabled);
-      const near = hint.startsWith("; did") ? hint : "";
+      const near = didYouMean(wanted.action, reason.enabled, "");
       return `${what}, is not enabled ${after}${near}${near === "" ? ";" : ""} enabled: ${oneOf(reason.enabled)}`;
     }
     case "no-match": {

@@ -1,5 +1,5 @@
 /** Validates the initial state, the steps and the claim of a scenario, for both scenario files and `replay()`. */
-import { didYouMean } from "../../spec/did-you-mean.ts";
+import { didYouMean, nearestName } from "../../spec/did-you-mean.ts";
 import { show } from "../../spec/values/show.ts";
 import { isFields } from "../../walk/pattern.ts";
 import type { ScenarioStep } from "../../walk/scenario.ts";
@@ -58,7 +58,7 @@ export function expectFields(fields: Fields, known: readonly string[], what: str
   if (name === undefined) return;
   const hint = didYouMean(name, known);
   // In `{ action: Send(n1, n2) }` the comma ends the action, so YAML reads `n2)` as a field without a value.
-  const comma = "action" in fields && fields[name] === null && !hint.startsWith("; did");
+  const comma = "action" in fields && fields[name] === null && nearestName(name, known) === null;
   throw wrong(
     `${what} has no field ${name}${comma ? "; put the action in quotes if it contains a comma" : hint}`,
     name,

@@ -61,8 +61,8 @@ export async function findBug(id: string, others: readonly string[]): Promise<Pu
   const bugs = await readBugs();
   const found = bugs.find((bug) => bug.id === id.toLowerCase());
   if (found !== undefined) return found;
-  const hint = didYouMean(id, [...bugs.map((bug) => bug.id), ...others]);
-  throw wrongOption(`unknown bug ${id}${hint.startsWith("; did") ? hint : "; dscheck bugs lists all bugs"}`);
+  const hint = didYouMean(id, [...bugs.map((bug) => bug.id), ...others], "; dscheck bugs lists all bugs");
+  throw wrongOption(`unknown bug ${id}${hint}`);
 }
 
 /** Returns the bugs whose texts contain all the words, ignoring case. */

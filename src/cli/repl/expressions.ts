@@ -79,10 +79,8 @@ export function typeScriptExpressions(meanings: ReadonlyMap<string, Meaning>): E
     if (bindings.has(name)) return bindings.get(name);
     if (name === "same") return same;
     if (name in globalThis) return (globalThis as Record<string, unknown>)[name];
-    const hint = didYouMean(name, names());
-    throw new Error(
-      `${name} is not defined${hint.startsWith("; did") ? hint : '; type "state" to list the variables'}`,
-    );
+    const hint = didYouMean(name, names(), '; type "state" to list the variables');
+    throw new Error(`${name} is not defined${hint}`);
   }
 
   function bind(name: string, value: unknown): true {

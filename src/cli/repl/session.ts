@@ -182,11 +182,8 @@ export class Session {
       return true;
     }
     const enabled = offers.map(({ action }) => action);
-    const hint = didYouMean(text, enabled);
-    if (meant.length === 0)
-      throw wrongLine(
-        `${text} is not enabled in this state${hint.startsWith("; did") ? hint : '; type "steps" to list the enabled steps'}`,
-      );
+    const hint = didYouMean(text, enabled, '; type "steps" to list the enabled steps');
+    if (meant.length === 0) throw wrongLine(`${text} is not enabled in this state${hint}`);
     const choices = meant.map((at) => `${at + 1} (${`${offers[at].action} ${offers[at].detail}`.trim()})`);
     throw wrongLine(`${text} is ambiguous; type a step number: ${choices.join(" or ")}`);
   }

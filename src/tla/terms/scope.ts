@@ -1,6 +1,6 @@
 /** The names that are visible at a place in a module. As in SANY, a name cannot be redefined. */
 import { didYouMean } from "../../spec/did-you-mean.ts";
-import { wrong } from "../errors.ts";
+import { UndefinedName, wrong } from "../errors.ts";
 import { moduleThatDefines } from "../library/index.ts";
 import type { Expression, ModuleSyntax, Name } from "../syntax/tree.ts";
 import type { Definition, Local, Term } from "./term.ts";
@@ -59,9 +59,8 @@ export class Scope {
     if (meaning !== undefined) return meaning;
     if (name.name === "@") throw wrong(name.place, "@ can be used only inside an EXCEPT");
     const module = moduleThatDefines(name.name);
-    const near = didYouMean(name.name, this.#names());
-    const remedy = module !== null ? `; add ${module} to EXTENDS` : near.includes("did you mean") ? near : "";
-    throw wrong(name.place, `${name.name === "-." ? "unary -" : name.name} is not defined${remedy}`);
+    const remedy = module === null ? didYouMean(name.name, this.#names(), "") : `; add ${module} to EXTENDS`;
+    throw new UndefinedName(name.place, name.name, remedy);
   }
 
   add({ name, place }: Name, meaning: Meaning, isLocal = false): void {
