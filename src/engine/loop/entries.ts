@@ -3,6 +3,8 @@
  *
  * The index is read with plain loads. That is safe because an entry is written before its position is published, and is
  * read through that position. A 0 proves nothing, so on a miss `Transitions` looks again with `Atomics`.
+ *
+ * The stage is one long closure, so that V8 compiles its arrays as constants; see loop.ts.
  */
 
 import { EMPTY_LINK } from "../parts/part-values.ts";

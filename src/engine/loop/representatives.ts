@@ -5,6 +5,8 @@
  * Invariant: each state in the `recent` table was handled since the last barrier, or will be by this batch. Handled
  * means that its representative is stored or, if a constraint excludes it, that its properties are checked.
  * So only fresh successors add their representatives to the table, and deferring a batch empties the table.
+ *
+ * The stage is one long closure, so that V8 compiles its arrays as constants; see loop.ts.
  */
 
 import type { StateTable } from "../state-table.ts";

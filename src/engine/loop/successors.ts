@@ -1,4 +1,8 @@
-/** Stage 3 of the loop: applies the effects of cached transitions ("entries"), and adds successors to the batch. */
+/**
+ * Stage 3 of the loop: applies the effects of cached transitions ("entries"), and adds successors to the batch.
+ *
+ * The stage is one long closure, so that V8 compiles its arrays as constants; see loop.ts.
+ */
 
 import type { IgnoredMessages } from "../ignore/ignored.ts";
 import { NOT_POSSIBLE } from "../parts/operations.ts";
