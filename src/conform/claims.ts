@@ -63,22 +63,28 @@ export function asMap(given: unknown): AnyMap {
   return given as unknown as AnyMap;
 }
 
-export type EventReader = ReturnType<typeof eventReader>;
+export interface EventReader {
+  /** The actions that some rule of the map names. */
+  readonly logged: readonly ActionDefinition[];
+  /** The actions that may happen without a log line. */
+  readonly unseen: readonly ActionDefinition[];
+  /** Returns the claims of an event, or null if the map ignores the event. */
+  read(event: unknown): Pick<Line, "kind" | "time" | "claims"> | null;
+  /** Returns the machine that logged an event, or null if the map has no `machine` function. */
+  machineOf(event: unknown): string | null;
+}
 
-export function eventReader({ actions, variables }: Model, map: AnyMap) {
+export function eventReader({ actions, variables }: Model, map: AnyMap): EventReader {
   /** The rules for each event kind. The list is empty for events that the log map ignores. */
   const rulesByKind = new Map(
     Object.entries(map.events).map(([kind, given]) => [kind, rulesOf(given, kind)]),
   );
   const named = new Set([...rulesByKind.values()].flat().map(({ action }) => action));
   const listed = map.unseen?.map((name) => actionNamed(name, "unseen"));
-  /** The actions that some rule of the map names. */
   const logged = actions.filter((action) => named.has(action));
-  /** The actions that may happen without a log line. */
   const unseen = actions.filter((action) => listed?.includes(action) ?? !named.has(action));
   return { logged, unseen, read, machineOf };
 
-  /** Returns the claims of an event, or null if the map ignores the event. */
   function read(event: unknown): Pick<Line, "kind" | "time" | "claims"> | null {
     const kind = called(map.kind, event, "kind");
     if (typeof kind !== "string")
@@ -93,7 +99,6 @@ export function eventReader({ actions, variables }: Model, map: AnyMap) {
     return { kind, time: timeOf(event), claims };
   }
 
-  /** Returns the machine that logged an event, or null if the map has no `machine` function. */
   function machineOf(event: unknown): string | null {
     if (map.machine === undefined) return null;
     const machine = called(map.machine, event, "machine");

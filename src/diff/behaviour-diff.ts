@@ -3,9 +3,9 @@
  * verdicts, counts, and the behaviours that only one version allows. (report/changes.ts compares two states.)
  */
 
-import { reportedStep } from "../report/formats/json.ts";
+import { type ReportedStep, reportedStep } from "../report/formats/json.ts";
 import type { RunInfo } from "../report/run-info.ts";
-import type { BoundResult, SearchResult } from "../search/result.ts";
+import type { BoundResult, PropertyVerdict, SearchResult, Verdict } from "../search/result.ts";
 import type { ParameterValue } from "../spec/parameters.ts";
 import type { TraceStep } from "../walk/trace.ts";
 import type { CodeChanges } from "./declared-texts.ts";
@@ -49,13 +49,68 @@ export interface DiffInput {
   readonly seconds: number;
 }
 
-export type PropertyChange = ReturnType<typeof propertyChanges>[number];
-export type ActionChange = ReturnType<typeof actionChanges>[number];
+export interface PropertyChange extends Pair<PropertyVerdict> {
+  readonly change: "added" | "removed" | "verdict";
+  readonly oldSteps: number | null;
+  readonly newSteps: number | null;
+}
+
+export interface ActionChange extends Pair<{ readonly enabled: number; readonly generated: number }> {
+  readonly change: "added" | "removed" | "counts" | "enabled-now" | "never-enabled";
+}
+
 export type BoundChange = Pair<Omit<BoundResult, "name">>;
-export type DiffReport = ReturnType<typeof diffReport>;
+
+interface FailureChange {
+  readonly name: string;
+  readonly change: "added" | "removed";
+}
+
+interface ReportedVersion extends Pick<SearchResult, "verdict" | "stopped" | "symmetry" | "states"> {
+  readonly file: string;
+  readonly spec: string;
+  readonly parameters: RunInfo["parameters"];
+  readonly behaviours: VersionInput["behaviours"];
+}
+
+interface ReportedDirection {
+  readonly outcome: "found" | "none" | "undecided";
+  readonly pairs: number;
+  /** The limit that stopped the comparison; null unless the outcome is `undecided`. */
+  readonly limit: "max-pairs" | "max-states" | null;
+  /** Null unless the outcome is `found`. */
+  readonly isShortest: boolean | null;
+  readonly observed: readonly string[];
+  readonly instead: readonly string[];
+  readonly trace: readonly ReportedStep[];
+}
+
+export interface DiffReport {
+  readonly dscheck: string;
+  readonly schemaVersion: number;
+  readonly kind: "diff";
+  /** True if behaviours and verdicts are equal; null if a limit was reached before any difference was found. */
+  readonly same: boolean | null;
+  readonly old: ReportedVersion;
+  readonly new: ReportedVersion;
+  readonly observe: readonly string[];
+  readonly changes: {
+    readonly verdict: { readonly old: Verdict; readonly new: Verdict } | null;
+    readonly properties: readonly PropertyChange[];
+    readonly failures: readonly FailureChange[];
+    readonly actions: readonly ActionChange[];
+    readonly parameters: readonly ParameterChange[];
+    readonly bounds: readonly BoundChange[];
+    readonly code: CodeChanges;
+  };
+  readonly behaviours: { readonly newNotOld: ReportedDirection; readonly oldNotNew: ReportedDirection };
+  readonly time: { readonly wallSeconds: number };
+  readonly error: null;
+  readonly exitCode: number;
+}
 
 /** Builds the document. Its exit code is 0 for same, 1 for different and 152 for undecided. */
-export function diffReport(input: DiffInput) {
+export function diffReport(input: DiffInput): DiffReport {
   const { old: before, new: after } = input;
   const verdict =
     before.result.verdict === after.result.verdict
@@ -79,7 +134,6 @@ export function diffReport(input: DiffInput) {
     dscheck: after.run.version,
     schemaVersion: 1,
     kind: "diff",
-    /** True if behaviours and verdicts are equal; null if a limit was reached before any difference was found. */
     same,
     old: reportedVersion(before),
     new: reportedVersion(after),
@@ -102,31 +156,32 @@ export function diffReport(input: DiffInput) {
   };
 }
 
-function reportedVersion({ name, run, result, behaviours }: VersionInput) {
+function reportedVersion({ name, run, result, behaviours }: VersionInput): ReportedVersion {
   const { verdict, stopped, symmetry, states } = result;
   const { spec, parameters } = run;
   return { file: name, spec, parameters, verdict, stopped, symmetry, states, behaviours };
 }
 
-function reportedDirection({ pairs, undecided, difference }: DirectionInput, run: RunInfo) {
+function reportedDirection(
+  { pairs, undecided, difference }: DirectionInput,
+  run: RunInfo,
+): ReportedDirection {
   return {
     outcome: difference !== null ? "found" : undecided !== null ? "undecided" : "none",
     pairs,
-    /** The limit that stopped the comparison; null unless the outcome is `undecided`. */
     limit: undecided === null ? null : undecided === "pairs" ? "max-pairs" : "max-states",
-    /** Null unless the outcome is `found`. */
     isShortest: difference?.isShortest ?? null,
     observed: difference?.word ?? [],
     instead: difference?.instead ?? [],
     trace: (difference?.trace ?? []).map((step, at, trace) =>
       reportedStep(trace, step, at, run.networks, false),
     ),
-  } as const;
+  };
 }
 
 type Results = readonly [before: SearchResult, after: SearchResult];
 
-function propertyChanges(results: Results) {
+function propertyChanges(results: Results): PropertyChange[] {
   const verdictsOf = ({ properties }: SearchResult) =>
     properties.map(({ name, verdict }) => [name, verdict] as const);
   return changedPairs(results, verdictsOf).map((pair) => {
@@ -138,7 +193,7 @@ function propertyChanges(results: Results) {
       new: pair.new,
       oldSteps,
       newSteps,
-    } as const;
+    };
   });
 }
 
@@ -150,7 +205,7 @@ function stepsOf({ violations, reached }: SearchResult, name: string): number | 
 }
 
 /** Compares the failures other than violated properties: deadlocks, failed assertions, and exceptions in the spec. */
-function failureChanges(results: Results) {
+function failureChanges(results: Results): FailureChange[] {
   const [olds, news] = results.map(({ violations }) =>
     violations.flatMap(({ kind, property }) => {
       if (kind === "deadlock") return ["deadlock"];
@@ -165,10 +220,10 @@ function failureChanges(results: Results) {
 }
 
 /** Returns the actions whose counts differ, in the order of their declaration. */
-function actionChanges(results: Results) {
+function actionChanges(results: Results): ActionChange[] {
   return changedPairs(results, ({ coverage }) => Object.entries(coverage.actions)).map((pair) => {
     const [wasEnabled, isEnabled] = [pair.old, pair.new].map((counts) => counts?.enabled !== 0);
     const change = wasEnabled === isEnabled ? "counts" : isEnabled ? "enabled-now" : "never-enabled";
-    return { name: pair.name, change: changeOf(pair, change), old: pair.old, new: pair.new } as const;
+    return { name: pair.name, change: changeOf(pair, change), old: pair.old, new: pair.new };
   });
 }

@@ -87,15 +87,22 @@ export interface SpecCode {
 }
 
 /** The differences in the source of two versions, even if their behaviours are equal. */
-export type CodeChanges = ReturnType<typeof codeChanges>;
+export interface CodeChanges {
+  readonly differs: boolean;
+  readonly functions: readonly {
+    readonly kind: string;
+    readonly name: string;
+    readonly change: "added" | "removed" | "text";
+  }[];
+}
 
 /** Compares the code of two versions. Omits added and removed actions and properties, which are reported elsewhere. */
-export function codeChanges(before: SpecCode, after: SpecCode) {
+export function codeChanges(before: SpecCode, after: SpecCode): CodeChanges {
   const declared = new Set<string>(["action", "invariant", "step", "reachable", ...TEMPORAL_KINDS]);
   const functions = changedPairs([before.texts, after.texts], byName)
     .map((pair) => {
       const { kind, name } = (pair.old ?? pair.new)!;
-      return { kind, name, change: changeOf(pair, "text") } as const;
+      return { kind, name, change: changeOf(pair, "text") };
     })
     .filter(({ kind, change }) => change === "text" || !declared.has(kind));
   // The hash ignores comments and formatting. It can differ while `functions` is empty.

@@ -10,7 +10,8 @@ import { bundleData } from "../check/load/bundle.ts";
 import type { CheckedOptions } from "../check/options/options.ts";
 import type { FinishedRun } from "../check/run/in-this-process.ts";
 import { interrupted } from "../check/system/interrupt.ts";
-import { changesOf, countOf, judge, type Tried } from "./judge.ts";
+import type { ParameterValue } from "../spec/parameters.ts";
+import { changesOf, countOf, judge, type Tried, type TriedChange } from "./judge.ts";
 import { type MutantSearch, mutantSearch } from "./mutant-search.ts";
 import type { Mutants } from "./read-mutants.ts";
 import { EXECUTED, type Searched } from "./search.ts";
@@ -30,14 +31,33 @@ export interface MutationOptions {
 }
 
 /** The JSON document of `dscheck mutate`. It calls a mutant a "change". */
-export type MutationReport = Awaited<ReturnType<typeof mutate>>;
+export interface MutationReport {
+  readonly dscheck: string;
+  readonly schemaVersion: number;
+  readonly spec: string;
+  readonly file: string;
+  /** The command that checks the original spec. */
+  readonly command: string;
+  readonly parameters: Readonly<Record<string, ParameterValue>>;
+  /** The counts of the original spec. */
+  readonly states: { readonly generated: number; readonly distinct: number; readonly depth: number };
+  /** Ordered by file name, then by position in the file. */
+  readonly changes: readonly TriedChange[];
+  /** The number of mutants that were skipped because their code is never executed with these parameters. */
+  readonly notRun: number;
+  /** The number of mutants that were skipped because of an interrupt. */
+  readonly untried: number;
+  readonly unread: readonly { readonly file: string; readonly message: string }[];
+  readonly seconds: number;
+  readonly exitCode: number;
+}
 
 /** Tries all mutants. The first argument is the check of the original spec, which must hold. */
 export async function mutate(
   { run, report }: FinishedRun,
   { all, bundle, unread }: Mutants,
   { options, began, onProgress }: MutationOptions,
-) {
+): Promise<MutationReport> {
   const spec = {
     file: run.file,
     bundle: bundleData(bundle),
@@ -83,16 +103,11 @@ export async function mutate(
     schemaVersion: 1,
     spec: run.spec,
     file: run.file,
-    /** The command that checks the original spec. */
     command: run.command,
     parameters: run.parameters,
-    /** The counts of the original spec. */
     states: { generated, distinct, depth },
-    /** Ordered by file name, then by position in the file. */
     changes: changesOf(tried),
-    /** The number of mutants that were skipped because their code is never executed with these parameters. */
     notRun,
-    /** The number of mutants that were skipped because of an interrupt. */
     untried: wanted.length - tried.length,
     unread,
     seconds: Math.round(performance.now() - began) / 1000,

@@ -14,7 +14,7 @@ import type { FailedPath } from "../walk/causes.ts";
 import type { Cause, Violation } from "../walk/trace.ts";
 import { AuditHooks } from "./audit/hooks.ts";
 import { statesAt } from "./bfs/levels.ts";
-import { viewFilter } from "./bfs/view-filter.ts";
+import { type ViewFilter, viewFilter } from "./bfs/view-filter.ts";
 import type { Checkpoint } from "./checkpoint/checkpoint.ts";
 import { DISK } from "./disk/control.ts";
 import { type DiskMarks, diskMarks } from "./disk/disk-marks.ts";
@@ -68,7 +68,7 @@ export class WorkerContext {
   readonly audit: AuditHooks;
   readonly temporal: TemporalSearch | FormulaSearch;
   /** Null unless the VIEW of a TLA+ spec applies. */
-  readonly viewFilter: ReturnType<typeof viewFilter> | null;
+  readonly viewFilter: ViewFilter | null;
   /** Null if the search writes no checkpoints. */
   readonly savepoint: Savepoint | null;
   /** Null if all states stay in memory. */

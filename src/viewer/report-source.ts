@@ -3,7 +3,7 @@
  * No data reaches a server, because the page makes no requests and browsers do not send the fragment.
  */
 
-import { signal } from "@preact/signals";
+import { type Signal, signal } from "@preact/signals";
 import { decoded } from "../report/decoded.ts";
 import { type PackedSnapshot, packSnapshot, unpackSnapshot } from "./pack.ts";
 import { ReportFileError, snapshotOfReport } from "./report-file.ts";
@@ -12,14 +12,23 @@ import { LINK, type Opened, type Snapshot } from "./source.ts";
 /** The maximum length of a trace in a link. Chat and mail programs truncate longer URLs. */
 const LINK_MAX = 60_000;
 
-export type ReportSource = ReturnType<typeof reportSource>;
+export interface ReportSource {
+  readonly snapshot: Signal<Snapshot>;
+  /** Shows the JSON report in a file. */
+  open(file: File): Promise<void>;
+  /** Shows a trace that was embedded in a URL. */
+  openLink(text: string): Promise<void>;
+  /** Shows the page's own run again. */
+  close(): void;
+  /** Encodes one trace for embedding in a URL. Returns null if the result is too long. */
+  link(trace: number): Promise<string | null>;
+}
 
 /** The source's functions never throw, but set `opened.error` in the next snapshot. */
-export function reportSource(own: Snapshot) {
+export function reportSource(own: Snapshot): ReportSource {
   const snapshot = signal(own);
   return { snapshot, open, openLink, close, link };
 
-  /** Shows the JSON report in a file. */
   async function open(file: File): Promise<void> {
     try {
       const text = decoded(new Uint8Array(await file.arrayBuffer()));
@@ -32,7 +41,6 @@ export function reportSource(own: Snapshot) {
     }
   }
 
-  /** Shows a trace that was embedded in a URL. */
   async function openLink(text: string): Promise<void> {
     try {
       show(unpackSnapshot(await fromText(text)), { from: LINK, error: null });
@@ -43,12 +51,10 @@ export function reportSource(own: Snapshot) {
     }
   }
 
-  /** Shows the page's own run again. */
   function close(): void {
     snapshot.value = own;
   }
 
-  /** Encodes one trace for embedding in a URL. Returns null if the result is too long. */
   async function link(trace: number): Promise<string | null> {
     const { traces, ...rest } = snapshot.value;
     const text = await toText(packSnapshot({ ...rest, traces: [traces[trace]] }));

@@ -67,7 +67,17 @@ export interface Scenario {
   readonly stepsOnly?: boolean;
 }
 
-export type ScenarioRun = ReturnType<typeof runScenario>;
+export interface ScenarioRun {
+  readonly trace: readonly TraceStep[];
+  /** The failures, in the order of the steps. */
+  readonly findings: readonly Failure[];
+  /** Reachability properties that are true at the end. */
+  readonly reached: readonly string[];
+  /** The steps that lead to a state that violates a constraint. A search would not expand such a state. */
+  readonly outside: readonly { readonly step: number; readonly constraint: string }[];
+  /** The values that differ from the recording. Empty without `stepsOnly`. */
+  readonly differences: readonly StepDifference[];
+}
 
 /** One of the next states that an ambiguous step could mean. */
 export interface Alternative {
@@ -104,7 +114,7 @@ export class ScenarioError extends Error {
 }
 
 /** Takes the steps of a scenario. Throws a ScenarioError at the first step that cannot be taken. */
-export function runScenario(stepper: Stepper, scenario: Scenario) {
+export function runScenario(stepper: Stepper, scenario: Scenario): ScenarioRun {
   const recording = new Recording(stepper, scenario.stepsOnly === true);
   let parts = initialState(stepper, scenario.initial, recording);
   const states: Parts[] = [parts];
@@ -132,13 +142,9 @@ export function runScenario(stepper: Stepper, scenario: Scenario) {
   }
   return {
     trace: withRelevance(trace, findings.find(({ step }) => step === trace.length - 1)?.reads ?? []),
-    /** The failures, in the order of the steps. */
     findings,
-    /** Reachability properties that are true at the end. */
     reached: reachedAt(stepper, { states, actions }),
-    /** The steps that lead to a state that violates a constraint. A search would not expand such a state. */
     outside,
-    /** The values that differ from the recording. Empty without `stepsOnly`. */
     differences: recording.differences,
   };
 }

@@ -95,7 +95,7 @@ export class Stepper {
   readonly ignoringLinks: readonly IgnoringLink[];
   readonly #variableAt: readonly StateVariable[];
   readonly #isPlain: boolean;
-  readonly #bound = new Map<PropertyDefinition, ReturnType<typeof productOf>>();
+  readonly #bound = new Map<PropertyDefinition, Record<string, unknown>[]>();
 
   /**
    * The cross-check sets `isPlain`: then `model` is a second copy of the spec, reads are not tracked, and successors

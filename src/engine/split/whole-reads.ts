@@ -15,14 +15,23 @@ export interface WholeReader {
   readonly variable: string;
 }
 
-export type WholeReads = ReturnType<typeof wholeReadCounts>;
+export interface WholeReads {
+  note(of: number, reads: readonly Read[]): void;
+  /** Returns the functions with at least `evaluationsMin` whole reads. Functions that share a name are listed once. */
+  readers(evaluationsMin: number): WholeReader[];
+}
 
 export function wholeReadWords(functionCount: number): number {
   return WORDS * functionCount;
 }
 
 /** `names`: the names of the functions, by number. All workers share `words`. */
-export function wholeReadCounts(model: Model, parts: PartStore, names: readonly string[], words: Int32Array) {
+export function wholeReadCounts(
+  model: Model,
+  parts: PartStore,
+  names: readonly string[],
+  words: Int32Array,
+): WholeReads {
   return { note, readers };
 
   function note(of: number, reads: readonly Read[]): void {
@@ -33,7 +42,6 @@ export function wholeReadCounts(model: Model, parts: PartStore, names: readonly 
     words[WORDS * of + 1] = parts.kindAt[read.slot];
   }
 
-  /** Returns the functions with at least `evaluationsMin` whole reads. Functions that share a name are listed once. */
   function readers(evaluationsMin: number): WholeReader[] {
     const found = new Map<string, WholeReader>();
     names.forEach((name, of) => {

@@ -105,8 +105,49 @@ export function total({ stats, statsStride }: SharedMemory, at: number): number 
   return sum;
 }
 
-/** The regions, which `reserveMemory` describes. */
-export type SharedMemory = Readonly<ReturnType<typeof reserveMemory>>;
+/** The regions of shared memory. */
+export interface SharedMemory {
+  readonly control: Int32Array;
+  readonly headers: Int32Array;
+  /** One row of `statsStride` numbers for each worker. */
+  readonly stats: Float64Array;
+  readonly statsStride: number;
+  /** Root pairs, two words each; a state's id is its position. */
+  readonly roots: Int32Array;
+  readonly rootIndex: Int32Array;
+  readonly inner: Int32Array;
+  readonly innerIndex: Int32Array;
+  /** The encoded parts; `partIndex` points into it. */
+  readonly arena: Int32Array;
+  readonly partIndex: Int32Array;
+  /** For each state variable: the number of its parts, and the chunks that map a part id to its place in `arena`. */
+  readonly partCounts: Int32Array;
+  readonly partChunks: Int32Array;
+  readonly effects: Int32Array;
+  readonly effectIndex: Int32Array;
+  readonly tree: Int32Array;
+  readonly treeEdges: Int32Array;
+  readonly operations: Int32Array;
+  readonly renames: Int32Array;
+  /** By state: 0 if no shortest path to the violation visits it; else 1 + the fewest faults left on such a path. */
+  readonly marks: Uint8Array;
+  /** The liveness data of each state; see search/liveness/nodes.ts. Small if the model has no temporal property. */
+  readonly nodes: Int32Array;
+  /** Small per-model tables: read sets of actions and properties, bit widths of variables, and flags. */
+  readonly tables: Int32Array;
+  /** For each depth: the first state id of the level, and the number of its states. */
+  readonly levels: Int32Array;
+  /** The list of state files, as doubles; see search/disk/state-files.ts. */
+  readonly files: Int32Array;
+  /** Each worker groups its states by partition before it writes a state file. These are the groups' start offsets. */
+  readonly groupStarts: Int32Array;
+  /** Hashes of the evaluations that the audit has counted, then of those it has verified; see guard/audit. */
+  readonly audited: Int32Array;
+  /** For each worker: the number of states that it has deferred until after the barrier, then their ids. */
+  readonly deferred: Int32Array;
+  /** The in-memory savepoint; see savepoint.ts. */
+  readonly saved: Int32Array;
+}
 
 const GIB = 2 ** 30;
 const LEVELS_MAX = 2 ** 20;
@@ -170,7 +211,7 @@ export function reserveMemory(
   bytesMax: number,
   workers: number,
   { statsPerWorker, stateVariables, tableWords, rootWords, nodeWords, fileWords, groupWords }: MemoryNeeds,
-) {
+): SharedMemory {
   const shares = SHARES[fileWords === 0 ? "inMemory" : "onDisk"];
   const part = (share: number, cap: number): number => Math.max(2 ** 22, Math.min(cap, bytesMax * share));
   const statsStride = STATS.first + statsPerWorker;
@@ -178,18 +219,14 @@ export function reserveMemory(
   const regions = {
     control: words(CONTROL_WORDS * 4),
     headers: words(TABLES.length * HEADER_WORDS * 4),
-    /** One row of `statsStride` numbers for each worker. */
-    stats: new Float64Array<ArrayBufferLike>(new SharedArrayBuffer(workers * statsStride * 8)),
+    stats: new Float64Array(new SharedArrayBuffer(workers * statsStride * 8)),
     statsStride,
-    /** Root pairs, two words each; a state's id is its position. */
     roots,
     rootIndex: words(powerOfTwoBelow(part(shares.index, 8 * GIB))),
     inner: words(part(shares.states / 2, 8 * GIB)),
     innerIndex: words(powerOfTwoBelow(part(shares.index, 4 * GIB))),
-    /** The encoded parts; `partIndex` points into it. */
     arena: words(part(shares.parts, 8 * GIB)),
     partIndex: words(powerOfTwoBelow(part(shares.others, 1 * GIB))),
-    /** For each state variable: the number of its parts, and the chunks that map a part id to its place in `arena`. */
     partCounts: words(stateVariables * 4),
     partChunks: words(stateVariables * PART_CHUNKS_MAX * 4),
     effects: words(part(shares.effects, 4 * GIB) + workers * SCRATCH_WORDS * 4),
@@ -200,26 +237,17 @@ export function reserveMemory(
     treeEdges: words(powerOfTwoBelow(part(shares.others, 1 * GIB))),
     operations: words(powerOfTwoBelow(part(shares.results, 2 * GIB))),
     renames: words(powerOfTwoBelow(part(shares.results, 2 * GIB))),
-    /** By state: 0 if no shortest path to the violation visits it; else 1 + the fewest faults left on such a path. */
-    marks: new Uint8Array<ArrayBufferLike>(new SharedArrayBuffer(roots.length / 2)),
-    /** The liveness data of each state; see search/liveness/nodes.ts. Small if the model has no temporal property. */
+    marks: new Uint8Array(new SharedArrayBuffer(roots.length / 2)),
     nodes: words(Math.min((roots.length / 2) * nodeWords * 4, 16 * GIB)),
-    /** Small per-model tables: read sets of actions and properties, bit widths of variables, and flags. */
     tables: words(tableWords * 4),
-    /** For each depth: the first state id of the level, and the number of its states. */
     levels: words(LEVELS_MAX * 8),
-    /** The list of state files, as doubles; see search/disk/state-files.ts. */
     files: words(fileWords * 4),
-    /** Each worker groups its states by partition before it writes a state file. These are the groups' start offsets. */
     groupStarts: words(groupWords * 4),
   };
   return {
     ...regions,
-    /** Hashes of the evaluations that the audit has counted, then of those it has verified; see guard/audit. */
     audited: words(4 * 2 * AUDITED_SLOTS),
-    /** For each worker: the number of states that it has deferred until after the barrier, then their ids. */
     deferred: words(4 * workers * DEFERRED_WORDS),
-    /** The in-memory savepoint; see savepoint.ts. */
     saved: words(4 * savepointWords(regions)),
   };
 }

@@ -12,7 +12,7 @@ import { CONTROL_WORDS, copiedWords, DEFERRED_WORDS, HEADER_WORDS, type SharedMe
 
 /**
  * Header offsets. `taken` and `rewritten` are sequence locks: odd while a savepoint is being taken, or while all states
- * are being re-encoded. `isAtStart` and `deferred` are described at `of`, and `isDropped` at `drop`.
+ * are being re-encoded. `isAtStart` and `deferred` are described at `Saved`, and `isDropped` at `drop`.
  */
 const HEADER = { taken: 0, rewritten: 1, isAtStart: 2, deferred: 3, isDropped: 4 } as const;
 
@@ -24,7 +24,20 @@ export interface NamedWords {
 }
 
 /** The content of a savepoint: copies of the shared memory that the search changes in place. */
-export type Saved = Readonly<ReturnType<Savepoint["of"]>>;
+export interface Saved {
+  /** The counters of STATS, summed over all workers. */
+  readonly stats: Float64Array;
+  readonly control: Int32Array;
+  readonly headers: Int32Array;
+  readonly partCounts: Int32Array;
+  readonly tables: Int32Array;
+  /** The list of state files of a search on disk. */
+  readonly files: Int32Array;
+  /** Ids of states that workers claimed but did not expand. The states from `levelNext` on are unexpanded too. */
+  readonly deferred: Int32Array;
+  /** Whether the savepoint was taken before any state of the current level was expanded. */
+  readonly isAtStart: boolean;
+}
 
 export class Savepoint {
   readonly #memory: SharedMemory;
@@ -152,7 +165,7 @@ export class Savepoint {
   }
 
   /** Splits the words of a savepoint into its regions. */
-  of(words: Int32Array) {
+  of(words: Int32Array): Saved {
     const { statsStride, headers, partCounts, tables, files } = this.#memory;
     let at = HEADER_WORDS + 2 * statsStride;
     const next = (length: number): Int32Array => {
@@ -160,17 +173,13 @@ export class Savepoint {
       return words.subarray(at - length, at);
     };
     return {
-      /** The counters of STATS, summed over all workers. */
       stats: new Float64Array(words.buffer, words.byteOffset + 4 * HEADER_WORDS, statsStride),
       control: next(CONTROL_WORDS),
       headers: next(headers.length),
       partCounts: next(partCounts.length),
       tables: next(tables.length),
-      /** The list of state files of a search on disk. */
       files: next(files.length),
-      /** Ids of states that workers claimed but did not expand. The states from `levelNext` on are unexpanded too. */
       deferred: next(words[HEADER.deferred]),
-      /** Whether the savepoint was taken before any state of the current level was expanded. */
       isAtStart: words[HEADER.isAtStart] === 1,
     };
   }

@@ -10,6 +10,12 @@ const OBSERVED_MAX = 2 ** 16;
 
 type Limit = "nothing" | "faults" | "bounds";
 
+export interface ReplayedStep {
+  readonly instance: Instance;
+  readonly outcome: CompiledOutcome;
+  readonly to: Int32Array;
+}
+
 export class Replay {
   readonly #actions: ActionEvaluations;
   readonly #ignored: IgnoredMessages;
@@ -66,8 +72,8 @@ export class Replay {
   }
 
   /** Returns every successor of a state with its instance and outcome, in no particular order. */
-  successors(ids: Int32Array): { instance: Instance; outcome: CompiledOutcome; to: Int32Array }[] {
-    const found: { instance: Instance; outcome: CompiledOutcome; to: Int32Array }[] = [];
+  successors(ids: Int32Array): ReplayedStep[] {
+    const found: ReplayedStep[] = [];
     for (const instance of this.#actions.instances)
       for (const evaluation of this.#actions.evaluationsOf(instance, ids))
         for (const outcome of evaluation.outcomes) {

@@ -1,9 +1,15 @@
 /** Terminal colours, named by their meaning. This is the only importer of chalk. */
 import { Chalk } from "chalk";
 
-export type Paint = ReturnType<typeof paintFor>;
+export interface Paint {
+  readonly good: (text: string) => string;
+  readonly bad: (text: string) => string;
+  readonly unsure: (text: string) => string;
+  readonly strong: (text: string) => string;
+  readonly faint: (text: string) => string;
+}
 
-export function paintFor(colour: boolean) {
+export function paintFor(colour: boolean): Paint {
   const chalk = new Chalk({ level: colour ? 1 : 0 });
   // The wrappers take one argument, because chalk would also print the extra arguments that map() passes.
   return {

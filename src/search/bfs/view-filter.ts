@@ -26,7 +26,9 @@ function areEqual(a: Key, b: Key): boolean {
   return equalWords(a, 0, b as Int32Array, b.length);
 }
 
-export function viewFilter(engine: Engine, view: View, isAudited: boolean): (first: number) => number {
+export type ViewFilter = (first: number) => number;
+
+export function viewFilter(engine: Engine, view: View, isAudited: boolean): ViewFilter {
   const { model, memory, parts, space } = engine;
   const { blank, itemsIn } = viewKeys(engine, view);
   const index = new HashIndex();

@@ -14,16 +14,24 @@ import { HOLDS, numberInName, StateFiles } from "./state-files.ts";
 
 const LOOK_MS = 500;
 
-export type DirectoryWatch = ReturnType<typeof directoryWatch>;
+export interface DirectoryWatch {
+  /** `checkpointed` holds the numbers of the state files that the last checkpoint needs. */
+  look(now: number, checkpointed: ReadonlySet<number>): void;
+  /** Removes the state files that the checkpoint and the in-memory savepoint do not need. Call after workers end. */
+  end(checkpointed: ReadonlySet<number>): Promise<void>;
+}
 
-export function directoryWatch(directory: string, memory: SharedMemory, savepoint: Savepoint) {
+export function directoryWatch(
+  directory: string,
+  memory: SharedMemory,
+  savepoint: Savepoint,
+): DirectoryWatch {
   let lookedAt = 0;
   /** The version that the in-memory savepoint had when unused files were last removed. */
   let tidied = 0;
   let looking: Promise<void> | null = null;
   return { look, end };
 
-  /** `checkpointed` holds the numbers of the state files that the last checkpoint needs. */
   function look(now: number, checkpointed: ReadonlySet<number>): void {
     if (memory.control[DISK.onDisk] === 0 || looking !== null) return;
     if (now < lookedAt + LOOK_MS) return;
@@ -36,7 +44,6 @@ export function directoryWatch(directory: string, memory: SharedMemory, savepoin
       });
   }
 
-  /** Removes the state files that the checkpoint and the in-memory savepoint do not need. Call after workers end. */
   async function end(checkpointed: ReadonlySet<number>): Promise<void> {
     await looking;
     const saved = savepoint.read();

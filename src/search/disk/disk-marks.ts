@@ -18,9 +18,24 @@ const BASE_SHARE = SOURCE_SHARE / 2;
 /** The label that follows a state in a file of marks is mark * MARK + depth. */
 const MARK = 2 ** 24;
 
-export type DiskMarks = ReturnType<typeof diskMarks>;
+export interface DiskMarks {
+  /** Drops all marks and starts at the level where the finding occurs. */
+  begin(depth: number): PhaseId;
+  afterJoin(): PhaseId | null;
+  afterTake(): PhaseId;
+  afterWrite(): PhaseId | null;
+  /**
+   * Returns the files of marks to join. If the current level has several files, returns those. Otherwise returns the
+   * files of all other levels, but only if there are at least FILES_JOINED.
+   */
+  filesToJoin(): StateFile[];
+  take(): void;
+  write(): void;
+  /** Returns the mark of a state at `depth`, or 0 if it has none. Call it after all levels are marked. */
+  markOf(ids: Int32Array, depth: number): number;
+}
 
-export function diskMarks(disk: DiskStates) {
+export function diskMarks(disk: DiskStates): DiskMarks {
   const { files, memory, space, barrier } = disk;
   const { control, marks } = memory;
   return { begin, afterJoin, afterTake, afterWrite, filesToJoin, take, write, markOf };
@@ -30,7 +45,6 @@ export function diskMarks(disk: DiskStates) {
     return files.all(HOLDS.marks).filter((file) => file.depthFirst === depth && file.depthLast === depth);
   }
 
-  /** Drops all marks and starts at the level where the finding occurs. */
   function begin(depth: number): PhaseId {
     for (const file of files.all(HOLDS.marks)) file.forget();
     control[CONTROL.depth] = depth;
@@ -97,10 +111,6 @@ export function diskMarks(disk: DiskStates) {
     return nextBase();
   }
 
-  /**
-   * Returns the files of marks to join. If the current level has several files, returns those. Otherwise returns the
-   * files of all other levels, but only if there are at least FILES_JOINED.
-   */
   function filesToJoin(): StateFile[] {
     const parts = markedAt(control[CONTROL.depth]);
     if (parts.length > 1) return parts;
@@ -125,7 +135,6 @@ export function diskMarks(disk: DiskStates) {
     );
   }
 
-  /** Returns the mark of a state at `depth`, or 0 if it has none. Call it after all levels are marked. */
   function markOf(ids: Int32Array, depth: number): number {
     const { canonicalizer } = space;
     const { ids: representative } = canonicalizer.represented(ids, memory.arena);

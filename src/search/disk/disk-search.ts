@@ -21,27 +21,41 @@ import { HOLDS, type StateFile } from "./state-files.ts";
 /** The value in `marks` for a state whose expansion was deferred. */
 const DEFERRED = 1;
 
-export type DiskSearch = ReturnType<typeof diskSearch>;
+export interface DiskSearch {
+  /** Returns whether the states in memory must be written before the search continues. */
+  mustWrite(isLevelDone: boolean): boolean;
+  /** Chooses the next phase when memory holds no states. Runs in the serial section. */
+  nextPhase(): PhaseId;
+  /** Writes the successors and the unexpanded states to files. The first call also writes all known states. */
+  write(): void;
+  /** Empties the in-memory tables. After the first write, also switches the search to disk mode. */
+  afterWrite(): void;
+  /** Writes the next level: the successors that are not among the known states. */
+  merge(): void;
+  /** Counts the states of the new level, and selects its file as the one from which `take` loads states. */
+  afterMerge(): void;
+  filesToJoin(): StateFile[];
+  /** Returns whether `take` must continue. If not, makes the loaded states the range to expand. */
+  mustTakeMore(): boolean;
+  readonly statesAt: DiskStates["statesAt"];
+}
 
-export function diskSearch(disk: DiskStates) {
+export function diskSearch(disk: DiskStates): DiskSearch {
   const { files, memory, space, barrier } = disk;
   const { control, levels, marks, stats, statsStride } = memory;
   const statesAt = disk.statesAt.bind(disk);
   return { mustWrite, nextPhase, write, afterWrite, merge, afterMerge, filesToJoin, mustTakeMore, statesAt };
 
-  /** Returns whether the states in memory must be written before the search continues. */
   function mustWrite(isLevelDone: boolean): boolean {
     if (!disk.isOn) return disk.isFull();
     return isLevelDone || disk.isFull() || control[CHECKPOINT.savepointWanted] !== 0;
   }
 
-  /** Chooses the next phase when memory holds no states. Runs in the serial section. */
   function nextPhase(): PhaseId {
     if (filesToJoin().length > 0) return PHASE.join;
     return disk.hasSource ? disk.beginTaking() : PHASE.merge;
   }
 
-  /** Writes the successors and the unexpanded states to files. The first call also writes all known states. */
   function write(): void {
     const { deferred, table } = space;
     const start = control[CONTROL.levelStart];
@@ -82,7 +96,6 @@ export function diskSearch(disk: DiskStates) {
     }
   }
 
-  /** Empties the in-memory tables. After the first write, also switches the search to disk mode. */
   function afterWrite(): void {
     if (!disk.isOn) {
       control[DISK.onDisk] = 1;
@@ -96,7 +109,6 @@ export function diskSearch(disk: DiskStates) {
     disk.empty();
   }
 
-  /** Writes the next level: the successors that are not among the known states. */
   function merge(): void {
     const depth = control[CONTROL.depth] + 1;
     barrier.meet(() => void files.add(HOLDS.states, depth, depth));
@@ -105,7 +117,6 @@ export function diskSearch(disk: DiskStates) {
     disk.merge(files.all(HOLDS.candidates), known, level);
   }
 
-  /** Counts the states of the new level, and selects its file as the one from which `take` loads states. */
   function afterMerge(): void {
     for (const file of files.all(HOLDS.candidates)) file.forget();
     for (const file of files.sources) file.isSource = false;
@@ -128,7 +139,6 @@ export function diskSearch(disk: DiskStates) {
     return known.slice(0, end);
   }
 
-  /** Returns whether `take` must continue. If not, makes the loaded states the range to expand. */
   function mustTakeMore(): boolean {
     if (disk.mustTakeMore(SOURCE_SHARE)) return true;
     takeRange(memory, 0, space.table.roots.idCount);

@@ -8,14 +8,12 @@
 import type { Engine } from "../../engine/engine.ts";
 import { IgnoreOffWanted, off } from "../../engine/ignore/ignore-off.ts";
 import { writesOf } from "../../engine/transitions/action-evaluations.ts";
-import type { Replay } from "../../engine/transitions/replay.ts";
+import type { ReplayedStep } from "../../engine/transitions/replay.ts";
 import { initialStates } from "../bfs/initial-states.ts";
-
-type Step = ReturnType<Replay["successors"]>[number];
 
 interface Rules {
   /** Orders steps by content. */
-  readonly compare: (a: Step, b: Step) => number;
+  readonly compare: (a: ReplayedStep, b: ReplayedStep) => number;
   /** Whether the trace may end in a state. */
   readonly isEnd: (ids: Int32Array) => boolean;
 }
@@ -24,9 +22,9 @@ interface Rules {
 export function withAllMessages(
   engine: Engine,
   reducedStart: Int32Array,
-  reduced: readonly Step[],
+  reduced: readonly ReplayedStep[],
   { compare, isEnd }: Rules,
-): { readonly start: Int32Array; readonly steps: readonly Step[] } {
+): { readonly start: Int32Array; readonly steps: readonly ReplayedStep[] } {
   const { model, parts, ignored, transitions } = engine;
   const { learned } = ignored;
   if (learned === null) return { start: reducedStart, steps: reduced };
@@ -43,25 +41,25 @@ export function withAllMessages(
     return settled.every((part, slot) => part === wanted[slot]);
   };
   const start = keeping(() => initialStates(engine)).find((full) => reducesTo(full, reducedStart))!;
-  const steps: Step[] = [];
+  const steps: ReplayedStep[] = [];
   let ids = start;
-  const possible = (): Step[] => keeping(() => transitions.replay.successors(ids)).sort(compare);
-  const deliversDropped = ({ instance: { slot, action }, outcome, to }: Step): boolean => {
+  const possible = (): ReplayedStep[] => keeping(() => transitions.replay.successors(ids)).sort(compare);
+  const deliversDropped = ({ instance: { slot, action }, outcome, to }: ReplayedStep): boolean => {
     if (action.receive === null || outcome.fault !== null || to[slot] === ids[slot]) return false;
     const message = parts.internMessage(action.receive.network.ordinal, outcome.argument);
     return ignored.linksAt[slot].some((link) => ignored.isIgnored(link, message, ids[link.receiver]));
   };
-  const take = (step: Step | undefined): void => {
+  const take = (step: ReplayedStep | undefined): void => {
     const because = "a counterexample may depend on a message that was dropped";
     if (step === undefined) throw new IgnoreOffWanted(off([...model.learnedNetworks], because));
     steps.push(step);
     ids = step.to;
   };
   for (const { instance, outcome, to } of reduced) {
-    const isSame = (step: Step): boolean =>
+    const isSame = (step: ReplayedStep): boolean =>
       step.instance === instance && step.outcome.fault === outcome.fault && reducesTo(step.to, to);
     // A step waits for the queue that it receives from, or for an unordered link on which it calls `sendOnce`.
-    const isInTheWay = ({ instance: { slot, action } }: Step): boolean =>
+    const isInTheWay = ({ instance: { slot, action } }: ReplayedStep): boolean =>
       action.receive?.network.role === "channel"
         ? slot === instance.slot
         : writesOf(outcome).some((write) => write.slot === slot);

@@ -9,8 +9,8 @@ import { groups } from "../../util/maps.ts";
 import type { Itf, TraceStep } from "../../walk/trace.ts";
 import type { ShownTrace, Subject } from "../source.ts";
 import { chainOf, mostRelevant } from "./chain.ts";
-import { type Lane, rolesOf, sharedVariables } from "./lanes.ts";
-import { messageLabels } from "./message-labels.ts";
+import { type Lane, type Roles, rolesOf, sharedVariables } from "./lanes.ts";
+import { type MessageLabel, messageLabels } from "./message-labels.ts";
 
 /** The kind of mark that a step gets on its lane. */
 export type Look = "initial" | "local" | "delivery" | "fault" | "crash" | "restart" | "partition" | "heal";
@@ -23,9 +23,24 @@ export interface StepMark {
   readonly concerns: ReadonlySet<string>;
 }
 
-export type Diagram = ReturnType<typeof diagramOf>;
+export interface Diagram {
+  readonly lanes: readonly Lane[];
+  readonly marks: readonly StepMark[];
+  readonly copies: readonly MessageCopy[];
+  /** One label for each element of `copies`. */
+  readonly labels: readonly MessageLabel[];
+  /** The ids of the messages that were overtaken: a message sent later on the same link arrived first. */
+  readonly overtaken: ReadonlySet<number>;
+  readonly roles: Roles | null;
+  /** The causal chain of the failure, and its steps to show first (chain.ts). Empty if the causes are unknown. */
+  readonly chain: ReadonlyMap<number, number>;
+  readonly mostRelevant: ReadonlySet<number>;
+}
 
-export function diagramOf({ steps, failure }: Pick<ShownTrace, "steps" | "failure">, subject: Subject) {
+export function diagramOf(
+  { steps, failure }: Pick<ShownTrace, "steps" | "failure">,
+  subject: Subject,
+): Diagram {
   const copies = followMessages(steps, subject);
   const nodes = nodesOf(subject, copies);
   const variables = sharedVariables(steps, subject, failure);
@@ -46,12 +61,9 @@ export function diagramOf({ steps, failure }: Pick<ShownTrace, "steps" | "failur
     lanes,
     marks,
     copies,
-    /** One label for each element of `copies`. */
     labels: messageLabels(copies, subject.networks),
-    /** The ids of the messages that were overtaken: a message sent later on the same link arrived first. */
     overtaken: overtakenOf(copies),
     roles: rolesOf(steps, subject, nodes),
-    /** The causal chain of the failure, and its steps to show first (chain.ts). Empty if the causes are unknown. */
     chain,
     mostRelevant: mostRelevant(steps, chain),
   };
