@@ -74,7 +74,9 @@ export class DocumentProject {
    */
   #outputOf(words: readonly string[], before: string): string {
     const isOurs = existsSync(join(this.#scratch.directory, words[0]!));
-    const { stdout, stderr } = dscheck(words, isOurs ? this.#scratch.directory : ROOT);
+    const { stdout, stderr } = dscheck(words, isOurs ? this.#scratch.directory : ROOT, {
+      DSCHECK_TYPES: undefined,
+    });
     // On a slow machine a search says after 30 seconds how far it is.
     expect(stderr.replaceAll(/^depth .*\n/gm, "")).toBe("");
     const time = /^Time .*\n(?: .*\n)*/m;

@@ -11,7 +11,7 @@ export const UNRESOLVED_IMPORT = 2307;
 const HARMLESS: ReadonlySet<number> = new Set([
   // A value is of type `unknown` or `any`, or lacks type arguments.
   ...[2314, 2347, 2571, 2683, 2698, 2707, 18046],
-  // A value is possibly null or undefined. If it really is, the search reports the exception.
+  // A value is possibly null or undefined. The compiler cannot see that a look-up succeeds.
   ...[2454, 2531, 2532, 2533, 2564, 2721, 2722, 2723, 18047, 18048, 18049],
   // A name or module belongs to an environment that the temporary project lacks. A misspelt name throws.
   ...[2304, UNRESOLVED_IMPORT, 2503, 2552, 2580, 2584, 2591, 2709, 2882],
@@ -28,7 +28,7 @@ const COLLECTION =
   /^(?:Immutable\.)?(?:List|Map|MapOf|OrderedMap|Set|OrderedSet|Stack|Seq|Indexed|Keyed|Collection)</;
 
 /** The types that the compiler infers for a network, a collection or parameters without an annotation. */
-const UNANNOTATED = /^(?:\{\}|unknown|never|object)$|\bAddressed\b/;
+const UNANNOTATED = /^(?:\{\}|unknown|never|object)$|(?<!& )\bAddressed\b(?! &)/;
 
 /** These diagnostics quote the name of a field before the type. */
 const UNKNOWN_FIELD: ReadonlySet<number> = new Set([2339, 2353, 2551, 2561]);

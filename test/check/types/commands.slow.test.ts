@@ -131,15 +131,9 @@ export default defineRefinement({ state: (s, { on }) => ({ on: s.get(on) }) });`
 });
 
 test("--minimal-faults reports the types once", () => {
-  scratch.write(
-    "faulty.ts",
-    MISSPELT.replace("{ defineSpec }", "{ defineSpec, faultBudgets }")
-      .replace("model(m) {", "parameters: faultBudgets(), model(m, p) {")
-      .replace("m.invariant", "m.faults(p); m.invariant"),
-  );
-  const { code, stdout, stderr } = run("faulty.ts --faults loss=1 --minimal-faults --types error");
+  const { code, stdout, stderr } = run("typo.ts --faults loss=1 --minimal-faults --types error");
   expect([code, stderr]).toEqual([150, ""]);
-  expect(stdout.match(/^Types +faulty.ts:12: /gm)).toHaveLength(1);
+  expect(stdout.match(/^Types +typo.ts:12: /gm)).toHaveLength(1);
 });
 
 test("without the compiler the report says so, and only --types error fails", () => {

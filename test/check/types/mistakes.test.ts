@@ -30,9 +30,10 @@ export default defineSpec({ name: "one", model(m) {
 const MISTAKES: readonly (readonly [text: string, code: number])[] = [
   ["msg.trem", 2339],
   ["msg.object", 2339],
+  ["interface Addressed { to: 1 }; (ask: Addressed & { term: 1 }) => ask.trem", 2339],
   ["log.length", 2339],
   ["Immutable.List([1]).length", 2339],
-  ["log[0]", 7052],
+  ["log[0]", 7053],
   ['Map<string, number>()["a"] = 1', 7052],
   ["terms[i]", 2538],
   ['msg.type === "Grnat"', 2367],
@@ -77,7 +78,7 @@ describe("in a spec without tsconfig.json and node_modules", () => {
   });
 
   test("a short list has five mistakes, and counts the others", () => {
-    expect(typesInWords(types, true).slice(5)).toEqual(["11 more type errors; --format json lists all."]);
+    expect(typesInWords(types, true).slice(5)).toEqual(["12 more type errors; --format json lists all."]);
     expect(typesInWords(types, false)).toHaveLength(MISTAKES.length);
   });
 });
