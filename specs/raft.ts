@@ -147,6 +147,7 @@ export default defineSpec({
     const restart = m.faultBudget("restart", p.restart);
     const stepDown = m.faultBudget("stepDown", p.stepDown);
     const retry = m.faultBudget("retry", p.retry);
+    const environment = m.faults(nodes, { powerLoss: p.powerLoss });
 
     // Server i crashes and restarts. It keeps its persistent state (figure 2) and loses the rest.
     if (p.restart > 0)
@@ -156,12 +157,11 @@ export default defineSpec({
         (s, { i }) => {
           const me = s.get(server, i);
           const next = rules.restarted(me);
-          return next.equals(me) || isCalm(s) ? null : s.spend(restart).set(server, i, next);
+          const isStopped = environment.isDown(s, i) || environment.isPaused(s, i);
+          return (next.equals(me) && !isStopped) || isCalm(s) ? null : s.spend(restart).set(server, i, next);
         },
         { fault: "restart" },
       );
-
-    m.faults(nodes, { powerLoss: p.powerLoss });
 
     declareGivingUp(m, cluster, { stepDown, retry }, isCalm);
 

@@ -85,6 +85,7 @@ export default defineSpec({
     const requests = m.budget("requests", p.requests);
     const disconnects = m.faultBudget("disconnect", p.disconnect);
     const restarts = m.faultBudget("restart", p.restart);
+    const environment = m.faults(nodes);
     const committed = m.history("committed", Map<number, Commit>(), (all, commit: Commit) =>
       all.has(commit.position) ? all : all.set(commit.position, commit),
     );
@@ -386,7 +387,8 @@ export default defineSpec({
         (s, { j }) => {
           const me = s.get(server, j);
           const next = restarted(me);
-          if (next.equals(me)) return;
+          const isStopped = environment.isDown(s, j) || environment.isPaused(s, j);
+          if (next.equals(me) && !isStopped) return;
           const alone = me.role === "leading" ? resign(s, j) : leave(s, j);
           return alone.spend(restarts).set(server, j, next);
         },

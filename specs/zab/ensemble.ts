@@ -329,20 +329,23 @@ export function declareEnsemble(m: Model, nodes: IdSet<Node>, options: EnsembleO
   // --- restarts ----------------------------------------------------------------------------------------------
 
   // Server i crashes and restarts from stable storage. If it takes no more steps, this models a permanent crash.
-  if (options.restart > 0)
+  if (options.restart > 0) {
+    const environment = m.faults(nodes);
     m.action(
       "Restart",
       { i: nodes },
       (s, { i }) => {
         const me = s.get(server, i);
         const next = rules.restarted(me);
-        if (election.forget === null && isUnchanged(me, next, reductions)) return;
+        const isStopped = environment.isDown(s, i) || environment.isPaused(s, i);
+        if (!isStopped && election.forget === null && isUnchanged(me, next, reductions)) return;
         const alone = me.role === "leading" ? resign(s, i) : me.leader === null ? s : leave(s, i);
         const back = alone.spend(restarts).set(server, i, next);
         return election.forget === null ? back : election.forget(back, i);
       },
       { fault: "restart" },
     );
+  }
 
   // Once every server has delivered everything, a state without successors is a valid end. Any other such state is a
   // deadlock.

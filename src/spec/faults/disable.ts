@@ -10,6 +10,7 @@
  * would be safe for such a step: allowing it could hide a deadlock, and disabling it could hide any kind of violation.
  *
  * Steps of the network itself (partitions, losses, broken connections) have no actor, whichever nodes they name.
+ * Faults of a node, such as a restart, have their own rules (own-faults.ts).
  */
 import { isCollection, isKeyed, isList, isRecord } from "immutable";
 import { RuleError } from "../errors.ts";
@@ -21,7 +22,14 @@ import { type Id, isId } from "../values/ids.ts";
 import { Unordered } from "../values/unordered.ts";
 import type { AppliedFault } from "./applied.ts";
 import { assumedOfTime, type Environment, endsOf, type FaultContext } from "./environment.ts";
-import type { FaultKind } from "./kinds.ts";
+import { type FaultKind, isRestart, kindOf } from "./kinds.ts";
+import {
+  mapStates,
+  type NodeFault,
+  nodeFaultOf,
+  refuseRestartAsOutcome,
+  refuseUnnamedRestart,
+} from "./own-faults.ts";
 
 const BY_THE_NETWORK: ReadonlySet<FaultKind | null> = new Set<FaultKind>([
   "partition",
@@ -34,6 +42,8 @@ const BY_THE_NETWORK: ReadonlySet<FaultKind | null> = new Set<FaultKind>([
 /** Wraps an action so that it is disabled while an actor is down or paused, or while its message cannot arrive. */
 export function unlessDisabled(action: ActionDefinition, environment: Environment): ActionDefinition {
   if (action.transport !== null || BY_THE_NETWORK.has(action.fault)) return action;
+  const fault = nodeFaultOf(action);
+  if (fault !== null) return asNodeFault(action, fault, environment);
   const ends = endsOf(environment.context);
   const isNode = (id: unknown): id is Id => isId(id) && environment.context.nodes.has(id);
   const isEnd = (id: unknown): id is Id => isId(id) && ends.some((set) => set.has(id));
@@ -71,6 +81,8 @@ export function unlessDisabled(action: ActionDefinition, environment: Environmen
         for (const i of asksCut ? [] : nodes) if (isApart(s, [...others, i])) return [i, "isCut"];
         return null;
       };
+      if (environment.down !== null && action.receive === null && !asksDown && actors.some(isNode))
+        refuseRestartAsOutcome(everyStateIn(outcome));
       if (action.fault !== null) return outcome;
       const made = statesIn(outcome).map(State.operationsOf);
       for (const operations of made) {
@@ -101,6 +113,27 @@ export function unlessDisabled(action: ActionDefinition, environment: Environmen
           );
       }
       return outcome;
+    },
+  };
+}
+
+/** Wraps a fault that happens to its actors. A restart without actors happens to all nodes inside its arguments. */
+function asNodeFault(action: ActionDefinition, fault: NodeFault, environment: Environment): ActionDefinition {
+  const ends = endsOf(environment.context);
+  const isEnd = (id: unknown): id is Id => isId(id) && ends.some((set) => set.has(id));
+  const needsNode = action.by === undefined && isRestart(kindOf(action));
+  return {
+    ...action,
+    withoutFaults: action.run,
+    run: (s, argument) => {
+      const actors = actorsOf(action, argument, isEnd, false);
+      const named = actors.length === 0 && needsNode ? nodesIn(argument, isEnd) : actors;
+      const nodes = named.filter((i) => environment.context.nodes.has(i));
+      if (!nodes.every((i) => fault.reaches(environment, s, i))) return undefined;
+      return mapStates(allOf(action.run(s, argument)), (made) => {
+        if (named.length === 0 && needsNode) refuseUnnamedRestart(made, environment);
+        return nodes.reduce((next, i) => fault.leaves(environment, next, i), made);
+      });
     },
   };
 }
@@ -162,7 +195,10 @@ export function stoppedBy(context: FaultContext): Pick<AppliedFault, "stops" | "
   const ends = endsOf(context);
   const isNode = (id: unknown): id is Id => isId(id) && nodes.has(id);
   const isEnd = (id: unknown): id is Id => isId(id) && ends.some((set) => set.has(id));
-  const own = actions.filter(({ transport, fault }) => transport === null && !BY_THE_NETWORK.has(fault));
+  const own = actions.filter(
+    (action) =>
+      action.transport === null && !BY_THE_NETWORK.has(action.fault) && nodeFaultOf(action) === null,
+  );
   const isStopped = ({ receive, by, bindings, computed }: ActionDefinition): boolean => {
     if (receive !== null && by === undefined) return receive.network.owners[1] === nodes;
     const isAsked = (name: string): boolean => by === undefined || by.includes(name);
@@ -242,6 +278,10 @@ export function allOf(outcome: Outcome): Outcome {
 
 /** Returns the states of an evaluated outcome that are not faults. */
 export function statesIn(outcome: Outcome): State[] {
-  if (Array.isArray(outcome)) return outcome.flatMap(statesIn);
-  return outcome instanceof State && State.faultOf(outcome) === null ? [outcome] : [];
+  return everyStateIn(outcome).filter((state) => State.faultOf(state) === null);
+}
+
+function everyStateIn(outcome: Outcome): State[] {
+  if (Array.isArray(outcome)) return outcome.flatMap(everyStateIn);
+  return outcome instanceof State ? [outcome] : [];
 }

@@ -3,6 +3,7 @@ import { isRecord } from "immutable";
 import { didYouMean } from "../did-you-mean.ts";
 import { SpecError } from "../errors.ts";
 import { declareFaults, isLeftOut } from "../faults/add-faults.ts";
+import { assumedOfRestarts } from "../faults/own-faults.ts";
 import type { StateVariable } from "../state/state-variable.ts";
 import { takeOrderRead } from "../values/order-reads.ts";
 import { noteDeclaring } from "../values/unordered.ts";
@@ -19,6 +20,7 @@ export function seal(model: Declarations): void {
   model.picksByOrder = takeOrderRead();
   noteDeclaring(false);
   declareFaults(model);
+  if (building.faults !== null) model.assumed.push(...assumedOfRestarts(building.faults.environment));
   for (const rule of model.ignores)
     rule.network.ignoring = {
       rules: [...(rule.network.ignoring?.rules ?? []), rule],
