@@ -43,6 +43,7 @@ export function outcomeText({ does, result = null, possible }: OperationEvent): 
   if (does === "call") return "is still open";
   if (does === "timesOut") return "times out";
   if (does === "fails") return `fails${possible ? ", but an earlier result requires its effect" : ""}`;
+  if (possible?.length === 0) return `returns ${format(result)}, but cannot have taken effect`;
   const instead = possible && `, but only ${possible.map(format).join(" or ")} is possible`;
   const isAlike = possible?.some((one) => format(one) === format(result));
   return `returns ${format(result)}${instead ?? ""}${isAlike ? ", with another type" : ""}`;

@@ -260,6 +260,8 @@ export class ResultData {
       .map((check) => {
         const kind = check.kind as PropertyResult["kind"];
         const premise = premises.get(check.name);
+        const isAsked = premise === undefined || findings.seenAt(premise) !== null;
+        const reason = this.#neverAsked(check) ?? (isAsked ? this.#neverReturned(check) : null);
         let verdict: PropertyResult["verdict"] = complete ? "holds" : "undecided";
         if (violated.has(check.name)) verdict = "violated";
         else if (kind === "reachable") {
@@ -268,12 +270,8 @@ export class ResultData {
           else if (complete) verdict = "unreached";
         } else if (isTemporal(kind))
           verdict = (isGrounded && findings.decisionOf(check)?.verdict) || "undecided";
-        else if (complete) {
-          const isAsked = premise === undefined || findings.seenAt(premise) !== null;
-          if (!isAsked || this.#neverAsked(check) !== null) verdict = "vacuous";
-        }
-        const why =
-          verdict === "vacuous" ? (this.#neverAsked(check) ?? check.property!.whyVacuous ?? null) : null;
+        else if (complete && (!isAsked || reason !== null)) verdict = "vacuous";
+        const why = verdict === "vacuous" ? (reason ?? check.property!.whyVacuous ?? null) : null;
         const isInitial = model.properties.every((one) => one.name !== check.name || one.isInitial);
         return {
           name: check.name,
@@ -283,6 +281,12 @@ export class ResultData {
           ...(isInitial ? { isInitial } : {}),
         };
       });
+  }
+
+  /** Returns the reason why `m.linearizable` is vacuous for some types of operation; else null. */
+  #neverReturned({ name }: Check): string | null {
+    const types = this.#seesAllEvaluations ? this.#engine.parts.clientCalls.unreturned(name) : [];
+    return types.length === 0 ? null : `no operation of type ${types.join(" or ")} ever returns`;
   }
 
   /** Returns the reason why a property is vacuous regardless of its predicate, e.g. an empty range; else null. */

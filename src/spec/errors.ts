@@ -165,3 +165,20 @@ export function takeFailedAssertion(): AssertionFailure | null {
   failedAssertion = null;
   return taken;
 }
+
+/**
+ * Calls `run`, and returns its first failed assertion in place of its result, even if `run` caught it. That assertion
+ * does not count against the function of the spec that is being evaluated.
+ */
+export function orFailedAssertion<T>(run: () => T): T | AssertionFailure {
+  const outer = takeFailedAssertion();
+  try {
+    const made = run();
+    return takeFailedAssertion() ?? made;
+  } catch (error) {
+    if (error instanceof AssertionFailure) return error;
+    throw error;
+  } finally {
+    failedAssertion = outer;
+  }
+}

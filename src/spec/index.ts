@@ -7,6 +7,7 @@ export type { StandardFaultName } from "./faults/index.ts";
 export type { FaultKind } from "./faults/kinds.ts";
 export type { Operations } from "./linearizable/declare.ts";
 export {
+  type BlockingObject,
   type KeyValueOperation,
   keyValueStore,
   type RegisterOperation,

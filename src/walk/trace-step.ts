@@ -2,7 +2,12 @@
 
 import { applied } from "../engine/evaluation/evaluate-spec.ts";
 import { toItf } from "../engine/itf.ts";
-import { type ClientEvent, type Monitor, possibleResults } from "../spec/linearizable/monitor.ts";
+import {
+  clientEvents,
+  type Monitor,
+  type MonitorEvent,
+  possibleResults,
+} from "../spec/linearizable/monitor.ts";
 import { type Channel, SENDING, type StateVariable } from "../spec/state/state-variable.ts";
 import type { Id } from "../spec/values/ids.ts";
 import { initialChoice, stepChoice } from "./choice.ts";
@@ -63,17 +68,18 @@ export function operationsOf(
     const before = monitors.get(slot) ?? (made.from[slot] as Monitor);
     const after = applied(kind, before, code, operand) as Monitor;
     monitors.set(slot, after);
-    const { does, client, given } = operand as ClientEvent;
-    const operation = does === "call" ? given : before.open.get(client);
     const isFirstWrong = after.candidates.isEmpty() && !before.candidates.isEmpty();
-    operations.push({
-      property: kind.name,
-      does,
-      client: toItf(client),
-      ...(operation !== undefined && { operation: toItf(operation) }),
-      ...(does === "returns" && { result: toItf(given) }),
-      ...(isFirstWrong && { possible: possibleResults(before, client).map(toItf) }),
-    });
+    for (const { does, client, given } of clientEvents(before, operand as MonitorEvent)) {
+      const operation = does === "call" ? given : before.open.get(client);
+      operations.push({
+        property: kind.name,
+        does,
+        client: toItf(client),
+        ...(operation !== undefined && { operation: toItf(operation) }),
+        ...(does === "returns" && { result: toItf(given) }),
+        ...(isFirstWrong && { possible: possibleResults(before, client).map(toItf) }),
+      });
+    }
   }
   return operations.length === 0 ? {} : { operations };
 }

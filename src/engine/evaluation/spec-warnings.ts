@@ -5,9 +5,11 @@
  * The values are inspected when the search ends, and only in variables with few values; a small model shows a mistake
  * too. Each pattern may be intended, so it is a warning and not an error.
  */
+
 import { isCollection, isMap, isRecord } from "immutable";
 import type { SourceLocation } from "../../spec/call-site.ts";
 import { isNear, isProbe } from "../../spec/did-you-mean.ts";
+import { type Monitor, withInterrupted } from "../../spec/linearizable/monitor.ts";
 import type { ActionDefinition } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { placeOfWord } from "../../spec/source-facts.ts";
@@ -45,6 +47,12 @@ export function specWarningsIn(
   );
   const specWarnings = [...valuesIn].flatMap(([variable, values]) => {
     if (values === null) return [];
+    // The monitor's own optional field is no mistake of the spec.
+    if (model.monitors.has(variable))
+      return fieldSlips(
+        variable,
+        values.map((monitor) => withInterrupted(monitor as Monitor)),
+      );
     if (variable.network === null) return fieldSlips(variable, values);
     return [...fieldSlips(variable, values), ...messageSlips(model, variable, values, isRead(variable))];
   });

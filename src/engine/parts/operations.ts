@@ -1,9 +1,11 @@
 /** Operations: changes of a part that an action makes without reading the part. Each distinct operation has an id. */
+
 import { hash, is } from "immutable";
 import type { FifoRules, UnorderedRules } from "../../spec/networks/index.ts";
 import { Disabled, type OperationCode, SENDING } from "../../spec/state/state-variable.ts";
 import { applied, storing } from "../evaluation/evaluate-spec.ts";
 import { KEY_OF_ENTRY, KEY_POSITION } from "../split/key-reads.ts";
+import type { ClientCalls } from "./client-calls.ts";
 import { looksFor, mistakenMessage } from "./equal-messages.ts";
 import { PartCache } from "./part-cache.ts";
 import type { StoredKind } from "./part-kinds.ts";
@@ -46,10 +48,12 @@ export const SEND_ONCE = CODES.indexOf("sendOnce");
 
 export class Operations {
   readonly #parts: PartValues;
+  readonly #clientCalls: ClientCalls;
   readonly #hashes = new PartCache<number>(HASHES_MAX);
 
-  constructor(parts: PartValues) {
+  constructor(parts: PartValues, clientCalls: ClientCalls) {
     this.#parts = parts;
+    this.#clientCalls = clientCalls;
   }
 
   /** Returns the id of an operation on the part in a slot. */
@@ -170,7 +174,9 @@ export class Operations {
     if (stored.declared!.rules === null) {
       const event =
         code === "spend" ? operand : this.#parts.value(this.#parts.eventKind[kind], operand, reversed);
-      const result = applied(stored.declared!, this.#parts.value(kind, part, reversed), code, event);
+      const before = this.#parts.value(kind, part, reversed);
+      this.#clientCalls.noteEvent(stored.declared!, before, event);
+      const result = applied(stored.declared!, before, code, event);
       if (result instanceof Disabled)
         return result.budget === null ? NOT_POSSIBLE : refusedBy(result.budget.ordinal);
       return storing(

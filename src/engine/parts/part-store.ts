@@ -1,10 +1,12 @@
 /** Adds symmetry to the part table: renamings and signatures. In this file, a "name" is a scalarset member. */
+
 import type { Model } from "../../spec/model/model.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 import { fieldOfKey, keyOfField } from "../split/key-reads.ts";
 import type { SharedMemory } from "../store/memory.ts";
 import type { Permutation, ScalarsetMembers } from "../symmetry/permutation.ts";
 import { LINK_MASK, Ranking, VARIABLE_MASK } from "../symmetry/ranking.ts";
+import { ClientCalls } from "./client-calls.ts";
 import type { Naming } from "./codec.ts";
 import { CODES, type Code, isOfMessage, Operations } from "./operations.ts";
 import type { StoredKind } from "./part-kinds.ts";
@@ -13,13 +15,16 @@ import { PartValues } from "./part-values.ts";
 import { avalanche, sortPairs } from "./words.ts";
 
 export class PartStore extends PartValues {
-  readonly operations = new Operations(this);
+  readonly clientCalls: ClientCalls;
+  readonly operations: Operations;
   /** By slot: its index among the slots of its state variable. */
   readonly #offsetAt: Int32Array;
   readonly #declared: readonly StateVariable[];
 
   constructor(model: Model, names: ScalarsetMembers, memory: SharedMemory) {
     super(model, names, memory);
+    this.clientCalls = new ClientCalls(this, model);
+    this.operations = new Operations(this, this.clientCalls);
     this.#declared = model.variables;
     this.#offsetAt = this.kindAt.map((kind, slot) => slot - model.variables[kind].firstSlot);
   }

@@ -276,6 +276,7 @@ export class Checks {
 
   #evaluateAnew(check: Check, instance: CheckInstance, before: Int32Array, after: Int32Array): CheckAnswer {
     const [answer, path] = this.#observedPath(check, instance, before, after);
+    if (check.kind === "invariant") this.#parts.clientCalls.noteState(check.name, after);
     // Record the reads first: other workers can use the answer as soon as it is memoized. Final tests are never
     // skipped, so they need no read sets.
     const reads = mapped(path, (what) => this.#readOf(what));

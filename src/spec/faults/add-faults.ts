@@ -94,6 +94,7 @@ function contextOf(model: Declarations, nodes: IdSet): FaultContext {
     givenSteps: model.givenSteps,
     variables: owned.filter(({ kind }) => kind.owners[0] === nodes),
     networks: model.variables.filter(({ rules }) => rules !== null),
+    monitors: model.monitors,
     actions: [...model.actions],
     clocks,
   };

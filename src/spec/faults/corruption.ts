@@ -7,7 +7,9 @@
  *
  * Detected: a node finds a wrong checksum, stops, and refuses to start with that disk. Only amnesia brings it back.
  */
+
 import { Map as ImmutableMap, Set as ImmutableSet, is, List, type RecordOf } from "immutable";
+import { interruptCalls } from "../linearizable/restarts.ts";
 import type { State } from "../state/state.ts";
 import type { StateVariable } from "../state/state-variable.ts";
 import type { Budget } from "../state/variables.ts";
@@ -70,9 +72,9 @@ export function declareCorruption(m: Declares, environment: Environment, budget:
           (next, one) => putBack(next, one, i, copy.get(one.name)),
           s.update(copies, i, (all) => all.delete(position)),
         );
-        return restartsOf(old, i, environment, after).map((changes) =>
-          changes.reduce((next, each) => each(next), old),
-        );
+        return restartsOf(old, i, environment, after)
+          .map((changes) => changes.reduce((next, each) => each(next), old))
+          .map((next) => interruptCalls(next, environment.context.monitors, i));
       });
     },
     { fault: "corruption", meaning: "the node restarts with older data, and does not notice" },

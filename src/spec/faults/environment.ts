@@ -36,6 +36,8 @@ export interface FaultContext {
   readonly variables: readonly OwnVariable[];
   /** All networks, including those between other id sets. */
   readonly networks: readonly StateVariable[];
+  /** The histories of `m.linearizable`. */
+  readonly monitors: ReadonlySet<StateVariable>;
   readonly actions: readonly ActionDefinition[];
   readonly clocks: Clocks | null;
 }

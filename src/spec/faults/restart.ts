@@ -6,7 +6,9 @@
  * Amnesia keeps nothing: the node has an empty disk and its old name. A power loss keeps the last synced value of each
  * `synced` variable. A node that is down or paused comes back; a node with a damaged disk comes back only by amnesia.
  */
+
 import { is } from "immutable";
+import { interruptCalls } from "../linearizable/restarts.ts";
 import { persistentPart } from "../state/restart.ts";
 import type { State } from "../state/state.ts";
 import type { StateVariable } from "../state/state-variable.ts";
@@ -80,7 +82,7 @@ function declare(
   name: RestartName,
   after: (crashed: Crashed) => unknown,
 ): void {
-  const { nodes } = environment.context;
+  const { nodes, monitors } = environment.context;
   m.action(
     name,
     { i: nodes },
@@ -88,7 +90,8 @@ function declare(
       if (name !== "LoseDisk" && environment.isDamaged(s, i)) return;
       return restartsOf(s, i, environment, after, name === "LoseDisk")
         .filter((changes) => changes.length > 0)
-        .map((changes) => changes.reduce((next, each) => each(next), s.spend(budget)));
+        .map((changes) => changes.reduce((next, each) => each(next), s.spend(budget)))
+        .map((next) => interruptCalls(next, monitors, i));
     },
     { fault: name === "LoseDisk" ? "amnesia" : "restart", meaning: MEANINGS[name] },
   );

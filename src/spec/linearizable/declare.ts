@@ -8,7 +8,14 @@ import type { InvariantOptions } from "../model/options.ts";
 import { asValue } from "../state/messages.ts";
 import { State, type StateView } from "../state/state.ts";
 import { show } from "../values/show.ts";
-import { type AnyObject, type ClientEvent, initialMonitor, type Monitor, monitorAfter } from "./monitor.ts";
+import {
+  type AnyObject,
+  type ClientEvent,
+  initialMonitor,
+  type Monitor,
+  type MonitorEvent,
+  monitorAfter,
+} from "./monitor.ts";
 
 /**
  * Marks the operations of clients in actions. Each method returns the next state. A client is an id or any other state
@@ -38,7 +45,7 @@ export function addLinearizable(
     throw new SpecError(
       `${name}: m.linearizable() requires a sequential object, such as register(null), keyValueStore() or { initial, apply }`,
     );
-  const history = addHistory(model, name, initialMonitor(object), (monitor, event: ClientEvent) =>
+  const history = addHistory(model, name, initialMonitor(object), (monitor, event: MonitorEvent) =>
     monitorAfter(object, monitor, event),
   );
   model.monitors.add(history.kind);

@@ -6,15 +6,18 @@
  * with its result. The history is linearizable while a candidate is left. So behaviours with the same possible futures
  * mostly share one state, and the monitor grows only with the operations that are open or have timed out.
  */
-import { Map as ImmutableMap, Set as ImmutableSet, is } from "immutable";
-import { RuleError } from "../errors.ts";
+
+import { Map as ImmutableMap, Set as ImmutableSet, is, isCollection, isRecord } from "immutable";
+import { AssertionFailure, orFailedAssertion, RuleError } from "../errors.ts";
 import { asValue } from "../state/messages.ts";
+import { formDifferences } from "../values/forms.ts";
+import type { Id } from "../values/ids.ts";
 import { refuseLookalikes } from "../values/record-types.ts";
 import { show } from "../values/show.ts";
-import { changed, value } from "../values/value.ts";
-import type { SequentialObject } from "./objects.ts";
+import { changed, isValueObject, value } from "../values/value.ts";
+import type { BlockingObject } from "./objects.ts";
 
-export type AnyObject = SequentialObject<unknown, unknown, unknown>;
+export type AnyObject = BlockingObject<unknown, unknown, unknown>;
 
 export interface ClientEvent {
   readonly does: "call" | "returns" | "timesOut" | "fails";
@@ -22,6 +25,13 @@ export interface ClientEvent {
   /** The operation of a call, or the result of a return; otherwise null. */
   readonly given: unknown;
 }
+
+export interface RestartEvent {
+  readonly does: "restarts";
+  readonly node: Id;
+}
+
+export type MonitorEvent = ClientEvent | RestartEvent;
 
 interface Candidate {
   readonly value: unknown;
@@ -38,6 +48,8 @@ export interface Monitor {
   readonly hasReturned: boolean;
   /** The first event that did not fit the open calls, or null. */
   readonly misuse: ClientEvent | null;
+  /** The clients whose node has restarted during their open call (restarts.ts). Absent if there are none. */
+  readonly interrupted?: ImmutableSet<unknown>;
 }
 
 export function initialMonitor({ initial }: AnyObject): Monitor {
@@ -45,9 +57,21 @@ export function initialMonitor({ initial }: AnyObject): Monitor {
   return value({ open: ImmutableMap(), candidates: ImmutableSet([first]), hasReturned: false, misuse: null });
 }
 
-export function monitorAfter(object: AnyObject, monitor: Monitor, event: ClientEvent): Monitor {
+export function monitorAfter(object: AnyObject, monitor: Monitor, event: MonitorEvent): Monitor {
   if (monitor.misuse !== null) return monitor;
+  if (event.does === "restarts") return monitorAfterRestart(monitor, event);
   refuseLookalikes(event);
+  return clientEvents(monitor, event).reduce((before, one) => afterClientEvent(object, before, one), monitor);
+}
+
+/** Returns the calls and ends that an event stands for. A new call first times out one that a restart interrupted. */
+export function clientEvents({ interrupted }: Monitor, event: MonitorEvent): ClientEvent[] {
+  if (event.does === "restarts") return [];
+  if (event.does !== "call" || !interrupted?.has(event.client)) return [event];
+  return [{ does: "timesOut", client: event.client, given: null }, event];
+}
+
+function afterClientEvent(object: AnyObject, monitor: Monitor, event: ClientEvent): Monitor {
   const { does, client, given } = event;
   // Do not throw here: a budget may still disable this step. The invariant throws instead, which also gives a trace.
   if (monitor.open.has(client) === (does === "call")) return changed(monitor, { misuse: event });
@@ -55,7 +79,7 @@ export function monitorAfter(object: AnyObject, monitor: Monitor, event: ClientE
   const kept = monitor.candidates.flatMap((one): Candidate[] => {
     if (does === "call") return [one];
     if (one.results.has(client)) {
-      const agrees = does === "timesOut" || (does === "returns" && is(one.results.get(client), given));
+      const agrees = does === "timesOut" || (does === "returns" && isResult(given, one.results.get(client)));
       return agrees ? [changed(one, { results: one.results.delete(client) })] : [];
     }
     if (does === "returns") return [];
@@ -64,7 +88,44 @@ export function monitorAfter(object: AnyObject, monitor: Monitor, event: ClientE
     return [changed(one, { late: one.late.set(operation, one.late.get(operation, 0) + 1) })];
   });
   const hasReturned = monitor.hasReturned || does === "returns";
-  return changed(monitor, { open, candidates: closure(object, open, kept), hasReturned });
+  const after = changed(monitor, { open, candidates: closure(object, open, kept), hasReturned });
+  return monitor.interrupted === undefined
+    ? after
+    : withInterrupted(after, monitor.interrupted.delete(client));
+}
+
+function monitorAfterRestart(monitor: Monitor, { node }: RestartEvent): Monitor {
+  const clients = monitor.open
+    .filter((_, client) => mentions(client, node))
+    .keySeq()
+    .toSet();
+  return withInterrupted(monitor, clients.union(monitor.interrupted ?? ImmutableSet()));
+}
+
+/** Omits an empty set, so that equal monitors have one encoding. */
+export function withInterrupted(
+  { interrupted: _, ...rest }: Monitor,
+  clients?: ImmutableSet<unknown>,
+): Monitor {
+  return value(clients === undefined || clients.isEmpty() ? rest : { ...rest, interrupted: clients });
+}
+
+/** Whether a client is the node, or a value that contains it, such as `{ node, thread }`. */
+function mentions(client: unknown, node: Id): boolean {
+  if (isValueObject(client)) return Object.values(client).some((part) => mentions(part, node));
+  if (isRecord(client) || isCollection(client)) return client.toSeq().some((part) => mentions(part, node));
+  return client === node;
+}
+
+/** Whether a returned result has the content of the sequential object's result. */
+function isResult(given: unknown, expected: unknown): boolean {
+  if (is(given, expected)) return true;
+  const differences = formDifferences(given, expected);
+  const unordered = differences?.find(({ lacksOrder }) => lacksOrder);
+  if (unordered === undefined) return differences !== null;
+  throw new RuleError(
+    `cannot compare the result ${show(given)} with that of apply(), because it has ${unordered.text}; ${unordered.remedy}`,
+  );
 }
 
 /** Returns the results that the open call of a client could return now. */
@@ -92,12 +153,15 @@ function successors(object: AnyObject, open: Monitor["open"], one: Candidate): C
   const made: Candidate[] = [];
   for (const [client, operation] of open) {
     if (one.results.has(client)) continue;
-    const [next, result] = applied(object, one.value, operation);
+    const effect = applied(object, one.value, operation);
+    if (effect === null) continue;
+    const [next, result] = effect;
     made.push(changed(one, { value: next, results: one.results.set(client, asValue(result)) }));
   }
   for (const [operation, count] of one.late) {
     const late = count === 1 ? one.late.delete(operation) : one.late.set(operation, count - 1);
-    made.push(changed(one, { value: applied(object, one.value, operation)[0], late }));
+    const effect = applied(object, one.value, operation);
+    if (effect !== null) made.push(changed(one, { value: effect[0], late }));
   }
   return made;
 }
@@ -114,12 +178,14 @@ function isCovered(one: Candidate, all: Monitor["candidates"]): boolean {
   );
 }
 
-function applied(object: AnyObject, before: unknown, operation: unknown): readonly [unknown, unknown] {
-  const made = object.apply(before, operation);
+/** Returns null if the operation cannot take effect now. The monitor tries orders that no behaviour needs to have. */
+function applied(object: AnyObject, before: unknown, operation: unknown): readonly [unknown, unknown] | null {
+  const made = orFailedAssertion(() => object.apply(before, operation));
+  if (made === null || made === false || made instanceof AssertionFailure) return null;
   refuseLookalikes(made);
   if (!Array.isArray(made) || made.length !== 2 || made.includes(undefined))
     throw new RuleError(
-      `got ${show(made)} from apply(${show(before)}, ${show(operation)}); return [nextValue, result], with null instead of undefined`,
+      `got ${show(made)} from apply(${show(before)}, ${show(operation)}); return [nextValue, result], with null instead of undefined, or only null if the operation must wait`,
     );
   if (!object.isReadOnly?.(operation) || is(made[0], before)) return made;
   throw new RuleError(

@@ -1,6 +1,8 @@
 /** Sequential objects: the behaviour that `m.linearizable` compares the clients' operations with. */
+
 import { Map as ImmutableMap, is, isRecord } from "immutable";
 import { RuleError } from "../errors.ts";
+import { recordTypeOf } from "../values/record-types.ts";
 import { show } from "../values/show.ts";
 
 /** An object that executes one operation at a time. Its values, operations and results are state values. */
@@ -10,6 +12,13 @@ export interface SequentialObject<T, Operation, Result> {
   readonly apply: (value: T, operation: Operation) => readonly [next: T, result: Result];
   /** Whether an operation never changes the value. Such an operation is forgotten if it times out, to save states. */
   readonly isReadOnly?: (operation: Operation) => boolean;
+}
+
+/** A sequential object whose operations may have to wait, such as a lock, or a queue with a blocking `take`. */
+export interface BlockingObject<T, Operation, Result>
+  extends Omit<SequentialObject<T, Operation, Result>, "apply"> {
+  /** Returns null or false if the operation cannot take effect on this value. A failed `assert` means the same. */
+  readonly apply: (value: T, operation: Operation) => readonly [next: T, result: Result] | null | false;
 }
 
 /** A `read` returns the value, and a `write` returns "ok". A `cas` (compare-and-set) returns whether it wrote. */
@@ -51,6 +60,17 @@ const FIELDS = new Map([
   ["cas", ["expected", "value"]],
 ]);
 
+/** Whether an operation sets exactly the `wanted` fields. Others may be null, or have the default of their Record. */
+function hasFields(operation: object, wanted: readonly string[]): boolean {
+  const fields: Record<string, unknown> = isRecord(operation) ? operation.toObject() : { ...operation };
+  const defaults = isRecord(operation) ? recordTypeOf(operation as never).sample.toObject() : {};
+  const isUnset = (name: string): boolean => fields[name] == null || is(fields[name], defaults[name]);
+  return (
+    wanted.every((name) => fields[name] !== undefined) &&
+    Object.keys(fields).every((name) => wanted.includes(name) || isUnset(name))
+  );
+}
+
 function applyToRegister<T>(
   value: T,
   operation: RegisterOperation<T>,
@@ -58,12 +78,7 @@ function applyToRegister<T>(
 ): [T, T | "ok" | boolean] {
   // A spec is loaded without type checking. A register that ignored a `key` would check the wrong object.
   const own = FIELDS.get(operation?.type);
-  const named: object = isRecord(operation) ? operation.toObject() : (operation ?? {});
-  const given = Object.entries(named).filter(([, field]) => field !== undefined);
-  if (
-    own === undefined ||
-    `${given.map(([name]) => name).sort()}` !== `${["type", ...address, ...own].sort()}`
-  ) {
+  if (own === undefined || !hasFields(operation, ["type", ...address, ...own])) {
     const forms = [...FIELDS].map(([type, fields]) => [`type: "${type}"`, ...address, ...fields].join(", "));
     throw new RuleError(`got the operation ${show(operation)}; use { ${forms.join(" }, { ")} }`);
   }

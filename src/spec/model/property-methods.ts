@@ -3,7 +3,7 @@
 import { SpecError } from "../errors.ts";
 import { addLinearizable, type Operations } from "../linearizable/declare.ts";
 import type { AnyObject } from "../linearizable/monitor.ts";
-import type { SequentialObject } from "../linearizable/objects.ts";
+import type { BlockingObject } from "../linearizable/objects.ts";
 import type { StateView } from "../state/state.ts";
 import { Declarations, expectDeclaring } from "./declarations.ts";
 import { addProperty } from "./declare-properties.ts";
@@ -33,7 +33,7 @@ export class PropertyMethods extends Declarations {
    */
   linearizable<T, Operation, Result>(
     name: string,
-    object: SequentialObject<T, Operation, Result>,
+    object: BlockingObject<T, Operation, Result>,
     options?: InvariantOptions,
   ): Operations<Operation, Result> {
     return addLinearizable(this, name, object as AnyObject, options);
