@@ -3,12 +3,15 @@
  * mapped state to another. The abstract spec is never searched: only the states that the map yields are expanded.
  *
  * Histories are not compared. No action can read one, so every behaviour of the other variables has its histories.
+ * They need not be the concrete spec's histories, which the verdict says (refining-spec.ts).
  * As in TLC, the constraints of the abstract spec are no part of its behaviours, and neither is `m.ignore`.
  */
+
 import { toItf } from "../../engine/itf.ts";
 import { format } from "../../report/itf.ts";
-import { SpecError } from "../../spec/errors.ts";
+import { RuleError, SpecError } from "../../spec/errors.ts";
 import type { Operation } from "../../spec/state/state.ts";
+import { formDifferences } from "../../spec/values/forms.ts";
 import { noteOrderRead } from "../../spec/values/order-reads.ts";
 import { actionText } from "../../walk/step-text.ts";
 import { type Expansion, type Parts, Stepper } from "../../walk/stepper.ts";
@@ -36,7 +39,10 @@ export class AbstractSteps {
   constructor({ model, title }: Mapping) {
     this.#stepper = new StepperWithoutHistories(model, { keepsIgnored: true });
     this.#slots = model.variables.flatMap(({ role, slots }) => (role === "history" ? [] : slots));
-    this.#initial = this.#stepper.initialStates();
+    // `m.startAfter` only shortens a search, so a behaviour may start before its steps as well as after them.
+    const starts = this.#stepper.initialStates();
+    const hasGivenSteps = model.givenSteps.splice(0).length > 0;
+    this.#initial = hasGivenSteps ? [...this.#stepper.initialStates(), ...starts] : starts;
     this.initialKeys = new Set(this.#initial.map((parts) => this.keyOf(parts)));
     if (model.arrangedSets.size > 0)
       throw new SpecError(
@@ -51,7 +57,9 @@ export class AbstractSteps {
   isInitial(parts: Parts): boolean {
     // See `allows`.
     noteOrderRead();
-    return this.initialKeys.has(this.keyOf(parts));
+    if (this.initialKeys.has(this.keyOf(parts))) return true;
+    this.#refuseOtherForm(parts, this.#initial);
+    return false;
   }
 
   /** Whether the states are equal, or an abstract step leads from the first to the second. */
@@ -71,7 +79,22 @@ export class AbstractSteps {
     // Symmetry reduction is sound only if the abstract spec is symmetric too. The audit cannot see its reads, so ask
     // for the full audit, which repeats this call under all renamings.
     noteOrderRead();
-    return keys.has(to);
+    if (keys.has(to)) return true;
+    this.#refuseOtherForm(after, [before, ...this.#expand(before).successors.map(({ parts }) => parts)]);
+    return false;
+  }
+
+  /** Throws if a mapped state misses an allowed state only by the form of a value. That is a mistake of the map. */
+  #refuseOtherForm(mapped: Parts, allowed: readonly Parts[]): void {
+    for (const parts of allowed) {
+      const bySlot = this.#slots.map((slot) => formDifferences(mapped[slot], parts[slot]));
+      const at = bySlot.findIndex((differences) => differences?.length);
+      if (at < 0 || bySlot.includes(null)) continue;
+      const [{ text, remedy }] = bySlot[at]!;
+      throw new RuleError(
+        `the refinement map gives ${this.#text(mapped, [this.#slots[at]])}, with ${text}; ${remedy}`,
+      );
+    }
   }
 
   whyNotInitial(parts: Parts): string {

@@ -27,9 +27,10 @@ export function refiningSpec(concrete: unknown, abstract: unknown, map: unknown)
   return concrete.amended((model: Model, values: Values) => {
     if (model.givenSteps.length > 0)
       throw new SpecError("--refines must start in the initial states of the spec; remove m.startAfter()");
-    const added = propertiesFor(model, mappingOf(map, model, values, abstract));
-    // Keep the properties that the spec's reductions rest on. If one fails, the search may miss steps.
-    const kept = model.checkedProperties([]);
+    const mapping = mappingOf(map, model, values, abstract);
+    const added = propertiesFor(model, mapping);
+    const kept = keptProperties(model, mapping.model);
+    model.assumed.push(...assumedOfHistories(abstract.name, mapping.model));
     const clash = kept.find(({ name }) => added.some((one) => one.name === name));
     if (clash !== undefined)
       throw new SpecError(`--refines adds a property named ${clash.name}; rename the spec's own`);
@@ -37,6 +38,23 @@ export function refiningSpec(concrete: unknown, abstract: unknown, map: unknown)
     const all = [...added.map((one) => ({ ...common, ...one })), ...kept];
     model.properties.splice(0, Number.POSITIVE_INFINITY, ...all.map((one, ordinal) => ({ ...one, ordinal })));
   });
+}
+
+/**
+ * Keeps the properties that the spec's reductions rest on: if one fails, the search may miss steps. Also keeps
+ * `m.linearizable` if the abstract spec has it, because the map does not show which results the clients get.
+ */
+function keptProperties(concrete: Model, abstract: Model): readonly PropertyDefinition[] {
+  const linearizable = abstract.monitors.size === 0 ? [] : [...concrete.monitors];
+  return concrete.checkedProperties(linearizable.map(({ name }) => name));
+}
+
+function assumedOfHistories(spec: string, { variables }: Model): string[] {
+  const names = variables.filter(({ role }) => role === "history").map(({ name }) => name);
+  if (names.length === 0) return [];
+  return [
+    `the spec records the same events as the histories of ${spec} (${names.join(", ")}), or else the properties that read them do not carry over`,
+  ];
 }
 
 /** The error has no stack, because the report would name a line of the generated entry. */
