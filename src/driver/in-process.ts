@@ -1,27 +1,23 @@
 /** Adapts a driver that is a JavaScript function to the driver protocol, with a fixed clock and random source. */
-import { createHook } from "node:async_hooks";
+
 import { outsideEvaluation } from "../engine/identity/comparisons.ts";
 import { FORMATS } from "../formats.ts";
 import { withFixedClock } from "../guard/patches/clocks.ts";
-import { messageOf, RuleError } from "../spec/errors.ts";
+import { AssertionFailure, messageOf, orFailedAssertion, RuleError } from "../spec/errors.ts";
 import type { InProcessDriver } from "../spec/model/implementation.ts";
-import { type Connection, commandName, plainJson } from "./protocol.ts";
+import { DeferredWork } from "./deferred-work.ts";
+import { plainJson } from "./plain-json.ts";
+import { type Connection, commandName } from "./protocol.ts";
 
 export function connectInProcess(create: InProcessDriver, nodes: number): Connection {
   let [node, sent, outputs] = [1, [] as unknown[], [] as unknown[]];
   let library: ReturnType<InProcessDriver>;
-  let deferred: string | null = null;
-  const asynchrony = createHook({
-    init(_, type) {
-      deferred ??= type;
-    },
-  });
+  const work = new DeferredWork();
   // Copy each message at once, as a network would: the library may change the object later.
-  const copy = (given: object): unknown => JSON.parse(plainJson(given));
   const host = {
     nodes,
-    send: (one: object) => void sent.push(copy(one)),
-    output: (one: object) => void outputs.push(copy(one)),
+    send: (one: object) => void sent.push(JSON.parse(plainJson(one, "library"))),
+    output: (one: object) => void outputs.push(JSON.parse(plainJson(one, "spec"))),
   };
 
   const answer = (line: string): object => {
@@ -39,9 +35,17 @@ export function connectInProcess(create: InProcessDriver, nodes: number): Connec
     }
     return { view: library.view(), digest: library.digest(), sent, outputs };
   };
+  const answerOrCrash = (line: string): object => {
+    const made = orFailedAssertion(() => answer(line));
+    if (!(made instanceof AssertionFailure)) return made;
+    return commandName(line) === "hello" ? { error: made.message } : { crashed: made.message };
+  };
   const guarded = (line: string): string => {
-    deferred = null;
-    const made = plainJson(withFixedClock(JSON.parse(line).node ?? node, () => answer(line)));
+    const made = plainJson(
+      withFixedClock(JSON.parse(line).node ?? node, () => answerOrCrash(line)),
+      "spec",
+    );
+    const deferred = work.take();
     if (deferred === null) return made;
     throw new RuleError(
       `the library left work for later (a ${deferred}) when it handled ${commandName(line)}, and the search would miss that work; replace the library's timers with inputs, or run an asynchronous library in a driver process`,
@@ -50,13 +54,6 @@ export function connectInProcess(create: InProcessDriver, nodes: number): Connec
   return {
     errors: () => "",
     restart() {},
-    ask(commands) {
-      asynchrony.enable();
-      try {
-        return outsideEvaluation(() => commands.map(guarded));
-      } finally {
-        asynchrony.disable();
-      }
-    },
+    ask: (commands) => work.watching(() => outsideEvaluation(() => commands.map(guarded))),
   };
 }

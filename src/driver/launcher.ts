@@ -6,7 +6,7 @@
 import { spawn } from "node:child_process";
 import { existsSync } from "node:fs";
 import { createServer, type Socket } from "node:net";
-import { createInterface } from "node:readline";
+import { jsonLines, readLines } from "./lines.ts";
 
 export interface Request {
   readonly command: string;
@@ -43,7 +43,8 @@ function start(
   const stop = (): unknown => child.stdio[3]?.destroy() ?? child.kill("SIGKILL");
   const reply = (): void => {
     const standardError = failure === null ? errors.slice(-400) : errors;
-    if (wanted > 0) socket.write(`${JSON.stringify({ lines, failure, standardError } satisfies Reply)}\n`);
+    if (wanted > 0)
+      socket.write(jsonLines([JSON.stringify({ lines, failure, standardError } satisfies Reply)]));
     [lines, wanted] = [[], 0];
   };
   const fail = (why: string): void => {
@@ -52,7 +53,7 @@ function start(
     reply();
   };
   const timer = setTimeout(() => wanted > 0 && fail(`gave no answer for ${seconds} s`), seconds * 1000);
-  createInterface({ input: child.stdout, crlfDelay: Infinity }).on("line", (line) => {
+  readLines(child.stdout, (line) => {
     if (line.trim() === "") return;
     if (wanted === 0) return fail(`printed a line that answers no command (${line.slice(0, 80)})`);
     timer.refresh();
@@ -71,7 +72,7 @@ function start(
     wanted = commands.length;
     if (failure !== null) return reply();
     timer.refresh();
-    child.stdin.write(`${commands.join("\n")}\n`);
+    child.stdin.write(jsonLines(commands));
   };
 }
 
@@ -80,11 +81,10 @@ const parent = process.ppid;
 setInterval(() => (process.ppid === parent && existsSync(ownDirectory)) || process.exit(), 200);
 createServer((socket) => {
   let send: ReturnType<typeof start> | undefined;
-  createInterface({ input: socket })
-    .on("error", () => {})
-    .on("line", (line) => {
-      const request = JSON.parse(line) as Request;
-      send ??= start(socket, request);
-      send(request.commands);
-    });
+  socket.on("error", () => {});
+  readLines(socket, (line) => {
+    const request = JSON.parse(line) as Request;
+    send ??= start(socket, request);
+    send(request.commands);
+  });
 }).listen(address);

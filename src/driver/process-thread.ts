@@ -30,6 +30,7 @@ async function connected(attempt = 0): Promise<NonNullable<typeof current>> {
   const socket = connect(address);
   try {
     await once(socket, "connect");
+    // The launcher escapes every character at which readline might split a reply (lines.ts).
     return { socket, replies: createInterface({ input: socket })[Symbol.asyncIterator]() };
   } catch (error) {
     if (attempt === 3_000) throw error;

@@ -1,9 +1,11 @@
 /** The driver protocol of docs/DRIVERS.md: commands and answers as lines of JSON, and the validation of answers. */
+
 import { FORMATS } from "../formats.ts";
 import { truncated } from "../report/layout.ts";
 import { didYouMean } from "../spec/did-you-mean.ts";
 import { RuleError } from "../spec/errors.ts";
 import { isFields } from "../walk/pattern.ts";
+import { plainJson } from "./plain-json.ts";
 
 export type JsonObject = { readonly [field: string]: unknown };
 export type SentMessage = JsonObject & { readonly to: number; readonly type: string };
@@ -39,18 +41,6 @@ export class DriverEnded extends RuleError {
 const HELLO = JSON.stringify({ do: "hello", protocol: FORMATS.driver });
 const LOOK = JSON.stringify({ do: "look" });
 const PAUSE_MS = 25;
-
-/** Like JSON.stringify, but refuses the values that it would silently change. */
-export function plainJson(value: unknown): string {
-  return JSON.stringify(value, function (this: JsonObject, name, one) {
-    const given = this[name];
-    const isLost = [Set, Map, Date].some((type) => given instanceof type) || ArrayBuffer.isView(given);
-    if (!isLost && typeof one !== "bigint" && (typeof one !== "number" || Number.isFinite(one))) return one;
-    throw new RuleError(
-      `the field "${name}" of a driver's data is not plain JSON; convert it to an array or a string`,
-    );
-  });
-}
 
 /** Returns JSON with sorted fields, so that equal values have equal texts. */
 export function canonical(value: unknown): string {
@@ -106,7 +96,7 @@ export class Driver {
   }
 
   input(input: string, argument?: unknown): string {
-    if (this.#inputs.includes(input)) return plainJson({ do: "input", input, argument });
+    if (this.#inputs.includes(input)) return plainJson({ do: "input", input, argument }, "library");
     throw new RuleError(`the driver has no input ${input}${didYouMean(String(input), this.#inputs)}`);
   }
 
