@@ -2,7 +2,8 @@
  * The thread program of `dscheck drive`. The trace is only a schedule: the library gets its inputs, and the messages
  * that it has really sent. The answer comes from what the library did, never from a comparison with the spec's states.
  */
-import { describeThrown, EXIT, orElse, UserError, wrongOption } from "../../check/errors.ts";
+
+import { describeThrown, EXIT, UserError, wrongOption } from "../../check/errors.ts";
 import { loadDefaultExport } from "../../check/load/load-spec.ts";
 import { specPath } from "../../check/load/spec-path.ts";
 import { runReplay } from "../../check/replay/run-replay.ts";
@@ -12,6 +13,7 @@ import { isFields } from "../../walk/pattern.ts";
 import { readText, requestIn } from "../replay/replay-file.ts";
 import { type Answer, type RealCluster, realCluster } from "./cluster.ts";
 import type { DriveMap, ScriptStep } from "./map.ts";
+import { parseScript, type Script } from "./script.ts";
 
 export interface DriveRequest {
   readonly trace: string;
@@ -31,13 +33,6 @@ export interface Driven {
   readonly steps: readonly { readonly step: number; readonly text: string; readonly commands: string[] }[];
 }
 
-interface Script {
-  readonly idSets: Readonly<Record<string, readonly string[]>>;
-  readonly prepared: boolean;
-  readonly property: string;
-  readonly steps: readonly ScriptStep[];
-}
-
 /** Reads a script. Any other recorded trace, or a scenario, is replayed on its spec first. */
 async function readScript(file: string, violation: string | null): Promise<Script> {
   let text = readText(file);
@@ -52,19 +47,7 @@ async function readScript(file: string, violation: string | null): Promise<Scrip
     text = scriptFile(input.run, input.result.violations[0]);
   } else if (violation !== null)
     throw wrongOption("--violation has no effect on a script, which has one trace");
-  const lines = text.split("\n").filter((line) => line.trim() !== "");
-  const [header, ...steps] = lines.map((line) => orElse(() => JSON.parse(line), null));
-  const isWhole = header?.version === 1 && isFields(header.idSets) && header.steps === steps.length;
-  if (!isWhole || !steps.every((step) => typeof step?.action === "string"))
-    throw wrongOption(
-      `${file}: the script is damaged, or is from another version of dscheck; write it again with --report script=FILE`,
-    );
-  const { idSets, prepared, failure, loopTo } = header;
-  if (failure === null || loopTo !== null || failure.kind === "deadlock")
-    throw wrongOption(
-      `${file}: drive needs a trace that violates an invariant, a step property or an assertion`,
-    );
-  return { idSets, prepared, property: failure.property, steps: steps.concat(failure.step ?? []) };
+  return parseScript(file, text);
 }
 
 async function loadMap(file: string, script: Script): Promise<DriveMap & { readonly nodes: string }> {
