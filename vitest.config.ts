@@ -1,6 +1,6 @@
 import { availableParallelism } from "node:os";
 import { fileURLToPath } from "node:url";
-import { configDefaults, defineConfig } from "vitest/config";
+import { configDefaults, defineConfig, type UserWorkspaceConfig } from "vitest/config";
 import { plainExports } from "./test/support/plain-exports.ts";
 
 // They need a browser, Spark, Go, a grammar, or hours: npm run test:browser, test:spark, test:systems, test:grammar, test:nightly.
@@ -14,33 +14,29 @@ const OTHERS = [
 
 const SLOW = "test/**/*.slow.test.ts";
 
+function project(name: string, include: string, exclude: readonly string[]): UserWorkspaceConfig {
+  return {
+    plugins: [plainExports],
+    resolve: { alias: { dscheck: fileURLToPath(new URL("./src/index.ts", import.meta.url)) } },
+    test: {
+      name,
+      include: [include],
+      exclude: [...configDefaults.exclude, ...OTHERS, ...exclude],
+      // Otherwise each use of a name from immutable goes through a Proxy.
+      deps: { interopDefault: false },
+      setupFiles: ["test/support/patches.ts"],
+      testTimeout: 180_000,
+      hookTimeout: 180_000,
+    },
+  };
+}
+
 export default defineConfig({
-  plugins: [plainExports],
-  resolve: { alias: { dscheck: fileURLToPath(new URL("./src/index.ts", import.meta.url)) } },
   test: {
     // Most wait for processes, which begin with work for one core. Without this a machine with two runs one file at a time.
     // Windows has memory for only two searches at a time (src/check/system/memory.ts), and some tests run two.
     maxWorkers: process.platform === "win32" ? 1 : Math.max(2, availableParallelism() - 1),
-    // Otherwise each use of a name from immutable goes through a Proxy.
-    deps: { interopDefault: false },
-    setupFiles: ["test/support/patches.ts"],
-    // Thousands of checks would each start the compiler. The tests of types, and those that act as a new user, undo this.
-    env: { DSCHECK_TYPES: "off" },
-    testTimeout: 180_000,
-    hookTimeout: 180_000,
-    projects: [
-      {
-        extends: true,
-        test: {
-          name: "quick",
-          include: ["test/**/*.test.ts"],
-          exclude: [...configDefaults.exclude, ...OTHERS, SLOW],
-        },
-      },
-      {
-        extends: true,
-        test: { name: "slow", include: [SLOW], exclude: [...configDefaults.exclude, ...OTHERS] },
-      },
-    ],
+    // The projects do not extend this configuration, because their copy of `maxWorkers` would override --maxWorkers.
+    projects: [project("quick", "test/**/*.test.ts", [SLOW]), project("slow", SLOW, [])],
   },
 });
