@@ -41,7 +41,7 @@ export const CORRECTIONS_OF_MODULES: readonly Correction[] = [
   },
 ];
 
-/** Today's dqlite.ts where it differs from that of 1ed564e and dd74878. test/specs/dqlite.test.ts checks each entry. */
+/** Today's dqlite.ts where it differs from that of 1ed564e and dd74878. test/specs/dqlite.slow.test.ts checks each entry. */
 export const CORRECTIONS_OF_DQLITE = [
   {
     set: { requests: 1, snapshots: 0, writeError: 1, defect: "failed-write-kept" },

@@ -1,7 +1,7 @@
 /**
  * What the documents show is what happens. Their commands are run with the real binary, and the output takes the place of what the
  * page prints; their tables of specs are made from specs/manifest.ts; their files are type-checked, and their tests run. If a page
- * differs from the result, its test fails; `npx vitest run test/documents.test.ts -u` writes the page anew, and the change is
+ * differs from the result, its test fails; `npx vitest run test/documents.slow.test.ts -u` writes the page anew, and the change is
  * reviewed as prose. docs/REFERENCE.md and docs/RECIPES.md have a test of their own, and so have the samples of `repl` and `explore`.
  */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
