@@ -1,5 +1,6 @@
 /** The properties that `--refines` adds, judged by the reference search, and the maps that it refuses. */
-import { List, Set } from "immutable";
+
+import { List, Map, Set } from "immutable";
 import { describe, expect, test } from "vitest";
 import { refiningSpec } from "../../src/diff/refinement/refining-spec.ts";
 import {
@@ -9,8 +10,10 @@ import {
   defineSpec,
   integer,
   type Model,
+  register,
   type Spec,
 } from "../../src/index.ts";
+import { explore } from "../support/engine.ts";
 import { Reference } from "../support/reference.ts";
 
 /** Each node prepares and then joins. `order` records the nodes that have joined. */
@@ -175,6 +178,60 @@ describe("refinement", () => {
     expect(() => found(throwing, TO_COUNTER)).toThrow(
       "Count of the abstract spec threw in the state count = 0: broken",
     );
+  });
+});
+
+describe("the abstract spec", () => {
+  test("has its histories named as an assumption", () => {
+    expect(modelOf(group, TO_GROUP).assumed).toEqual([
+      expect.stringContaining("histories of abstract (count)"),
+    ]);
+    expect(modelOf(counter, TO_COUNTER).assumed).toEqual([]);
+  });
+
+  test("is not refined by a spec that lacks its linearizability", () => {
+    const reading = (result: number): Spec =>
+      specOf((m) => {
+        const ops = m.linearizable("Linearizable", register(0));
+        m.action("Read", (s) => ops.returns(ops.call(s, "c", { type: "read" }), "c", result));
+      });
+    const violated = (result: number): string[] => {
+      const spec = refiningSpec(reading(result), reading(0), defineRefinement({ state: () => ({}) }));
+      return [...new Reference(spec.instantiate({ limit: 2 })).run({ deadlock: false }).violated.keys()];
+    };
+    expect([violated(0), violated(1)]).toEqual([[], ["Linearizable"]]);
+  });
+
+  test("starts before or after the steps of m.startAfter, and nowhere else", () => {
+    const late = specOf((m) => {
+      const count = m.cell("count", 0);
+      m.action("Count", (s) => s.update(count, (n) => n + 1));
+      m.startAfter(["Count"]);
+    });
+    const verdictFrom = (start: number): string =>
+      explore(modelOf(late, { state: (s, { order }) => ({ count: start + s.get(order).size }) }), {
+        deadlock: false,
+      }).properties[0].verdict;
+    expect([0, 1, 2].map(verdictFrom)).toEqual(["holds", "holds", "violated"]);
+  });
+
+  test("needs values in its own form, and the error names a remedy that works", () => {
+    const tally = specOf((m) => {
+      const counts = m.cell("counts", Map<string, number>());
+      m.action("Count", (s) => s.update(counts, (all) => all.update("joins", 0, (n) => n + 1)));
+    });
+    const checked = (finish: Loose) => {
+      const grouped = (all: List<unknown>) => all.groupBy(() => "joins").map(({ size }) => size);
+      return explore(
+        modelOf(tally, { state: (s, { order }) => ({ counts: finish(grouped(s.get(order))) }) }),
+        { deadlock: false },
+      );
+    };
+    expect(() => checked((all) => all)).toThrow(/counts = \{\}, with an OrderedMap instead of a Map.*toMap/);
+    expect(() => checked((all) => (all.isEmpty() ? Map() : all))).toThrow(
+      /joins.*an OrderedMap instead of a Map/,
+    );
+    expect(checked((all) => all.toMap()).properties[0].verdict).toBe("holds");
   });
 });
 

@@ -1,0 +1,139 @@
+/** The data, assertions and deferred work of a driver function; the lines of a driver process; and edited scripts. */
+import { generateKeyPairSync, pbkdf2, pbkdf2Sync, sign } from "node:crypto";
+import { once } from "node:events";
+import { Readable } from "node:stream";
+import { deflate, deflateSync, gunzipSync, gzipSync } from "node:zlib";
+import { List } from "immutable";
+import { describe, expect, test } from "vitest";
+import { parseScript } from "../../src/cli/drive/script.ts";
+import { connectInProcess } from "../../src/driver/in-process.ts";
+import { jsonLines, readLines } from "../../src/driver/lines.ts";
+import { plainJson } from "../../src/driver/plain-json.ts";
+import { Driver, type Result } from "../../src/driver/protocol.ts";
+import { assert, takeFailedAssertion } from "../../src/spec/errors.ts";
+import { OrderedId } from "../../src/spec/values/ids.ts";
+import { value } from "../../src/spec/values/value.ts";
+
+class Entry {
+  term = 1;
+}
+
+class Log extends Entry {
+  get last(): number {
+    return this.term;
+  }
+}
+
+describe("plain JSON", () => {
+  const circle: { self?: object } = {};
+  circle.self = circle;
+
+  test.each([
+    ["an instance of Log", new Log()],
+    ["an instance of Set", new Set()],
+    ["an instance of Error", new Error("lost")],
+    ["an instance of Date", new Date(0)],
+    ["an instance of Buffer", Buffer.of(1)],
+    ["an instance of ArrayBuffer", new ArrayBuffer(1)],
+    ["a function", () => 1],
+    ["a symbol", Symbol("leader")],
+    ["a bigint", 1n],
+    ["Infinity", Infinity],
+    ["the id n1", List([new OrderedId("node", 1, "n1")])],
+    ["an object that contains itself", circle],
+  ])("does not include %s", (words, body) => {
+    for (const reader of ["library", "spec"] as const)
+      expect(() => plainJson({ body }, reader)).toThrow(`is not plain JSON, but ${words}`);
+  });
+
+  test("keeps enough of a simple instance or a sparse array for the spec, but not for the library", () => {
+    expect(plainJson([undefined, new Entry()], "spec")).toBe('[null,{"term":1}]');
+    expect(() => plainJson({ body: new Entry() }, "library")).toThrow(/"body".*an instance of Entry/);
+    expect(() => plainJson([undefined], "library")).toThrow("undefined in an array");
+  });
+
+  test("includes state values, and an object that occurs twice", () => {
+    const entry = value({ term: 1, vote: undefined });
+    expect(plainJson(List([entry, entry]), "library")).toBe('[{"term":1},{"term":1}]');
+  });
+});
+
+describe("a driver function", () => {
+  function resultOf(go: () => unknown): Result {
+    const create = () => ({ inputs: { go }, deliver() {}, view: () => ({}), digest: () => "" });
+    const driver = new Driver(connectInProcess(create, 1), 1);
+    const command = driver.input("go");
+    return driver.result(command, driver.connection.ask([driver.reset(1), command])[1]);
+  }
+
+  test("crashes by a failed assertion, even a caught one, and the spec's action does not fail", () => {
+    const failing = (): void => assert(false, "two leaders");
+    const catching = (): void => expect(failing).toThrow();
+    for (const go of [failing, catching])
+      expect([resultOf(go).crashed, takeFailedAssertion()]).toEqual(["two leaders", null]);
+  });
+
+  const { privateKey } = generateKeyPairSync("ed25519");
+  test.each([
+    ["deflateSync", () => deflateSync("a")],
+    ["gunzipSync", () => gunzipSync(gzipSync("a"))],
+    ["pbkdf2Sync", () => pbkdf2Sync("a", "b", 1, 8, "sha256")],
+    ["sign", () => sign(null, Buffer.of(1), privateKey)],
+  ])("may call %s", (_, go) => {
+    expect(resultOf(go).crashed).toBe(null);
+  });
+
+  test.each([
+    ["deflate", () => deflate("a", () => {})],
+    ["pbkdf2", () => pbkdf2("a", "b", 1, 8, "sha256", () => {})],
+    ["sign", () => sign(null, Buffer.of(1), privateKey, () => {})],
+    ["nextTick", () => process.nextTick(() => {})],
+    ["a promise", () => Promise.resolve().then(() => {})],
+  ])("must not give a callback to %s", (_, go) => {
+    expect(() => resultOf(go)).toThrow("left work for later");
+  });
+});
+
+describe("lines", () => {
+  test("end only at a line feed, however the bytes arrive", async () => {
+    const bytes = [...Buffer.from("a\u2028b\u2029\r\nc\rd\nlast")].map((byte) => Buffer.of(byte));
+    const stream = Readable.from(bytes, { objectMode: false });
+    const lines: string[] = [];
+    readLines(stream, (line) => lines.push(line));
+    await once(stream, "end");
+    expect(lines).toEqual(["a\u2028b\u2029", "c\rd", "last"]);
+  });
+
+  test("are written without other line separators", () => {
+    expect(jsonLines([JSON.stringify("\u0085\u2028\u2029"), "1"])).toBe('"\\u0085\\u2028\\u2029"\n1\n');
+  });
+});
+
+describe("a script", () => {
+  const HEADER = {
+    version: 1,
+    idSets: { node: ["n1"] },
+    steps: 1,
+    failure: { property: "Safe" },
+    loopTo: null,
+  };
+  const STEP = { step: 1, action: "Go", text: "Go(n1)", node: "n1", arguments: {} };
+  const parsed = (header: object, step: object) =>
+    parseScript("a.jsonl", `${JSON.stringify(header)}\n\n${JSON.stringify(step)}\n`);
+
+  test("needs only the fields that a replay reads", () => {
+    expect(parsed(HEADER, STEP)).toMatchObject({ property: "Safe", steps: [STEP] });
+  });
+
+  test.each(Object.keys(STEP))("is refused with the line of a step that lacks %s", (field) => {
+    expect(() => parsed(HEADER, { ...STEP, [field]: undefined })).toThrow(
+      `a.jsonl:3: the script is damaged: the field "${field}" is missing`,
+    );
+  });
+
+  test.each(Object.keys(HEADER))("is refused if its header lacks %s", (field) => {
+    expect(() => parsed({ ...HEADER, [field]: undefined }, STEP)).toThrow(
+      `a.jsonl:1: the script is damaged: the field "${field}"`,
+    );
+  });
+});
