@@ -2,9 +2,11 @@
  * Implements `m.implementation`. A node's value in the state is the driver's view, plus a hidden field that names the
  * node's state in the NodeGraph. A step reads only that node and one message, so the engine memoizes it like any other.
  */
+
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { List } from "immutable";
+import { supposing } from "../engine/evaluation/evaluate-spec.ts";
 import { DRIVER_STEPS } from "../search/checkpoint/checkpoint-file.ts";
 import { callSite } from "../spec/call-site.ts";
 import { assert, RuleError, SpecError } from "../spec/errors.ts";
@@ -145,6 +147,11 @@ function declare(m: Model, name: string, nodes: IdSet, options: Options): Implem
       if (isFirst) prepareShared(shared, checkpoint?.resume === false);
       graph.share(shared);
       if (isFirst && checkpoint?.resume) expectSameLibrary(graph);
+    },
+    assumed() {
+      // If a shared answer is invalid, the worker that got it reports that.
+      supposing(() => graph.readShared());
+      return [...driver.assumed].sort();
     },
     audit: (claim, mustStop) => auditDigests(graph, claim, mustStop),
     expectTrace: (operations) =>

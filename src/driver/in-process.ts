@@ -2,12 +2,18 @@
 
 import { outsideEvaluation } from "../engine/identity/comparisons.ts";
 import { FORMATS } from "../formats.ts";
-import { withFixedClock } from "../guard/patches/clocks.ts";
+import { type FixedSource, withFixedClock } from "../guard/patches/clocks.ts";
 import { AssertionFailure, messageOf, orFailedAssertion, RuleError } from "../spec/errors.ts";
 import type { InProcessDriver } from "../spec/model/implementation.ts";
 import { DeferredWork } from "./deferred-work.ts";
 import { plainJson } from "./plain-json.ts";
 import { type Connection, commandName } from "./protocol.ts";
+
+const ASSUMED: Readonly<Record<FixedSource, string>> = {
+  clock: "the passing of time does not matter (the library reads a clock, which always gave 0)",
+  random:
+    "the values of Math.random() do not matter (the library got the same ones in each command of a node)",
+};
 
 export function connectInProcess(create: InProcessDriver, nodes: number): Connection {
   let [node, sent, outputs] = [1, [] as unknown[], [] as unknown[]];
@@ -41,12 +47,11 @@ export function connectInProcess(create: InProcessDriver, nodes: number): Connec
     return commandName(line) === "hello" ? { error: made.message } : { crashed: made.message };
   };
   const guarded = (line: string): string => {
-    const made = plainJson(
-      withFixedClock(JSON.parse(line).node ?? node, () => answerOrCrash(line)),
-      "spec",
-    );
+    const { made, read } = withFixedClock(JSON.parse(line).node ?? node, () => answerOrCrash(line));
+    const assumed = read.length === 0 ? undefined : read.map((source) => ASSUMED[source]);
+    const text = plainJson({ ...made, assumed }, "spec");
     const deferred = work.take();
-    if (deferred === null) return made;
+    if (deferred === null) return text;
     throw new RuleError(
       `the library left work for later (a ${deferred}) when it handled ${commandName(line)}, and the search would miss that work; replace the library's timers with inputs, or run an asynchronous library in a driver process`,
     );

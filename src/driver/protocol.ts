@@ -75,6 +75,8 @@ export class Driver {
   readonly connection: Connection;
   /** The library's name and version. */
   readonly library: string;
+  /** The claims in the field `assumed` of all results so far. */
+  readonly assumed = new Set<string>();
   readonly #inputs: readonly string[];
   readonly #nodes: number;
 
@@ -123,7 +125,11 @@ export class Driver {
 
   /** Validates the answer to a command. */
   result(command: string, line: string): Result {
-    const { crashed, view, digest = null, sent, outputs, ...others } = this.#parsed(command, line);
+    const { crashed, view, digest = null, sent, outputs, assumed, ...others } = this.#parsed(command, line);
+    const claims = assumed ?? [];
+    if (!Array.isArray(claims) || claims.some((one) => typeof one !== "string"))
+      throw this.#nonsense(command, line, '"assumed" must be an array of strings');
+    for (const claim of claims) this.assumed.add(claim);
     if (typeof crashed === "string") return { crashed, view: {}, digest: "", sent: [], outputs: [] };
     // Go encodes an empty slice as null.
     const [messages, given] = [sent ?? [], outputs ?? []];

@@ -7,13 +7,15 @@ export function assumptionsOf(run: RunInfo, result: SearchResult): string[] {
   return [...new Set([...(run.assumed ?? []), ...(result.assumed ?? [])])];
 }
 
-/** Whether the verdict says that some violation does not exist. A counterexample needs no assumption. */
+/** Whether the verdict says that some violation does not exist. */
 export function claimsAbsence(result: SearchResult): boolean {
   return isComplete(result) || result.properties.some(({ verdict }) => verdict === "holds");
 }
 
 /** Returns the sentence that names the assumptions, or null if the verdict rests on none. */
 export function assumptionsText(run: RunInfo, result: SearchResult): string | null {
-  const claims = assumptionsOf(run, result);
-  return claims.length > 0 && claimsAbsence(result) ? assumedInWords(claims) : null;
+  // A counterexample needs no assumption, except those of a driver: repeated random numbers can invent a violation.
+  const ofTrace = run.implementation && result.violations.length > 0 ? (result.assumed ?? []) : [];
+  const claims = claimsAbsence(result) ? assumptionsOf(run, result) : ofTrace;
+  return claims.length > 0 ? assumedInWords(claims) : null;
 }

@@ -40,7 +40,7 @@ type Copied = Required<
   Pick<SearchResult, "levels" | "properties" | "bounds" | "reached" | "symmetry" | "whyNever">
 > &
   Required<Pick<SearchResult, "slowVariables" | "crowdedVariables" | "splitVariables" | "wholeReaders">> &
-  Pick<SearchResult, "ignoreLearned" | "inOrder" | "specWarnings">;
+  Pick<SearchResult, "assumed" | "ignoreLearned" | "inOrder" | "specWarnings">;
 
 /** The data that the serial section sends to the main thread. */
 export interface Outcomes extends StateCounts, Copied {
@@ -163,6 +163,7 @@ export class ResultData {
       hasFindings: findings.violations().length > 0,
       unshown: control[AUDIT.unshown] === 0 ? [] : reducedNetworks(model).map(({ name }) => name),
       ...(networks.length > 0 && { ignoreLearned: { networks, rounds, keptTypes } }),
+      ...(model.driverHooks && { assumed: model.driverHooks.assumed() }),
       ...(this.isUnverified && { properties: [], reached: [], hasFindings: false }),
     };
   }

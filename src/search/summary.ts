@@ -63,6 +63,7 @@ export function resultOf(
     ...(outcomes?.crowdedVariables.length ? { crowdedVariables: outcomes.crowdedVariables } : {}),
     ...(outcomes?.wholeReaders.length ? { wholeReaders: outcomes.wholeReaders } : {}),
     ...(outcomes?.splitVariables.length ? { splitVariables: outcomes.splitVariables } : {}),
+    ...(outcomes?.assumed?.length ? { assumed: outcomes.assumed } : {}),
     ...(outcomes?.ignoreLearned && { ignoreLearned: outcomes.ignoreLearned }),
     ...(outcomes?.inOrder && { inOrder: outcomes.inOrder }),
     seconds,

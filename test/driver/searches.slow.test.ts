@@ -72,6 +72,32 @@ test("the verdict says that it rests on digests, and whether they were audited",
 });
 
 describe("a driver function", () => {
+  const reading = (expression: string): string =>
+    scratch.write(
+      "reading.ts",
+      `import { defineSpec } from "dscheck";
+      const driver = () => {
+        let count = 0;
+        return { inputs: { go() { count = count < 2 ? count + 1 : ${expression}; } }, deliver() {}, view: () => ({ count }), digest: () => "" };
+      };
+      export default defineSpec({ name: "reading", model(m) {
+        const nodes = m.orderedIds("node", 2);
+        const cluster = m.implementation("server", nodes, { driver, network: m.network("net", nodes, { kind: "bag" }) });
+        m.action("Go", { i: nodes }, (s, { i }) => cluster.input(s, i, "go"));
+        m.invariant("Small", { i: nodes }, (s, { i }) => cluster.view(s, i).count < 3);
+      } });`,
+    );
+
+  test.each([
+    ["Date.now()", 0, /HOLDS.*ASSUMED, not checked: the passing of time/],
+    ["new Date().getTime()", 0, /HOLDS.*ASSUMED, not checked: the passing of time/],
+    ["3 + Math.random()", 12, /VIOLATED.*ASSUMED, not checked: the values of Math.random/],
+    ["(console.log(Date.now()), new Date(0).getTime())", 0, /HOLDS(?!.*ASSUMED)/],
+  ])("that evaluates %s has a verdict with just its assumptions", (expression, exitCode, verdict) => {
+    const { code, stdout } = dscheck([reading(expression), "--workers", "2"]);
+    expect([code, stdout.replace(/\s+/g, " ")]).toEqual([exitCode, expect.stringMatching(verdict)]);
+  });
+
   test("has a fixed clock and random source", () => {
     expect(check("--set", "as=function", "--set", "flaw=clock").verdict).toBe("holds-within");
   });

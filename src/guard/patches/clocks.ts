@@ -29,6 +29,9 @@ let isWatching = false;
 /** The state of the random source while a real library runs; otherwise null. */
 const seed = new Scoped<number | null>(null);
 
+export type FixedSource = "clock" | "random";
+const fixedReads = new Set<FixedSource>();
+
 /** Marks that a spec is loading, until the returned function is called. */
 export function beginLoading(isOwnFrame: IsOwnFrame): () => void {
   loading.push(isOwnFrame);
@@ -78,13 +81,21 @@ export function catchable(error: unknown, since: number): unknown {
 }
 
 /** Calls a real library. For it, the time is always 0, and `Math.random()` repeats one sequence for each `start`. */
-export function withFixedClock<T>(start: number, call: () => T): T {
+export function withFixedClock<T>(start: number, call: () => T): { made: T; read: FixedSource[] } {
+  fixedReads.clear();
   // Spread the seeds, because nearby ones would give nearly the same first number.
-  return seed.during(Math.imul(start, 0x9e3779b1), call);
+  const made = seed.during(Math.imul(start, 0x9e3779b1), call);
+  return { made, read: [...fixedReads] };
+}
+
+function fixedTime(): number {
+  if (!isPrinting.value) fixedReads.add("clock");
+  return 0;
 }
 
 /** A linear congruential generator with the constants of Numerical Recipes. */
 function fixedRandom(): number {
+  if (!isPrinting.value) fixedReads.add("random");
   seed.value = (Math.imul(seed.value!, 1664525) + 1013904223) >>> 0;
   return seed.value / 2 ** 32;
 }
@@ -107,7 +118,7 @@ export function watchClocks(): void {
   for (const [owner, prefix, names] of sources)
     for (const name of names) {
       const apply = (target: Method, self: unknown, given: never[]): unknown => {
-        if (seed.value !== null && name === "now") return 0;
+        if (seed.value !== null && name === "now") return fixedTime();
         if (seed.value !== null && name === "random") return fixedRandom();
         refuse(`${prefix}.${name}()`, apply);
         return Reflect.apply(target, self, given);
@@ -121,7 +132,7 @@ export function watchClocks(): void {
 
 function watchedDate(): DateConstructor {
   const construct = (target: DateConstructor, given: never[], of: unknown): object => {
-    const time = given.length === 0 && seed.value !== null ? [0] : given;
+    const time = given.length === 0 && seed.value !== null ? [fixedTime()] : given;
     if (time.length === 0) refuse("new Date()", construct);
     return Reflect.construct(target, time, of === watched ? target : (of as typeof Date));
   };

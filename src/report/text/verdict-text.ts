@@ -13,7 +13,8 @@ export function verdictInWords(run: RunInfo, result: SearchResult): string {
   const isAbsent = claimsAbsence(result);
   const isAuditCut =
     run.implementation && run.audited && result.stopped?.by === "seconds" && result.states.queued === 0;
-  if (!isAbsent) return isAuditCut ? `${outcome} The audit of the driver's digests did not finish.` : outcome;
+  const cut = isAuditCut && "The audit of the driver's digests did not finish.";
+  if (!isAbsent) return [outcome, cut, assumptionsText(run, result)].filter(Boolean).join(" ");
   const uncovered = run.uncovered && `NOT ALL VALUES were explored: ${run.uncovered.join("; ")}.`;
   const audit = run.audited
     ? "Every step into a digest was followed by every input that the search gave there, and the answers agreed."

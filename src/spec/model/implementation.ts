@@ -58,6 +58,8 @@ export interface DriverHooks {
     checkpoint: { readonly directory: string; readonly resume: boolean } | undefined,
     isFirst: boolean,
   ): void;
+  /** Returns the assumptions that the driver has named in the steps of any worker, such as a stopped clock. */
+  assumed(): readonly string[];
   /** Audits the digests whose numbers `claim` returns. Returns false if `mustStop` ended the audit. */
   audit(claim: () => number, mustStop: () => boolean): boolean;
   /** Repeats the operations of a trace on fresh nodes. Throws a RuleError if the library then behaves differently. */
