@@ -168,8 +168,10 @@ describe("a client on a node that restarts", () => {
 
   test("reaches the states of the reference search", () => {
     const model = modelOf(writing({ restart: 1 }));
-    const { distinct } = new Reference(model).run({ deadlock: false, symmetry: false });
-    expect(explore(model, { deadlock: false, symmetry: false }).distinct).toBe(distinct);
+    const { distinctByDepth } = new Reference(model).run({ deadlock: false });
+    expect(explore(model, { deadlock: false, symmetry: false }).levels).toEqual(
+      distinctByDepth.filter((count) => count > 0),
+    );
   });
 
   test("may be a value that contains the node", () => {
