@@ -2,8 +2,11 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { Edits } from "../../src/guard/lint/edits.ts";
-import { identity, RUNTIME } from "../../src/guard/lint/identity.ts";
+import { RUNTIME } from "../../src/guard/lint/hooks.ts";
+import { idTexts } from "../../src/guard/lint/id-texts.ts";
+import { identity } from "../../src/guard/lint/identity.ts";
 import { lint } from "../../src/guard/lint/lint.ts";
+import { missingMembers } from "../../src/guard/lint/missing-members.ts";
 import { ParsedModule } from "../../src/guard/lint/parsed-module.ts";
 import { applyRules } from "../../src/guard/lint/rule.ts";
 import { beginLoading } from "../../src/guard/patches/clocks.ts";
@@ -29,7 +32,8 @@ const lastLine = (code: string): number => code.split("\n").findIndex((line) => 
 
 function rewritten(code: string): string {
   const module = new ParsedModule(code, []);
-  applyRules(module, [identity]);
+  module.isOwn = () => true;
+  applyRules(module, [identity, missingMembers, idTexts]);
   return module.edits.apply().text;
 }
 
@@ -48,6 +52,9 @@ const { expression } = fc.letrec<{ expression: string }>((tie) => {
       of((x, y) => `[${x}].includes(${y})`),
       of((x, y) => `(list)["indexOf"](${x}, Number(${y}))`),
       of((x, y) => `(${x})?.missing.includes(${y})`),
+      of((x, y) => `[${x}, list][Number(${y})]?.length`),
+      of((x) => `(${x})?.missing[0].name`),
+      of((x, y) => `(${x} ? list : none)?.slice().sort().includes(${y})`),
       of((x) => `none?.all.lastIndexOf(${x})`),
       of((x, y) => `new Set([${x}]).has(${y})`),
       of((x) => `(new Map([[${x}, 1]]) instanceof { Map }.Map)`),

@@ -17,6 +17,7 @@ import { watchEqualDefaults } from "../../spec/equal-defaults.ts";
 import { RuleError } from "../../spec/errors.ts";
 import { requirePatches } from "../../spec/patch-hooks.ts";
 import { Scoped } from "../../spec/scoped.ts";
+import { areOneSubset } from "../../spec/values/unordered.ts";
 import { proxyOf } from "../evaluation/record-proxy.ts";
 import { unchanged } from "../split/collection-proxy.ts";
 import { Copies } from "./copies.ts";
@@ -106,7 +107,7 @@ export function isValue(value: unknown): value is object {
 /** Returns the answer to `a === b`. `isMoot`: whether the caller would behave the same after either answer. */
 export function identical(a: unknown, b: unknown, isMoot?: () => boolean): boolean {
   const attempt = current.value;
-  if (attempt === null || !isValue(a) || !isValue(b)) return a === b;
+  if (attempt === null || !isValue(a) || !isValue(b)) return a === b || areOneSubset(a, b);
   if (!haveSameContent(a, b)) return false;
   if (isUpdatedProxy(a, b) || isUpdatedProxy(b, a)) return true;
   // Unchanged proxies of one split collection come from the same place.

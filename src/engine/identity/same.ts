@@ -19,9 +19,11 @@ import { RuleError } from "../../spec/errors.ts";
 import { Scoped } from "../../spec/scoped.ts";
 import { isId } from "../../spec/values/ids.ts";
 import { recordTypeOf } from "../../spec/values/record-types.ts";
+import { areIdSets, haveSameIds } from "../../spec/values/unordered.ts";
 import { isValueObject } from "../../spec/values/value.ts";
 import { proxyOf } from "../evaluation/record-proxy.ts";
 import { sameByChanges } from "../split/collection-proxy.ts";
+import { refuseOtherKind, refuseVariable } from "./mismatches.ts";
 
 type AnyRecord = ImmutableRecord<Record<string, unknown>>;
 type AnyCollection = Collection<unknown, unknown>;
@@ -52,8 +54,11 @@ export function haveSameContent(a: unknown, b: unknown): boolean {
  */
 export function same(a: unknown, b: unknown): boolean {
   if (a === b) return true;
+  if (isCompound(a) && isCompound(b)) return compare(a, b, same) || refuseOtherKind(a, b, "same");
+  refuseVariable(a, "same");
+  refuseVariable(b, "same");
   if (!isObject(a) || !isObject(b) || isId(a) || isId(b)) return false;
-  if (isCompound(a) && isCompound(b)) return compare(a, b, same);
+  if (areIdSets(a, b)) return haveSameIds(a, b);
   throw new RuleError(
     "calls same() with an array, a plain object or a lazy sequence, which never equals a value in a state; use value({ ... }), List(...) or Set(...)",
   );
@@ -90,14 +95,7 @@ function compareRecords(a: AnyRecord, b: AnyRecord, areSame: Equality): boolean 
 function compareCollections(a: AnyCollection, b: AnyCollection, areSame: Equality): boolean {
   if ([isKeyed, isIndexed, isStack].some((test) => test(a) !== test(b))) return false;
   if (a.count() !== b.count()) return false;
-  if (isOrdered(a as unknown) !== isOrdered(b as unknown)) {
-    const unordered = (one: AnyCollection): AnyCollection => (isKeyed(one) ? ImmutableMap(one) : one.toSet());
-    if (areSame === same && compareCollections(unordered(a), unordered(b), same))
-      throw new RuleError(
-        "calls same() with an ordered and an unordered collection that have the same members; groupBy() and sort() return ordered collections, so call toMap() or toSet() on their result",
-      );
-    return false;
-  }
+  if (isOrdered(a as unknown) !== isOrdered(b as unknown)) return false;
   if (isOrdered(b as unknown)) {
     const theirs = b.entries();
     return a.every((item, key) => {

@@ -3,7 +3,9 @@
  * whether that is a mistake: `log.push(1);` changes an array but does nothing to a List, and `mark(s);` may return a
  * new state.
  */
-import { RUNTIME } from "./identity.ts";
+
+import { isDryRun } from "./dry-runs.ts";
+import { RUNTIME } from "./hooks.ts";
 import { type ParsedModule, propertyName } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";
 import {
@@ -80,6 +82,7 @@ export const discarded: Rule = (module) => {
       const whole = parent.type === "ChainExpression" ? parent : call;
       const isTested = MAKES_STATE.test(propertyName(call.callee) ?? "") && isBeforeAnd(module, whole);
       const fate = isTested ? "overwritten" : fateOf(module, whole);
+      if (fate !== "used" && !isChange(call) && isDryRun(module, call)) return;
       if (given?.type === "Identifier" && dropsResults(module, call))
         edits.wrap(given, `${RUNTIME}.discarding(`, ")");
       if (fate === "used" || isLoop) return;

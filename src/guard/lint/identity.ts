@@ -2,12 +2,11 @@
  * Rewrites every identity comparison to go through guard/runtime: `===`, `!==`, `==`, `!=`, `switch`, `Object.is`,
  * array searches, and native Sets and Maps. Packages are rewritten too, because they receive values from the state.
  */
+
+import { isWritten, RUNTIME, tokenAfter, wrapObjectOf } from "./hooks.ts";
 import { type ParsedModule, propertyName } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";
-import { lastOptionalLink, type Node, type NodeOf, PRIMITIVE, partsOf } from "./syntax.ts";
-
-/** The name under which a bundle imports guard/runtime/index.ts. */
-export const RUNTIME = "__dscheck";
+import { type Node, type NodeOf, PRIMITIVE, partsOf } from "./syntax.ts";
 
 const OPERATORS: Readonly<Record<string, string>> = {
   "===": `${RUNTIME}.strict(`,
@@ -52,6 +51,8 @@ export const identity: Rule = (module) => {
       const imported = module.importOf(callee);
       if (imported?.name === "is" && imported.from.endsWith("/immutable.es.js"))
         edits.replace(callee, `${RUNTIME}.is`);
+      if (callee.type === "MemberExpression" && propertyName(callee) === "equals" && module.isOwn(callee))
+        wrapObjectOf(module, callee, "equated");
     },
     BinaryExpression(node) {
       const call = OPERATORS[node.operator];
@@ -88,22 +89,11 @@ export const identity: Rule = (module) => {
     MemberExpression(node) {
       global(node);
       const wrapper = WRAPPERS.get(propertyName(node));
-      if (wrapper === undefined || node.object.type === "Super" || isWritten(module, node)) return;
+      if (wrapper === undefined || isWritten(module, node)) return;
       const parent = module.parentOf(node)!;
       const [wanted] = parent.type === "CallExpression" && parent.callee === node ? parent.arguments : [];
       if (wanted !== undefined && isPrimitive(module, wanted)) return;
-      const dot = tokenAfter(module, node.object.end);
-      const link = node.optional ? null : lastOptionalLink(node.object);
-      // Wrapping `a?.b` in `a?.b.includes(x)` ends the optional chain, so `.includes` must become `?.includes`.
-      // The original throws a TypeError if `a` exists but `a.b` does not. `linked` still throws that error.
-      if (link !== null) edits.replace({ start: dot, end: dot + 1 }, node.computed ? "?.[" : "?.");
-      if (link?.type !== "MemberExpression")
-        return edits.wrap({ start: node.start, end: dot }, `${RUNTIME}.${wrapper}(`, ")");
-      const base = `__base${node.property.start}`;
-      const rest = `, ${base}, "${propertyName(node)}"))`;
-      edits.wrap({ start: node.start, end: dot }, `${RUNTIME}.${wrapper}(${RUNTIME}.linked(`, rest);
-      edits.wrap(link.object, `(${base} = (`, "))");
-      edits.append(`var ${base};`);
+      wrapObjectOf(module, node, wrapper);
     },
   };
 };
@@ -160,21 +150,4 @@ function hasNoEffects(module: ParsedModule, node: Node): boolean {
 /** Whether the syntax shows that a value is not an object. */
 function isPrimitive(module: ParsedModule, node: Node): boolean {
   return PRIMITIVE.test(node.type) || module.globalNameOf(node) === "undefined";
-}
-
-function isWritten(module: ParsedModule, node: Node): boolean {
-  const parent = module.parentOf(node)!;
-  if (parent.type === "Property") return module.parentOf(parent)!.type === "ObjectPattern";
-  if (parent.type === "UnaryExpression") return parent.operator === "delete";
-  if (parent.type === "AssignmentExpression" || parent.type === "AssignmentPattern")
-    return parent.left === node;
-  return ["UpdateExpression", "ArrayPattern", "RestElement"].includes(parent.type);
-}
-
-/** Returns the offset of the next token after an expression, skipping its closing parentheses and comments. */
-function tokenAfter({ text, comments }: ParsedModule, from: number): number {
-  let at = from;
-  while (text[at] === "/" || ") \n\t\r".includes(text[at]))
-    at = text[at] === "/" ? comments.find(({ start }) => start === at)!.end : at + 1;
-  return at;
 }

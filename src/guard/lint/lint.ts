@@ -5,7 +5,10 @@ import { comparedNew } from "./compared-new.ts";
 import { discarded } from "./discarded.ts";
 import { afterEdits, type Edited, type Position } from "./edits.ts";
 import { REGISTER_FACTS, registering } from "./findings.ts";
-import { identity, RUNTIME } from "./identity.ts";
+import { RUNTIME } from "./hooks.ts";
+import { idTexts } from "./id-texts.ts";
+import { identity } from "./identity.ts";
+import { missingMembers } from "./missing-members.ts";
 import { names } from "./names.ts";
 import { ParsedModule, type SourceFile } from "./parsed-module.ts";
 import { printedClocks } from "./printed-clocks.ts";
@@ -25,6 +28,8 @@ const RULES: readonly Rule[] = [
   names,
   sideEffects,
   watchChanges,
+  missingMembers,
+  idTexts,
 ];
 
 export interface Linted extends Edited {

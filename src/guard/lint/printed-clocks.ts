@@ -9,7 +9,7 @@
  */
 
 import { type Call, ClockFlow, isClock } from "./clock-flow.ts";
-import { RUNTIME } from "./identity.ts";
+import { RUNTIME } from "./hooks.ts";
 import type { Rule } from "./rule.ts";
 import type { Node } from "./syntax.ts";
 

@@ -2,7 +2,7 @@
  * Spreading a record, as in `{ ...me, log }`, type-checks but copies none of its fields. This rule passes each spread
  * result, and the object of each for...in loop, to a run-time check in guard/runtime/literals.ts.
  */
-import { RUNTIME } from "./identity.ts";
+import { RUNTIME } from "./hooks.ts";
 import { propertyName } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";
 import type { Node } from "./syntax.ts";

@@ -4,6 +4,7 @@
  */
 import { Collection, Map as ImmutableMap, Set as ImmutableSet, isCollection, List, Record } from "immutable";
 import { RuleError } from "../../spec/errors.ts";
+import { Unordered } from "../../spec/values/unordered.ts";
 
 export function refuseMisuse(): void {
   refuseLiterals();
@@ -32,7 +33,7 @@ function refuseLiterals(): void {
       const original = prototype[name];
       const value = function (this: Iterated, wanted: unknown): unknown {
         const found = original.call(this, wanted);
-        if ((found === false || found === -1) && isLiteral(wanted)) expectLiterals(this, name);
+        if ((found === false || found === -1) && isLiteral(wanted)) expectLiterals(this, name, wanted);
         return found;
       };
       Object.defineProperty(value, "name", { value: name });
@@ -49,15 +50,16 @@ function isLiteral(value: unknown): boolean {
 }
 
 /** Refuses to look up a literal, unless the collection is empty or holds literals. Only unstored collections can. */
-function expectLiterals(collection: Iterated, method: string): void {
+function expectLiterals(collection: Iterated, method: string, wanted: unknown): void {
   let first: unknown = null;
   collection.__iterate((item, key) => {
     first = isCollection(collection) && List.isList(collection) ? item : key;
     return false;
   });
+  const remedy = wanted instanceof Unordered ? "call toSet() on it" : "use value({ ... }) or List([...])";
   if (first !== null && !isLiteral(first))
     throw new RuleError(
-      `calls ${method}() with an object or array literal, which never equals a member of the collection; use value({ ... }) or List([...])`,
+      `calls ${method}() with an object or array literal, which never equals a member of the collection; ${remedy}`,
     );
 }
 

@@ -8,7 +8,7 @@ import { haveSameContent, isCompound, isObject } from "../../engine/identity/sam
 import { RuleError } from "../../spec/errors.ts";
 import { uneditWith } from "../../spec/source-facts.ts";
 import { isId } from "../../spec/values/ids.ts";
-import { Unordered } from "../../spec/values/unordered.ts";
+import { areOneSubset, Unordered } from "../../spec/values/unordered.ts";
 import { isLoading, watchClocks } from "../patches/clocks.ts";
 import { refuseMistakenKeys } from "../patches/mistaken-keys.ts";
 import { unedited } from "../printed.ts";
@@ -16,7 +16,9 @@ import { listing, refuseLookalikes, watchLiterals } from "./literals.ts";
 
 export { catchable, plainData, printed, prints } from "../patches/clocks.ts";
 export * from "./discarded.ts";
-export { copied, is, listed } from "./literals.ts";
+export { joined, sorted } from "./id-texts.ts";
+export { copied, equated, is, listed } from "./literals.ts";
+export { indexed, named } from "./missing-members.ts";
 export { SpecMap, SpecSet, SpecWeakMap, SpecWeakSet } from "./tables.ts";
 
 watchClocks();
@@ -135,8 +137,9 @@ class Searched {
     const [wanted, ...rest] = given;
     const method = Array.isArray(items) ? items[name] : Array.prototype[name];
     if (isObject(wanted) && !isId(wanted) && Array.isArray(items))
-      for (const item of Unordered.itemsOf(items)) refuseLookalikes(item, wanted);
-    if (!isValue(wanted)) return Reflect.apply(method, items, given);
+      for (const item of Unordered.itemsOf(items))
+        if (!areOneSubset(item, wanted)) refuseLookalikes(item, wanted);
+    if (!isValue(wanted) && !(wanted instanceof Unordered)) return Reflect.apply(method, items, given);
     if (name === "includes" && rest.length === 0) {
       const all = Unordered.itemsOf(items);
       return all.includes(wanted) ? identical(wanted, wanted) : all.some((item) => identical(item, wanted));

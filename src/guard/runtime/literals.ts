@@ -19,9 +19,10 @@ import {
   Stack,
 } from "immutable";
 import { currentAttempt } from "../../engine/identity/comparisons.ts";
-import { haveSameContent } from "../../engine/identity/same.ts";
+import { refuseOtherKind, refuseVariable, variableBehind } from "../../engine/identity/mismatches.ts";
+import { haveSameContent, isObject } from "../../engine/identity/same.ts";
 import { RuleError } from "../../spec/errors.ts";
-import { Unordered } from "../../spec/values/unordered.ts";
+import { areIdSets, haveSameIds, Unordered } from "../../spec/values/unordered.ts";
 import { isPlainObject, isValueObject, value } from "../../spec/values/value.ts";
 
 function isLiteralOf(stored: unknown, literal: unknown): boolean {
@@ -66,6 +67,15 @@ function refuseNative(): void {
     );
 }
 
+/** Makes a Set equal to a set of ids with the same members. Unordered has the other direction. */
+function compareSetsWithIds(): void {
+  const original = ImmutableSet.prototype.equals;
+  function value(this: ImmutableSet<unknown>, other: unknown): boolean {
+    return Unordered.holdsIds(other) ? haveSameIds(other, this) : original.call(this, other);
+  }
+  Object.defineProperty(ImmutableSet.prototype, "equals", { value, writable: true, configurable: true });
+}
+
 /** Makes `equals`, and the Map and Set look-ups that collections.ts does not cover, refuse literals in this thread. */
 export function watchLiterals(): void {
   const watch = (prototype: object, name: string, check: (self: never, literal: object) => void): void => {
@@ -78,6 +88,7 @@ export function watchLiterals(): void {
   };
   for (const { prototype } of [Collection, List, Stack, ImmutableSet, ImmutableMap, ImmutableRecord])
     watch(prototype, "equals", refuseNative);
+  compareSetsWithIds();
   // Patching Map also covers Set, which stores its members in a Map.
   for (const name of ["get", "remove", "delete"])
     watch(ImmutableMap.prototype, name, (map: ImmutableMap<unknown, unknown>, literal) => {
@@ -99,11 +110,26 @@ export function copied<T>(object: T): T {
 /** Replaces `is` of Immutable.js in a bundle. */
 export function is(a: unknown, b: unknown): boolean {
   if (areEqual(a, b)) return true;
-  if (typeof a !== "object" || typeof b !== "object") return false;
+  // A spec may ask whether two handles are the same variable.
+  if (variableBehind(a) === null) refuseVariable(b, "is");
+  else if (variableBehind(b) === null) refuseVariable(a, "is");
+  if (!isObject(a) || !isObject(b) || areIdSets(a, b)) return false;
+  if (currentAttempt() !== null) refuseOtherKind(a, b, "is");
   const [native, other] = isImmutable(a) ? [b, a] : [a, b];
   // An object literal may be a sentinel on purpose.
   if (isCollection(other) && isNative(native) && !isPlainObject(native)) refuseNative();
   return refuseLookalikes(a, b);
+}
+
+/** Wraps an object whose `equals` a spec calls, so that a value of another kind with equal contents is refused. */
+export function equated(given: unknown): unknown {
+  if (currentAttempt() === null || !(isImmutable(given) || isValueObject(given))) return given;
+  return {
+    equals(other: unknown): boolean {
+      refuseVariable(other, "equals");
+      return given.equals(other) || refuseOtherKind(given, other, "equals");
+    },
+  };
 }
 
 /** Returns a checked `Object.keys`, `values` or `entries`. Packages that compare or copy deeply call it too. */

@@ -6,6 +6,7 @@
 import { hash } from "immutable";
 import { holdsProxy } from "../../engine/evaluation/record-proxy.ts";
 import { type Attempt, currentAttempt, identical, isValue } from "../../engine/identity/comparisons.ts";
+import { areOneSubset, Unordered } from "../../spec/values/unordered.ts";
 import { isPlainObject, isValueObject } from "../../spec/values/value.ts";
 import { refuseLookalikes } from "./literals.ts";
 
@@ -92,6 +93,17 @@ function refuseLookalikeKeys(table: Table, key: unknown, adds: boolean): void {
     for (const stored of table.keys?.() ?? []) refuseLookalikes(stored, key);
 }
 
+/** The tables that have received a result of `subsets` as a key. */
+const withSubsets = new WeakSet<Table>();
+
+/** Returns the stored key that is the same subset of ids as `key`, or else `key`. */
+function storedSubset(table: Table, key: unknown, adds: boolean): unknown {
+  if (!Unordered.isSubset(key) && !withSubsets.has(table)) return key;
+  if (adds) withSubsets.add(table);
+  for (const stored of table.keys?.() ?? []) if (areOneSubset(stored, key)) return stored;
+  return key;
+}
+
 function comparingValues<Native extends object>(native: Native): Native {
   const Base = native as unknown as TableClass;
   const nativeHas = Base.prototype.has;
@@ -118,7 +130,9 @@ function comparingValues<Native extends object>(native: Native): Native {
   for (const name of ["has", "get", "delete", "add", "set", "getOrInsert", "getOrInsertComputed"]) {
     const original = Reflect.get(Base.prototype, name) as Method;
     const adds = !["has", "get", "delete"].includes(name);
-    define(name, function (key, item) {
+    define(name, function (given, item) {
+      const isNewObject = typeof given === "object" && !nativeHas.call(this, given);
+      const key = isNewObject ? storedSubset(this, given, adds) : given;
       if (typeof key === "object") refuseLookalikeKeys(this, key, adds);
       if (!isValue(key)) return original.call(this, key, item);
       const index = indexOf(this);

@@ -133,7 +133,7 @@ export class IdSet<Member extends Id = Id> extends Unordered<Member> {
 
   /** @internal */
   constructor(name: Member["set"], ordinal: number, members: readonly Member[], isOrdered = false) {
-    super(members, isOrdered ? "ordered" : "declared");
+    super(members, isOrdered ? "ordered" : "declared", "ids");
     this.#name = name;
     this.#isOrdered = isOrdered;
     this.#ordinal = ordinal;
@@ -157,7 +157,7 @@ export class IdSet<Member extends Id = Id> extends Unordered<Member> {
 
   /** @deprecated Interchangeable ids have no order. Use the set's own methods, such as `every`, `filter` or `map`. */
   get members(): readonly Member[] {
-    return new Unordered(this.#members);
+    return new Unordered(this.#members, "made", "ids");
   }
 
   override subsets(size?: number): Unordered<Unordered<Member>> {

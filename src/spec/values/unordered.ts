@@ -7,8 +7,11 @@
  *
  * A proxy around the array notes every access by position: a loop, destructuring, an array method or JSON.stringify().
  * The quantifiers bypass the proxy. Arrays of ordered ids have no proxy.
+ *
+ * A declared set, and the results of its `filter`, `others` and `subsets`, are sets of ids. They are compared by their
+ * members. A result of `map` may be meant as a bag or as a value for each id, so two of them are compared by identity.
  */
-import { Map as ImmutableMap, Set as ImmutableSet, is } from "immutable";
+import { Map as ImmutableMap, Set as ImmutableSet, is, isSet } from "immutable";
 import { RuleError } from "../errors.ts";
 import { noteOrderRead } from "./order-reads.ts";
 import { INSPECT } from "./printing.ts";
@@ -55,6 +58,9 @@ const NOTING: ProxyHandler<unknown[]> = {
 /** The source of the items: a scalarset, a collection derived from a scalarset, or ordered ids. */
 export type Origin = "declared" | "made" | "ordered";
 
+/** What an array holds: a set of ids, a set of ids that `subsets` made, or any items. */
+type Content = "ids" | "subset" | "items";
+
 type Called<T, Answer> = (one: T, position: number, all: T[]) => Answer;
 
 /** Returns the array behind a proxy. It holds the private fields, which are many times slower on a proxy. */
@@ -64,6 +70,7 @@ function behind<T>(all: Unordered<T>): Unordered<T> {
 
 export class Unordered<T> extends Array<T> {
   readonly #origin: Origin;
+  readonly #content: Content;
   /** The items as a plain array if they are frozen, otherwise null. */
   #plain: readonly T[] | null = null;
 
@@ -73,9 +80,10 @@ export class Unordered<T> extends Array<T> {
   }
 
   /** @internal */
-  constructor(items: Iterable<T>, origin: Origin = "made") {
+  constructor(items: Iterable<T>, origin: Origin = "made", content: Content = "items") {
     super();
     this.#origin = origin;
+    this.#content = content;
     for (const item of items) this[this.length] = item;
     // biome-ignore lint/correctness/noConstructorReturn: so the private fields of subclasses belong to the proxy.
     if (origin !== "ordered") return new Proxy(this, NOTING as ProxyHandler<this>);
@@ -95,9 +103,24 @@ export class Unordered<T> extends Array<T> {
     return Math.floor(behind(this).length / 2) + 1;
   }
 
-  has(one: T): boolean {
-    for (const item of Unordered.itemsOf(this)) if (is(item, one)) return true;
+  /** Sets of ids are compared by their members, so `quorums.has(votes)` also takes a Set. */
+  has<Member>(this: Unordered<Unordered<Member>>, one: ImmutableSet<Member>): boolean;
+  has(one: T): boolean;
+  has(one: unknown): boolean {
+    const items = Unordered.itemsOf(this);
+    for (const item of items) if (is(item, one)) return true;
+    refuseSequence(items, one, "has");
     return false;
+  }
+
+  /** Implements Immutable's value protocol. @internal */
+  equals(other: unknown): boolean {
+    return this === other || (areIdSets(this, other) && haveSameIds(this, other));
+  }
+
+  /** Equals the hash of a Set with the same members. @internal */
+  hashCode(): number {
+    return this.toSet().hashCode();
   }
 
   /** Returns whether all items pass the test. A callback that takes the position counts as reading the order. */
@@ -131,14 +154,20 @@ export class Unordered<T> extends Array<T> {
     return Unordered.#made(
       this,
       Unordered.itemsOf(this).filter((item, at) => isYes(ask(item, at), "filter", test)),
+      Unordered.holdsIds(this) ? "ids" : "items",
     );
   }
 
   /** Returns all items except `one`. */
   others(one: T): Unordered<T> {
+    const items = Unordered.itemsOf(this);
+    refuseSequence(items, one, "others");
+    // In a list with a set of ids for each node, another node's equal set must stay.
+    const isOwnSet = Unordered.holdsIds(one) && items.includes(one);
     return Unordered.#made(
       this,
-      Unordered.itemsOf(this).filter((item) => !is(item, one)),
+      items.filter((item) => (isOwnSet ? item !== one : !is(item, one))),
+      Unordered.holdsIds(this) ? "ids" : "items",
     );
   }
 
@@ -176,9 +205,10 @@ export class Unordered<T> extends Array<T> {
         `calls subsets() with the size ${size}; the size must be an integer of at least 0, such as nodes.majority or Math.floor(nodes.size / 2) + 1`,
       );
     const items = Unordered.itemsOf(this);
+    const content = Unordered.holdsIds(this) ? "subset" : "items";
     const found: Unordered<T>[] = [];
     const extend = (from: number, chosen: readonly T[]): void => {
-      if (size === undefined || chosen.length === size) found.push(Unordered.#made(this, chosen));
+      if (size === undefined || chosen.length === size) found.push(Unordered.#made(this, chosen, content));
       if (chosen.length === size) return;
       for (let at = from; at < items.length; at++) extend(at + 1, [...chosen, items[at]!]);
     };
@@ -271,8 +301,18 @@ export class Unordered<T> extends Array<T> {
     behind(all).#plain = Object.freeze([...Unordered.itemsOf(all)]);
   }
 
-  static #made<U>(all: Unordered<unknown>, items: readonly U[]): Unordered<U> {
-    return new Unordered(items, behind(all).#origin === "ordered" ? "ordered" : "made");
+  /** Whether a value is a set of ids. @internal */
+  static holdsIds(given: unknown): boolean {
+    return given instanceof Unordered && behind(given).#content !== "items";
+  }
+
+  /** Whether a value is a set of ids that `subsets` made. @internal */
+  static isSubset(given: unknown): boolean {
+    return given instanceof Unordered && behind(given).#content === "subset";
+  }
+
+  static #made<U>(all: Unordered<unknown>, items: readonly U[], content: Content = "items"): Unordered<U> {
+    return new Unordered(items, behind(all).#origin === "ordered" ? "ordered" : "made", content);
   }
 
   /** Returns a function that calls `run` as an array method would. Notes an order read if `run` can see positions. */
@@ -287,6 +327,43 @@ export class Unordered<T> extends Array<T> {
     if (origin !== "ordered") noteUseOf(behind(all));
     return (item, at) => run.call(self, item, at, all);
   }
+}
+
+const isSetLike = (given: unknown): boolean => given instanceof Unordered || isSet(given);
+
+/** Whether one value is a set of ids, and the other can be compared with it by `haveSameIds`. */
+export function areIdSets(a: unknown, b: unknown): boolean {
+  return (Unordered.holdsIds(a) && isSetLike(b)) || (Unordered.holdsIds(b) && isSetLike(a));
+}
+
+/** Whether two values that pass `areIdSets` have the same members. */
+export function haveSameIds(a: unknown, b: unknown): boolean {
+  if (!Unordered.holdsIds(a)) return haveSameIds(b, a);
+  const ids = Unordered.itemsOf(a as Unordered<unknown>);
+  if (isSet(b)) return b.size === ids.length && ids.every((id) => b.has(id));
+  const theirs = Unordered.itemsOf(b as Unordered<unknown>);
+  if (theirs.length !== ids.length || !ids.every((id) => theirs.includes(id))) return false;
+  if (ids.every((id, at) => id === theirs[at])) return true;
+  throw new RuleError(
+    "compares two arrays that have the same ids in different orders; convert both with toSet() to ignore the order, or with List() to compare it",
+  );
+}
+
+/**
+ * Whether `===` holds between two different objects, because one is a result of `subsets` and the other has the same
+ * members. Two results of `filter` keep their identity, because a spec may use it to tell two nodes' sets apart.
+ */
+export function areOneSubset(a: unknown, b: unknown): boolean {
+  return (Unordered.isSubset(a) || Unordered.isSubset(b)) && areIdSets(a, b) && haveSameIds(a, b);
+}
+
+/** Refuses to look for an array, a List or the like among sets of ids, because it equals none of them. */
+function refuseSequence(items: readonly unknown[], wanted: unknown, method: string): void {
+  if (!Unordered.holdsIds(items[0]) || typeof wanted !== "object" || wanted === null) return;
+  if (Symbol.iterator in wanted && !isSetLike(wanted) && items.every(Unordered.holdsIds))
+    throw new RuleError(
+      `calls ${method}() on sets of ids with an array or another collection that equals none of them; convert it with Set(...) of Immutable.js`,
+    );
 }
 
 /** Matches an arrow function with at most one parameter, which may be destructured but has no default value. */
