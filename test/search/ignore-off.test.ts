@@ -5,7 +5,7 @@ import { check } from "../../dist/index.js";
 import { modelForScenario } from "../../src/check/replay/scenario-model.ts";
 import { exploreGraph } from "../../src/cli/check/graph.ts";
 import type { ModelValue } from "../../src/spec/values/ids.ts";
-import { ROOT } from "../cli/binary.ts";
+import { dscheck, ROOT } from "../cli/binary.ts";
 import spec from "../fixtures/needs-ignored.ts";
 import { explore, modelOf } from "../support/engine.ts";
 
@@ -19,16 +19,23 @@ test.each([
   for (const audit of [true, false]) {
     const model = spec.instantiate({ form });
     expect(explore(model, { audit }).violations.map(({ property }) => property)).toEqual(["Holds"]);
-    expect(model.ignoreOff).toEqual(off);
+    expect(model.ignoreOff).toMatchObject(off);
   }
   const model = spec.instantiate({ form });
   exploreGraph(model, { statesMax: 100, depthMax: null, properties: null, deadlock: true });
-  expect(model.ignoreOff).toEqual(off);
+  expect(model.ignoreOff).toMatchObject(off);
 });
 
 test("the report names the network, and has no warning about it", async () => {
   const report = await check(join(ROOT, "test/fixtures/needs-ignored.ts"), { workers: 2 });
   expect(report).toMatchObject({ verdict: "violated", warnings: [], ignoreOff: [{ network: "net" }] });
+});
+
+test("the text report names s.unignored if a property reads a mailbox", () => {
+  const { stdout } = dscheck(["test/fixtures/needs-ignored.ts", "--workers", "1", "--verbose"], ROOT);
+  expect(stdout.replace(/\s+/g, " ")).toContain(
+    "reads the network (to keep it on, read the network with s.unignored)",
+  );
 });
 
 test("a scenario keeps them if that shows another result, or if a step takes one", () => {

@@ -69,9 +69,14 @@ export function offForQuestion(
     ...listed.filter(({ ignoring }) => ignoring?.isApplied === true),
     ...[...model.learnedNetworks].filter((network) => isRead(network, reads)),
   ];
-  return networks.length > 0
-    ? off(networks, `${reader} reads the network`)
-    : offForBudgets(model, reader, reads);
+  if (networks.length === 0) return offForBudgets(model, reader, reads);
+  return networks.map((network) => ({
+    network: network.name,
+    because: `${reader} reads the network`,
+    ...(!model.learnedNetworks.has(network) && {
+      remedy: "to keep it on, read the network with s.unignored",
+    }),
+  }));
 }
 
 export function isRead({ firstSlot, slotCount }: StateVariable, reads: readonly Read[]): boolean {

@@ -89,8 +89,8 @@ export function coverageInWords(run: RunInfo, result: SearchResult, compact: boo
   if (!compact) texts.push(...added.map(whyAdded));
   else if (added.length > 0)
     texts.push(`also checked ${listed(added.map((one) => one.property))}, which the reductions depend on`);
-  for (const { network, because } of result.ignoreOff ?? [])
-    texts.push(`m.ignore(${network}) was off in this check: ${because}`);
+  for (const { network, because, remedy } of result.ignoreOff ?? [])
+    texts.push(`m.ignore(${network}) was off in this check: ${because}${remedy ? ` (${remedy})` : ""}`);
   const isTla = run.declared.notation !== undefined;
   if (!run.deadlockChecked)
     texts.push(`deadlocks were not checked (${isTla ? "CHECK_DEADLOCK FALSE or " : ""}--no-deadlock)`);

@@ -18,6 +18,8 @@ export interface IgnoreOff {
   readonly network: string;
   /** The reason, as the end of a sentence: `invariant Quiet reads the network`. */
   readonly because: string;
+  /** How the spec can keep the reduction, if there is a simple way. */
+  readonly remedy?: string;
 }
 
 /** The input of a round that learns a test, as plain data. It is valid only for one spec with one set of parameters. */
