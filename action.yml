@@ -13,7 +13,7 @@ inputs:
     default: ""
   arguments:
     description: >-
-      More options for "dscheck ci", separated by spaces, such as --fail-fast. Set --max-seconds below the job's
+      More options for "dscheck ci", separated by spaces or line breaks, such as --fail-fast. Set --max-seconds below the job's
       timeout-minutes, so that an unfinished check is saved for the next run.
     default: ""
   version:
@@ -123,6 +123,9 @@ runs:
           place="${place#./}"
           DSCHECK_CATEGORY="dscheck/ci/${place:+${place%/}/}matrix$DSCHECK_JOB"
         fi
+        # An input may have several lines, but "read" stops at the end of the first.
+        DSCHECK_COMMAND=${DSCHECK_COMMAND//[[:space:]]/ }
+        DSCHECK_ARGUMENTS=${DSCHECK_ARGUMENTS//[[:space:]]/ }
         read -ra command <<< "$DSCHECK_COMMAND"
         if [[ -n "$DSCHECK_VERSION" ]]; then command=(npx --yes "dscheck@$DSCHECK_VERSION"); fi
         words=(ci)
