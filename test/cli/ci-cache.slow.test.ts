@@ -7,6 +7,7 @@ import { isCacheable } from "../../src/cli/ci/result-cache.ts";
 import { failedInput } from "../../src/report/formats/failed-run.ts";
 import { result } from "../report/results.ts";
 import { IS_FULL } from "../support/full.ts";
+import { install } from "../support/install.mjs";
 import { BINARY, cleanEnvironment, ROOT, Scratch } from "./binary.ts";
 import { BAD, type CheckDocument, config, OUTSIDE, Repository, type SarifText } from "./ci-repository.ts";
 import { type ActionRun, DEFAULT_COMMAND, runAction } from "./github-runner.ts";
@@ -75,6 +76,11 @@ describe("the action, more than once in a workflow", () => {
     expect(ran).toMatchObject({ code: 0, stderr: "" });
     expect(readdirSync(join(directory, "kept"))).toHaveLength(2);
     expect(wordsOf(ran)).toEqual(["dscheck-report"]);
+  });
+
+  test("every line of the arguments and of the command is passed on", () => {
+    const inputs = { cache: "false", command: "echo\nrun\n", arguments: "--fail-fast\r\n--cache\tkept\n*\n" };
+    expect(runAction(inputs, { directory }).stdout).toBe("run ci --fail-fast --cache kept *\n");
   });
 
   test("findings are uploaded only if every check has come to its end, as others would count as repaired", () => {
@@ -238,6 +244,30 @@ describe("the cache of results", () => {
     expect(isCacheable({ ...failed, result: result() })).toBe(true);
   });
 });
+
+test.each([
+  ["in the project", (project: string) => install(ROOT, project)],
+  ["elsewhere", () => BINARY],
+])(
+  "a spec that imports dscheck/specs runs, and is unchanged since the base, with dscheck %s",
+  (place, commandFor) => {
+    const repository = new Repository(scratch, place);
+    repository.write("specs/mutex.ts", 'export { default } from "dscheck/specs/classic/one-bit-mutex.ts";');
+    repository.write(
+      "dscheck.config.ts",
+      'import { defineConfig } from "dscheck"; export default defineConfig({ checks: [{ spec: "specs/mutex.ts" }] });',
+    );
+    repository.commit("import a packaged spec");
+    const words = [commandFor(repository.directory), "ci", "--base", "main", "--format", "json"];
+    const env = { ...cleanEnvironment(), ...OUTSIDE };
+    const { stdout } = spawnSync(process.execPath, words, {
+      cwd: repository.directory,
+      env,
+      encoding: "utf8",
+    });
+    expect(JSON.parse(stdout).checks).toMatchObject([{ changed: false, verdict: "holds" }]);
+  },
+);
 
 describe("with a base", () => {
   const repository = new Repository(scratch, "base");

@@ -162,7 +162,7 @@ const abstractCopies: Plugin = {
   },
 };
 
-/** Resolves `dscheck` and `immutable` to the instances that the engine uses. */
+/** Resolves `dscheck` and `immutable` to the instances that the engine uses, and `dscheck/specs/...` to its specs. */
 function ownPackages(): Plugin {
   const modules: Readonly<Record<string, string>> = {
     dscheck: reExport(ENTRY_URL, []),
@@ -174,7 +174,15 @@ export default /* @__PURE__ */ Object.freeze({ ...original, Record, update, upda
   };
   return {
     name: "own-packages",
-    setup({ onResolve, onLoad }) {
+    setup({ onResolve, onLoad, resolve }) {
+      onResolve({ filter: /^dscheck\/specs\// }, async ({ path, kind, pluginData }) => {
+        const resolveDir = fileURLToPath(PACKAGE_URL);
+        const found = await resolve(path.replace("dscheck", "."), { kind, resolveDir, pluginData });
+        if (found.errors.length === 0) return found;
+        return {
+          errors: [{ text: `Could not resolve "${path}": this version of dscheck has no such file` }],
+        };
+      });
       onResolve({ filter: /^(dscheck|immutable)$/ }, ({ path }) => ({
         path,
         namespace: "own-package",

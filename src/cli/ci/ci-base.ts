@@ -4,6 +4,7 @@
  * A check is unchanged if it has the same cache key (result-cache.ts) in the base. The key covers imported files too.
  * The check's expected counts, allowances and budgets are not in the key, and are compared separately. A spec always
  * counts as changed if it may read data files. So does a spec that imports an npm package, which git does not track.
+ * The exception is dscheck itself, with its packaged specs.
  */
 import { dirname, relative, resolve } from "node:path";
 import { UserError, wrongOption } from "../../check/errors.ts";

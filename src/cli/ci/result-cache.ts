@@ -29,7 +29,7 @@ import {
 } from "../../check/load/content-hash.ts";
 import { dataFiles } from "../../check/load/data-files.ts";
 import { isTla } from "../../check/load/tla-files.ts";
-import { pathInside } from "../../check/paths.ts";
+import { pathInside, slashed } from "../../check/paths.ts";
 import { FORMATS } from "../../formats.ts";
 import { decoded } from "../../report/decoded.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
@@ -57,7 +57,7 @@ export async function keyOf(check: CiCheck, root: string): Promise<Key | null> {
       tool: toolHash(),
       node: process.versions.node,
       spec: name(root, check.path),
-      files: bundled.inputs.map((file) => [name(root, file), hashOf(readFileSync(file))]),
+      files: bundled.inputs.map((file) => [name(root, file), hashOf(readFileSync(file))]).sort(),
       bundle: await codeHash(bundled),
       environment: environmentHashes(bundled),
       parameters: Object.entries({ ...check.parameters, ...check.faults }).sort(([a], [b]) =>
@@ -74,8 +74,10 @@ export async function keyOf(check: CiCheck, root: string): Promise<Key | null> {
   }
 }
 
+/** Names a file. The installed dscheck's specs have the same name in the base revision, where they are outside `root`. */
 function name(root: string, file: string): string {
-  return pathInside(root, file) ?? file;
+  const packaged = /\/(node_modules\/dscheck\/specs\/.*)$/.exec(slashed(file))?.[1];
+  return packaged ?? pathInside(root, file) ?? file;
 }
 
 /** Whether a result may be cached. The search must be complete (up to maxDepth), and not an ordered search of TLA+. */
