@@ -4,13 +4,14 @@
  * machine has only the project's files.
  */
 import { spawnSync } from "node:child_process";
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { cpSync, existsSync, readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { EXIT, oneLine, orElse, UserError } from "../../check/errors.ts";
 import { pathInside } from "../../check/paths.ts";
 import { removeDirectory, temporaryDirectory } from "../../check/system/temporary-directory.ts";
 import { jsonMistake } from "../../report/json-mistake.ts";
+import { attempt } from "../files.ts";
 import { repositoryRoot } from "../git.ts";
 
 export interface Dependency {
@@ -29,6 +30,7 @@ interface Manifest {
   readonly version?: string;
   /** Only releases to the registry have this field. */
   readonly published?: boolean;
+  readonly files?: readonly string[];
   readonly dependencies?: Readonly<Record<string, string>>;
   readonly devDependencies?: Readonly<Record<string, string>>;
 }
@@ -45,8 +47,10 @@ export function ownDependency(): Dependency {
 export function packed(): Buffer {
   const directory = temporaryDirectory("dscheck-pack");
   try {
+    const copy = join(directory, "package");
+    copyPackage(copy);
     const { error, status, stderr } = spawnSync("npm", ["pack", "--ignore-scripts", "--loglevel=error"], {
-      cwd: fileURLToPath(PACKAGE),
+      cwd: copy,
       // npm must not wait for a network here.
       env: {
         ...process.env,
@@ -59,7 +63,7 @@ export function packed(): Buffer {
       shell: process.platform === "win32",
       timeout: PACK_SECONDS_MAX * 1000,
     });
-    const [name] = readdirSync(directory);
+    const name = readdirSync(directory).find((file) => file.endsWith(".tgz"));
     if (status === 0 && name !== undefined) return readFileSync(join(directory, name));
     const isMissing = (error as NodeJS.ErrnoException | undefined)?.code === "ENOENT";
     const why = isMissing
@@ -69,6 +73,16 @@ export function packed(): Buffer {
   } finally {
     removeDirectory(directory);
   }
+}
+
+/** Copies the files of the running dscheck. pnpm installs equal files as hard links, on which `npm pack` fails. */
+function copyPackage(to: string): void {
+  const from = fileURLToPath(PACKAGE);
+  const { files = [] } = manifestIn(readFileSync(join(from, "package.json"), "utf8"));
+  const present = ["package.json", ...files].filter((name) => existsSync(join(from, name)));
+  attempt("cannot copy dscheck into the project", () => {
+    for (const name of present) cpSync(join(from, name), join(to, name), { recursive: true });
+  });
 }
 
 /** Matches the version ranges that npm resolves in a registry, such as `0.1.0`, `^1.2` or `latest`. */
