@@ -2,8 +2,9 @@
  * Programs that were written against earlier releases: their packaged specs, and the examples of their documents. They compile
  * with today's types, and have the verdicts and counts that their release gave. Each difference is in corrections.ts, with its reason.
  *
- * The folders r1 (8f02618), r2 (990d50c), r3 (1ed564e) and r4 (dd74878) have the files as these releases made them. A spec that
- * several releases share is in one folder only. `git diff 8f02618:specs HEAD:test/compat/r1/specs` shows that nothing was changed.
+ * The folders r1 (8f02618), r2 (990d50c), r3 (1ed564e), r4 (dd74878) and r5 (fbedefea) have the files as these releases made them.
+ * A folder has only the specs whose code changed in its release, and their imports.
+ * `git diff 8f02618:specs HEAD:test/compat/r1/specs` shows that nothing was edited.
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";

@@ -10,12 +10,13 @@ import { sampleOf } from "../support/full.ts";
 import { CORRECTIONS_OF_MODULES } from "./corrections.ts";
 import { COMPILING_MS, compile, HERE, outcomeOf, recorded } from "./programs.ts";
 
-const RELEASES = ["r1", "r2", "r3", "r4"];
+const RELEASES = ["r1", "r2", "r3", "r4", "r5"];
 const MODULES = ["raft", "zab", "zookeeper", "systems"];
 
 const textOf = (program: string): string => readFileSync(join(HERE, program), "utf8");
+const isTopLevel = (program: string): boolean => /^export default/m.test(textOf(program));
 const isOnModules = (program: string): boolean =>
-  /^export default/m.test(textOf(program)) && /from "\.\.?\//.test(textOf(program));
+  isTopLevel(program) && /from "\.\.?\//.test(textOf(program));
 
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
@@ -28,7 +29,7 @@ beforeAll(() => {
       cpSync(join(ROOT, "specs", name), join(scratch.directory, release, "specs", name), { recursive: true });
     return readdirSync(join(HERE, release, "specs"), { recursive: true, encoding: "utf8" })
       .map((name) => join(release, "specs", name))
-      .filter((program) => program.endsWith(".ts") && isOnModules(program));
+      .filter((program) => program.endsWith(".ts") && isTopLevel(program));
   });
   for (const program of files) scratch.write(program, textOf(program));
   const compilerOptions = { paths: { dscheck: [join(ROOT, "dist/index.d.ts")] } };

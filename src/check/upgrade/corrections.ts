@@ -82,6 +82,7 @@ export const CORRECTIONS: Readonly<Record<number, readonly Correction[]>> = {
   ],
   12: [{ subject: "the detection of effects in prints of a clock", affects: ({ tla }) => tla === null }],
   13: [OF_SYMMETRY_TEST, { subject: "prints of a clock", affects: ({ tla }) => tla === null }],
+  14: [],
 };
 
 function isSymmetric({ model }: Evidence["search"]): boolean {

@@ -6,7 +6,8 @@
  * BUILD is a clone in which that version was built, and NAME the directory that is made here. It is never changed later.
  * `kept` and `disk` are searches that ended at 1,000 states, in `disk` most of them in files. `tla-kept` and `tla-disk` are
  * the same for a spec in TLA+, and `continued` is a search with --continue that was stopped after a violation. `packaged` has
- * reports of the build's own specs.
+ * reports of the build's own specs. `installed` has a checkpoint, a directory of --disk and the final counts of each search in
+ * installed-searches.mjs.
  */
 import { spawnSync } from "node:child_process";
 import {
@@ -23,6 +24,8 @@ import {
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
+import { install } from "../../support/install.mjs";
+import { INSTALLED_SEARCHES } from "./installed-searches.mjs";
 
 const [build, name] = process.argv.slice(2);
 if (build === undefined || name === undefined)
@@ -34,7 +37,7 @@ const root = resolve(build);
 const scratch = realpathSync(mkdtempSync(join(tmpdir(), "dscheck-freeze-")));
 
 const STORED = ["scenario.yaml", "trace.itf.json", "violated.json", "holds.json", "cache", "kept", "disk"];
-STORED.push("continued", "tla-kept", "tla-disk", "tla-holds.json", "packaged");
+STORED.push("continued", "tla-kept", "tla-disk", "tla-holds.json", "packaged", "installed");
 
 const PACKAGED = {
   raft: "--set bug=commit-old-term --set requests=2 --property LeaderCommitsOwnTerm",
@@ -44,10 +47,10 @@ const PACKAGED = {
   zookeeper: "--set restart=0 --set version=claims-memory --property HistoryConsistency",
 };
 
-const onDisk = (spec, disk) => `const at = (name) => import(new URL(name + ".js", ${JSON.stringify(pathToFileURL(join(root, "dist/check/")).href)}));
+const onDisk = (spec, disk, set = {}, from = root) => `const at = (name) => import(new URL(name + ".js", ${JSON.stringify(pathToFileURL(join(from, "dist/check/")).href)}));
 const { checkOptions } = await at("options/options").catch(() => at("options"));
 const { checkHere } = await at("run/in-this-process").catch(() => at("in-this-process")).catch(() => at("check-here"));
-const options = checkOptions({ disk: "${disk}", maxStates: 1000, workers: 1 }, "program");
+const options = checkOptions({ disk: "${disk}", set: ${JSON.stringify(set)}, maxStates: 1000, workers: 1 }, "program");
 options.search.checkpoint.statesInMemory = 150;
 await checkHere(${JSON.stringify(join(scratch, spec))}, options, {});`;
 
@@ -58,6 +61,20 @@ function runIn(cwd, ...words) {
   console.log(status, words.slice(1).join(" ").slice(0, 100), stderr.trim());
 }
 
+function freezeInstalled() {
+  const dscheck = install(root, scratch);
+  mkdirSync(join(scratch, "installed"));
+  for (const { name, spec, set } of INSTALLED_SEARCHES) {
+    const settings = Object.entries(set).flatMap((setting) => ["--set", setting.join("=")]);
+    const check = [dscheck, spec, ...settings, "--workers", "1"];
+    run(...check, "--checkpoint", `installed/${name}-kept`, "--max-states", "1000");
+    run("--input-type=module", "--eval", onDisk(spec, `installed/${name}-disk`, set, join(dscheck, "../..")));
+    run(...check, "--report", "json=whole.json");
+    const { verdict, states, levels } = JSON.parse(readFileSync(join(scratch, "whole.json"), "utf8"));
+    writeFileSync(join(scratch, `installed/${name}.json`), JSON.stringify({ verdict, states, levels }));
+  }
+}
+
 try {
   cpSync(join(here, "spec"), scratch, { recursive: true });
   const dscheck = join(root, "bin/dscheck.js");
@@ -65,7 +82,7 @@ try {
   run(dscheck, "votes.ts", "--set", "forgetful=true", ...reports.flatMap((report) => ["--report", report]));
   run(dscheck, "votes.ts", "--report", "json=holds.json");
   run(dscheck, "ci", "--cache", "cache");
-  if (existsSync(join(root, "src/search/checkpoint.ts"))) {
+  if (["checkpoint", "checkpoint.ts"].some((one) => existsSync(join(root, "src/search", one)))) {
     run(dscheck, "ci", "--cache", "cache", "--config", "unfinished.config.ts");
     run(dscheck, "votes.ts", "--set", "restarts=1", "--checkpoint", "kept", "--max-states", "1000");
     run("--input-type=module", "--eval", onDisk("votes.ts", "disk"));
@@ -81,6 +98,7 @@ try {
     const report = `json=${join(scratch, "packaged", `${spec}.json`)}`;
     runIn(root, dscheck, `specs/${spec}.ts`, ...words.split(" "), "--workers", "1", "--report", report);
   }
+  freezeInstalled();
   for (const stored of STORED)
     if (existsSync(join(scratch, stored)))
       cpSync(join(scratch, stored), join(target, stored), { recursive: true });

@@ -16,7 +16,7 @@ import { ofOtherBuild } from "../../support/other-build.ts";
 import { DIFFERENCES, LEFT_BEHIND } from "./differences.ts";
 
 const HERE = fileURLToPath(new URL(".", import.meta.url));
-const RELEASES = ["8f02618", "990d50c", "1ed564e", "dd74878"];
+const RELEASES = ["8f02618", "990d50c", "1ed564e", "dd74878", "fbedefea"];
 /** Made between two releases, by the first build that had the format. */
 const PRESENT = "engine-4";
 const VERSIONS = [...RELEASES, "format-2", PRESENT];
@@ -107,7 +107,7 @@ describe.each(VERSIONS)("%s", (version) => {
       if (version === PRESENT) expect(lines).toEqual([]);
       else {
         expect(lines.join("")).toContain(`the search ${isAnew ? "restarts" : "continues"} in ${join(stored, BESIDE)}`);
-        expect(lines.at(-1)).toMatch(/to finish the old search, use the build of dscheck 0\.[12]\.0 that wrote the checkpoint to run: npx dscheck resume/);
+        expect(lines.at(-1)).toMatch(/to finish the old search, use the build of dscheck 0\.[123]\.0 that wrote the checkpoint to run: npx dscheck resume/);
         expect(filesIn(stored)).toMatchObject(before);
       }
       const { code, stdout, stderr } = run("resume", stored, "--format", "json", "--workers", "1");
@@ -115,7 +115,7 @@ describe.each(VERSIONS)("%s", (version) => {
       const { verdict, states, levels, coverage, properties } = recorded(version, stored.startsWith("tla") ? "tla-holds" : "holds");
       expect(JSON.parse(stdout)).toMatchObject({ verdict, states, levels, coverage, properties });
       if (version === PRESENT) return expect([stderr, existsSync(join(directory, stored))]).toEqual(["", false]);
-      expect(stderr).toMatch(/^dscheck: [\w-]+ still has a checkpoint from dscheck 0\.[12]\.0; remove the directory if you no longer need that checkpoint\n$/);
+      expect(stderr).toMatch(/^dscheck: [\w-]+ still has a checkpoint from dscheck 0\.[123]\.0; remove the directory if you no longer need that checkpoint\n$/);
       expect(filesIn(stored)).toEqual(before);
     },
   );
@@ -189,7 +189,7 @@ describe("what is left behind", () => {
   });
 });
 
-describe.each(["1ed564e", "dd74878"])("a report of a packaged spec of %s", (release) => {
+describe.each(["1ed564e", "dd74878", "fbedefea"])("a report of a packaged spec of %s", (release) => {
   test.each(IS_FULL || release === "1ed564e" ? readdirSync(join(HERE, release, "packaged")) : ["raft.json"])("%s is replayed by its steps", (name) => {
     const file = join(HERE, release, "packaged", name);
     const { code, stdout, stderr } = dscheck(["replay", file, "--format", "json"], ROOT);
@@ -223,8 +223,18 @@ test.each(["1ed564e", "dd74878"])("an unfinished check of dscheck ci begins anew
   // A fast machine comes to the end within the two seconds of this check.
   expect([0, 1]).toContain(code);
   expect(stderr).toMatch(
-    /^dscheck: votes\.ts elections=3 restarts=2: the search starts over, because its checkpoint \([\d,]+ states?\) was written by dscheck 0\.[12]\.0, and may be affected by later corrections to: .*; the checkpoint remains in cache.*, so that dscheck 0\.[12]\.0 can still resume it\n$/,
+    /^dscheck: votes\.ts elections=3 restarts=2: the search starts over, because its checkpoint \([\d,]+ states?\) was written by dscheck 0\.[123]\.0, and may be affected by later corrections to: .*; the checkpoint remains in cache.*, so that dscheck 0\.[123]\.0 can still resume it\n$/,
   );
+  expect(filesIn("cache/checkpoints")).toMatchObject(before);
+});
+
+test("an unfinished check of dscheck ci continues the search of fbedefea", () => {
+  open("fbedefea", "cache");
+  const before = filesIn("cache/checkpoints");
+  const manifest = Object.keys(before).find((file) => file.endsWith("checkpoint.json"))!;
+  const { stdout, stderr } = run("ci", "--cache", "cache", "--config", "unfinished.config.ts", "--format", "json");
+  expect(stderr).toBe("");
+  expect(JSON.parse(stdout).checks[0].statesBefore).toBe(JSON.parse(readFileSync(manifest, "utf8")).states);
   expect(filesIn("cache/checkpoints")).toMatchObject(before);
 });
 

@@ -1,0 +1,7 @@
+/** The searches that a release stores in `installed`, in a project that has dscheck in its node_modules. */
+export const INSTALLED_SEARCHES = [
+  { name: "raft-standard", spec: "node_modules/dscheck/specs/classic/raft-standard.ts", set: { maxElections: 1 } },
+  { name: "raft", spec: "node_modules/dscheck/specs/raft.ts", set: { nodes: 3 } },
+  { name: "variant", spec: "variant.ts", set: {} },
+  { name: "symmetry", spec: "Gossip.tla", set: {} },
+];
