@@ -3,7 +3,7 @@
 import { IgnoreOffWanted, off } from "../engine/ignore/ignore-off.ts";
 import { RoundRefuted } from "../engine/ignore/learner.ts";
 import { callSite, ownPlaceOf } from "../spec/call-site.ts";
-import { AsymmetryError, EvaluationError, RuleError, SpecError } from "../spec/errors.ts";
+import { AsymmetryError, EvaluationError, PlainValueError, RuleError, SpecError } from "../spec/errors.ts";
 import type { Remark } from "../spec/model/front-end.ts";
 import type { Model } from "../spec/model/model.ts";
 import { CheckpointError } from "./checkpoint/checkpoint.ts";
@@ -55,7 +55,13 @@ function asThrown(error: unknown, model: Model | null): SearchFailure {
     return { kind: "rule", message: error.message, ...nowhere, ignoreOff: error.wanted };
   if (error instanceof RoundRefuted)
     return { kind: "rule", message: error.message, ...nowhere, learned: error.learned };
-  if (error instanceof RuleError) return { kind: "rule", message: error.message, ...culpritOf(error, model) };
+  if (error instanceof RuleError)
+    return {
+      kind: "rule",
+      message: error.message,
+      ...culpritOf(error, model),
+      ...(isOfPlainValue(error) && { isPlainValue: true }),
+    };
   if (error instanceof SpecError)
     return { kind: "spec", message: error.message, action: null, location: ownPlaceOf(error) };
   if (error instanceof CheckpointError && !error.hasRemedy)
@@ -64,6 +70,10 @@ function asThrown(error: unknown, model: Model | null): SearchFailure {
     return { kind: "system", message: error.message, ...nowhere };
   const text = error instanceof Error ? (error.stack ?? error.message) : String(error);
   return { kind: "internal", message: text, ...nowhere };
+}
+
+function isOfPlainValue(error: unknown): boolean {
+  return error instanceof PlainValueError || (error instanceof RuleError && isOfPlainValue(error.cause));
 }
 
 function culpritOf(

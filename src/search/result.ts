@@ -132,6 +132,8 @@ export interface SearchFailure {
   readonly location: Place | null;
   /** Set if the checkpoint is damaged or incompatible, so that another attempt to resume it would fail too. */
   readonly isCheckpointUnusable?: true;
+  /** Set if the spec stored a plain object or an array in a state. */
+  readonly isPlainValue?: true;
   /** Set if the spec is fine, but the search must restart with these networks added to its `ignoreOff`. */
   readonly ignoreOff?: readonly IgnoreOff[];
   /** Set if the spec is fine, but the search must restart with this value as its `learned`. */

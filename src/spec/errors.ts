@@ -81,6 +81,13 @@ export class RuleError extends SpecError {
     this.place = place;
     specError ??= this;
   }
+
+  /** Returns an error that restates this one with more context, and has it as its `cause`. */
+  restated(message: string, culprit: string | null, place: SourceLocation | null = null): RuleError {
+    const error = new RuleError(message, culprit, place);
+    error.cause = this;
+    return error;
+  }
 }
 
 /** A construct of TLA+ that can single out one of several interchangeable values: `CHOOSE`, `SetToSeq`. */
@@ -148,6 +155,21 @@ export class ModelValueMisuse extends RuleError {
 /** A value cannot be part of a state. */
 export class ValueError extends RuleError {
   override readonly name = "ValueError";
+}
+
+/** A plain object or an array cannot be part of a state. */
+export class PlainValueError extends ValueError {}
+
+/** A ValueError in a field of a larger value. */
+export class FieldError extends ValueError {
+  /** The fields that lead to the value, such as `vote.term`. */
+  readonly path: string;
+  override readonly cause: ValueError;
+  constructor(path: string, cause: ValueError) {
+    super(`at ${path}: ${cause.message}`);
+    this.path = path;
+    this.cause = cause;
+  }
 }
 
 /** States a fact that must hold inside an action; a false one ends the run with exit code 14. */

@@ -212,7 +212,7 @@ function withSourcePlaces(
 /** Adds the corrected line to the refusal of a plain object or array. The parser loads only then, as it is slow. */
 async function withRewrittenLine(result: SearchResult): Promise<SearchResult> {
   const { failure } = result;
-  if (failure?.location == null || !/ is (?:an array|a plain object); /.test(failure.message)) return result;
+  if (failure?.location == null || failure.isPlainValue !== true) return result;
   const { rewrittenLine } = await import("../load/rewritten-line.ts");
   return { ...result, failure: { ...failure, message: failure.message + rewrittenLine(failure.location) } };
 }

@@ -1,13 +1,7 @@
 /** Wraps each call of a spec function: catches errors, and detects dependence on iteration order or object identity. */
 import { isImmutable } from "immutable";
 import { callSite } from "../../spec/call-site.ts";
-import {
-  RuleError,
-  takeFailedAssertion,
-  takeSpecError,
-  UnsupportedError,
-  withoutHooks,
-} from "../../spec/errors.ts";
+import { takeFailedAssertion, takeSpecError, UnsupportedError, withoutHooks } from "../../spec/errors.ts";
 import type { PropertyKind } from "../../spec/model/definitions.ts";
 import { INITIAL_PREDICATE } from "../../spec/model/wording.ts";
 import { Disabled } from "../../spec/state/state-variable.ts";
@@ -95,7 +89,7 @@ export function call<T>(
   const specError = takeSpecError();
   if (made instanceof Thrown && made.error instanceof UnsupportedError) throw made.error;
   if (specError !== null)
-    throw new RuleError(`${nameOf(kind, name)} ${specError.message}`, name, callSite(specError));
+    throw specError.restated(`${nameOf(kind, name)} ${specError.message}`, name, callSite(specError));
   return made;
 }
 

@@ -92,7 +92,7 @@ function storeAll<Stored>(
     return mapped(outcomes, (outcome) => store(outcome, source));
   } catch (error) {
     if (!(error instanceof RuleError)) throw error;
-    throw new RuleError(error.message, error.culprit, placeRefused(store, again) ?? error.place);
+    throw error.restated(error.message, error.culprit, placeRefused(store, again) ?? error.place);
   }
 }
 

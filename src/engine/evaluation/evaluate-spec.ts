@@ -65,7 +65,7 @@ export function storing<T>(
   } catch (error) {
     if (!(error instanceof RuleError)) throw error;
     takeSpecError();
-    throw new RuleError(`${from()} ${error.message}`, culprit, place);
+    throw error.restated(`${from()} ${error.message}`, culprit, place);
   }
 }
 

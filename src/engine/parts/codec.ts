@@ -16,7 +16,7 @@ import {
   isStack,
   type List,
 } from "immutable";
-import { RuleError, ValueError } from "../../spec/errors.ts";
+import { FieldError, PlainValueError, RuleError, ValueError } from "../../spec/errors.ts";
 import { fieldNamesOf } from "../../spec/values/field-names.ts";
 import { type Id, type IdSet, indexOfId, isId, ModelValue } from "../../spec/values/ids.ts";
 import { recordTypeOf } from "../../spec/values/record-types.ts";
@@ -62,11 +62,8 @@ export function compareBytes(a: Uint8Array, b: Uint8Array): number {
 
 /** Prefixes the path in a ValueError with `path`. Returns other errors unchanged. */
 export function atPath(path: string, error: unknown): unknown {
-  if (!(error instanceof ValueError)) return error;
-  const { message } = error;
-  return new ValueError(
-    message.startsWith("at ") ? `at ${path}.${message.slice(3)}` : `at ${path}: ${message}`,
-  );
+  if (error instanceof FieldError) return new FieldError(`${path}.${error.path}`, error.cause);
+  return error instanceof ValueError ? new FieldError(path, error) : error;
 }
 
 export class Codec {
@@ -256,8 +253,8 @@ export class Codec {
     if (isSeq(value)) throw new ValueError("is a lazy sequence; convert it to a List, Set or Map");
     if (isCollection(value)) return this.#collection(value);
     if (isPlainObject(value))
-      throw new ValueError("is a plain object; wrap it as value({...}) or use a Record");
-    if (Array.isArray(value)) throw new ValueError("is an array; use an Immutable.js List");
+      throw new PlainValueError("is a plain object; wrap it as value({...}) or use a Record");
+    if (Array.isArray(value)) throw new PlainValueError("is an array; use an Immutable.js List");
     if (typeof (value as { then?: unknown }).then === "function")
       throw new ValueError("is a promise, which cannot be part of a state; do not use async functions");
     const name = value.constructor?.name ?? "class";

@@ -1,6 +1,6 @@
 /** Applies permutations of scalarset members to the slots of a state, and to instances of actions and checks. */
 import { Set as ImmutableSet, List } from "immutable";
-import { RuleError, ValueError } from "../../spec/errors.ts";
+import { ValueError } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { boundValue } from "../evaluation/instances.ts";
 import type { PartStore } from "../parts/part-store.ts";
@@ -122,7 +122,7 @@ export class RenamedInstances<Instance extends Bound> {
         return textOf(this.#parts.encodeRenamed(boundValue(value, ofArray), permutation));
       } catch (error) {
         if (error instanceof ValueError)
-          throw new RuleError(
+          throw error.restated(
             `${this.#name}: a value in the range of its parameter ${name} ${error.message}`,
             this.#name,
           );
