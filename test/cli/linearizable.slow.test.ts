@@ -146,13 +146,13 @@ test("a result that only prints like the right one is said to have another type"
   const spec = scratch.write(
     "alike.ts",
     `import { defineSpec } from "dscheck";
-import { List, Stack } from "immutable";
+import { Map, Set } from "immutable";
 export default defineSpec({ name: "alike", model(m) {
-  const ops = m.linearizable("Linearizable", { initial: 0, apply: (n) => [n, List([n])] });
-  m.action("Get", (s) => ops.returns(ops.call(s, "c", "get"), "c", Stack([0])));
+  const ops = m.linearizable("Linearizable", { initial: 0, apply: (n) => [n, Set()] });
+  m.action("Get", (s) => ops.returns(ops.call(s, "c", "get"), "c", Map()));
 } });`,
   );
   expect(dscheck([spec, "--workers", "1"]).stdout.replaceAll(/\s+/g, " ")).toContain(
-    "but only [0] is possible, with another type",
+    "but only {} is possible, with another type",
   );
 });
