@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { leftText, progressLine, progressText } from "../../src/report/progress/progress.ts";
 import type { Progress } from "../../src/search/result.ts";
 
@@ -174,10 +174,15 @@ test("a plain line ends with what is left", () => {
   expect(written.join("")).toMatch(/ 5:00 {2}about .* left \(.*\), .* states, if levels keep shrinking\n$/);
 });
 
-test("without a stream nothing happens", () => {
-  const line = progressLine(null);
-  line.show(progress());
+test("without a stream, no progress is printed, however long the search takes", () => {
+  const writes = [process.stdout, process.stderr].map((output) => vi.spyOn(output, "write"));
+  let seconds = 0;
+  const line = progressLine(null, { now: () => 1000 * seconds });
+  for (; seconds <= 3600; seconds += 600) line.show(progress({ seconds }));
   line.clear();
+  const written = writes.flatMap((write) => write.mock.calls);
+  vi.restoreAllMocks();
+  expect(written).toEqual([]);
 });
 
 test("one search of several has its name on a terminal, and in a log, where it is told sooner", async () => {
