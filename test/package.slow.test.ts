@@ -7,6 +7,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { ROOT, Scratch, usersEnvironment } from "./cli/binary.ts";
+import { fullTest } from "./support/full.ts";
 
 const TYPESCRIPT = join(ROOT, "node_modules/typescript/bin/tsc");
 const INSTALL_MS = 180_000;
@@ -120,7 +121,7 @@ test("the tarball holds the command, the specs, the documents and package.json, 
   ]);
 });
 
-test("the variant of Raft that docs/RAFT.md shows imports the packaged modules, and fails", () => {
+fullTest("the variant of Raft that docs/RAFT.md shows imports the packaged modules, and fails", () => {
   const [, variant] = /```ts\n(.*?)```/s.exec(readFileSync(join(ROOT, "docs/RAFT.md"), "utf8"))!;
   const file = scratch.write(join("project", "specs", "variant.ts"), variant!);
   const { stdout, stderr } = ran(join(project, "node_modules/.bin/dscheck"), [file, "--quiet"]);

@@ -14,6 +14,7 @@ import {
 } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeEach, describe, expect, test } from "vitest";
+import { fullTest } from "../support/full.ts";
 import { ofOtherBuild } from "../support/other-build.ts";
 import { BINARY, cleanEnvironment, dscheck, type Ran, Scratch } from "./binary.ts";
 
@@ -129,7 +130,7 @@ describe("a check that its budget ends", { timeout: 300_000 }, () => {
     expect(whole.states).toMatchObject({ distinct: LIMIT + 1, depth: LIMIT });
   });
 
-  test("begins anew when the spec has changed, and finds what the search from before had passed", () => {
+  fullTest("begins anew when the spec has changed, and finds what the search from before had passed", () => {
     const states = begin();
     write("slow.ts", slow("s.get(count) < 5"));
     const changed = ci();
@@ -140,7 +141,7 @@ describe("a check that its budget ends", { timeout: 300_000 }, () => {
     expect(kept()).toEqual([]);
   });
 
-  test("begins anew when what was kept is damaged, or dscheck was corrected since", () => {
+  fullTest("begins anew when what was kept is damaged, or dscheck was corrected since", () => {
     begin();
     const [words] = readdirSync(kept()[0]!).filter((name) => name.endsWith(".bin"));
     truncateSync(join(kept()[0]!, words!), 100);
@@ -160,7 +161,7 @@ describe("a check that its budget ends", { timeout: 300_000 }, () => {
     });
   });
 
-  test("continues the search of another version with the same engine, and leaves its files", () => {
+  fullTest("continues the search of another version with the same engine, and leaves its files", () => {
     const states = begin();
     const manifest = join(kept()[0]!, "checkpoint.json");
     const text = ofOtherBuild(readFileSync(manifest, "utf8"), { about: { version: "0.0.1" } });
@@ -169,7 +170,7 @@ describe("a check that its budget ends", { timeout: 300_000 }, () => {
     expect(readFileSync(manifest, "utf8")).toBe(text);
   });
 
-  test("goes on when another build without corrections, and another esbuild, has begun it", () => {
+  fullTest("goes on when another build without corrections, and another esbuild, has begun it", () => {
     const states = begin();
     const [before] = kept();
     const manifest = join(before!, "checkpoint.json");
@@ -181,7 +182,7 @@ describe("a check that its budget ends", { timeout: 300_000 }, () => {
     expect(ci()).toMatchObject({ stderr: "", check: { statesBefore: states } });
   });
 
-  test("is forgotten, with a line, when the configuration has other parameters", () => {
+  fullTest("is forgotten, with a line, when the configuration has other parameters", () => {
     begin();
     write("dscheck.config.ts", config("parameters: { limit: 3 }"));
     const other = ci();
@@ -192,7 +193,7 @@ describe("a check that its budget ends", { timeout: 300_000 }, () => {
     expect(kept()).toEqual([]);
   });
 
-  test("of a change does not touch that of its base, and each goes on with its own", () => {
+  fullTest("of a change does not touch that of its base, and each goes on with its own", () => {
     const git = (...words: string[]): void => {
       const named = ["-c", "user.name=Test", "-c", "user.email=test@example.org", ...words];
       expect(spawnSync("git", named, { cwd: directory }).status).toBe(0);
@@ -211,7 +212,7 @@ describe("a check that its budget ends", { timeout: 300_000 }, () => {
     expect(ci("--base", "main").check.statesBefore).toBe(states);
   });
 
-  test("begins anew and keeps nothing while another process goes on with it", async () => {
+  fullTest("begins anew and keeps nothing while another process goes on with it", async () => {
     begin();
     write("dscheck.config.ts", config("maxSeconds: 60"));
     const lock = join(kept()[0]!, "checkpoint.lock");
@@ -230,7 +231,7 @@ describe("a check that its budget ends", { timeout: 300_000 }, () => {
   });
 });
 
-test("--max-seconds is for all checks together; one that there was no time for is no pass", () => {
+fullTest("--max-seconds is for all checks together; one that there was no time for is no pass", () => {
   write("dscheck.config.ts", config("").replace("],", ", { spec: 'slow.ts', parameters: { limit: 1 } }],"));
   const ran = dscheck(["ci", "--max-seconds", "2", ...CACHE], directory, OUTSIDE);
   expect(ran.code).toBe(1);

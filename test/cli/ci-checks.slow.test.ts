@@ -3,6 +3,7 @@ import { spawn } from "node:child_process";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { sarifErrors } from "../report/readers.ts";
+import { fullDescribe, fullTest } from "../support/full.ts";
 import { BINARY, cleanEnvironment, type Ran, Scratch } from "./binary.ts";
 import { BAD, config, GOOD, LIGHT, OUTSIDE, Repository, type SarifText } from "./ci-repository.ts";
 
@@ -23,13 +24,13 @@ describe("a run", () => {
     expect(fast.code).toBe(1);
   });
 
-  test("a damaged list of the files of an earlier run stops nothing", () => {
+  fullTest("a damaged list of the files of an earlier run stops nothing", () => {
     repository.write("dscheck.config.ts", config(""));
     repository.write("dscheck-report/files.json", "[");
     expect(repository.ci()).toMatchObject({ code: 0, stderr: "" });
   });
 
-  test("the trace of a check that is as expected is not taken for that of one that failed", () => {
+  fullTest("the trace of a check that is as expected is not taken for that of one that failed", () => {
     repository.write("specs/bad.ts", BAD);
     const first = `{ spec: "${join(repository.directory, "specs/bad.ts")}", expect: "violated:BelowLimit" },`;
     const text = config("").replace("checks: [", `checks: [${first}`);
@@ -54,7 +55,7 @@ describe("a run", () => {
     repository.write("specs/counter.ts", GOOD);
   });
 
-  test("a broken spec that several checks use has one annotation and one finding", () => {
+  fullTest("a broken spec that several checks use has one annotation and one finding", () => {
     const checks = `{ spec: "specs/counter.ts", parameters: { most: 1 } }, { spec: "specs/counter.ts", audit: false },`;
     repository.write("dscheck.config.ts", config("").replace("],", `${checks}],`));
     for (const broken of [
@@ -79,7 +80,7 @@ describe("a run", () => {
     expect(repository.ci().stdout).toMatch(/^2 checks in dscheck\.config\.ts\nok {6}specs\/light\.ts\n/);
   });
 
-  test("an interrupt ends it with 130, and what did not run is said", async () => {
+  fullTest("an interrupt ends it with 130, and what did not run is said", async () => {
     repository.write(
       "specs/counter.ts",
       GOOD.replace("s.get(count) < p.most", "true").replace("<= LIMIT", ">= 0"),
@@ -156,7 +157,7 @@ describe("a check that holds must have covered its spec", () => {
     expect(ran.stdout).not.toMatch(/::|never|vacuous/);
   });
 
-  test("an allowance that is not needed any more is told, and fails nothing", () => {
+  fullTest("an allowance that is not needed any more is told, and fails nothing", () => {
     const ran = ci(`properties: ["On"], allow: { neverEnabled: ["Jump", "Switch"] }`);
     expect(ran.code).toBe(0);
     expect(ran.stdout).toContain(
@@ -168,7 +169,7 @@ describe("a check that holds must have covered its spec", () => {
     expect(repository.read("dscheck-report/summary.md")).toContain("Switch no longer causes a warning");
   });
 
-  test("where a violation is expected, coverage is not judged, and nothing can be allowed", () => {
+  fullTest("where a violation is expected, coverage is not judged, and nothing can be allowed", () => {
     expect(ci('expect: "violated:Off"').code).toBe(0);
     expect(ci('expect: "violated:Off", allow: { neverEnabled: ["Jump"] }')).toMatchObject({
       code: 151,
@@ -176,7 +177,7 @@ describe("a check that holds must have covered its spec", () => {
     });
   });
 
-  test("names that the spec does not have are refused before anything runs", () => {
+  fullTest("names that the spec does not have are refused before anything runs", () => {
     const refused = (allow: string): string =>
       ci(`${properties}, allow: { ${allow} }`, ["--no-cache"]).stderr;
     expect(refused('neverEnabled: ["Jum"]')).toContain(
@@ -188,7 +189,7 @@ describe("a check that holds must have covered its spec", () => {
   });
 });
 
-describe("a configuration that is wrong is said in one line with its place", () => {
+fullDescribe("a configuration that is wrong is said in one line with its place", () => {
   const repository = new Repository(scratch, "wrong");
   const said = (text: string, words: readonly string[] = []): string => {
     repository.write("dscheck.config.ts", text);

@@ -7,7 +7,7 @@ import { gzipSync, inflateRawSync } from "node:zlib";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { ConformReport } from "../../src/cli/conform/conform-report.ts";
 import { sarifErrors } from "../report/readers.ts";
-import { sampleOf } from "../support/full.ts";
+import { fullTest, sampleOf } from "../support/full.ts";
 import { BINARY, cleanEnvironment, dscheck, type Ran, Scratch, specText } from "./binary.ts";
 
 const scratch = new Scratch();
@@ -72,7 +72,7 @@ const conform = (words: string): Ran =>
 const reportOf = (words: string): ConformReport =>
   JSON.parse(conform(`${words} --workers 1 --format json`).stdout);
 
-test("a test of a map is printed as written, and may not compare equal values by identity", () => {
+fullTest("a test of a map is printed as written, and may not compare equal values by identity", () => {
   const test = (text: string) => mapText("unseen: [],", `look: { state: (e) => (${text}) },`);
   scratch.write("look.ndjson", logText("look 3"));
   scratch.write("tests.ts", test("{ clock: (now) => now === e[1] }"));
@@ -348,7 +348,7 @@ test("--merge trusts no clock, unless --skew says how far", () => {
   ]);
 });
 
-test.each([
+fullTest.each([
   ["a mismatch", 16],
   ["an interrupt", 130],
 ])("- tells a violation while its input is open, and ends at %s", async (_, code) => {
@@ -365,26 +365,29 @@ test.each([
 
 scratch.write("good.log", ROUND);
 
-test("--merge names the machine with the wrong message before one that waits, and tells of a violation on the way", () => {
-  scratch.write("both.log", logText('pass n1; steal n1; take n1; steal n2; take n2 {"count":9}'));
-  expect(reportOf("both.log --map map.ts --merge").logs).toMatchObject([
-    { mismatches: [{ line: 5 }, { line: 3 }], notes: [expect.stringContaining("violates OneHolder")] },
-  ]);
-});
+fullTest(
+  "--merge names the machine with the wrong message before one that waits, and tells of a violation on the way",
+  () => {
+    scratch.write("both.log", logText('pass n1; steal n1; take n1; steal n2; take n2 {"count":9}'));
+    expect(reportOf("both.log --map map.ts --merge").logs).toMatchObject([
+      { mismatches: [{ line: 5 }, { line: 3 }], notes: [expect.stringContaining("violates OneHolder")] },
+    ]);
+  },
+);
 
-test("--max-seconds ends a function that never returns", () => {
+fullTest("--max-seconds ends a function that never returns", () => {
   scratch.write("endless.ts", mapText("time() { for (;;); },"));
   expect(conform("good.log --map endless.ts --max-seconds 0.1").code).toBe(152);
 });
 
-test("a report does not overwrite the log on standard input", () => {
+fullTest("a report does not overwrite the log on standard input", () => {
   const script = '"$0" "$1" conform - --map map.ts spec.ts --report json=good.log < good.log';
   expect(() =>
     execFileSync("bash", ["-c", script, process.execPath, BINARY], { cwd: scratch.directory, stdio: "pipe" }),
   ).toThrow("would overwrite");
 });
 
-test("an error of the spec hides neither other arguments, nor a violation that came before it", () => {
+fullTest("an error of the spec hides neither other arguments, nor a violation that came before it", () => {
   const model = `m.action("Go", { k: [1, 2] }, (s, { k }) => (k === 1 ? s : k.a.b));
     m.action("After", (s) => s.get(on) && s.a.b);
     m.invariant("Off", (s) => !s.get(on));`;
@@ -402,7 +405,7 @@ test("an error of the spec hides neither other arguments, nor a violation that c
   expect(logs).toMatchObject([conforms(1), { verdict: "violated" }]);
 });
 
-test("a log may be a pipe with a name", () => {
+fullTest("a log may be a pipe with a name", () => {
   const script = '"$0" "$1" conform <(cat good.log) --map map.ts spec.ts';
   const options = { cwd: scratch.directory, env: cleanEnvironment(), encoding: "utf8" } as const;
   expect(execFileSync("bash", ["-c", script, process.execPath, BINARY], options)).toMatch(
@@ -413,7 +416,7 @@ test("a log may be a pipe with a name", () => {
 scratch.write("action.ts", mapText("", 'x: { action: "Pas" },'));
 scratch.write("field.ts", mapText("", 'x: { action: "Pass", afer: () => ({}) },'));
 
-test.each(
+fullTest.each(
   sampleOf(3, [
     ["good.log", 151, "the option --map is required"],
     ["good.log --map unseen.ts --merge", 151, "has no machine() function"],

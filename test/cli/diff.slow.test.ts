@@ -4,7 +4,7 @@ import { mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import type { DiffReport } from "../../src/diff/behaviour-diff.ts";
-import { sampleOf } from "../support/full.ts";
+import { fullDescribe, fullTest, sampleOf } from "../support/full.ts";
 import { cleanEnvironment, dscheck, type Ran, Scratch } from "./binary.ts";
 
 const COUNTERS = "test/fixtures/counters.ts";
@@ -57,10 +57,12 @@ describe("the same", () => {
     );
   });
 
-  test("other variables, other types of the same name and another order of actions are no difference", () => {
-    const restructured = scratch.write(
-      "restructured.ts",
-      `import { defineSpec } from "dscheck";
+  fullTest(
+    "other variables, other types of the same name and another order of actions are no difference",
+    () => {
+      const restructured = scratch.write(
+        "restructured.ts",
+        `import { defineSpec } from "dscheck";
 import { Record } from "immutable";
 const Server = Record({ isOpen: false, opened: 0 }, "Server");
 export default defineSpec({
@@ -75,13 +77,14 @@ export default defineSpec({
   },
 });
 `,
-    );
-    const report = json([DOOR, restructured]);
-    expect(report).toMatchObject({ same: true, exitCode: 0 });
-    expect([report.old.behaviours.states, report.new.behaviours.states]).toEqual([2, 3]);
-  });
+      );
+      const report = json([DOOR, restructured]);
+      expect(report).toMatchObject({ same: true, exitCode: 0 });
+      expect([report.old.behaviours.states, report.new.behaviours.states]).toEqual([2, 3]);
+    },
+  );
 
-  test("a default of a record may change: each version has its own types", () => {
+  fullTest("a default of a record may change: each version has its own types", () => {
     const withDefault = (value: number): string =>
       door({
         before: `const Server = Record({ count: ${value} }, "Server");`,
@@ -97,7 +100,7 @@ export default defineSpec({
   });
 });
 
-describe("the same verdicts by another text", () => {
+fullDescribe("the same verdicts by another text", () => {
   const SPEC = `import { defineSpec, integer } from "dscheck";
 import { few } from "./few.ts";
 const isShut = (state: string): boolean => state === "closed";
@@ -227,28 +230,31 @@ describe("different", () => {
     expect(report.behaviours.newNotOld.trace.map(({ action }) => action)).toEqual([null, "Open", "Mend"]);
   });
 
-  test("what is not observed is no difference of behaviours, and is shown in the trace without a mark", () => {
-    expect(json([DOOR, BROKEN, "--observe", "action:Open"]).behaviours).toMatchObject({
-      newNotOld: { outcome: "none" },
-      oldNotNew: { outcome: "none" },
-    });
-    const { newNotOld } = json([DOOR, BROKEN, "--observe", "action:Mend"]).behaviours;
-    expect(newNotOld).toMatchObject({ observed: ["Mend"], instead: [] });
-    expect(newNotOld.trace.map(({ action, relevant }) => [action, relevant])).toEqual([
-      [null, false],
-      ["Open", false],
-      ["Mend", true],
-    ]);
-  });
+  fullTest(
+    "what is not observed is no difference of behaviours, and is shown in the trace without a mark",
+    () => {
+      expect(json([DOOR, BROKEN, "--observe", "action:Open"]).behaviours).toMatchObject({
+        newNotOld: { outcome: "none" },
+        oldNotNew: { outcome: "none" },
+      });
+      const { newNotOld } = json([DOOR, BROKEN, "--observe", "action:Mend"]).behaviours;
+      expect(newNotOld).toMatchObject({ observed: ["Mend"], instead: [] });
+      expect(newNotOld.trace.map(({ action, relevant }) => [action, relevant])).toEqual([
+        [null, false],
+        ["Open", false],
+        ["Mend", true],
+      ]);
+    },
+  );
 
-  test("values of a variable", () => {
+  fullTest("values of a variable", () => {
     expect(json([DOOR, BROKEN, "--observe", "variable:state"]).behaviours.newNotOld).toMatchObject({
       observed: ["state = closed", "state = broken"],
       instead: ["state = open"],
     });
   });
 
-  test("messages with their contents, and only of a type", () => {
+  fullTest("messages with their contents, and only of a type", () => {
     const ping = "test/fixtures/ping.ts";
     const report = json([ping, ping, "--observe", "messages"]);
     expect(report.same).toBe(true);
@@ -259,11 +265,13 @@ describe("different", () => {
     ]);
   });
 
-  test("the content of messages, whatever the order of their fields; by default only who sends to whom", () => {
-    const sending = (name: string, content: string): string =>
-      scratch.write(
-        `${name}.ts`,
-        `import { defineSpec } from "dscheck";
+  fullTest(
+    "the content of messages, whatever the order of their fields; by default only who sends to whom",
+    () => {
+      const sending = (name: string, content: string): string =>
+        scratch.write(
+          `${name}.ts`,
+          `import { defineSpec } from "dscheck";
 export default defineSpec({
   name: "sending",
   parameters: {},
@@ -277,26 +285,27 @@ export default defineSpec({
   },
 });
 `,
-      );
-    const [one, other, changed] = [
-      sending("one", "a: 1, b: 2"),
-      sending("other", "b: 2, a: 1"),
-      sending("changed", "a: 1, b: 3"),
-    ];
-    expect(json([one, other, "--observe", "messages"])).toMatchObject({ same: true });
-    expect(json([one, changed])).toMatchObject({ same: true });
-    expect(json([one, changed, "--observe", "sent:Ping"]).behaviours).toMatchObject({
-      newNotOld: {
-        observed: ["sent n1->n2 Ping {a: 1, b: 3}"],
-        instead: ["sent n1->n2 Ping {a: 1, b: 2}", "sent n2->n1 Ping {a: 1, b: 2}"],
-      },
-    });
-    expect(json([one, changed, "--observe", "received"]).behaviours.oldNotNew.observed).toEqual([
-      "received n1->n2 Ping {a: 1, b: 2}",
-    ]);
-  });
+        );
+      const [one, other, changed] = [
+        sending("one", "a: 1, b: 2"),
+        sending("other", "b: 2, a: 1"),
+        sending("changed", "a: 1, b: 3"),
+      ];
+      expect(json([one, other, "--observe", "messages"])).toMatchObject({ same: true });
+      expect(json([one, changed])).toMatchObject({ same: true });
+      expect(json([one, changed, "--observe", "sent:Ping"]).behaviours).toMatchObject({
+        newNotOld: {
+          observed: ["sent n1->n2 Ping {a: 1, b: 3}"],
+          instead: ["sent n1->n2 Ping {a: 1, b: 2}", "sent n2->n1 Ping {a: 1, b: 2}"],
+        },
+      });
+      expect(json([one, changed, "--observe", "received"]).behaviours.oldNotNew.observed).toEqual([
+        "received n1->n2 Ping {a: 1, b: 2}",
+      ]);
+    },
+  );
 
-  test("how a behaviour ends, if that is observed", () => {
+  fullTest("how a behaviour ends, if that is observed", () => {
     const words = [COUNTERS, COUNTERS, "--set", "new:bug=deadlock"];
     expect(json(words)).toMatchObject({
       same: false,
@@ -309,28 +318,31 @@ export default defineSpec({
     });
   });
 
-  test("a seeded bug of Raft: the shortest behaviour ends with the second vote of one server in one term", () => {
-    const raft = "specs/raft.ts";
-    // The bug lifts what is said of ignored messages: with all of them, the votes are the same.
-    const same = [
-      "--set",
-      "requests=0",
-      "--set",
-      "unreduced=ignored",
-      "--observe",
-      "sent:RequestVoteResponse",
-    ];
-    const report = json([raft, raft, ...same, "--set", "new:bug=vote-granted-twice"]);
-    expect(report.behaviours.newNotOld.observed).toEqual([
-      "sent n3->n1 RequestVoteResponse {granted: true, term: 1}",
-      "sent n3->n2 RequestVoteResponse {granted: true, term: 1}",
-    ]);
-    expect(report.behaviours.oldNotNew.outcome).toBe("none");
-    expect(report.changes.properties.map(({ name }) => name)).toContain("ElectionSafety");
-  });
+  fullTest(
+    "a seeded bug of Raft: the shortest behaviour ends with the second vote of one server in one term",
+    () => {
+      const raft = "specs/raft.ts";
+      // The bug lifts what is said of ignored messages: with all of them, the votes are the same.
+      const same = [
+        "--set",
+        "requests=0",
+        "--set",
+        "unreduced=ignored",
+        "--observe",
+        "sent:RequestVoteResponse",
+      ];
+      const report = json([raft, raft, ...same, "--set", "new:bug=vote-granted-twice"]);
+      expect(report.behaviours.newNotOld.observed).toEqual([
+        "sent n3->n1 RequestVoteResponse {granted: true, term: 1}",
+        "sent n3->n2 RequestVoteResponse {granted: true, term: 1}",
+      ]);
+      expect(report.behaviours.oldNotNew.outcome).toBe("none");
+      expect(report.changes.properties.map(({ name }) => name)).toContain("ElectionSafety");
+    },
+  );
 });
 
-describe("limits are no answers", () => {
+fullDescribe("limits are no answers", () => {
   test("of states: undecided both ways, unless a difference is nearer than the limit", () => {
     expect(json([COUNTERS, COUNTERS, "--max-states", "5"])).toMatchObject({
       same: null,
@@ -359,7 +371,7 @@ describe("limits are no answers", () => {
   });
 });
 
-describe("parameters", () => {
+fullDescribe("parameters", () => {
   const withDefault = (value: number, more = ""): string =>
     scratch.write(
       `parameter-${value}${more === "" ? "" : "-more"}.ts`,
@@ -440,13 +452,13 @@ describe("against a git revision", () => {
     expect(status).toBe(" M specs/part.ts\n");
   });
 
-  test("also from a directory inside the repository", () => {
+  fullTest("also from a directory inside the repository", () => {
     expect(json(["--base", "main", "door.ts"], join(repository, "specs")).old.file).toBe(
       "main:specs/door.ts",
     );
   });
 
-  test.each<[string, string[], string, string | undefined]>([
+  fullTest.each<[string, string[], string, string | undefined]>([
     [
       "an unknown revision",
       ["--base", "nowhere", "specs/door.ts"],
@@ -485,7 +497,7 @@ describe("against a git revision", () => {
     expect(stderr.trim().split("\n")).toHaveLength(1);
   });
 
-  test("an error in the old version names it as git does", () => {
+  fullTest("an error in the old version names it as git does", () => {
     part("open");
     scratch.write("repository/specs/worse.ts", 'import "./nothing.ts";\n');
     git("add", ".");
@@ -499,7 +511,7 @@ describe("against a git revision", () => {
   });
 });
 
-describe("wrong observations", () => {
+fullDescribe("wrong observations", () => {
   test.each<[string[], string]>(
     sampleOf(3, [
       [["actoins"], '--observe: unknown value "actoins"; expected one of actions, action:, variable:'],

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { Graphviz } from "@hpcc-js/wasm-graphviz";
 import { afterAll, describe, expect, test } from "vitest";
 import type { CheckReport } from "../../src/report/formats/json.ts";
-import { sampleOf } from "../support/full.ts";
+import { fullDescribe, fullTest, sampleOf } from "../support/full.ts";
 import { dscheck, Scratch } from "./binary.ts";
 
 const scratch = new Scratch();
@@ -41,7 +41,7 @@ describe("the graph", () => {
     expect(outside > 0).toBe(expected.constraint);
   });
 
-  test("of a model with symmetry is the unreduced one, and says so", () => {
+  fullTest("of a model with symmetry is the unreduced one, and says so", () => {
     const target = file("unreduced.dot");
     const ran = dscheck(["test/fixtures/ping.ts", "--format", "json", "--dump-graph", target]);
     const text = readFileSync(target, "utf8");
@@ -57,7 +57,7 @@ describe("the graph", () => {
   });
 });
 
-describe("refused, in one line, with nothing written", () => {
+fullDescribe("refused, in one line, with nothing written", () => {
   test("a model of more than 2,000 states", () => {
     const target = file("large.dot");
     const ran = dscheck(["specs/raft.ts", "--dump-graph", target]);

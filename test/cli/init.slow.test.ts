@@ -14,7 +14,7 @@ import {
 import { delimiter, join } from "node:path";
 import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
 import { parse } from "yaml";
-import { IS_FULL } from "../support/full.ts";
+import { fullTest, IS_FULL } from "../support/full.ts";
 import { install } from "../support/install.mjs";
 import { dscheck, type Ran, ROOT, Scratch, usersEnvironment } from "./binary.ts";
 import { PACKED, WRITTEN } from "./written-project.ts";
@@ -66,7 +66,7 @@ function commit(directory: string): void {
 
 const QUIET = ["--prefer-offline", "--no-audit", "--no-fund"];
 
-test(
+fullTest(
   "what it wrote installs, is accepted by the compiler, and is checked as its configuration expects, here and in a clone",
   () => {
     const project = at("project");
@@ -105,7 +105,7 @@ test(
   INSTALL_MS,
 );
 
-test(
+fullTest(
   "from an installed package it packs that, so that a project that has it from outside works elsewhere too",
   () => {
     cpSync(TARBALL, at("dscheck-0.4.0.tgz"));
@@ -172,17 +172,20 @@ test("a project that has dscheck from a registry gets no copy", () => {
   expect(existsSync(at(PACKED))).toBe(false);
 });
 
-test("a project that asks a registry for what none ever gave it is told the command that mends it", () => {
-  scratch.write("package.json", '{ "devDependencies": { "dscheck": "0.1.0" } }');
-  const { stdout } = init();
-  expect(stdout.replaceAll(/\s+/g, " ")).toContain(
-    "requires dscheck 0.1.0 from a package registry; installing may fail, because this project has never installed dscheck from a registry; the npm command below fixes this",
-  );
-  expect(stdout).toContain(`\n  npm install --save-dev dscheck@file:${PACKED}\n`);
-  expect(existsSync(at(PACKED))).toBe(true);
-});
+fullTest(
+  "a project that asks a registry for what none ever gave it is told the command that mends it",
+  () => {
+    scratch.write("package.json", '{ "devDependencies": { "dscheck": "0.1.0" } }');
+    const { stdout } = init();
+    expect(stdout.replaceAll(/\s+/g, " ")).toContain(
+      "requires dscheck 0.1.0 from a package registry; installing may fail, because this project has never installed dscheck from a registry; the npm command below fixes this",
+    );
+    expect(stdout).toContain(`\n  npm install --save-dev dscheck@file:${PACKED}\n`);
+    expect(existsSync(at(PACKED))).toBe(true);
+  },
+);
 
-test("a copy of another dscheck is told, and a lost one is written again", () => {
+fullTest("a copy of another dscheck is told, and a lost one is written again", () => {
   init();
   scratch.write(PACKED, "another");
   expect(init().stdout.replaceAll(/\s+/g, " ")).toContain(
@@ -243,7 +246,7 @@ interface Workflow {
   };
 }
 
-test.each([
+fullTest.each([
   [null, ["npm ci", "npx dscheck ci --max-seconds 1500"]],
   [
     "pnpm-lock.yaml",
@@ -259,7 +262,7 @@ test.each([
   expect(workflow.jobs.check.steps.flatMap(({ run }) => run ?? [])).toEqual(commands);
 });
 
-test.each([
+fullTest.each([
   [
     "pnpm-lock.yaml",
     "",
@@ -284,7 +287,7 @@ test.each([
   },
 );
 
-test("Yarn 1 needs no setting", () => {
+fullTest("Yarn 1 needs no setting", () => {
   scratch.write("yarn.lock", "# yarn lockfile v1\n");
   expect(init().stdout).not.toContain("nodeLinker");
 });
@@ -318,7 +321,7 @@ test("a directory that cannot be made is said in one line", () => {
   expect(stderr).toMatch(/^dscheck: cannot write file\.txt\/inside: .*\n$/);
 });
 
-test(
+fullTest(
   "an installation with hard links, as pnpm makes it, is packed as plain files",
   () => {
     const command = install(ROOT, scratch.directory);

@@ -3,6 +3,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { type Budgets, combinationsOf, minimalFaults } from "../../src/cli/check/minimal-faults.ts";
 import type { CheckReport } from "../../src/report/formats/json.ts";
+import { fullTest } from "../support/full.ts";
 import { dscheck } from "./binary.ts";
 
 const isWithin = (few: Budgets, many: Budgets): boolean =>
@@ -50,7 +51,7 @@ test("finds for every property all that is least of what breaks it, and checks n
   );
 });
 
-test("of a seeded bug of Raft", () => {
+fullTest("of a seeded bug of Raft", () => {
   const bug = ["--set", "bug=vote-not-persisted", "--set", "requests=0", "--property", "ElectionSafety"];
   const { code, stdout } = dscheck([
     "specs/raft.ts",
@@ -65,7 +66,7 @@ test("of a seeded bug of Raft", () => {
   expect(stdout).toMatch(/\nnpx dscheck specs\/raft\.ts .* --faults restart=1 --property ElectionSafety\n$/);
 });
 
-test("a deadlock is told where no property is declared", () => {
+fullTest("a deadlock is told where no property is declared", () => {
   const spec = "test/fixtures/faults/minimal-faults.ts";
   const { code, stdout } = dscheck([spec, "--faults", "loss=1", "--minimal-faults"]);
   expect(code).toBe(1);
@@ -76,14 +77,14 @@ test("a deadlock is told where no property is declared", () => {
   expect(other.stdout).toContain("No deadlock with any combination.");
 });
 
-test("a combination without a verdict ends it with the code of the error", () => {
+fullTest("a combination without a verdict ends it with the code of the error", () => {
   const spec = "test/fixtures/faults/partition-without-sender.ts";
   const { code, stderr } = dscheck([spec, "--faults", "loss=1", "--minimal-faults"]);
   expect(code).toBe(78);
   expect(stderr).toContain("with loss=0: ");
 });
 
-test("a property that is declared with a fault only is checked with that fault", () => {
+fullTest("a property that is declared with a fault only is checked with that fault", () => {
   const spec = "test/fixtures/faults/property-of-fault.ts";
   const { code, stdout } = dscheck([spec, "--faults", "restart=1", "--minimal-faults"]);
   expect(code).toBe(1);
@@ -95,7 +96,7 @@ test("needs faults", () => {
   expect(dscheck(["specs/raft.ts", "--minimal-faults"])).toMatchObject({ code: 151, stdout: "" });
 });
 
-test("the printed command turns off a fault that the spec has by default", () => {
+fullTest("the printed command turns off a fault that the spec has by default", () => {
   const { stdout } = dscheck([
     "specs/patterns/failover.ts",
     "--faults",
@@ -105,7 +106,7 @@ test("the printed command turns off a fault that the spec has by default", () =>
   expect(stdout).toContain("--faults crash=0 --faults partition=1");
 });
 
-test("a fault that the spec has by default, and that is not varied, is named", () => {
+fullTest("a fault that the spec has by default, and that is not varied, is named", () => {
   const { stdout } = dscheck([
     "specs/patterns/checkpoint.ts",
     "--faults",

@@ -1,7 +1,7 @@
 /** Mistakes that TypeScript lets through, or that nobody asked it about: each is told with its line and what to do. */
 import { readFileSync } from "node:fs";
 import { afterAll, describe, expect, test } from "vitest";
-import { sampleOf } from "../support/full.ts";
+import { fullDescribe, fullTest, sampleOf } from "../support/full.ts";
 import { dscheck, Scratch, specText } from "./binary.ts";
 
 const scratch = new Scratch();
@@ -36,7 +36,7 @@ function check(model: string) {
 const THROWN_AWAY =
   "creates a new state and discards it; states are immutable, so return the result of s.set(), s.send() and similar calls, or chain the calls, as in s.set(...).send(...)";
 
-describe("a state that is thrown away is an error", () => {
+fullDescribe("a state that is thrown away is an error", () => {
   test.each<[string, string]>(
     sampleOf(2, [
       [
@@ -153,7 +153,7 @@ describe("what cannot be part of a state is told with the line that put it there
   });
 });
 
-describe("a broken rule is told with the line that broke it", () => {
+fullDescribe("a broken rule is told with the line that broke it", () => {
   test.each<[string, string, string]>(
     sampleOf(2, [
       [
@@ -235,7 +235,7 @@ describe("a broken rule is told with the line that broke it", () => {
   });
 });
 
-describe("what throws is told with the line that threw", () => {
+fullDescribe("what throws is told with the line that threw", () => {
   const TICK = 'm.action("Tick", {}, (s) => (s.get(x) < 2 ? s.set(x, s.get(x) + 1) : undefined));';
 
   test.each<[string, string, string]>(
@@ -336,7 +336,7 @@ describe("what throws is told with the line that threw", () => {
   });
 });
 
-test("undefined may be the value of a variable that starts so, or may start so", () => {
+fullTest("undefined may be the value of a variable that starts so, or may start so", () => {
   const { report } = check(`const one = m.cell("one", undefined);
     const other = m.perNode("other", nodes, (i) => anyOf([undefined, 1]));
     const last = m.history("last", undefined, (_, event) => event);
@@ -348,7 +348,7 @@ test("undefined may be the value of a variable that starts so, or may start so",
   expect(report).toMatchObject({ verdict: "holds", states: { distinct: 6 } });
 });
 
-test.each<[string, string]>([
+fullTest.each<[string, string]>([
   [
     "a history",
     `const log = m.history("log", 0, () => assert(false, "no more")); m.action("A", {}, (s) => s.record(log, 1));`,
@@ -364,7 +364,7 @@ test.each<[string, string]>([
   expect(code).toBe(14);
 });
 
-test("states that another fault alone leads out of are told, as they may be deadlocks", () => {
+fullTest("states that another fault alone leads out of are told, as they may be deadlocks", () => {
   const { path } = specWith(`const crashes = m.faultBudget("crashes", 1);
     m.action("Crash", {}, (s) => s.spend(crashes).set(x, s.get(x) + 1), { fault: true });
     m.action("Work", {}, (s) => (s.get(x) === 0 ? s.spend(sends) : undefined));`);
@@ -376,35 +376,41 @@ test("states that another fault alone leads out of are told, as they may be dead
   expect(code).toBe(0);
 });
 
-test("several messages may be given as an array, a List or a Set; a mailbox is there on every network", () => {
-  const { report } = check(`const fifo = m.network("fifo", nodes, { kind: "fifo" });
+fullTest(
+  "several messages may be given as an array, a List or a Set; a mailbox is there on every network",
+  () => {
+    const { report } = check(`const fifo = m.network("fifo", nodes, { kind: "fifo" });
     m.action("Ask", {}, (s) => (s.get(x) === 0
       ? s.set(x, 1).send(net, [...[1, 2]].map((n) => ({ type: "A", to: nodes.filter(() => true).toSet().first(), n })).slice(0, 0))
           .send(fifo, nodes.toSet().map((i) => ({ type: "B", from: i, to: i })))
       : undefined));
     m.invariant("Asked", (s) => s.get(x) === 0 || nodes.every((i) => s.mailbox(fifo, i).size === 1));`);
-  expect(report).toMatchObject({ verdict: "holds", states: { distinct: 2 } });
-  expect(report.warnings.map(({ message }: { message: string }) => message)).toEqual([
-    "Messages are sent on fifo, but no action receives them",
-  ]);
-});
+    expect(report).toMatchObject({ verdict: "holds", states: { distinct: 2 } });
+    expect(report.warnings.map(({ message }: { message: string }) => message)).toEqual([
+      "Messages are sent on fifo, but no action receives them",
+    ]);
+  },
+);
 
-test("console.log shows ids by their names, and what is in collections and records; the spec does not see names", () => {
-  const { path } = specWith(`const seen = m.cell("seen", "");
+fullTest(
+  "console.log shows ids by their names, and what is in collections and records; the spec does not see names",
+  () => {
+    const { path } = specWith(`const seen = m.cell("seen", "");
     m.action("A", { i: nodes }, (s, { i }) => {
       console.log(i, { i }, Map([[i, 1]]), Set([i]), s.get(server, i), nodes, s);
       return s.set(seen, inspect(i));
     });`);
-  const text = `import { inspect } from "node:util";\n${readFileSync(path, "utf8")}`;
-  const { code, stderr, stdout } = dscheck([scratch.write("prints.ts", text), "--workers", "1"]);
-  expect(stderr.split("\n")[0]).toBe(
-    "n1 { i: n1 } immutable Map(1) { n1 => 1 } immutable Set(1) { n1 } Server { term: 0, log: List [] } " +
-      "Set(2) { n1, n2 } (a state cannot be printed; print its variables instead, such as s.get(variable))",
-  );
-  expect({ code, stdout }).toMatchObject({ code: 0, stdout: expect.stringContaining("2 distinct") });
-});
+    const text = `import { inspect } from "node:util";\n${readFileSync(path, "utf8")}`;
+    const { code, stderr, stdout } = dscheck([scratch.write("prints.ts", text), "--workers", "1"]);
+    expect(stderr.split("\n")[0]).toBe(
+      "n1 { i: n1 } immutable Map(1) { n1 => 1 } immutable Set(1) { n1 } Server { term: 0, log: List [] } " +
+        "Set(2) { n1, n2 } (a state cannot be printed; print its variables instead, such as s.get(variable))",
+    );
+    expect({ code, stdout }).toMatchObject({ code: 0, stdout: expect.stringContaining("2 distinct") });
+  },
+);
 
-test("a message that stays in its network after it was received is told so", () => {
+fullTest("a message that stays in its network after it was received is told so", () => {
   const { path } = specWith(`const posted = m.network("posted", nodes, { kind: "sent-set" });
     m.action("Post", { i: nodes }, (s, { i }) => s.sendOnce(posted, { type: "A", to: i }));
     m.receive("Read", posted, "A", (s) => (s.get(x) < 2 ? s.set(x, s.get(x) + 1) : undefined));
@@ -419,7 +425,7 @@ test("a message that stays in its network after it was received is told so", () 
   ]);
 });
 
-test("a message is found by its content, also when it is looked for with a literal", () => {
+fullTest("a message is found by its content, also when it is looked for with a literal", () => {
   const { report } = check(`const fifo = m.network("fifo", nodes, { kind: "fifo" });
     m.action("Send", { i: nodes }, (s, { i }) =>
       s.mailbox(net, i).has({ type: "A", to: i }) ? undefined : s.send(net, { type: "A", to: i }));
@@ -431,7 +437,7 @@ test("a message is found by its content, also when it is looked for with a liter
   expect(report.states).toMatchObject({ distinct: 10, depth: 4 });
 });
 
-test("replay names the line too", () => {
+fullTest("replay names the line too", () => {
   const { path, line } = specWith(`m.action("A", {}, (s) => {
       s.set(x, 1); // wrong
     });`);
@@ -441,7 +447,7 @@ test("replay names the line too", () => {
   expect(code).toBe(78);
 });
 
-test("replay refuses a field that a record does not have, as a check does", () => {
+fullTest("replay refuses a field that a record does not have, as a check does", () => {
   const { path, line } = specWith(`m.action("A", { i: nodes }, (s, { i }) =>
       s.update(server, i, (it) => it.set("trem", 1))); // wrong`);
   const scenario = scratch.write("slip.yaml", `spec: ${path}\nsteps:\n  - A(n1)\n`);
@@ -452,7 +458,7 @@ test("replay refuses a field that a record does not have, as a check does", () =
   expect(code).toBe(78);
 });
 
-test("undefined is told as what it is, not as null", () => {
+fullTest("undefined is told as what it is, not as null", () => {
   const { report } = check(`const owner = m.cell("owner", null);
     m.action("Take", {}, (s) => (s.get(owner) === null ? s.set(owner, undefined) : undefined));
     m.invariant("Owned", (s) => s.get(owner) !== undefined);`);
@@ -462,7 +468,7 @@ test("undefined is told as what it is, not as null", () => {
   expect(reads[0].value).toEqual(undefinedItf);
 });
 
-test("what may be misspelt or forgotten is a warning, with its line, in every report", () => {
+fullTest("what may be misspelt or forgotten is a warning, with its line, in every report", () => {
   const { path } =
     specWith(`m.action("Ask", { i: nodes }, (s, { i }) => s.spend(sends).send(net, { type: "Ask", to: i }));
   m.receive("HandleAsk", net, "Aks", (s) => s.set(x, 1)); // wrong`);
@@ -486,121 +492,123 @@ describe("what types allow, or what nobody checked, and what makes a property ho
   const LEAD =
     'm.action("Lead", { i: nodes }, (s, { i }) => s.update(server, i, (me) => me.set("term", 1)));';
 
-  test.each<[string, string, string]>([
-    [
-      "value objects compared with <",
-      `${ZXID}
+  test.each(
+    sampleOf<[string, string, string]>(8, [
+      [
+        "value objects compared with <",
+        `${ZXID}
       m.stepProperty("I", { i: nodes }, (before, after, { i }) =>
         !(after.get(zxid, i) < before.get(zxid, i))); // wrong`,
-      "I: uses a value({ ... }) object with <, or as a number; use one of its fields",
-    ],
-    [
-      "the text of a value object",
-      `${ZXID}
+        "I: uses a value({ ... }) object with <, or as a number; use one of its fields",
+      ],
+      [
+        "the text of a value object",
+        `${ZXID}
       m.invariant("I", { i: nodes }, (s, { i }) =>
         \`\${s.get(zxid, i)}\` !== "1"); // wrong`,
-      "I: uses a value({ ... }) object as a string; use one of its fields",
-    ],
-    [
-      "the greatest of value objects",
-      `${ZXID}
+        "I: uses a value({ ... }) object as a string; use one of its fields",
+      ],
+      [
+        "the greatest of value objects",
+        `${ZXID}
       m.invariant("I", { i: nodes }, (s, { i }) => // wrong
         List([value({ epoch: 3 }), s.get(zxid, i)]).max().epoch === 3);`,
-      "I: uses a value({ ... }) object with <, or as a number; use one of its fields",
-    ],
-    [
-      "records compared with <",
-      `${LEAD}
+        "I: uses a value({ ... }) object with <, or as a number; use one of its fields",
+      ],
+      [
+        "records compared with <",
+        `${LEAD}
       m.stepProperty("I", { i: nodes }, (before, after, { i }) =>
         !(after.get(server, i) < before.get(server, i))); // wrong`,
-      "I: compares collections or records with <, which compares them as strings; compare a field",
-    ],
-    [
-      "a literal that is looked for in a List",
-      `const log = m.perNode<ModelValue, List<any>>("log", nodes, List([value({ term: 1 })]));
+        "I: compares collections or records with <, which compares them as strings; compare a field",
+      ],
+      [
+        "a literal that is looked for in a List",
+        `const log = m.perNode<ModelValue, List<any>>("log", nodes, List([value({ term: 1 })]));
       m.invariant("I", { i: nodes }, (s, { i }) =>
         !s.get(log, i).includes({ term: 1 })); // wrong`,
-      "I: calls includes() with an object or array literal",
-    ],
-    [
-      "a literal that is looked for in a Set",
-      `const log = m.perNode<ModelValue, any>("log", nodes, List([List([1])]).toSet());
+        "I: calls includes() with an object or array literal",
+      ],
+      [
+        "a literal that is looked for in a Set",
+        `const log = m.perNode<ModelValue, any>("log", nodes, List([List([1])]).toSet());
       m.invariant("I", { i: nodes }, (s, { i }) =>
         !s.get(log, i).has([1])); // wrong`,
-      "I: compares a value with an object or array literal; the comparison is false even though the contents are equal",
-    ],
-    [
-      "a change of a record that is thrown away",
-      `m.action("A", { i: nodes }, (s, { i }) => s.update(server, i, (me) => {
+        "I: compares a value with an object or array literal; the comparison is false even though the contents are equal",
+      ],
+      [
+        "a change of a record that is thrown away",
+        `m.action("A", { i: nodes }, (s, { i }) => s.update(server, i, (me) => {
         me.set("term", 1); // wrong
         return me;
       }));`,
-      "action A: updates a collection or record and discards the result",
-    ],
-    [
-      "a change of a List that is thrown away, under a condition",
-      `m.action("A", { i: nodes }, (s, { i }) => {
+        "action A: updates a collection or record and discards the result",
+      ],
+      [
+        "a change of a List that is thrown away, under a condition",
+        `m.action("A", { i: nodes }, (s, { i }) => {
         const { log } = s.get(server, i);
         if (log.size < 3) log.push(1); // wrong
         return s.update(server, i, (me) => me.set("log", log));
       });`,
-      "action A: updates a collection or record and discards the result",
-    ],
-    [
-      "a parameter that is not declared",
-      `m.action("A", (s) => (s.get(x) < 3 ? s.set(x, s.get(x) + 1) : undefined));
+        "action A: updates a collection or record and discards the result",
+      ],
+      [
+        "a parameter that is not declared",
+        `m.action("A", (s) => (s.get(x) < 3 ? s.set(x, s.get(x) + 1) : undefined));
       m.invariant("I", (s) => !(s.get(x) >
         p.limt)); // wrong`,
-      "I: reads the parameter limt, which mistake does not have; did you mean limit?",
-    ],
-    [
-      "a field that no record has",
-      `${LEAD}
+        "I: reads the parameter limt, which mistake does not have; did you mean limit?",
+      ],
+      [
+        "a field that no record has",
+        `${LEAD}
       m.invariant("I", { i: nodes }, (s, { i }) =>
         !s.get(server, i).isLeader); // wrong`,
-      "I: reads the unknown field isLeader of the record Server; available: term, log",
-    ],
-    [
-      "an argument that is not there",
-      `${LEAD}
+        "I: reads the unknown field isLeader of the record Server; available: term, log",
+      ],
+      [
+        "an argument that is not there",
+        `${LEAD}
       m.invariant("I", { i: nodes }, (s,
         { j }) => // wrong
           j !== 1);`,
-      "I: reads j, which is not one of its parameters; available: i",
-    ],
-    [
-      "a quorum that is no whole number",
-      `m.invariant("I", () =>
+        "I: reads j, which is not one of its parameters; available: i",
+      ],
+      [
+        "a quorum that is no whole number",
+        `m.invariant("I", () =>
         nodes.subsets(nodes.size / 2 + 0.5).every(() => false)); // wrong`,
-      "I: calls subsets() with the size 1.5; the size must be an integer",
-    ],
-    [
-      "quorums that there are none of",
-      `m.invariant("I", () =>
+        "I: calls subsets() with the size 1.5; the size must be an integer",
+      ],
+      [
+        "quorums that there are none of",
+        `m.invariant("I", () =>
         nodes.subsets(3).every(() => false)); // wrong`,
-      "I: calls every() on node.subsets(3), which is empty: node.size is 2",
-    ],
-    [
-      "a named test that forgets return",
-      `const leads = () => { nodes.size; };
+        "I: calls every() on node.subsets(3), which is empty: node.size is 2",
+      ],
+      [
+        "a named test that forgets return",
+        `const leads = () => { nodes.size; };
       m.invariant("I", () =>
         nodes.count(leads) < 2); // wrong`,
-      "I: calls count() with a function that returns nothing; did you forget return?",
-    ],
-    [
-      "a sum that forgets return",
-      `m.invariant("I", () =>
+        "I: calls count() with a function that returns nothing; did you forget return?",
+      ],
+      [
+        "a sum that forgets return",
+        `m.invariant("I", () =>
         !(nodes.reduce((sum) => { sum + 1; }, 0) > 1)); // wrong`,
-      "I: calls reduce() with a function that returns nothing; did you forget return?",
-    ],
-    [
-      "a look-up without a field that is undefined",
-      `m.action("A", { to: nodes }, (s, { to }) => s.spend(sends).send(net, { type: "A", to, term: undefined }));
+        "I: calls reduce() with a function that returns nothing; did you forget return?",
+      ],
+      [
+        "a look-up without a field that is undefined",
+        `m.action("A", { to: nodes }, (s, { to }) => s.spend(sends).send(net, { type: "A", to, term: undefined }));
       m.invariant("I", { i: nodes }, (s, { i }) =>
         !s.mailbox(net, i).has({ type: "A", to: i })); // wrong`,
-      "I: searches the network for a message, and finds only a near match: one of the two messages sets the field term to undefined",
-    ],
-  ])("%s is refused", (_, model, message) => {
+        "I: searches the network for a message, and finds only a near match: one of the two messages sets the field term to undefined",
+      ],
+    ]),
+  )("%s is refused", (_, model, message) => {
     const { error, line } = check(model);
     expect(error).toContain(`${line}: ${message}`);
   });
@@ -682,7 +690,7 @@ describe("what types allow, or what nobody checked, and what makes a property ho
   });
 });
 
-describe("a clock or a random number while a spec is loaded", () => {
+fullDescribe("a clock or a random number while a spec is loaded", () => {
   const loading = (before: string, model = "") =>
     dscheck([scratch.write("chance.ts", specText({ before, model }))]);
 

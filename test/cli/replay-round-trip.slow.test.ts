@@ -7,7 +7,7 @@ import { join, relative } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import manifest from "../../specs/manifest.ts";
 import type { ReportedStep, ReportedViolation } from "../../src/report/formats/json.ts";
-import { IS_FULL } from "../support/full.ts";
+import { IS_FULL, sampleOf } from "../support/full.ts";
 import { ROOT, Scratch } from "./binary.ts";
 
 // The built package, past the test runner's own module loader: specs are the built package's.
@@ -42,13 +42,10 @@ const recorded: Case[] = manifest
     symmetry,
   }));
 
-/** The first counterexample of each spec, and the first of a step property, of a restart and of a duplicate in Raft. */
-const sample = new Set([
-  ...recorded.filter(({ spec }, at) => recorded.findIndex((one) => one.spec === spec) === at),
-  ...["truncate-when-longer", "vote-not-persisted", "match-index-not-monotone"].map(
-    (bug) => recorded.find(({ parameters }) => parameters.bug === bug)!,
-  ),
-]);
+/** Counterexamples of Raft with a step property, a restart and a duplicate. */
+const sample = ["truncate-when-longer", "vote-not-persisted", "match-index-not-monotone"].map(
+  (bug) => recorded.find(({ parameters }) => parameters.bug === bug)!,
+);
 
 const others: Case[] = [
   ...["invariant", "step", "deadlock", "assertion", "action-throws", "property-throws"].map((bug) => ({
@@ -75,7 +72,7 @@ function toldOf({ kind, property, instance, message, trace, reads }: ReportedVio
   };
 }
 
-const cases = [...(IS_FULL ? recorded : sample), ...others];
+const cases = [...(IS_FULL ? recorded : sample), ...sampleOf(2, others)];
 
 describe.each(cases)("$spec $parameters", ({ spec, parameters, properties, symmetry }) => {
   test("is the same trace again from JSON, from ITF and from a scenario", async () => {

@@ -1,6 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
+import { fullTest } from "../support/full.ts";
 import { ROOT, Scratch } from "./binary.ts";
 
 const scratch = new Scratch();
@@ -35,7 +36,7 @@ test("it names none where the same state has several variables", () => {
   ).not.toContain("Faster");
 });
 
-test("it names such a variable of a node, too", () => {
+fullTest("it names such a variable of a node, too", () => {
   expect(
     reportOf(`const nodes = m.scalarset("node", 1);
     const own = m.perNode("own", nodes, List([0, 0]));
@@ -43,7 +44,7 @@ test("it names such a variable of a node, too", () => {
   ).toMatch(/^Faster +own has too many distinct values/m);
 });
 
-test("it names the functions that go through all of a split Set, until they ask for one member", () => {
+fullTest("it names the functions that go through all of a split Set, until they ask for one member", () => {
   const subsets = (isSent: string): string => `const sent = m.cell("sent", Set());
     const isSent = (s, n) => ${isSent};
     m.action("Send", { n: Range(0, 13) }, (s, { n }) => s.update(sent, (all) => all.add(value({ n }))));
@@ -57,7 +58,7 @@ test("it names the functions that go through all of a split Set, until they ask 
   expect(repaired).not.toContain("Faster");
 });
 
-test("it names a split Set whose members name no nodes", () => {
+fullTest("it names a split Set whose members name no nodes", () => {
   expect(
     reportOf(
       `const sent = m.cell("sent", Set());

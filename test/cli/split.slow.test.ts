@@ -1,6 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { dirname, join } from "node:path";
 import { afterAll, expect, test } from "vitest";
+import { fullTest } from "../support/full.ts";
 import { ROOT, Scratch } from "./binary.ts";
 
 const scratch = new Scratch();
@@ -61,7 +62,7 @@ test("a split search goes on from its checkpoint", () => {
   expect(report).not.toContain("the search restarts");
 });
 
-test("a search that was stopped before its variables were split splits them when it is resumed", () => {
+fullTest("a search that was stopped before its variables were split splits them when it is resumed", () => {
   const file = specWith("");
   const directory = join(dirname(file), "early");
   expect(run(file, "--checkpoint", directory, "--max-states", "10")).not.toContain("Split");
@@ -70,7 +71,7 @@ test("a search that was stopped before its variables were split splits them when
   );
 });
 
-test("a resumed search does not split again after that has failed, or with --no-split", () => {
+fullTest("a resumed search does not split again after that has failed, or with --no-split", () => {
   const file = specWith(
     `m.invariant("Same", (s) => s.get(sent).size < 5 || s.get(sent).delete(message(12)) === s.get(sent));`,
   );
@@ -86,7 +87,7 @@ test("a resumed search does not split again after that has failed, or with --no-
   }
 });
 
-test("a filter that counts its calls is given all members", () => {
+fullTest("a filter that counts its calls is given all members", () => {
   const report = run(
     specWith(`const out = m.cell("out", 0);
     const ofSix = (s) => { let n = 0; return s.get(sent).filter(() => ++n > 0).filter(() => n === 6); };
@@ -96,7 +97,7 @@ test("a filter that counts its calls is given all members", () => {
   expect(report).toMatch(/VIOLATED.*Never.*Split sent:/);
 });
 
-test("so is one that keeps members in a mutable Set", () => {
+fullTest("so is one that keeps members in a mutable Set", () => {
   const report = run(
     specWith(`const seen = Set().asMutable();
     const fresh = (s) => seen.clear() && s.get(sent);
@@ -114,7 +115,7 @@ test("--no-split keeps a Set whole, with the same counts", () => {
   expect(report).not.toContain("Split");
 });
 
-test("a default value that update() gets back stays out of the Map", () => {
+fullTest("a default value that update() gets back stays out of the Map", () => {
   const report = run(
     specWith(`const keeps = (all) => Set().toMap().update(1, all, (same) => same.delete(12)).has(1);
     m.invariant("Kept", (s) => s.get(sent).size < 5 || keeps(s.get(sent)));`),
@@ -123,7 +124,7 @@ test("a default value that update() gets back stays out of the Map", () => {
   expect(report).toMatch(/VIOLATED.*Kept.*returns an equal value/);
 });
 
-test.each([
+fullTest.each([
   ["a record that holds it", 'Map().update(1, Box({ of: all }), (box) => box.set("of", same))'],
   ["the function update()", "update(Map(), 1, all, () => same)"],
   ["the function updateIn()", "updateIn(Map(), [1], all, () => same)"],
@@ -137,7 +138,7 @@ test.each([
   expect(report).toMatch(/VIOLATED.*Kept.*returns an equal value/);
 });
 
-test("a step that adds more members than an effect has room for is made on whole values", () => {
+fullTest("a step that adds more members than an effect has room for is made on whole values", () => {
   const report = run(
     specWith(`const more = Range(11, 33000).map(message);
     m.action("Flood", (s) => s.get(sent).size === 11 && s.update(sent, (all) => all.union(more)));
@@ -147,15 +148,18 @@ test("a step that adds more members than an effect has room for is made on whole
   expect(report).toMatch(/VIOLATED.*Few.*changes more than 32767 members/);
 });
 
-test("a history does not fail the search in a step for one member, where the action throws for another", () => {
-  const report = run(
-    specWith(`const log = m.history("log", 0, () => { throw new Error("in the history"); });
+fullTest(
+  "a history does not fail the search in a step for one member, where the action throws for another",
+  () => {
+    const report = run(
+      specWith(`const log = m.history("log", 0, () => { throw new Error("in the history"); });
     m.action("Take", { x: sent }, (s, { x }) => {
       if (s.get(sent).size < 6 || !s.get(sent).has(message(9))) return;
       if (x.n === 9) throw new Error("in the action");
       return s.record(log, x.n);
     });`),
-    "--no-audit",
-  );
-  expect(report).toMatch(/Verdict FAILED.*Take.*in the action/);
-});
+      "--no-audit",
+    );
+    expect(report).toMatch(/Verdict FAILED.*Take.*in the action/);
+  },
+);

@@ -4,7 +4,7 @@ import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { afterAll, describe, expect, test } from "vitest";
-import { sampleOf } from "../support/full.ts";
+import { fullDescribe, fullTest, sampleOf } from "../support/full.ts";
 import { BINARY, cleanEnvironment, dscheck, ROOT, Scratch, specText } from "./binary.ts";
 
 const COUNTERS = "test/fixtures/counters.ts";
@@ -134,7 +134,7 @@ describe("the command line", () => {
   });
 });
 
-describe("options without effect", () => {
+fullDescribe("options without effect", () => {
   test.each<[string, string[], string]>(
     sampleOf(3, [
       ["--nodes", [TEN, "--nodes", "3"], "--nodes has no effect: ten has no parameter named nodes"],
@@ -272,7 +272,7 @@ describe("parameters and properties", () => {
     fails(["describe", COUNTERS, "--nodes", "0"], 151, "parameter nodes: 0 is out of range; choose 1 to 4"));
 });
 
-describe("spec files", () => {
+fullDescribe("spec files", () => {
   test("a file that does not exist", () =>
     fails(["no-such-spec.ts"], 150, "no-such-spec.ts: there is no such file"));
 
@@ -438,7 +438,7 @@ describe("spec files", () => {
     ));
 });
 
-test.each<[string, string, string]>([
+fullTest.each<[string, string, string]>([
   [
     "an action",
     'm.action("Wrong", {}, (s) => s.set(on, NaN));',
@@ -481,7 +481,7 @@ describe("errors as JSON", () => {
   });
 });
 
-test("a limit of addresses, which the regions of a search do not fit into", () => {
+fullTest("a limit of addresses, which the regions of a search do not fit into", () => {
   // As batch systems have it, in KiB.
   const script = 'ulimit -v 12000000; exec "$@"';
   const words = ["-c", script, "bash", process.execPath, BINARY, TEN, "--max-memory"];
@@ -495,25 +495,28 @@ test("a limit of addresses, which the regions of a search do not fit into", () =
   expect(run("1GiB").status).toBe(0);
 });
 
-test("values of a spec that are more than Node.js has room for; that is no less than --max-memory", () => {
-  const growing = specText({
-    before: "const kept: number[][] = [];",
-    model: `m.action("Grow", {}, () => {
+fullTest(
+  "values of a spec that are more than Node.js has room for; that is no less than --max-memory",
+  () => {
+    const growing = specText({
+      before: "const kept: number[][] = [];",
+      model: `m.action("Grow", {}, () => {
       for (;;) kept.push(Array.from({ length: 100_000 }, (_, n) => n * 1.5));
     });`,
-  });
-  const path = scratch.write("growing.ts", growing);
-  const { code, stdout } = dscheck([path], ROOT, { NODE_OPTIONS: "--max-old-space-size=200" });
-  expect(stdout.replaceAll(/\s+/g, " ")).toContain(
-    "FAILED: a worker thread exceeded the Node.js heap limit; set NODE_OPTIONS=",
-  );
-  expect(code).toBe(153);
-  const asking = specText({
-    before: 'import { getHeapStatistics } from "node:v8";',
-    model: 'm.invariant("Has12GiB", () => getHeapStatistics().heap_size_limit >= 12 * 2 ** 30);',
-  });
-  expect(dscheck([scratch.write("asking.ts", asking), "--max-memory", "12GiB"]).code).toBe(0);
-});
+    });
+    const path = scratch.write("growing.ts", growing);
+    const { code, stdout } = dscheck([path], ROOT, { NODE_OPTIONS: "--max-old-space-size=200" });
+    expect(stdout.replaceAll(/\s+/g, " ")).toContain(
+      "FAILED: a worker thread exceeded the Node.js heap limit; set NODE_OPTIONS=",
+    );
+    expect(code).toBe(153);
+    const asking = specText({
+      before: 'import { getHeapStatistics } from "node:v8";',
+      model: 'm.invariant("Has12GiB", () => getHeapStatistics().heap_size_limit >= 12 * 2 ** 30);',
+    });
+    expect(dscheck([scratch.write("asking.ts", asking), "--max-memory", "12GiB"]).code).toBe(0);
+  },
+);
 
 test("a path with blanks and other signs", () => {
   mkdirSync(join(scratch.directory, "a b"), { recursive: true });

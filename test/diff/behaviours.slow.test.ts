@@ -16,6 +16,7 @@ import { MemoizedSteps } from "../../src/diff/memoized-steps.ts";
 import { Model } from "../../src/spec/model/model.ts";
 import { type Parts, Stepper, type Successor } from "../../src/walk/stepper.ts";
 import { declareTable, type Table } from "../fixtures/random-spec.ts";
+import { IS_FULL } from "../support/full.ts";
 import { table } from "../support/tables.ts";
 import { inclusionOf } from "./inclusion-of.ts";
 
@@ -79,7 +80,7 @@ describe("remembered steps", () => {
           states++;
         }
       }),
-      { numRuns: 25, seed: SEED, endOnFailure: true },
+      { numRuns: IS_FULL ? 25 : 8, seed: SEED, endOnFailure: true },
     );
     expect(states).toBeGreaterThan(150);
   });
@@ -169,7 +170,7 @@ describe("behaviours of random models", () => {
           difference.word.map((label) => ofA.labels[label]).join("|"),
         );
       }),
-      { numRuns: 25, seed: SEED, endOnFailure: true },
+      { numRuns: IS_FULL ? 25 : 8, seed: SEED, endOnFailure: true },
     );
     expect(found).toBeGreaterThan(3);
     expect(same).toBeGreaterThan(3);
@@ -182,7 +183,7 @@ describe("behaviours of random models", () => {
         const { difference } = inclusionOf(system, system, 100_000);
         expect(difference).toBeNull();
       }),
-      { numRuns: 25, seed: SEED, endOnFailure: true },
+      { numRuns: IS_FULL ? 25 : 8, seed: SEED, endOnFailure: true },
     );
   });
 });

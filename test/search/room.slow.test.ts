@@ -2,6 +2,7 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { headerOf } from "../../src/engine/store/memory.ts";
 import { type BundledSpec, bundledText, explore, memoryFor, modelOf } from "../support/engine.ts";
+import { fullDescribe, fullTest } from "../support/full.ts";
 
 const range = (count: number): number[] => Array.from({ length: count }, (_, n) => n);
 
@@ -22,7 +23,7 @@ describe("initial states", () => {
     expect(explore(model, { deadlock: false })).toMatchObject({ distinct: 70_000 });
   });
 
-  test("may be more than a function takes arguments, also where a trace chooses among them", () => {
+  fullTest("may be more than a function takes arguments, also where a trace chooses among them", () => {
     const model = modelOf((m) => {
       const cell = m.cell("cell", 0);
       m.initial((s) => [range(130_000).map((n) => s.set(cell, n))] as never);
@@ -34,7 +35,7 @@ describe("initial states", () => {
   });
 });
 
-describe("successors", () => {
+fullDescribe("successors", () => {
   let wide: BundledSpec;
   beforeAll(async () => {
     wide = await bundledText(`
@@ -88,8 +89,11 @@ test("decision trees that have room for little are forgotten over and over, and 
   expect(found).toEqual({ ...explore(model, { deadlock: false }), storedBytes });
 });
 
-test("decision trees have room for the roots of 200,000 instances, however little memory there is", () => {
-  const model = modelOf((m) => m.invariant("True", { a: range(500), b: range(400) }, () => true));
-  // A property and its premise have a tree each, and a node has three words.
-  expect(0.9 * memoryFor(model).tree.length).toBeGreaterThan(200_000 * 2 * 3);
-});
+fullTest(
+  "decision trees have room for the roots of 200,000 instances, however little memory there is",
+  () => {
+    const model = modelOf((m) => m.invariant("True", { a: range(500), b: range(400) }, () => true));
+    // A property and its premise have a tree each, and a node has three words.
+    expect(0.9 * memoryFor(model).tree.length).toBeGreaterThan(200_000 * 2 * 3);
+  },
+);

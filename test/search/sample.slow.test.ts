@@ -5,7 +5,7 @@ import { shortened } from "../../src/search/trace/shorten.ts";
 import { declareTable, type Table } from "../fixtures/random-spec.ts";
 import { expectTraces } from "../support/agreement.ts";
 import { type BundledSpec, bundled, explore, modelOf } from "../support/engine.ts";
-import { IS_FULL } from "../support/full.ts";
+import { fullTest, IS_FULL } from "../support/full.ts";
 import { Oracle, TooManyStates } from "../support/oracle.ts";
 import { table } from "../support/tables.ts";
 
@@ -54,7 +54,7 @@ test("what is found is a run of the spec and a violation of it; where nothing is
   expect(Math.min(...Object.values(seen))).toBeGreaterThan(0);
 });
 
-test("any number of workers leaves out the same states", { timeout: TIMEOUT_MS }, async () => {
+fullTest("any number of workers leaves out the same states", { timeout: TIMEOUT_MS }, async () => {
   await fc.assert(
     fc.asyncProperty(table, fc.nat(), async (made, seed) => {
       const text = JSON.stringify(made);

@@ -12,7 +12,7 @@ import type { Addressed, Model, ModelValue } from "../../src/index.ts";
 import { Model as EmptyModel } from "../../src/spec/model/model.ts";
 import { expectAgreement } from "../support/agreement.ts";
 import { explore, memoryFor, modelOf } from "../support/engine.ts";
-import { IS_FULL } from "../support/full.ts";
+import { fullDescribe, fullTest } from "../support/full.ts";
 
 type Node = ModelValue<"node">;
 
@@ -117,7 +117,7 @@ test("ids may be as large as there are any", () => {
   expect(far).toMatchObject(expected);
 });
 
-describe("one outcome", () => {
+fullDescribe("one outcome", () => {
   /** Sends copies of one message in one step. */
   const sending = (copies: number) =>
     modelOf((m) => {
@@ -164,7 +164,7 @@ describe("one outcome", () => {
   });
 });
 
-describe("the successors of one state", () => {
+fullDescribe("the successors of one state", () => {
   /** In each of four states a choice among so many, of 40 changes each; what is chosen is looked at, and not followed. */
   const choosing = (choices: number) =>
     modelOf((m) => {
@@ -232,7 +232,7 @@ describe("budgets and bounds", () => {
   });
 });
 
-describe("actions", () => {
+fullDescribe("actions", () => {
   /** The last of so many actions alone is ever enabled. */
   function withActions(count: number): Model {
     const model = new EmptyModel();
@@ -246,7 +246,7 @@ describe("actions", () => {
     return model.seal();
   }
 
-  test.runIf(IS_FULL)("may be 65,536, and the last of them is told from the others", () => {
+  fullTest("may be 65,536, and the last of them is told from the others", () => {
     const { actions } = explore(withActions(65_536), { audit: false, deadlock: false });
     const enabled = Object.entries(actions).filter(([, { enabled }]) => enabled > 0);
     expect(enabled).toEqual([["Last", { enabled: 1, generated: 1 }]]);
@@ -257,7 +257,7 @@ describe("actions", () => {
   });
 });
 
-describe("symmetry", () => {
+fullDescribe("symmetry", () => {
   const crowning = (size: number) =>
     modelOf((m) => {
       const nodes = m.scalarset("node", size);
@@ -321,7 +321,7 @@ test("a property may read more variables than a key of what is known to hold has
   expect(violations.map(({ property, trace }) => [property, trace.length - 1])).toEqual([["NotOne", 2]]);
 });
 
-describe("a trace has the fewest faults among the shortest", () => {
+fullDescribe("a trace has the fewest faults among the shortest", () => {
   /** Two ways of equal length: on the first every step is a fault, on the second all but one. */
   const faulty = (steps: number) =>
     modelOf((m) => {

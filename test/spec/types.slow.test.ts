@@ -8,7 +8,7 @@ import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
-import { IS_FULL } from "../support/full.ts";
+import { fullTest } from "../support/full.ts";
 
 const ROOT = fileURLToPath(new URL("../../", import.meta.url));
 const FIXTURES = join(ROOT, "test/fixtures/types");
@@ -22,7 +22,7 @@ function compile(project: string) {
 }
 
 // In .ci/run, `npm run types` compiles the same files.
-test.runIf(IS_FULL)("every announced line is wrong, and nothing else is", { timeout: 120_000 }, () => {
+fullTest("every announced line is wrong, and nothing else is", { timeout: 120_000 }, () => {
   expect(compile(FIXTURES)).toEqual({ status: 0, output: "" });
 });
 

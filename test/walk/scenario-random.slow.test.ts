@@ -11,9 +11,10 @@ import { Stepper } from "../../src/walk/stepper.ts";
 import type { TraceStep, Violation } from "../../src/walk/trace.ts";
 import { declareTable, type Table } from "../fixtures/random-spec.ts";
 import { explore, modelOf } from "../support/engine.ts";
+import { IS_FULL } from "../support/full.ts";
 import { table } from "../support/tables.ts";
 
-const SPECS = Number(process.env.DSCHECK_RANDOM ?? 120);
+const SPECS = Number(process.env.DSCHECK_RANDOM ?? (IS_FULL ? 120 : 40));
 
 /** A step as a scenario file would have it. */
 function stepOf({ action, choice }: TraceStep): ScenarioStep {

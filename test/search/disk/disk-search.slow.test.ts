@@ -11,7 +11,7 @@ import type { SearchResult } from "../../../src/search/result.ts";
 import cases, { CASE_NAMES } from "../../fixtures/engine-cases.ts";
 import { declareTable } from "../../fixtures/random-spec.ts";
 import { type BundledSpec, bundled, type Explored, explore, modelOf } from "../../support/engine.ts";
-import { IS_FULL } from "../../support/full.ts";
+import { fullDescribe, IS_FULL } from "../../support/full.ts";
 import { keeping, lasting, onDisk, resumedOnDisk } from "../../support/resumption.ts";
 import { table } from "../../support/tables.ts";
 
@@ -59,7 +59,7 @@ describe("every case of the engine", () => {
   });
 });
 
-describe("in worker threads", () => {
+fullDescribe("in worker threads", () => {
   let spec: BundledSpec;
   beforeAll(async () => {
     spec = await bundled("engine-cases");

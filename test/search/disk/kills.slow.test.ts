@@ -10,7 +10,7 @@ import { fileURLToPath } from "node:url";
 import { afterAll, expect, test } from "vitest";
 import { IS_FULL } from "../../support/full.ts";
 
-const KILLS = Number(process.env.DSCHECK_KILLS ?? 6);
+const KILLS = Number(process.env.DSCHECK_KILLS ?? (IS_FULL ? 6 : 2));
 const PROGRAM = fileURLToPath(new URL("../../fixtures/disk-run.mjs", import.meta.url));
 /** The memory holds from a twentieth to a fifth of the states. */
 const [SIZE, IN_MEMORY_MIN] = IS_FULL ? [22, 500] : [15, 160];

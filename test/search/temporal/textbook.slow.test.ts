@@ -162,7 +162,7 @@ describe.each(Object.entries(ROWS))("%s", (file, rows) => {
       if (states !== undefined) expect([first.states.distinct, first.states.generated]).toEqual(states);
       const isSymmetric = spec.instantiate(resolved).idSets.some(({ ordered }) => !ordered);
       for (const symmetry of isSymmetric ? [false, true] : [false])
-        for (const workers of [2, ...inFullForm(symmetry ? [1, 4] : [4])])
+        for (const workers of symmetry ? [2, ...inFullForm([1, 4])] : inFullForm([2, 4]))
           expect(found(await search(symmetry, workers)), `symmetry ${symmetry}, ${workers} workers`).toEqual(
             found(first),
           );

@@ -10,7 +10,7 @@ beforeAll(async () => {
 });
 afterAll(() => spec.dispose());
 
-const SEEDS = [2, 5, 11, 23, ...inFullForm([34, 47, 58, 141])];
+const SEEDS = [2, ...inFullForm([5, 11, 23, 34, 47, 58, 141])];
 
 function told({ properties, violations, verdict, stopped }: SearchResult): unknown {
   return { properties, violations, verdict, message: stopped?.message.replace(/^[\d,]+ /, "") };
