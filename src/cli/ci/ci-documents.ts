@@ -1,5 +1,6 @@
 /** The reports that cover all checks of a configuration: JUnit, SARIF, annotations and the Markdown summary. */
 
+import { assumptionsText } from "../../report/assumptions.ts";
 import { type Annotation, annotationLine, annotationsOf } from "../../report/formats/github.ts";
 import { escaped, markdownReport, rowText, typesParagraphs } from "../../report/formats/markdown.ts";
 import {
@@ -76,7 +77,7 @@ const LEVELS = ["error", "warning", "notice"] as const;
 
 /**
  * Returns GitHub annotations for all checks. Errors come first; GitHub shows only ten annotations of each level. A
- * check that met its expectation contributes only warnings. Equal annotations of several checks are merged.
+ * check that met its expectation contributes only warnings and assumptions. Equal annotations are merged.
  */
 export function ciAnnotations(rows: readonly CiRow[]): string {
   const equal = new Map<string, Annotation[]>();
@@ -96,7 +97,7 @@ function annotationsOfRow(row: CiRow): Annotation[] {
   };
   if (isUnfinished(row)) return [atCheck("error", `${name} is unfinished`, differences.join("\n"))];
   return [
-    ...annotationsOf(input).filter(({ level }) => good === false || level === "warning"),
+    ...annotationsOf(input, ({ level, kind }) => good === false || level === "warning" || kind === "assumed"),
     ...unusedAllowances.map((message) => atCheck("warning", name, message)),
   ];
 }
@@ -114,7 +115,7 @@ export function ciMarkdown(rows: readonly CiRow[], end: string, bytesMax = SUMMA
     ...rows.flatMap(({ place, unusedAllowances }) =>
       unusedAllowances.flatMap((text) => ["", escaped(`${place}: ${text}`)]),
     ),
-    ...typeNotes(rows, bytesMax / 8),
+    ...passedNotes(rows, bytesMax / 8),
   ].join("\n");
   const failed = rows.filter((row) => row.good === false && row.input !== null);
   const shown = blocksWithin(failed, bytesMax - bytesOf(table) - 1_000, ({ input, differences }, share) => {
@@ -125,13 +126,17 @@ export function ciMarkdown(rows: readonly CiRow[], end: string, bytesMax = SUMMA
   return cutPage(`${[table, ...shown, ...others.slice(1)].join("\n\n")}\n`, bytesMax);
 }
 
-/** Returns the notes on the types of the checks that passed, each once. A failed check has a section of its own. */
-function typeNotes(rows: readonly CiRow[], bytesMax: number): string[] {
-  const notes = [
-    ...new Set(rows.flatMap(({ good, input }) => (good ? typesParagraphs(input?.run.types) : []))),
-  ];
+/** Returns the notes on the checks that passed, each once. A failed check has a section of its own. */
+function passedNotes(rows: readonly CiRow[], bytesMax: number): string[] {
+  const notes = [...new Set(rows.flatMap(notesOf))];
   const shown = rowsWithin(notes, bytesMax, (text) => text);
   return [...shown.flatMap((text) => ["", text]), ...leftOut(notes.length - shown.length, "more note")];
+}
+
+function notesOf({ good, name, input }: CiRow): string[] {
+  if (!good || input === null) return [];
+  const assumed = assumptionsText(input.run, input.result);
+  return [...typesParagraphs(input.run.types), ...(assumed === null ? [] : [escaped(`${name}: ${assumed}`)])];
 }
 
 /** Returns a blank line and a sentence that says how many items were omitted; no lines if `count` is 0. */

@@ -1,5 +1,6 @@
 /** Formats the results of `dscheck ci` as text and as a JSON document. */
 
+import { assumptionsText } from "../../report/assumptions.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
 import { duration, hang, plural } from "../../report/layout.ts";
 import type { Paint } from "../../report/text/style.ts";
@@ -58,6 +59,8 @@ export function ciRowLines(row: CiRow, paint: Paint): string[] {
     lines.push(...hang(`${indent}  `, text, WIDTH));
   };
   say(resultText(row));
+  const assumed = input && assumptionsText(input.run, input.result);
+  if (assumed !== null) say(assumed);
   if (row.changed !== null) say(`${row.changed ? "changed" : "unchanged"} since the base revision`);
   for (const difference of differences) say(difference);
   // Print only these kinds of warnings. The kinds that fail a check were already printed with `differences`.

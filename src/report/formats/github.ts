@@ -21,8 +21,10 @@ export interface Annotation extends Pick<Remark, "level" | "place" | "title" | "
   readonly sourceRoot: SourceRoot | undefined;
 }
 
-export function annotationsOf(input: ReportInput): Annotation[] {
-  return remarksOf(input).flatMap((remark) => annotationsFor(remark, input));
+export function annotationsOf(input: ReportInput, isShown = (_: Remark): boolean => true): Annotation[] {
+  return remarksOf(input)
+    .filter(isShown)
+    .flatMap((remark) => annotationsFor(remark, input));
 }
 
 /** Returns an annotation located at the failed property. Adds a notice at the last action, except for a lasso. */

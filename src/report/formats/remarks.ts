@@ -4,6 +4,7 @@
  */
 
 import type { Ending, Place, TraceStep, Violation } from "../../walk/trace.ts";
+import { assumptionsText } from "../assumptions.ts";
 import { afterLast, NO_FAIR_ACTION, repeats } from "../lasso.ts";
 import { capital } from "../layout.ts";
 import { inNotation } from "../notation.ts";
@@ -25,6 +26,7 @@ export type RemarkKind =
   | WarningKind
   | "not-checked"
   | "types"
+  | "assumed"
   | "stopped"
   | "unexpected";
 
@@ -94,6 +96,9 @@ export function remarksOf({ run, result, expected, allowed = {} }: ReportInput):
     const message = lines(`${title}.`, sentence(run.meanings[name] ?? ""));
     if (level !== null) say({ kind, level, name, title, message, place: location ?? top });
   }
+  const assumed = assumptionsText(run, result);
+  if (assumed !== null)
+    say({ kind: "assumed", level: "notice", title: "The verdict rests on assumptions", message: assumed });
   if (result.stopped !== null) {
     const message = verdictInWords(run, result);
     say({ kind: "stopped", level: "warning", title: "dscheck has no verdict", message });

@@ -81,6 +81,7 @@ const OWN_RULES: Readonly<Record<Exclude<RemarkKind, "violated" | "unreached" | 
     "A property is not checked, because the model's parameters are too small for it.",
     "note",
   ),
+  assumed: rule("dscheck/assumed", "Assumed", "The verdict rests on a claim that is not checked.", "note"),
   stopped: rule(
     "dscheck/no-verdict",
     "No verdict",
@@ -119,7 +120,7 @@ export function sarifDocument(input: ReportInput, identity: "parameters" | "spec
   const { generated, distinct, depth } = result.states;
   const remarks = remarksOf(input);
   // SARIF viewers show every result as a problem, so undecided outcomes become notifications instead.
-  const isResult = ({ kind }: Remark): boolean => kind !== "stopped" && kind !== "not-checked";
+  const isResult = ({ kind }: Remark): boolean => !["stopped", "not-checked", "assumed"].includes(kind);
   const results = remarks.filter(isResult);
   const rules = [...propertyRules(input), ...ownRules(results)];
   const failsOnlyByTypes = typeFailure(run.types) !== null && !remarks.some(({ kind }) => kind === "error");
