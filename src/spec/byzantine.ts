@@ -2,8 +2,13 @@
  * Quorums with Byzantine nodes. The spec declares only the honest nodes. A faulty node has no state and takes no step:
  * it may have signed any vote, so it counts towards every quorum (docs/RECIPES.md).
  */
+import type { SourceLocation } from "./call-site.ts";
 import { RuleError, SpecError } from "./errors.ts";
+import { factsAt } from "./source-facts.ts";
 import { type Id, IdSet } from "./values/ids.ts";
+
+/** For each set of honest nodes that has a quorum test: whether some test counts faulty nodes. */
+const hasFaulty = new WeakMap<IdSet, boolean>();
 
 /**
  * Returns a test for a quorum of `size` nodes, to which the `faulty` nodes add their votes for free. The default size
@@ -27,6 +32,7 @@ export function byzantineQuorum<Node extends Id>(
     throw new SpecError(
       `${call} has the size ${String(size)}; pass an integer from 1 to ${total}, the number of honest and faulty nodes`,
     );
+  if (hasFaulty.get(honest) !== true) hasFaulty.set(honest, faulty > 0);
   return (voters) => {
     const votes = typeof voters === "function" ? honest.count(voters) : voters;
     if (!Number.isInteger(votes) || votes < 0 || votes > honest.size)
@@ -35,4 +41,26 @@ export function byzantineQuorum<Node extends Id>(
       );
     return votes + faulty >= needed;
   };
+}
+
+/**
+ * Returns what a verdict assumes about the quorums of the spec at `place`. Faulty nodes may also stay silent, which the
+ * search never tries. `progress` names the checks that silence could make fail. @internal
+ */
+export function assumedOfQuorums(
+  idSets: readonly IdSet[],
+  place: SourceLocation | null,
+  progress: readonly string[],
+): string[] {
+  const tested = idSets.filter((set) => hasFaulty.has(set));
+  // A spec may create its test only inside an action, which has not run yet.
+  const isUsed =
+    tested.length > 0
+      ? tested.some((set) => hasFaulty.get(set))
+      : factsAt(place)?.words.some(([word]) => word === "byzantineQuorum()");
+  if (!isUsed) return [];
+  return [
+    "no step needs a byzantineQuorum() test to be false",
+    ...(progress.length === 0 ? [] : [`faulty nodes always vote (for ${progress.join(", ")})`]),
+  ];
 }

@@ -17,7 +17,7 @@ export interface SourceFacts {
   /** The parameter and argument names that the spec treats as optional. Reading any other missing name is an error. */
   readonly optionalNames: readonly string[];
   readonly callsWithUndefined: readonly CallRange[];
-  /** The first location of each field name, and of each message type in the form `type: "Ask"`. */
+  /** The first location of each field name, of `byzantineQuorum()`, and of each message type in the form `type: "Ask"`. */
   readonly words: readonly (readonly [word: string, at: Point])[];
   /**
    * Whether side effects in the spec's functions may reveal the order in which a collection is iterated. With

@@ -4,8 +4,9 @@
  */
 import { capital } from "../../report/layout.ts";
 import { type Declared, dependencyText, type RunInfo } from "../../report/run-info.ts";
+import { assumedOfQuorums } from "../../spec/byzantine.ts";
 import { lacksIgnore } from "../../spec/model/declare-actions.ts";
-import type { PropertyDefinition } from "../../spec/model/definitions.ts";
+import { isTemporal, type PropertyDefinition } from "../../spec/model/definitions.ts";
 import { appliedView, type Remark, SEED, type View } from "../../spec/model/front-end.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { membersOf, nameOfId } from "../../spec/values/ids.ts";
@@ -24,6 +25,10 @@ export function runInfo(
 ): RunInfo {
   const { search } = options;
   const { statesMax, depthMax, secondsMax, memoryBytesMax, properties } = search;
+  const assumed = [
+    ...model.assumed,
+    ...assumedOfQuorums(model.idSets, spec.location, progressChecks(model, options)),
+  ];
   return {
     version: packageVersion(),
     spec: spec.name,
@@ -40,7 +45,7 @@ export function runInfo(
     limits: { states: statesMax, depth: depthMax, seconds: secondsMax, memoryBytes: memoryBytesMax },
     selected: properties === null ? null : selectedFrom(model, properties),
     ...(model.reductions.length === 0 ? {} : { reductions: model.reductions }),
-    ...(model.assumed.length === 0 ? {} : { assumed: model.assumed }),
+    ...(assumed.length === 0 ? {} : { assumed }),
     ...(model.givenSteps.length === 0 ? {} : { startAfter: model.givenSteps }),
     ...(model.appliedFaults.length === 0 ? {} : { faults: model.appliedFaults }),
     ...(model.driverHooks && { implementation: model.driverHooks.about }),
@@ -48,6 +53,12 @@ export function runInfo(
     audited: search.audit !== false,
     ...frontEndInfo(file, model, parameters, options),
   };
+}
+
+/** Names the checks of a run that can fail because a step is disabled. */
+function progressChecks(model: Model, { search }: CheckedOptions): string[] {
+  const temporal = model.checkedProperties(search.properties).filter(({ kind }) => isTemporal(kind));
+  return [...temporal.map(({ name }) => name), ...(search.deadlock ? ["the deadlock check"] : [])];
 }
 
 /** Returns the fields of RunInfo that a TLA+ spec or `--refines` adds or overrides. */

@@ -23,6 +23,11 @@ export const names: Rule = (module) => {
       if ((name === "loadEnvFile" || name === "getBuiltinModule") && module.isOwn(node))
         computedImports.add(module.fileOf(node)!.path!);
     },
+    CallExpression({ callee }) {
+      const name = callee.type === "MemberExpression" ? propertyName(callee) : keyName(callee, false);
+      // esbuild may append a number to a name.
+      if (/^byzantineQuorum\d*$/.test(name ?? "")) noteWord("byzantineQuorum()", callee);
+    },
     ImportSpecifier(node) {
       if (keyName(node.imported, false) === "loadEnvFile" && module.isOwn(node))
         computedImports.add(module.fileOf(node)!.path!);
