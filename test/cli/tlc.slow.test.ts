@@ -196,6 +196,22 @@ Falls == <>(x < 0)
   });
 });
 
+test("a run does not pass if its time ends while the spec loads", () => {
+  scratch.write(
+    "SlowStart.tla",
+    `---- MODULE SlowStart ----
+EXTENDS Integers
+VARIABLE x
+ASSUME \\A a, b, c \\in 1..30000 : a + b + c > 1
+Spec == x = 0 /\\ [][x' = 1 - x]_x
+ReachesTwo == <>(x = 2)
+====
+`,
+  );
+  scratch.write("SlowStart.cfg", "SPECIFICATION Spec PROPERTY ReachesTwo");
+  expect(tlc("-Dtlc2.TLC.stopAfter=1 SlowStart").code).toBe(152);
+});
+
 test("-checkpoint does not keep a spec from the ordered search, and says that it has no effect", () => {
   const { code, stderr } = tlc("-checkpoint 60 -deadlock Dial", "INIT Init NEXT Next INVARIANT Shallow");
   expect([code, stderr]).toEqual([0, expect.stringContaining("ignoring -checkpoint")]);

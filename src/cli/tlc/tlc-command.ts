@@ -103,13 +103,15 @@ function walksOf(run: TlcRun, seed: number): Walks {
 
 /** Converts dscheck's exit code to TLC's. They differ for an error in an initial state, and for some stopped runs. */
 function exitCodeOf(
-  { report: { exitCode }, result: { stopped, properties, violations } }: FinishedRun,
+  { report: { exitCode }, result: { stopped, properties, violations, states } }: FinishedRun,
   { given }: TlcRun,
 ): number {
   if (exitCode === EXIT.propertyThrew && violations[0]?.trace.length === 1) return EXIT.actionThrew;
   // At its time limit, TLC still checks temporal properties and the POSTCONDITION, but dscheck does not.
-  // So a run that reaches the time limit exits with 0 only if it has no such property to check.
+  // So a run that reaches the time limit exits with 0 only if it has no such property to check. Without a state,
+  // the run has checked nothing, and may not even have loaded its properties.
   const isTimeUp =
+    states.distinct > 0 &&
     stopped?.by === "seconds" &&
     given.has("-dstopafter") &&
     !properties.some(({ role, kind }) => role || kind === "temporal");
