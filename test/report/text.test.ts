@@ -401,3 +401,14 @@ test("with every state explored, what the violation did not stop is decided", ()
   expect(text).not.toContain("so far");
   expect(text).not.toContain("undecided");
 });
+
+test("a value that a step property read on one side of the step is not shown as a change", () => {
+  const reads: Violation["reads"] = [
+    { what: "floor", side: "before", value: 3, writtenAt: 0 },
+    { what: "limit", side: "after", value: 1, writtenAt: 0 },
+  ];
+  const found = result({ verdict: "violated", violations: [violation({ kind: "step", reads })] });
+  const text = textReport(run(), found, null, PLAIN);
+  expect(text).toContain("floor  3, before the step  (initial value)");
+  expect(text).toContain("limit  1  (initial value)");
+});

@@ -448,11 +448,18 @@ export function readsByPath(reads: readonly ReadValue[]) {
   });
 }
 
+/** Formats a value that a step property read before the step. If it did not read it again, the new value is unknown. */
+function stepReadText(before: ReadValue, after: ReadValue | undefined): string {
+  const was = format(before.value);
+  if (after === undefined) return `${was}, before the step`;
+  const is = format(after.value);
+  return was === is ? `${is}, unchanged` : `${was} -> ${is}`;
+}
+
 /** Returns a row for each value read. For a step property, the values before and after the step share a row. */
 function readRows({ kind, reads, trace }: Violation, compact = false): string[][] {
   return readsByPath(reads).map(({ before, after, last: { what, value, writtenAt } }) => {
-    const [was, is] = [optional(before?.value), optional(after?.value)];
-    const shown = kind !== "step" ? format(value) : was === is ? `${is}, unchanged` : `${was} -> ${is}`;
+    const shown = kind === "step" && before !== undefined ? stepReadText(before, after) : format(value);
     const step = writtenAt === 0 ? undefined : trace.find((one) => one.step === writtenAt);
     const written =
       step === undefined ? "initial value" : `step ${writtenAt}${compact ? "" : `, ${step.action}`}`;
