@@ -1,4 +1,5 @@
 /** Applies a user's refinement map: declares the abstract model, and converts concrete states to its states. */
+
 import { Codec } from "../../engine/parts/codec.ts";
 import type { Spec } from "../../spec/define-spec.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
@@ -6,6 +7,7 @@ import { messageOf, SpecError, ValueError } from "../../spec/errors.ts";
 import { checkOptions } from "../../spec/model/declared.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
+import { readsStoredLinks } from "../../spec/state/messages.ts";
 import type { StateView } from "../../spec/state/state.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 import { type IdSet, indexOfId, membersOf, nameOfId } from "../../spec/values/ids.ts";
@@ -98,7 +100,10 @@ export function mappingOf(map: Refinement, concrete: Model, values: Values, abst
       throw wrong(
         `must give ${variable.name} as a function of the ${variable.owners.map(({ name }) => name).join(" and the ")}`,
       );
-    const part = owners.length === 0 ? value : (value as (...owners: unknown[]) => unknown)(...owners);
+    // Both specs store a message without a sender on the link from its receiver to itself.
+    const part = readsStoredLinks.during(variable.role === "mailbox", () =>
+      owners.length === 0 ? value : (value as (...owners: unknown[]) => unknown)(...owners),
+    );
     if (part === undefined && !variable.holdsUndefined)
       throw wrong(`gives no value for ${variable.describe(slot)}, a variable of ${abstract.name}`);
     try {

@@ -7,4 +7,6 @@ export const AUDIT = controlRange(5, {
   crossChecked: 1,
   /** The number of digests of a real library that workers have claimed for the audit. */
   digests: 2,
+  /** One bit for each network whose messages the spec has asked for by sender; see senders.ts. */
+  askedBySender: 3,
 });

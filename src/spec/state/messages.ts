@@ -1,6 +1,7 @@
 /** Messages as a spec gives them to a State, and the collections of messages that it gets back. */
 import { Map as ImmutableMap, is, isRecord } from "immutable";
 import { RuleError } from "../errors.ts";
+import { Scoped } from "../scoped.ts";
 import { Unordered } from "../values/unordered.ts";
 import { isPlainObject, isValueObject, value } from "../values/value.ts";
 import type { StateVariable } from "./state-variable.ts";
@@ -17,6 +18,9 @@ export function messagesIn(sent: Sent<Addressed>): readonly Addressed[] {
     ? [...(sent as Iterable<Addressed>)]
     : [sent as Addressed];
 }
+
+/** While true, asking for one sender's messages returns the link as it is stored, so that no message is left out. */
+export const readsStoredLinks = new Scoped(false);
 
 /** Returns the slot of the link that holds a message (see state-variable.ts). */
 export function locateMessage(variable: StateVariable, message: Addressed): number {

@@ -107,6 +107,8 @@ export class StateVariable {
   readonly rules: NetworkRules | null;
   /** For a network: its `m.ignore` tests, set when the model is sealed; null if it has none. */
   ignoring: Ignoring<StateVariable> | null = null;
+  /** For a network: called when the spec asks for the messages of one sender (search/audit/senders.ts). */
+  onAskedBySender: (() => void) | null = null;
   /** For a network: the budgets that its losses and duplicates spend. */
   readonly faultBudgets: StateVariable[] = [];
   readonly limit: number;

@@ -11,7 +11,15 @@ import { type Id, type IdSet, membersOf } from "../values/ids.ts";
 import { INSPECT } from "../values/printing.ts";
 import { show } from "../values/show.ts";
 import { value } from "../values/value.ts";
-import { asValue, findingLiterals, locateMessage, mailboxOf, messagesIn, type Sent } from "./messages.ts";
+import {
+  asValue,
+  findingLiterals,
+  locateMessage,
+  mailboxOf,
+  messagesIn,
+  readsStoredLinks,
+  type Sent,
+} from "./messages.ts";
 import { persistentPart } from "./restart.ts";
 import {
   type ChangeEvent,
@@ -195,6 +203,8 @@ export class State implements StateView {
     if (from === undefined)
       return findingLiterals(mailboxOf(membersOf(kind.owners[0]).map(linkFrom)), ["has", "get"]);
     const link = linkFrom(from);
+    if (readsStoredLinks.value) return findingLiterals(link, ["has", "get"]);
+    kind.onAskedBySender?.();
     // The link from the receiver to itself also holds the messages without a sender.
     const messages = from === to ? link.filter((_, message) => message.from === from) : link;
     return findingLiterals(messages, ["has", "get"]);
