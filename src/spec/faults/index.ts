@@ -112,6 +112,7 @@ export const FAULT_ACTIONS: readonly string[] = [
   "Heal",
   "CutOneWay",
   "HealLinks",
+  "HealOneLink",
   "Disconnect",
   "Lose",
   "Duplicate",

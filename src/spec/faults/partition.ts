@@ -2,6 +2,7 @@
  * Partitions. Messages across a partition stay in flight, and may arrive after it heals. They are not dropped, because
  * late messages expose bugs, and a message that is never delivered already models a loss. There is one partition at a
  * time, and healing costs no budget. Clients and other non-nodes on a network are also assigned to a side.
+ * One-way partitions overlap freely, with each other and with a partition.
  */
 import { Set as ImmutableSet } from "immutable";
 import type { State } from "../state/state.ts";
@@ -67,6 +68,12 @@ export function declareOneWayPartition(m: Declares, environment: Environment, bu
     );
   }
   m.action("HealLinks", {}, (s) => !s.get(cut).isEmpty() && s.set(cut, ImmutableSet()));
+  // The link that was cut first may heal first. With a single cut link, that step is HealLinks.
+  if (budget.limit > 1)
+    m.action("HealOneLink", {}, (s) => {
+      const links = s.get(cut);
+      return links.size > 1 && [...links].map((link) => s.set(cut, links.delete(link)));
+    });
   noteScope(environment, budget);
 }
 
