@@ -130,8 +130,10 @@ export function declareCluster(m: Model, nodes: IdSet<Node>, given: ClusterOptio
   const has = (...names: readonly string[]): boolean =>
     hasFault(faults ?? {}, ...names) || names.some((name) => m.hasFault(name));
   const { unreduced = "nothing", ghosts = true, heartbeats = true, entriesMax = 1 } = options;
+  const losesData =
+    has("amnesia", "corruption") || m.hasFaultAction("amnesia") || m.hasFaultAction("corruption");
   // A server that comes back with an empty or corrupt disk violates the paper's rule for restarts.
-  const broken: (keyof Rules)[] = has("amnesia", "corruption") ? ["restarted"] : [];
+  const broken: (keyof Rules)[] = losesData ? ["restarted"] : [];
   const changed = (Object.keys(options.rules) as (keyof Rules)[]).filter(
     (name) => !isOfPaper(options.rules, name),
   );
@@ -185,7 +187,8 @@ export function declareCluster(m: Model, nodes: IdSet<Node>, given: ClusterOptio
       );
     return declareTermsUntilReused(m);
   })();
-  const restarts = options.restarts === true || has("restart", "powerLoss", "amnesia", "corruption");
+  const restarts =
+    options.restarts === true || losesData || has("restart", "powerLoss") || m.hasFaultAction("restart");
   declareIgnored(m, { server, net, rules, grounds, restarts, ofFeatures: added.ignores });
   declareGrounds(m, grounds);
   // A voter never sends a refusal in the candidate's own term, even with the reduction `refusals` off. A feature's

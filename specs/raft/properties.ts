@@ -244,7 +244,12 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
       (before, after, { i }) => commitOf(before, i) <= commitOf(after, i),
       {
         meaning: "a server's commitIndex never decreases, except in a restart",
-        except: [...(p.restart > 0 ? ["Restart"] : []), ...((p.powerLoss ?? 0) > 0 ? ["LosePower"] : [])],
+        except: [
+          ...(p.restart > 0 ? ["Restart"] : []),
+          ...((p.powerLoss ?? 0) > 0 ? ["LosePower"] : []),
+          "Corrupt",
+        ],
+        exceptFaults: ["restart", "amnesia"],
       },
     );
 

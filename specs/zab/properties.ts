@@ -136,7 +136,8 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
     (before, after, { i }) => before.get(server, i).delivered <= after.get(server, i).delivered,
     {
       meaning: "a server's count of delivered transactions never decreases, except in a restart",
-      except: p.restart > 0 ? ["Restart"] : [],
+      except: ["Corrupt"],
+      exceptFaults: ["restart", "amnesia"],
     },
   );
 

@@ -101,7 +101,8 @@ export function declareModules(
     // snapshots, which has to be able to stop a leader from streaming entries.
     p.pipelining && pipelining,
     p.conflictHints && conflictHints,
-    p.snapshots && snapshots(p.maxSnapshots, hasFault(p, "restart", "powerLoss")),
+    p.snapshots &&
+      snapshots(p.maxSnapshots, hasFault(p, "restart", "powerLoss") || m.hasFaultAction("restart")),
     p.leaderWrites && leaderWrites(p.writeError),
     propose && configurations(p.outsiders, p.learners),
     propose && p.singleChanges && singleChanges(propose),

@@ -1,3 +1,6 @@
+import { didYouMean } from "../did-you-mean.ts";
+import { SpecError } from "../errors.ts";
+
 /** The kinds of fault. A faulty step carries its kind, so that reports need not guess it from the action's name. */
 export const FAULT_KINDS = [
   "crash",
@@ -29,4 +32,10 @@ export function kindOf({
 
 export function isRestart(kind: FaultKind | null): boolean {
   return kind === "restart" || kind === "amnesia";
+}
+
+/** Refuses a misspelt kind. `where` names the declaration. */
+export function checkFaultKind(where: string, kind: FaultKind): void {
+  if (!FAULT_KINDS.includes(kind))
+    throw new SpecError(`${where}: unknown fault kind ${kind}${didYouMean(String(kind), FAULT_KINDS)}`);
 }

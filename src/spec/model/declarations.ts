@@ -4,6 +4,7 @@ import { RuleError } from "../errors.ts";
 import type { AppliedFault } from "../faults/applied.ts";
 import type { Clocks, Environment, OwnVariable } from "../faults/environment.ts";
 import type { StandardFaultName } from "../faults/index.ts";
+import { kindOf } from "../faults/kinds.ts";
 import { Scoped } from "../scoped.ts";
 import type { IgnoreOff } from "../state/ignoring.ts";
 import type { Outcome, State } from "../state/state.ts";
@@ -92,14 +93,24 @@ export class Declarations {
   /** @internal */
   readonly building = new Building();
 
-  /** Answers `m.hasProperty()` and `m.hasFault()` from the declarations so far. @internal */
-  readonly declared: Answers = (question, name) =>
-    question === "hasProperty"
-      ? this.properties.some((one) => one.name === name && (one.kind === "invariant" || one.kind === "step"))
-      : (this.building.faults?.limits.get(name as StandardFaultName) ?? 0) > 0 ||
-        this.variables.some((variable) => variable.fault && variable.name === name && variable.limit > 0);
+  /** Answers questions such as `m.hasProperty()` from the declarations so far. @internal */
+  readonly declared: Answers = (question, name) => {
+    switch (question) {
+      case "hasProperty":
+        return this.properties.some(
+          (one) => one.name === name && (one.kind === "invariant" || one.kind === "step"),
+        );
+      case "hasFault":
+        return (
+          (this.building.faults?.limits.get(name as StandardFaultName) ?? 0) > 0 ||
+          this.variables.some((variable) => variable.fault && variable.name === name && variable.limit > 0)
+        );
+      case "hasFaultAction":
+        return this.actions.some((action) => action.transport === null && kindOf(action) === name);
+    }
+  };
 
-  /** Answers `m.hasProperty()` and `m.hasFault()` as the finished model would (lookahead.ts). @internal */
+  /** Answers these questions as the finished model would (lookahead.ts). @internal */
   lookahead: Answers = this.declared;
 
   /** An alias of `slotCount`, kept because released types use this name. @internal */

@@ -2,7 +2,7 @@
 import { callSite } from "../call-site.ts";
 import { didYouMean } from "../did-you-mean.ts";
 import { SpecError } from "../errors.ts";
-import { FAULT_KINDS } from "../faults/kinds.ts";
+import { checkFaultKind } from "../faults/kinds.ts";
 import type { IgnoreOff } from "../state/ignoring.ts";
 import type { StateVariable } from "../state/state-variable.ts";
 import { membersOf } from "../values/ids.ts";
@@ -73,8 +73,7 @@ function add(
   action: Pick<ActionDefinition, "name" | "bindings" | "computed" | "receive" | "run">,
 ): void {
   const { name } = action;
-  if (typeof fault === "string" && !FAULT_KINDS.includes(fault))
-    throw new SpecError(`${name}: unknown fault kind ${fault}${didYouMean(fault, FAULT_KINDS)}`);
+  if (typeof fault === "string") checkFaultKind(name, fault);
   const actors: readonly string[] = typeof by === "string" ? [by] : (by ?? []);
   const unknown = actors.find((actor) => !parameters.includes(actor));
   if (unknown !== undefined)

@@ -128,6 +128,8 @@ export interface PropertyDefinition {
   readonly whyVacuous?: string;
   /** The actions that are exempt from a step property. */
   readonly except: readonly string[];
+  /** The kinds of fault whose actions are added to `except` when the model is sealed. */
+  readonly exceptFaults?: readonly FaultKind[];
   /** The only actions that a step property applies to; null for all that are not in `except`. */
   readonly only: readonly string[] | null;
   /** The name of the `m.feature()` that declared the property, or null. */

@@ -1,10 +1,10 @@
 /**
- * Lets a spec ask about later declarations, with `m.hasProperty` and `m.hasFault`. The first answers are guesses. If
+ * Lets a spec ask about later declarations, as with `m.hasProperty`. The first answers are guesses. If
  * the finished model contradicts a guess, the model is declared again with the corrected answers.
  */
 import { SpecError } from "../errors.ts";
 
-export type Question = "hasProperty" | "hasFault";
+export type Question = "hasProperty" | "hasFault" | "hasFaultAction";
 export type Answers = (question: Question, name: string) => boolean;
 
 /** How often a model may be declared again. A corrected answer can make the spec ask a new question, and so on. */

@@ -2,11 +2,13 @@
  * The language of specs. A spec's `model` function receives a Model, and calls its methods to declare ids, state
  * variables, actions and properties. Features are plain functions that take the model and some variables.
  */
+
 import { callSite } from "../call-site.ts";
 import { RuleError, SpecError } from "../errors.ts";
 import { addFaults, type FaultBudgets, possibleFaults, setFaults } from "../faults/add-faults.ts";
 import type { Environment } from "../faults/environment.ts";
 import type { StandardFaultName } from "../faults/index.ts";
+import { checkFaultKind, type FaultKind } from "../faults/kinds.ts";
 import { addTransport } from "../faults/transport.ts";
 import { requirePatches } from "../patch-hooks.ts";
 import type { IgnoreOff } from "../state/ignoring.ts";
@@ -307,6 +309,12 @@ export class Model extends PropertyMethods {
   /** Returns whether this fault has a budget above 0 in `--faults`, or in any `m.faults` or `m.faultBudget` call. */
   hasFault(name: string): boolean {
     return this.#ask("hasFault", name);
+  }
+
+  /** Returns whether the spec declares an action of its own with this kind of fault, before or after this call. */
+  hasFaultAction(kind: FaultKind): boolean {
+    checkFaultKind("m.hasFaultAction()", kind);
+    return this.#ask("hasFaultAction", kind);
   }
 
   /** States a claim that the model relies on but no property checks. The report prints it when the properties hold. */

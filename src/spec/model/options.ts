@@ -61,6 +61,8 @@ export interface PremiseOptions<R extends Ranges> extends InvariantOptions {
 export interface StepOptions extends InvariantOptions {
   /** The names of actions whose steps are exempt from the property. */
   readonly except?: readonly string[];
+  /** Also exempts every action of these kinds of fault, whatever its name. */
+  readonly exceptFaults?: readonly FaultKind[];
   /** The names of the only actions whose steps the property applies to. */
   readonly only?: readonly string[];
 }

@@ -1,6 +1,7 @@
 /** The methods of a Model that declare properties. */
 
 import { SpecError } from "../errors.ts";
+import { checkFaultKind } from "../faults/kinds.ts";
 import { addLinearizable, type Operations } from "../linearizable/declare.ts";
 import type { AnyObject } from "../linearizable/monitor.ts";
 import type { BlockingObject } from "../linearizable/objects.ts";
@@ -53,11 +54,13 @@ export class PropertyMethods extends Declarations {
   ): void;
   stepProperty(name: string, ...rest: readonly unknown[]): void {
     const [ranges, step, options] = withRanges<[PropertyDefinition["step"], StepOptions?]>(rest);
-    const known = ["except", "only", "meaning"];
+    const known = ["except", "exceptFaults", "only", "meaning"];
     checkDeclaration({ method: "stepProperty", name, run: step, options, known });
     if (options?.except !== undefined && options.only !== undefined)
       throw new SpecError(`${name}: the option "except" cannot be combined with "only"; remove one`);
-    const steps = { except: options?.except ?? [], only: options?.only ?? null };
+    const exceptFaults = [options?.exceptFaults ?? []].flat();
+    for (const kind of exceptFaults) checkFaultKind(name, kind);
+    const steps = { exceptFaults, except: options?.except ?? [], only: options?.only ?? null };
     addProperty(this, { name, kind: "step", step, ...steps }, ranges, options);
   }
 

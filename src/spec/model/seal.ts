@@ -3,13 +3,14 @@ import { isRecord } from "immutable";
 import { didYouMean } from "../did-you-mean.ts";
 import { SpecError } from "../errors.ts";
 import { declareFaults, isLeftOut } from "../faults/add-faults.ts";
+import { kindOf } from "../faults/kinds.ts";
 import { assumedOfRestarts } from "../faults/own-faults.ts";
 import type { StateVariable } from "../state/state-variable.ts";
 import { takeOrderRead } from "../values/order-reads.ts";
 import { noteDeclaring } from "../values/unordered.ts";
 import type { Declarations } from "./declarations.ts";
 import { receiverVariables } from "./declare-actions.ts";
-import { isTemporal } from "./definitions.ts";
+import { isTemporal, type PropertyDefinition } from "./definitions.ts";
 
 /** The search stores the ordinal of an action in 16 bits. */
 const ACTIONS_MAX = 65_536;
@@ -45,14 +46,22 @@ export function seal(model: Declarations): void {
           `${property.name}: the option "${property.only === null ? "except" : "only"}" names the action ${name}, which does not exist`,
         );
   for (const [at, property] of model.properties.entries())
-    if (property.only !== null)
-      model.properties[at] = {
-        ...property,
-        except: model.actions.map(({ name }) => name).filter((name) => !property.only!.includes(name)),
-      };
+    if (property.only !== null || property.exceptFaults?.length)
+      model.properties[at] = { ...property, except: exemptActions(model, property) };
   checkReductions(model);
   checkFairness(model);
   building.isOver = true;
+}
+
+/** Returns the names of the actions to which a step property does not apply. */
+function exemptActions(
+  { actions }: Declarations,
+  { except, exceptFaults = [], only }: PropertyDefinition,
+): string[] {
+  const isExempt = (name: string): boolean => (only === null ? except.includes(name) : !only.includes(name));
+  return actions
+    .filter((action) => isExempt(action.name) || exceptFaults.some((kind) => kind === kindOf(action)))
+    .map(({ name }) => name);
 }
 
 /** Refuses a persistent field that the record does not have. A misspelt field would silently be lost in a crash. */

@@ -1,0 +1,113 @@
+/** Fault actions that a spec writes itself, at a node that has crashed. outside/ compares them with the built-in faults. */
+import { afterEach, expect, test } from "vitest";
+import type { Model, State } from "../../../src/index.ts";
+import { takeSpecError } from "../../../src/spec/errors.ts";
+import type { Id } from "../../../src/spec/values/ids.ts";
+import { explore, modelOf } from "../../support/engine.ts";
+
+afterEach(() => void takeSpecError());
+
+function declareNodes(m: Model) {
+  const nodes = m.scalarset("node", 2);
+  const hit = m.perNode<Id, boolean>("hit", nodes, false);
+  const environment = m.faults(nodes, { crash: 1 });
+  m.action("Work", { i: nodes }, (s, { i }) => s.set(hit, i, false));
+  m.stepProperty(
+    "StaysDown",
+    { i: nodes },
+    (before, after, { i }) => !environment.isDown(before, i) || environment.isDown(after, i),
+  );
+  m.stepProperty(
+    "Untouched",
+    { i: nodes },
+    (before, after, { i }) => !environment.isDown(before, i) || before.get(hit, i) === after.get(hit, i),
+  );
+  const strike = (s: State, { i }: { i: Id }): State => s.set(hit, i, true);
+  const strikeAll = (s: State): State => nodes.toSet().reduce((next, i) => strike(next, { i }), s);
+  return { nodes, hit, environment, strike, strikeAll };
+}
+
+type Declare = (m: Model, declared: ReturnType<typeof declareNodes>) => void;
+const modelWith = (declare: Declare): Model => modelOf((m) => declare(m, declareNodes(m)));
+
+function violatedWith(declare: Declare): string[] {
+  const { violations } = explore(modelWith(declare), { deadlock: false, keepGoing: true });
+  return violations.map(({ property }) => property).sort();
+}
+
+const RETURNS = ["StaysDown", "Untouched"];
+
+test.each([
+  ["Reboot", "restart", RETURNS],
+  ["Wipe", "amnesia", RETURNS],
+  ["Restart", true, RETURNS],
+  ["FlipBit", "corruption", ["Untouched"]],
+  ["SetClock", "clock-jump", ["Untouched"]],
+  ["FailWrite", "write-error", []],
+  ["Stop", "crash", []],
+  ["GiveUp", true, []],
+] as const)("%s with the fault %s violates %j", (name, fault, violated) => {
+  expect(violatedWith((m, { nodes, strike }) => m.action(name, { i: nodes }, strike, { fault }))).toEqual(
+    violated,
+  );
+});
+
+test("a restart of a Set of nodes brings them back", () => {
+  const declare: Declare = (m, { nodes, strikeAll }) =>
+    m.action("Outage", { all: [nodes.toSet()] }, strikeAll, { fault: "restart" });
+  expect(violatedWith(declare)).toEqual(RETURNS);
+});
+
+test("a restart that names no node is refused, unless it says so", () => {
+  const outage = (options: { by?: null }) =>
+    violatedWith((m, { strikeAll }) => m.action("Outage", strikeAll, { fault: "restart", ...options }));
+  expect(outage({ by: null })).toEqual(["Untouched"]);
+  expect(() => outage({})).toThrow("does not say which nodes restart");
+});
+
+test("a crashed node receives no message, even if that would restart it", () => {
+  const declare: Declare = (m, { nodes, strike }) => {
+    const net = m.network<{ to: Id }>("net", nodes, { kind: "set" });
+    m.action("Send", { to: nodes }, (s, { to }) => s.send(net, { to }));
+    m.receive("Panic", net, (s, { to }) => strike(s, { i: to }), { fault: "restart" });
+  };
+  expect(violatedWith(declare)).toEqual([]);
+});
+
+test("asFault may interrupt a step with a restart, but may not be the whole action", () => {
+  const write = (others: (s: State) => State[]) =>
+    violatedWith((m, { nodes, strike }) =>
+      m.action("Write", { i: nodes }, (s, node) => [...others(s), strike(s, node).asFault("restart")]),
+    );
+  expect(write((s) => [s])).toEqual([]);
+  expect(() => write(() => [])).toThrow('Add the action option { fault: "restart" }');
+});
+
+test("the verdict names an action that only looks like a restart", () => {
+  const { assumed } = modelWith((m, { nodes, strike }) => {
+    m.action("Reboot", { i: nodes }, strike, { fault: true });
+    m.action("RestartNode", { i: nodes }, strike, { fault: "restart" });
+    m.action("RecoverLog", { i: nodes }, strike);
+  });
+  expect(assumed).toEqual([expect.stringMatching(/^Reboot brings no crashed node back/)]);
+});
+
+test("exceptFaults and hasFaultAction find a later action by its kind", () => {
+  let answers: boolean[] = [];
+  const { properties } = modelWith((m, { nodes, strike }) => {
+    answers = [m.hasFaultAction("restart"), m.hasFaultAction("crash")];
+    m.stepProperty("Calm", () => true, { except: ["Work"], exceptFaults: ["restart", "crash"] });
+    m.action("Reboot", { i: nodes }, strike, { fault: "restart" });
+    m.action("Wipe", { i: nodes }, strike, { fault: "amnesia" });
+  });
+  expect(answers).toEqual([true, false]);
+  expect(properties.at(-1)?.except).toEqual(["Work", "Reboot", "Crash"]);
+});
+
+test("a misspelt kind of fault is refused", () => {
+  const kind = "restrat" as never;
+  expect(() => modelWith((m) => m.hasFaultAction(kind))).toThrow("unknown fault kind restrat");
+  expect(() => modelWith((m) => m.stepProperty("Calm", () => true, { exceptFaults: [kind] }))).toThrow(
+    "Calm: unknown fault kind",
+  );
+});
