@@ -29,9 +29,9 @@ import { connectInProcess } from "./in-process.ts";
 import { CRASHED, NodeGraph, prepareShared, type Step } from "./node-graph.ts";
 import { startDriver } from "./process.ts";
 import { type Connection, Driver } from "./protocol.ts";
+import { type NodeValue, viewOf, visibleFieldsOf } from "./views.ts";
 
 type Options = ImplementationOptions<Id, object, object>;
-type NodeValue = { readonly [HIDDEN]: string; readonly [field: string]: unknown };
 
 /** The driver processes of this thread. A thread may declare a model several times. */
 const processes = new Map<string, Connection>();
@@ -41,11 +41,6 @@ function stateValue(json: unknown): unknown {
   if (Array.isArray(json)) return List(json.map(stateValue));
   if (!isFields(json)) return json;
   return value(Object.fromEntries(Object.entries(json).map(([name, one]) => [name, stateValue(one)])));
-}
-
-function viewOf(node: NodeValue): object {
-  const names = Object.keys(node).filter((name) => name !== HIDDEN);
-  return value(Object.fromEntries(names.map((name) => [name, node[name]])));
 }
 
 /** Connects to the driver. `file` is the spec's bundle. */
@@ -108,14 +103,17 @@ function declare(m: Model, name: string, nodes: IdSet, options: Options): Implem
   const restart = (before: NodeValue): NodeValue =>
     hasCrashed(before)
       ? before
-      : nodeAfter(silent(graph.step(before[HIDDEN], driver.input("restart")), "restart"), viewOf(before));
+      : nodeAfter(
+          silent(graph.step(before[HIDDEN], driver.input("restart")), "restart"),
+          visibleFieldsOf(before),
+        );
   const initial = (i: Id): NodeValue => nodeAfter(silent(graph.resets[members.indexOf(i)], "reset"));
   const variable = m.perNode(name, nodes, initial, { persistent: restart });
 
   const take = (s: State, node: Id, command: string): State => {
     const old = s.get(variable, node);
     if (hasCrashed(old)) return s;
-    const [before, step] = [viewOf(old), graph.step(old[HIDDEN], command)];
+    const [before, step] = [viewOf(node, old), graph.step(old[HIDDEN], command)];
     const made = nodeAfter(step, before);
     const sent = step.result.sent.map((message) => {
       const { wire: _, ...shown } = message;
@@ -125,7 +123,7 @@ function declare(m: Model, name: string, nodes: IdSet, options: Options): Implem
     const next = s.set(variable, node, made).send(network, ...sent);
     if (observe === undefined || hasCrashed(made)) return next;
     const outputs = step.result.outputs.map(stateValue) as object[];
-    const observed = observe(next, { node, before, after: viewOf(made), outputs });
+    const observed = observe(next, { node, before, after: viewOf(node, made), outputs });
     if (typeof observed === "object" && observed !== null) return observed;
     throw new RuleError("observe must return a state");
   };
@@ -167,7 +165,7 @@ function declare(m: Model, name: string, nodes: IdSet, options: Options): Implem
       // An action could mistake the unchanged view for a refused input, and drop the state that has the crash.
       const isNew = State.operationsOf(s as State).some(({ operand }) => operand === now);
       if (isNew && hasCrashed(now)) assert(false, `the library crashed: ${now.crashed}`);
-      return viewOf(now);
+      return viewOf(node, now);
     },
   };
 }
