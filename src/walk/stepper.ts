@@ -32,6 +32,7 @@ import type { Operation, StateView } from "../spec/state/state.ts";
 import { Disabled, SENDING, type StateVariable } from "../spec/state/state-variable.ts";
 import { withNames } from "../spec/values/ids.ts";
 import { cached } from "../util/maps.ts";
+import { startsOf } from "./starts.ts";
 import { actionText, boundText, messageToItf, stateToItf } from "./step-text.ts";
 import type { ItfState, TraceMessage } from "./trace.ts";
 
@@ -115,6 +116,15 @@ export class Stepper {
    * that leads to them.
    */
   initialStates(onGiven: (step: Successor, at: number) => void = () => {}): Parts[] {
+    const { givenSteps, arrangedSets } = this.model;
+    const declared = this.declaredStates();
+    // The given steps name ids, so one order of arranged ids no longer represents the others.
+    const starts = givenSteps.length > 0 && arrangedSets.size > 0 ? startsOf(this, declared) : declared;
+    return givenSteps.reduce((from, step, at) => this.#given(from, step, at, onGiven), starts);
+  }
+
+  /** Returns the initial states before the steps of `m.startAfter`. */
+  declaredStates(): Parts[] {
     const first = this.#variableAt.map((kind, slot) => {
       const operand = initialPart(kind, slot);
       return this.#stored(operand, { kind, slot, code: "assign", operand }, "initial state");
@@ -132,10 +142,7 @@ export class Stepper {
           return made;
         }),
       );
-    return this.model.givenSteps.reduce(
-      (from, step, at) => this.#given(from, step, at, onGiven),
-      states.map((parts) => this.#settled(parts).parts),
-    );
+    return states.map((parts) => this.#settled(parts).parts);
   }
 
   /** Takes one `m.startAfter` step from each state in `from` that enables it, and returns the next states. */

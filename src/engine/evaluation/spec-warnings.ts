@@ -24,8 +24,8 @@ import { partsOf, Recorder } from "./observe.ts";
 export const VALUES_MAX = 2_000;
 
 export interface SpecWarning {
-  readonly kind: "field" | "unreceived" | "unsent" | "outside" | "mailbox";
-  /** The name of a state variable. For "outside" it names a module variable, for "unsent" and "mailbox" an action. */
+  readonly kind: "field" | "unreceived" | "unsent" | "outside" | "mailbox" | "arrange";
+  /** A state variable; a module variable for "outside", an action for "unsent" and "mailbox", ids for "arrange". */
   readonly name: string;
   /** The text of the warning, without a final full stop. */
   readonly message: string;
@@ -60,7 +60,14 @@ export function specWarningsIn(
     ...specWarnings,
     ...missedFields(model, (variable) => valuesIn.get(variable)!),
     ...model.actions.filter(missesMessage).map(mailboxSlip),
+    ...arrangeSlips(model),
   ];
+}
+
+function arrangeSlips({ arrangements: { doubtful } }: Model): SpecWarning[] {
+  if (doubtful === null) return [];
+  const { set, message, location } = doubtful;
+  return [{ kind: "arrange", name: set, message: `The spec ${message}`, location }];
 }
 
 function mailboxSlip({ name, receive, location }: ActionDefinition): SpecWarning {

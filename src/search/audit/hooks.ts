@@ -6,6 +6,7 @@ import { RESTART_PLACE } from "../../engine/ignore/ignore-watch.ts";
 import type { Learner } from "../../engine/ignore/learner.ts";
 import { STOP } from "../../engine/stop.ts";
 import { CONTROL } from "../../engine/store/memory.ts";
+import { auditArrangement } from "../../guard/audit/arranged-starts.ts";
 import { Audit } from "../../guard/audit/audit.ts";
 import { AuditPlan } from "../../guard/audit/audit-plan.ts";
 import { auditContext, sortedText } from "../../guard/audit/audited-evaluation.ts";
@@ -91,10 +92,16 @@ export class AuditHooks {
   /** Builds the initial states a second time, and records a spec error if they differ. */
   checkInitialStates(states: Int32Array[]): void {
     if (this.audit === null || this.#engine.transitions.plain?.isOn === true) return;
+    this.checkArrangement();
     if (sortedText(states) === sortedText(initialStates(this.#engine, true))) return;
     const message =
       "initial state: a second evaluation gave different initial states; the code that creates them must not read time, Math.random, module variables or the order of unordered collections";
     this.#specErrors.note(-1, new RuleError(message));
+  }
+
+  /** Throws if one order of `arrange` is not enough. A resumed search calls this too, and so regains its warning. */
+  checkArrangement(): void {
+    if (this.audit !== null) auditArrangement(this.#engine.values.declared);
   }
 
   noteInitialState(ids: Int32Array): void {

@@ -31,6 +31,7 @@ export function resume(context: WorkerContext, schema: CheckpointSchema, checkpo
   } catch (error) {
     throw asCheckpointError(options.checkpoint!.directory, error as Error);
   }
+  context.audit.checkArrangement();
   if (context.isOnDisk) {
     control[BFS.statesMax] = 0;
     context.enter(

@@ -11,6 +11,7 @@ import type { Outcome, State } from "../state/state.ts";
 import type { StateVariable } from "../state/state-variable.ts";
 import type { Bound } from "../state/variables.ts";
 import type { IdSet } from "../values/ids.ts";
+import { Arrangements } from "./arrange.ts";
 import type {
   ActionDefinition,
   FairnessDefinition,
@@ -75,6 +76,8 @@ export class Declarations {
   readonly givenSteps: string[] = [];
   /** The id sets that `m.initial()` callbacks passed to `arrange`. Filled as initial states are computed. @internal */
   readonly arrangedSets = new Set<IdSet>();
+  /** @internal */
+  readonly arrangements = new Arrangements(this.idSets, this.arrangedSets);
   /** Whether the spec calls `m.initial()`. @internal */
   hasInitial = false;
   /** Null unless the spec calls `m.implementation()`. @internal */

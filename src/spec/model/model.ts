@@ -4,7 +4,7 @@
  */
 
 import { callSite } from "../call-site.ts";
-import { RuleError, SpecError } from "../errors.ts";
+import { SpecError } from "../errors.ts";
 import { addFaults, type FaultBudgets, possibleFaults, setFaults } from "../faults/add-faults.ts";
 import type { Environment } from "../faults/environment.ts";
 import type { StandardFaultName } from "../faults/index.ts";
@@ -28,17 +28,10 @@ import type {
   TypeOf,
 } from "../state/variables.ts";
 import type { AnyOf } from "../values/any-of.ts";
-import {
-  type Id,
-  IdSet,
-  ModelValue,
-  membersOf,
-  OrderedId,
-  OrderedIdSet,
-  type OrderedIds,
-} from "../values/ids.ts";
+import { type Id, IdSet, ModelValue, OrderedId, OrderedIdSet, type OrderedIds } from "../values/ids.ts";
 import { takeOrderRead } from "../values/order-reads.ts";
 import { noteDeclaring } from "../values/unordered.ts";
+import type { Arrange } from "./arrange.ts";
 import { addClocks, type Clock, type ClockOptions } from "./clock.ts";
 import { expectDeclaring } from "./declarations.ts";
 import { addAction, addFairness, addIgnore, addReceive, switchIgnoreOff } from "./declare-actions.ts";
@@ -64,9 +57,6 @@ import type {
   Ranges,
 } from "./ranges.ts";
 import { seal } from "./seal.ts";
-
-/** Returns the members of an id set in an arbitrary order. By symmetry, one order represents all others. */
-export type Arrange = <Member extends Id>(ids: IdSet<Member>) => readonly Member[];
 
 export class Model extends PropertyMethods {
   /** @internal */
@@ -231,15 +221,7 @@ export class Model extends PropertyMethods {
   initial(make: (state: State, arrange: Arrange) => Outcome): void {
     expectDeclaring(this, "initial states");
     this.hasInitial = true;
-    const arrange: Arrange = (ids) => {
-      this.arrangedSets.add(ids);
-      // Ordered ids have no symmetry, so the states of the other orders would be missed.
-      if (!ids.ordered) return membersOf(ids);
-      throw new RuleError(
-        `calls arrange() on ${ids.name}, but arrange() requires a scalarset, not ordered ids; return one state for each of ${ids.name}.permutations() instead`,
-      );
-    };
-    this.initializers.push((state) => make(state, arrange));
+    this.initializers.push(this.arrangements.initializerOf(make));
   }
 
   /**
