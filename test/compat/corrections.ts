@@ -16,6 +16,12 @@ const IGNORE_IS_OFF =
   "Its lemmas read the mailboxes, so m.ignore is off; the release counts the same with unreduced=ignored.";
 
 export const CORRECTIONS: readonly Correction[] = [
+  {
+    program: "r2/reference/starts-examples.ts",
+    now: { states: 488 },
+    reason:
+      "The release took the steps of m.startAfter from only one of the two rings that arrange stands for.",
+  },
   { program: "r4/specs/raft.ts", now: { states: 9740, depth: 19 }, reason: IGNORE_IS_OFF },
   { program: "r4/specs/raft-modules.ts", now: { states: 9740, depth: 19 }, reason: IGNORE_IS_OFF },
   { program: "r4/specs/raft-leases.ts", now: { states: 10376, depth: 19 }, reason: IGNORE_IS_OFF },
