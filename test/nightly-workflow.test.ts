@@ -31,6 +31,14 @@ test("it runs the full form of the tests, every recorded model, and every file o
   expect(files.filter((name) => !filters.some((filter) => name.includes(filter)))).toEqual([]);
 });
 
+test("it provides TLC to the tests that compare with it", () => {
+  const command = commands.find((one) => one.includes("export TLA2TOOLS"));
+  for (const file of ["test/tla/tlc.test.ts", "test/tla/temporal/tlc.test.ts"]) {
+    expect(readFileSync(join(ROOT, file), "utf8")).toContain("TLA2TOOLS");
+    expect(command).toContain(file);
+  }
+});
+
 test("it runs the README's two commands on Windows and macOS", () => {
   const readme = [...readFileSync(join(ROOT, "README.md"), "utf8").matchAll(/^npm ci && .*$/gm)].flat();
   expect(jobs.platforms).toMatchObject({ strategy: { matrix: { os: ["windows-latest", "macos-latest"] } } });

@@ -51,6 +51,15 @@ test("only the job that runs no code of others may publish", () => {
     if (uses !== undefined) expect(uses).toMatch(/@[0-9a-f]{40}$/);
 });
 
+test("a release waits for the full form of the tests, which may not publish", () => {
+  const { jobs } = parse(readFileSync(join(ROOT, ".github/workflows/release.yml"), "utf8")) as {
+    readonly jobs: Readonly<Record<string, Job>>;
+  };
+  expect(jobs.publish).toMatchObject({ needs: ["pack", "full-tests"] });
+  expect(jobs["full-tests"].steps).toContainEqual({ run: "DSCHECK_FULL=1 npm run test:all" });
+  expect(jobs["full-tests"].permissions).toBeUndefined();
+});
+
 test("npm has nothing to correct in package.json when it publishes", () => {
   const text = readFileSync(join(ROOT, "package.json"), "utf8");
   const file = scratch.write("package.json", text);

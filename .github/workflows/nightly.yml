@@ -36,6 +36,31 @@ jobs:
       - run: npm ci
       - run: DSCHECK_FULL=1 npm run test:all
 
+  # The recorded results against TLC itself. It is built from a commit, because the jar of v1.8.0 keeps changing.
+  tlc:
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/checkout@v6
+        with:
+          repository: tlaplus/tlaplus
+          ref: cc6b616cf7e7384a8335e74f36c446a0cede5bad
+          path: tlaplus
+      - uses: actions/setup-node@v6
+        with:
+          node-version: "22"
+          cache: npm
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: "17"
+      - run: npm ci
+      - run: |
+          TLA2TOOLS=$(.ci/tlc tlaplus)
+          export TLA2TOOLS
+          npx vitest run test/tla/tlc.test.ts test/tla/temporal/tlc.test.ts
+
   # What a reduction hides would be a wrong verdict: the same properties fail with it and without it.
   reductions:
     runs-on: ubuntu-latest

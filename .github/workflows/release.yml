@@ -9,10 +9,10 @@ permissions:
   contents: read
 
 jobs:
-  # All code of others, such as that of packages and tests, runs here, without the right to publish.
+  # All code of others, such as that of packages and tests, runs here and in the next job, without the right to publish.
   pack:
     runs-on: ubuntu-latest
-    timeout-minutes: 30
+    timeout-minutes: 45
     steps:
       - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
       - uses: actions/setup-node@249970729cb0ef3589644e2896645e5dc5ba9c38 # v6.5.0
@@ -32,8 +32,22 @@ jobs:
           path: dscheck-*.tgz
           if-no-files-found: error
 
+  # The cases and recorded models of which .ci/run takes a sample.
+  full-tests:
+    runs-on: ubuntu-latest
+    timeout-minutes: 210
+    steps:
+      - uses: actions/checkout@d23441a48e516b6c34aea4fa41551a30e30af803 # v6.1.0
+      - uses: actions/setup-node@249970729cb0ef3589644e2896645e5dc5ba9c38 # v6.5.0
+        with:
+          node-version: "24"
+          package-manager-cache: false
+      - run: npm ci
+      - run: DSCHECK_FULL=1 npm run test:all
+      - run: npx dscheck suite --all
+
   publish:
-    needs: pack
+    needs: [pack, full-tests]
     runs-on: ubuntu-latest
     timeout-minutes: 10
     permissions:
