@@ -182,7 +182,9 @@ export default defineSpec({ name: "boxed", parameters: { limit: integer({ defaul
     13,
     expect.stringContaining("DOES NOT REFINE after 3 steps"),
   ]);
-  expect(refineFiles(file, file, to("value({ n: s.get(box).n })"))[1]).toContain("with other types");
+  expect(refineFiles(file, file, to("value({ n: s.get(box).n })"))[1]).toContain(
+    "a value object instead of the Record Box",
+  );
 });
 
 test("--no-symmetry is refused for a spec that calls arrange()", () => {

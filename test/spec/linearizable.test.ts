@@ -28,7 +28,9 @@ function hasLinearization(object: AnyObject, history: readonly ClientEvent[]): b
     left.every(({ to }) => to === Infinity) ||
     left.some((one) => {
       if (left.some(({ to }) => to < one.from)) return false;
-      const [next, result] = object.apply(now, one.operation);
+      const effect = object.apply(now, one.operation);
+      if (!effect) return false;
+      const [next, result] = effect;
       const rest = left.filter((other) => other !== one);
       return (one.to === Infinity || is(result, one.result)) && completes(next, rest);
     });
@@ -51,12 +53,19 @@ const QUEUE = {
     item === "take" ? [items.shift(), items.first(null)] : [items.push(item), "ok"],
 };
 
+const BLOCKING_QUEUE = {
+  initial: QUEUE.initial,
+  apply: (items: List<number>, item: number | "take") =>
+    item === "take" && items.isEmpty() ? null : QUEUE.apply(items, item),
+};
+
 describe("the monitor agrees with a search over all orders, after every event", () => {
   const RESULTS = [null, 1, 2, "ok", true, false];
   test.each<[string, unknown, readonly unknown[]]>([
     ["a register", register(null), ofRegister({})],
     ["a key-value store", keyValueStore(), [...ofRegister({ key: "a" }), ...ofRegister({ key: "b" })]],
     ["a queue", QUEUE, ["take", "take", 1, 2]],
+    ["a blocking queue", BLOCKING_QUEUE, ["take", 1, 2]],
   ])("for %s", (_, given, operations) => {
     const object = given as AnyObject;
     const ends = { holds: 0, returns: 0, fails: 0 };
@@ -77,7 +86,7 @@ describe("the monitor agrees with a search over all orders, after every event", 
           );
           expect(new Set(possibleResults(monitor, client)), show(history)).toEqual(new Set(possible));
           // Most results are possible ones, or nearly every history would end at its first return.
-          const result = pick(pick([possible, possible, possible, possible, RESULTS]));
+          const result = pick(pick([possible, possible, possible, possible, RESULTS])) ?? null;
           const does = pick(["returns", "returns", "returns", "timesOut", "fails"] as const);
           event = { does, client, given: does === "returns" ? result : null };
         }
