@@ -2,9 +2,11 @@ import { existsSync, linkSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { ownDirectory, resumedDirectory } from "../../src/check/checkpoints/versions.ts";
-import { CORRECTIONS, correctionsSince, type Evidence } from "../../src/check/upgrade/corrections.ts";
+import { CORRECTIONS, correctionsSince } from "../../src/check/upgrade/corrections.ts";
+import type { Evidence } from "../../src/check/upgrade/evidence.ts";
 import { packageVersion } from "../../src/check/version.ts";
 import { ENGINE, FORMATS } from "../../src/formats.ts";
+import { ParsedModule } from "../../src/guard/lint/parsed-module.ts";
 import { DirectoryStorage } from "../../src/search/disk/directory-storage.ts";
 import { Scratch } from "../cli/binary.ts";
 
@@ -19,6 +21,7 @@ describe("the corrections of engine 6", () => {
   const evidence = (tla: string | null, words: string[] = [], model = {}, tables = {}): Evidence => ({
     tla,
     words,
+    module: new ParsedModule("", []),
     search: {
       tables,
       model: {

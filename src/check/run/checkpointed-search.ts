@@ -7,6 +7,7 @@ import { oneLine } from "../errors.ts";
 import type { Bundle } from "../load/bundle.ts";
 import { variablesRead } from "../load/content-hash.ts";
 import type { CheckedOptions } from "../options/options.ts";
+import { presentSpec } from "../upgrade/evidence.ts";
 import { upgrade } from "../upgrade/upgrade.ts";
 
 /** Decides whether the search resumes from the checkpoint or starts afresh. Throws a UserError if it may do neither. */
@@ -32,7 +33,7 @@ export async function prepareCheckpointing(
   if (found === null) expectNoCheckpoint(directory, about);
   else if (found.place === own) expectSameSearch(own, found.about, about);
   else {
-    const { continues, lines } = upgrade(directory, found, { about, inputs: bundled.inputs });
+    const { continues, lines } = upgrade(directory, found, presentSpec(about, bundled));
     for (const line of lines) say(line);
     resume = continues;
   }

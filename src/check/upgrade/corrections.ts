@@ -3,30 +3,12 @@
  * that says whether the bug may have affected a checkpoint.
  *
  * A resumed search never re-evaluates the spec on expanded states. So `affects` may return false only if it is certain
- * that the corrected engine gives the same results in all those states, and raises no new error in any of them.
+ * that the corrected engine gives the same results in all those states. A new lint rule or warning changes no result of
+ * a correct spec, so it needs no entry; it then covers only the remaining states.
  */
-import { readFileSync } from "node:fs";
 import { ENGINE } from "../../formats.ts";
-import { decoded } from "../../report/decoded.ts";
-import type { StoredSearch } from "../../search/checkpoint/checkpoint.ts";
-import type { Manifest } from "../../search/checkpoint/checkpoint-file.ts";
-import type { SearchedSpec } from "../checkpoints/same-spec.ts";
-import { isTla } from "../load/tla-files.ts";
-
-/** The facts about a stored search that `Correction.affects` reads. */
-export interface Evidence {
-  readonly search: Pick<StoredSearch, "model" | "tables">;
-  /** The options of the check, as command-line arguments. */
-  readonly words: readonly string[];
-  /** The text of all files of a TLA+ spec, including comments; null for a TypeScript spec. */
-  readonly tla: string | null;
-}
-
-interface Correction {
-  /** Names the correction in messages; worded to follow "corrections to". */
-  readonly subject: string;
-  readonly affects: (evidence: Evidence) => boolean;
-}
+import { OF_ENGINE_14 } from "./engine-14.ts";
+import type { Correction, Evidence } from "./evidence.ts";
 
 const always = (): boolean => true;
 
@@ -82,7 +64,7 @@ export const CORRECTIONS: Readonly<Record<number, readonly Correction[]>> = {
   ],
   12: [{ subject: "the detection of effects in prints of a clock", affects: ({ tla }) => tla === null }],
   13: [OF_SYMMETRY_TEST, { subject: "prints of a clock", affects: ({ tla }) => tla === null }],
-  14: [],
+  14: OF_ENGINE_14,
 };
 
 function isSymmetric({ model }: Evidence["search"]): boolean {
@@ -105,15 +87,4 @@ export function correctionsSince(engine: number, evidence: Evidence | null): str
     if (affecting.length > 0) return affecting.map(({ subject }) => subject);
   }
   return [];
-}
-
-/** Returns the input of `affects`; null for a manifest of format 1. Valid only if the files `inputs` are unchanged. */
-export function evidenceOf(
-  { search }: Manifest,
-  { path, words }: SearchedSpec,
-  inputs: readonly string[],
-): Evidence | null {
-  if (search === null) return null;
-  const texts = (): string[] => inputs.map((file) => decoded(readFileSync(file)));
-  return { search, words, tla: isTla(path) ? texts().join("\n") : null };
 }

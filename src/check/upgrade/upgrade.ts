@@ -22,23 +22,19 @@ import { changedFile, type SearchedSpec } from "../checkpoints/same-spec.ts";
 import { ownDirectory } from "../checkpoints/versions.ts";
 import { EXIT, UserError } from "../errors.ts";
 import { shellCommand } from "../system/shell.ts";
-import { correctionsSince, evidenceOf } from "./corrections.ts";
-
-/** The current spec, which may have been edited since the checkpoint was written. */
-export interface PresentSpec<About extends SearchedSpec = SearchedSpec> {
-  readonly about: About;
-  /** The paths of the spec's files. */
-  readonly inputs: readonly string[];
-}
+import { correctionsSince } from "./corrections.ts";
+import { evidenceOf, type PresentSpec } from "./evidence.ts";
+import { withRevisions } from "./revisions.ts";
 
 /**
  * Returns why a checkpoint of an earlier engine cannot be resumed, as a phrase that continues "the checkpoint". Returns
  * null if no later correction affects it. The caller must still compare the spec and the options.
  */
-export function whyOutdated({ manifest, about }: FoundCheckpoint, now: PresentSpec): string | null {
+export function whyOutdated(found: FoundCheckpoint, now: PresentSpec): string | null {
+  const { about } = withRevisions(found, now.about);
   if (about.engine >= ENGINE) return null;
   const changed = changedFile(about, now.about);
-  const subjects = correctionsSince(about.engine, evidenceOf(manifest, about, now.inputs));
+  const subjects = correctionsSince(about.engine, evidenceOf(found, now));
   const start = `was written by dscheck ${about.version}`;
   if (subjects.length === 0) return changed === null ? null : `${start}, and ${changed} has since changed`;
   const corrections = `${start}, and may be affected by later corrections to: ${subjects.join("; ")}`;
@@ -54,7 +50,7 @@ export function upgrade(
   found: FoundCheckpoint,
   now: PresentSpec<CheckpointAbout>,
 ): { readonly continues: boolean; readonly lines: readonly string[] } {
-  const { place, manifest, about } = found;
+  const { place, manifest, about } = withRevisions(found, now.about);
   if (about.engine > ENGINE)
     throw new UserError(
       EXIT.option,
@@ -79,7 +75,8 @@ export function upgrade(
   if (damage !== null) throw new UserError(EXIT.system, damage.message);
   copyCheckpoint(own, found, now.about);
   const continued = `the checkpoint in ${directory} was written by dscheck ${about.version}, and no later bug fix in dscheck affects the saved states; the search continues in ${own}`;
-  const warnings = "this version has new warnings, but does not look for them in the states already explored";
+  const warnings =
+    "this version detects more mistakes in specs, but does not look for them in the states already explored";
   return { continues: true, lines: [continued, ...(about.engine < ENGINE ? [warnings] : []), old] };
 }
 

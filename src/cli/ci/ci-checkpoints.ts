@@ -20,7 +20,9 @@ import { bundleSpec } from "../../check/load/bundle-spec.ts";
 import { codeHash, environmentHashes, hashOf } from "../../check/load/content-hash.ts";
 import { checkOptions } from "../../check/options/options.ts";
 import { displayPath } from "../../check/paths.ts";
-import { copyCheckpoint, type PresentSpec, whyOutdated } from "../../check/upgrade/upgrade.ts";
+import { type PresentSpec, presentSpec } from "../../check/upgrade/evidence.ts";
+import { withRevisions } from "../../check/upgrade/revisions.ts";
+import { copyCheckpoint, whyOutdated } from "../../check/upgrade/upgrade.ts";
 import { plural } from "../../report/layout.ts";
 import { isResumable } from "../../search/checkpoint/checkpoint.ts";
 import {
@@ -115,11 +117,10 @@ export class CiCheckpoints {
     // If the spec cannot be bundled, use no checkpoint. Running the check will report the error.
     const bundled = await bundleSpec(check.path, options.files).catch(() => null);
     if (bundled === null) return null;
-    const about = await searchedSpec(check.path, bundled, options);
+    const now = presentSpec(await searchedSpec(check.path, bundled, options), bundled);
     bundled.dispose();
     // Use no checkpoint if the spec may read files, because the next run could not tell whether they have changed.
-    if (about.readers.length > 0) return null;
-    return { about, inputs: bundled.inputs };
+    return now.about.readers.length > 0 ? null : now;
   }
 
   #removeUnusable(check: CiCheck, directory: string, about: SearchedSpec): void {
@@ -258,7 +259,8 @@ function whyNot(directory: string, about: SearchedSpec): string | null {
   try {
     const manifest = readManifest(directory);
     if (manifest === null) return null;
-    const why = differenceFrom(aboutIn(directory, manifest), about)?.[0];
+    const found = { place: directory, manifest, about: aboutIn(directory, manifest) };
+    const why = differenceFrom(withRevisions(found, about).about, about)?.[0];
     return why ?? (damageIn(directory, manifest) === null ? null : "is damaged");
   } catch {
     return "cannot be read";

@@ -1,0 +1,139 @@
+/** A search of engine 13 restarts if its spec uses a corrected construct, and continues if it only has similar code. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import { checkpointIn } from "../../src/check/checkpoints/checkpoints.ts";
+import { hashOf } from "../../src/check/load/content-hash.ts";
+import { correctionsSince } from "../../src/check/upgrade/corrections.ts";
+import type { Evidence } from "../../src/check/upgrade/evidence.ts";
+import { REVISIONS, withRevisions } from "../../src/check/upgrade/revisions.ts";
+import { ENGINE } from "../../src/formats.ts";
+import { ParsedModule } from "../../src/guard/lint/parsed-module.ts";
+import { ROOT } from "../cli/binary.ts";
+
+interface Stored extends Partial<Evidence["search"]["model"]> {
+  readonly words?: readonly string[];
+  /** The depth of the first check's violation, plus 1. */
+  readonly found?: number;
+}
+
+function subjects(code: string, { words = [], found = 0, ...given }: Stored = {}): string[] {
+  const model = {
+    sets: [],
+    variables: [],
+    actions: ["Reboot"],
+    instances: 0,
+    checks: [],
+    limits: [],
+    kinds: [],
+    ...given,
+  };
+  const tables = { "found by check": [found], "check threw": [0], "action threw": [0] };
+  return correctionsSince(13, {
+    search: { model, tables },
+    words,
+    tla: null,
+    module: new ParsedModule(code, []),
+  });
+}
+
+const fault = (name: string, kind: string): string => `m.action("${name}", {}, run, { fault: ${kind} });`;
+const REBOOT = fault("Reboot", '"restart"');
+const RAFT = 'm.hasFaultAction("restart");';
+const CRASHES: Stored = { variables: [["down", "cell", 0, 1]] };
+const MONITOR: Stored = { variables: [["Ops", "history", 0, 1]], checks: [["invariant", "Ops", 1]] };
+const REFINES: Stored = { words: ["--refines", "log.ts"] };
+
+test.each<[subject: string, code: string, stored: Stored]>([
+  ["own faults", REBOOT, CRASHES],
+  ["own faults", REBOOT, { variables: [["paused fault", "cell", 0, 1]] }],
+  ["own faults", fault("Reboot", "kind"), CRASHES],
+  ["own faults", fault("Restart", "true"), { ...CRASHES, actions: ["Restart"] }],
+  ["own faults", 'const options = { fault: "amnesia" };', CRASHES],
+  ["own faults", 's.asFault("restart");', CRASHES],
+  ["Raft modules", RAFT + REBOOT, { limits: ["restart"] }],
+  ["clients", "", { ...MONITOR, actions: ["LosePower"] }],
+  ["arrange", "m.initial((s, order) => s); m.startAfter(steps);", {}],
+  ["sort()", 'm.orderedIds("role", ["b", "a"]); all.sort();', {}],
+  ["sort()", 'm.orderedIds("node", 10); all.toSorted();', {}],
+  ["refinement", "s.mailbox(net, to, from);", REFINES],
+  ["driver", "m.implementation();", {}],
+  ["false violations", "", { ...MONITOR, found: 3 }],
+  ["false violations", "", { checks: [["step", "CommitMonotonic", 1]], found: 3 }],
+])("restarts for %s: %s %j", (subject, code, stored) => {
+  expect(subjects(code, stored)).toEqual([expect.stringContaining(subject)]);
+});
+
+test.each<[what: string, code: string, stored: Stored]>([
+  ["a restart without crashes", REBOOT, {}],
+  ["crashes and a fault of another kind", fault("Reboot", "true"), CRASHES],
+  ["crashes and a restart that is switched off", REBOOT, { ...CRASHES, actions: ["Crash"] }],
+  [
+    "Raft's usual restart",
+    RAFT + fault("Restart", '"restart"'),
+    { actions: ["Restart"], limits: ["restart"] },
+  ],
+  ["clients that never restart", "", MONITOR],
+  ["m.startAfter without arrange", "m.initial((s) => s); m.startAfter(steps);", {}],
+  ["sort() with few default names", 'm.orderedIds("node", 9); all.sort();', {}],
+  ["sort() with a comparator", 'm.orderedIds("node", 10); all.sort(compare);', {}],
+  ["a refinement without a network", "s.get(log);", REFINES],
+  ["another violation", "", { checks: [["invariant", "OneLeader", 1]], found: 3 }],
+])("continues with %s", (_, code, stored) => {
+  expect(subjects(code, stored)).toEqual([]);
+});
+
+describe("sets of ids", () => {
+  const START = 'const nodes = m.scalarset("node", 3); const quorums = nodes.subsets(2);';
+
+  test.each([
+    "quorums.has(votes)",
+    "quorums.filter(test).toSet().has(votes)",
+    "Set(quorums).has(votes)",
+    "[...quorums].includes(votes)",
+    "quorums.some((q) => q === votes)",
+    "quorums.map((q) => q).has(votes)",
+    "for (const q of quorums) is(q, votes)",
+    "is(nodes.filter(test), other)",
+    "nodes.map((i) => nodes.others(i)).toSet().size",
+    "[nodes.filter(test)].includes(other)",
+    "function up() { return nodes.filter(test); } seen.has(up())",
+    "const equal = (a, b) => is(a, b); equal(other, nodes)",
+    "const rules = { equal: (a) => is(a, other) }; rules[name](nodes)",
+    "const cluster = { all: quorums }; function test({ all }) { return all.has(votes); }",
+    'm.invariant("Meet", { a: quorums }, (s, { a }) => a !== other)',
+  ])("restart a search with %s", (code) => {
+    expect(subjects(START + code)).toEqual(["comparisons of sets of ids"]);
+  });
+
+  test.each([
+    "quorums.some((q) => q.every(test) && q.has(i))",
+    "quorums.map((q) => q.toSet()).has(votes)",
+    "for (const j of nodes.others(i)) votes.has(j)",
+    "is(log.filter(test), other)",
+    "const count = (all) => all.size; count(nodes.filter(test))",
+    'const one = { i: nodes }; m.action("Vote", one, (s, { i }) => votes.has(i))',
+    'm.action("Elect", { q: quorums }, (s, { q }) => q.has(i))',
+  ])("let a search continue with %s", (code) => {
+    expect(subjects(START + code)).toEqual([]);
+  });
+});
+
+describe("revisions of packaged specs", () => {
+  test.each(REVISIONS)("$file has the listed hash", ({ file, after }) => {
+    const text = readFileSync(join(ROOT, "specs", file), "utf8").replaceAll("\r\n", "\n");
+    expect(hashOf(text).slice(0, 16)).toBe(after);
+  });
+
+  test("cover no other edit, and no checkpoint of the same engine", () => {
+    const found = checkpointIn(join(ROOT, "test/compat/stored/fbedefea/installed/raft-kept"));
+    const isAccepted = (hash: string, engine: number): boolean => {
+      const { about } = withRevisions(found, { ...found.about, engine, files: [["raft.ts", hash]] });
+      return new Map(about.files).get("raft.ts") === hash;
+    };
+    const { after } = REVISIONS.find(({ file }) => file === "raft.ts")!;
+    expect(isAccepted(after, ENGINE)).toBe(true);
+    expect(isAccepted(hashOf("edited"), ENGINE)).toBe(false);
+    expect(isAccepted(after, 13)).toBe(false);
+  });
+});
