@@ -26,6 +26,7 @@ test.each([
   ["s.set(x, arrange(nodes)[0]).set(y, arrange(nodes)[1])", 1],
   ["((i) => s.set(x, i).set(y, List(arrange(nodes.others(i)))))(arrange(nodes)[0])", 1],
   ["s.set(x, List(arrange(nodes.toSet()).reverse())).set(y, arrange([]).length)", 1],
+  ["s.set(x, nodes[0]).set(y, List(arrange(nodes.others(nodes[0]))))", 1],
   // The node in y is the first, second or third of the chain.
   ["((chain) => nodes.map((i) => s.set(x, chain).set(y, i)))(List(arrange(nodes)))", 3],
 ])("%s gives %d states up to symmetry", async (outcome, distinct) => {

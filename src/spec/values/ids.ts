@@ -225,9 +225,9 @@ export type OrderedIds<Member extends OrderedId, Names extends string = string> 
 } & OrderedIdSet<Member, Names>;
 
 /** The largest set that `permutations()` accepts. Seven members already have 5,040 permutations. */
-const PERMUTED_MAX = 7;
+export const PERMUTED_MAX = 7;
 
-function permutationsOf<Item>(items: readonly Item[]): readonly (readonly Item[])[] {
+export function permutationsOf<Item>(items: readonly Item[]): readonly (readonly Item[])[] {
   if (items.length === 0) return [[]];
   return items.flatMap((item) =>
     permutationsOf(items.filter((other) => other !== item)).map((rest) => [item, ...rest]),
