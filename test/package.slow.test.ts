@@ -184,7 +184,7 @@ test("installing it installs nothing that only its development needs", () => {
   expect(installed).toEqual([]);
 });
 
-test("its types are accepted without skipping those of libraries, and refuse what is wrong", () => {
+fullTest("its types are accepted without skipping those of libraries, and refuse what is wrong", () => {
   const { status, stdout } = ran(process.execPath, [TYPESCRIPT, "-p", "."]);
   expect(stdout).toBe("");
   expect(status).toBe(0);

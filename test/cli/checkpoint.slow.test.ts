@@ -350,7 +350,7 @@ describe("the command", () => {
   });
 });
 
-test("a program keeps a search and goes on with it, with the same options", () => {
+fullTest("a program keeps a search and goes on with it, with the same options", () => {
   scratch.write("counter.ts", COUNTER);
   const program = scratch.write(
     "program.mjs",

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { isCacheable } from "../../src/cli/ci/result-cache.ts";
 import { failedInput } from "../../src/report/formats/failed-run.ts";
 import { result } from "../report/results.ts";
-import { fullDescribe, fullTest, IS_FULL } from "../support/full.ts";
+import { fullDescribe, fullTest } from "../support/full.ts";
 import { install } from "../support/install.mjs";
 import { BINARY, cleanEnvironment, ROOT, Scratch } from "./binary.ts";
 import { BAD, type CheckDocument, config, OUTSIDE, Repository, type SarifText } from "./ci-repository.ts";
@@ -166,7 +166,7 @@ describe("the cache of results", () => {
     'import { env } from "node:process";\nexport const LIMIT = "MY_" + NAME in env ? 1 : 2;',
     'export const LIMIT = Object.keys(process.env).includes("MY_" + NAME) ? 1 : 2;',
   ];
-  test.each(IS_FULL ? READS : READS.slice(0, 1))("sees a variable with a computed name: %s", (code) => {
+  fullTest.each(READS)("sees a variable with a computed name: %s", (code) => {
     repository.write("specs/limits.ts", `const NAME = "limit".toUpperCase();\n${code}\n`);
     const verdict = (environment: NodeJS.ProcessEnv): unknown[] => {
       const { checks } = JSON.parse(repository.ci(["--format", "json"], environment).stdout) as {
@@ -279,7 +279,7 @@ describe("with a base", () => {
     repository.write("specs/limits.ts", "export const LIMIT = 5;\n");
   });
 
-  test("what is unchanged runs if its result is not known", () => {
+  fullTest("what is unchanged runs if its result is not known", () => {
     const found = repository.checks(["--base", "main", "--cache", "empty"]);
     expect(found.map(({ changed, cached, verdict }) => ({ changed, cached, verdict }))).toEqual([
       { changed: false, cached: false, verdict: "holds" },

@@ -13,8 +13,8 @@ import {
   writeFileSync,
 } from "node:fs";
 import { join } from "node:path";
-import { afterAll, beforeEach, describe, expect, test } from "vitest";
-import { fullTest } from "../support/full.ts";
+import { afterAll, beforeEach, expect, test } from "vitest";
+import { fullDescribe } from "../support/full.ts";
 import { ofOtherBuild } from "../support/other-build.ts";
 import { BINARY, cleanEnvironment, dscheck, type Ran, Scratch } from "./binary.ts";
 
@@ -105,7 +105,7 @@ function begin(): number {
   }
 }
 
-describe("a check that its budget ends", { timeout: 300_000 }, () => {
+fullDescribe("a check that its budget ends", { timeout: 300_000 }, () => {
   test("is no pass, and goes on in the next run until it ends as one that was let alone", () => {
     write("slow.ts", slow("true", LIMIT));
     const runs = [ci()];
@@ -130,7 +130,7 @@ describe("a check that its budget ends", { timeout: 300_000 }, () => {
     expect(whole.states).toMatchObject({ distinct: LIMIT + 1, depth: LIMIT });
   });
 
-  fullTest("begins anew when the spec has changed, and finds what the search from before had passed", () => {
+  test("begins anew when the spec has changed, and finds what the search from before had passed", () => {
     const states = begin();
     write("slow.ts", slow("s.get(count) < 5"));
     const changed = ci();
@@ -141,7 +141,7 @@ describe("a check that its budget ends", { timeout: 300_000 }, () => {
     expect(kept()).toEqual([]);
   });
 
-  fullTest("begins anew when what was kept is damaged, or dscheck was corrected since", () => {
+  test("begins anew when what was kept is damaged, or dscheck was corrected since", () => {
     begin();
     const [words] = readdirSync(kept()[0]!).filter((name) => name.endsWith(".bin"));
     truncateSync(join(kept()[0]!, words!), 100);
@@ -161,7 +161,7 @@ describe("a check that its budget ends", { timeout: 300_000 }, () => {
     });
   });
 
-  fullTest("continues the search of another version with the same engine, and leaves its files", () => {
+  test("continues the search of another version with the same engine, and leaves its files", () => {
     const states = begin();
     const manifest = join(kept()[0]!, "checkpoint.json");
     const text = ofOtherBuild(readFileSync(manifest, "utf8"), { about: { version: "0.0.1" } });
@@ -170,7 +170,7 @@ describe("a check that its budget ends", { timeout: 300_000 }, () => {
     expect(readFileSync(manifest, "utf8")).toBe(text);
   });
 
-  fullTest("goes on when another build without corrections, and another esbuild, has begun it", () => {
+  test("goes on when another build without corrections, and another esbuild, has begun it", () => {
     const states = begin();
     const [before] = kept();
     const manifest = join(before!, "checkpoint.json");
@@ -182,7 +182,7 @@ describe("a check that its budget ends", { timeout: 300_000 }, () => {
     expect(ci()).toMatchObject({ stderr: "", check: { statesBefore: states } });
   });
 
-  fullTest("is forgotten, with a line, when the configuration has other parameters", () => {
+  test("is forgotten, with a line, when the configuration has other parameters", () => {
     begin();
     write("dscheck.config.ts", config("parameters: { limit: 3 }"));
     const other = ci();
@@ -193,7 +193,7 @@ describe("a check that its budget ends", { timeout: 300_000 }, () => {
     expect(kept()).toEqual([]);
   });
 
-  fullTest("of a change does not touch that of its base, and each goes on with its own", () => {
+  test("of a change does not touch that of its base, and each goes on with its own", () => {
     const git = (...words: string[]): void => {
       const named = ["-c", "user.name=Test", "-c", "user.email=test@example.org", ...words];
       expect(spawnSync("git", named, { cwd: directory }).status).toBe(0);
@@ -212,7 +212,7 @@ describe("a check that its budget ends", { timeout: 300_000 }, () => {
     expect(ci("--base", "main").check.statesBefore).toBe(states);
   });
 
-  fullTest("begins anew and keeps nothing while another process goes on with it", async () => {
+  test("begins anew and keeps nothing while another process goes on with it", async () => {
     begin();
     write("dscheck.config.ts", config("maxSeconds: 60"));
     const lock = join(kept()[0]!, "checkpoint.lock");
@@ -231,7 +231,7 @@ describe("a check that its budget ends", { timeout: 300_000 }, () => {
   });
 });
 
-fullTest("--max-seconds is for all checks together; one that there was no time for is no pass", () => {
+test("--max-seconds is for all checks together; one that there was no time for is no pass", () => {
   write("dscheck.config.ts", config("").replace("],", ", { spec: 'slow.ts', parameters: { limit: 1 } }],"));
   const ran = dscheck(["ci", "--max-seconds", "2", ...CACHE], directory, OUTSIDE);
   expect(ran.code).toBe(1);

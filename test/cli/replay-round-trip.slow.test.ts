@@ -42,10 +42,7 @@ const recorded: Case[] = manifest
     symmetry,
   }));
 
-/** Counterexamples of Raft with a step property, a restart and a duplicate. */
-const sample = ["truncate-when-longer", "vote-not-persisted", "match-index-not-monotone"].map(
-  (bug) => recorded.find(({ parameters }) => parameters.bug === bug)!,
-);
+const sample = recorded.find(({ parameters }) => parameters.bug === "vote-not-persisted")!;
 
 const others: Case[] = [
   ...["invariant", "step", "deadlock", "assertion", "action-throws", "property-throws"].map((bug) => ({
@@ -72,7 +69,7 @@ function toldOf({ kind, property, instance, message, trace, reads }: ReportedVio
   };
 }
 
-const cases = [...(IS_FULL ? recorded : sample), ...sampleOf(2, others)];
+const cases = [...(IS_FULL ? recorded : [sample]), ...sampleOf(2, others)];
 
 describe.each(cases)("$spec $parameters", ({ spec, parameters, properties, symmetry }) => {
   test("is the same trace again from JSON, from ITF and from a scenario", async () => {

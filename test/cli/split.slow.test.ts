@@ -47,13 +47,13 @@ test("a comparison by identity has the search repeated on whole values, which fi
   );
 });
 
-test("a variable stays whole if a later value does not fit", () => {
+fullTest("a variable stays whole if a later value does not fit", () => {
   const report = run(specWith(`m.action("End", (s) => s.get(sent)?.size === 11 && s.set(sent, null));`));
   expect(report).toContain("2,049 distinct");
   expect(report).not.toContain("Split");
 });
 
-test("a split search goes on from its checkpoint", () => {
+fullTest("a split search goes on from its checkpoint", () => {
   const file = specWith("");
   const checkpoint = ["--checkpoint", join(dirname(file), "checkpoint")];
   expect(run(file, ...checkpoint, "--max-states", "1000")).toMatch(/STOPPED.*Split sent:/);

@@ -16,7 +16,7 @@ import { MemoizedSteps } from "../../src/diff/memoized-steps.ts";
 import { Model } from "../../src/spec/model/model.ts";
 import { type Parts, Stepper, type Successor } from "../../src/walk/stepper.ts";
 import { declareTable, type Table } from "../fixtures/random-spec.ts";
-import { IS_FULL } from "../support/full.ts";
+import { fullDescribe } from "../support/full.ts";
 import { table } from "../support/tables.ts";
 import { inclusionOf } from "./inclusion-of.ts";
 
@@ -80,7 +80,7 @@ describe("remembered steps", () => {
           states++;
         }
       }),
-      { numRuns: IS_FULL ? 25 : 8, seed: SEED, endOnFailure: true },
+      { numRuns: 25, seed: SEED, endOnFailure: true },
     );
     expect(states).toBeGreaterThan(150);
   });
@@ -121,7 +121,7 @@ function wordsOf(stepper: Stepper, observer: Observer, lengthMax: number): Set<s
   return words;
 }
 
-describe("behaviours of random models", () => {
+fullDescribe("behaviours of random models", () => {
   /** A model, and the same with one of its actions left out. */
   const pair = fc
     .tuple(table, fc.nat({ max: 5 }))
@@ -170,7 +170,7 @@ describe("behaviours of random models", () => {
           difference.word.map((label) => ofA.labels[label]).join("|"),
         );
       }),
-      { numRuns: IS_FULL ? 25 : 8, seed: SEED, endOnFailure: true },
+      { numRuns: 25, seed: SEED, endOnFailure: true },
     );
     expect(found).toBeGreaterThan(3);
     expect(same).toBeGreaterThan(3);
@@ -183,7 +183,7 @@ describe("behaviours of random models", () => {
         const { difference } = inclusionOf(system, system, 100_000);
         expect(difference).toBeNull();
       }),
-      { numRuns: IS_FULL ? 25 : 8, seed: SEED, endOnFailure: true },
+      { numRuns: 25, seed: SEED, endOnFailure: true },
     );
   });
 });

@@ -10,8 +10,7 @@ afterAll(() => scratch.remove());
 const from = (file: string): string => JSON.stringify(join(ROOT, file));
 
 test.each(
-  sampleOf(7, [
-    ["none", "--faults restart=1", "holds"],
+  sampleOf(8, [
     ["votes-twice", "--set writes=0", "violated:ElectionSafety"],
     ["overwrites", "--nodes 2 --set writes=2 --property LeaderAppendOnly", "violated:LeaderAppendOnly"],
     ["overwrites", "--nodes 2 --set writes=2 --property LogMatching", "violated:LogMatching"],
@@ -19,6 +18,7 @@ test.each(
     ["votes-for-short-log", "--set writes=2 --property StateMachineSafety", "violated:StateMachineSafety"],
     ["commits-at-restart", "--faults restart=1", "violated:LeaderCompleteness"],
     ["none", "--nodes 2 --set reads=1", "violated:Linearizable"],
+    ["none", "--faults restart=1", "holds"],
   ]),
 )("%s, %s: %s", (bug, words, outcome) => {
   const spec = scratch.write(

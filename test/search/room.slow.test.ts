@@ -7,7 +7,7 @@ import { fullDescribe, fullTest } from "../support/full.ts";
 const range = (count: number): number[] => Array.from({ length: count }, (_, n) => n);
 
 describe("initial states", () => {
-  test("may be more than the table of states has room for at first", () => {
+  fullTest("may be more than the table of states has room for at first", () => {
     const model = modelOf((m) => {
       const cells = range(9).map((n) => m.cell(`cell${n}`, 0));
       for (const cell of cells) m.initial((s) => range(4).map((n) => s.set(cell, n)));

@@ -11,10 +11,10 @@ import { Stepper } from "../../src/walk/stepper.ts";
 import type { TraceStep, Violation } from "../../src/walk/trace.ts";
 import { declareTable, type Table } from "../fixtures/random-spec.ts";
 import { explore, modelOf } from "../support/engine.ts";
-import { IS_FULL } from "../support/full.ts";
+import { fullTest } from "../support/full.ts";
 import { table } from "../support/tables.ts";
 
-const SPECS = Number(process.env.DSCHECK_RANDOM ?? (IS_FULL ? 120 : 40));
+const SPECS = Number(process.env.DSCHECK_RANDOM ?? 120);
 
 /** A step as a scenario file would have it. */
 function stepOf({ action, choice }: TraceStep): ScenarioStep {
@@ -48,7 +48,8 @@ function expectSameAgain(model: Model, violation: Violation): void {
   expect({ instance, message }).toEqual({ instance: violation.instance, message: violation.message });
 }
 
-test("a counterexample is found again from its texts, with the same states, messages and values read", () => {
+/** Replays the counterexamples of random specs. Returns their kinds, and how many steps needed a choice. */
+function replayRandom(specCount: number): { kinds: Set<string>; ambiguous: number } {
   const kinds = new Set<string>();
   let ambiguous = 0;
   fc.assert(
@@ -61,8 +62,17 @@ test("a counterexample is found again from its texts, with the same states, mess
         expectSameAgain(model, violation);
       }
     }),
-    { seed: 20261149, numRuns: SPECS },
+    { seed: 20261149, numRuns: specCount },
   );
+  return { kinds, ambiguous };
+}
+
+test("a counterexample is found again from its texts, with the same states, messages and values read", () => {
+  expect(replayRandom(12).kinds.size).toBeGreaterThan(0);
+});
+
+fullTest("every kind of counterexample is found again, also if its steps are ambiguous", () => {
+  const { kinds, ambiguous } = replayRandom(SPECS);
   expect([...kinds].sort()).toEqual(
     expect.arrayContaining(["deadlock", "invariant", "property-error", "step"]),
   );

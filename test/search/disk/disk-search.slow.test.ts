@@ -37,7 +37,7 @@ test("random specs, with and without symmetry, ending at the first violation and
     }),
     {
       seed: Number(process.env.DSCHECK_SEED ?? 20261218),
-      numRuns: Math.max(IS_FULL ? 25 : 10, Number(process.env.DSCHECK_RANDOM ?? 0)),
+      numRuns: Math.max(IS_FULL ? 25 : 3, Number(process.env.DSCHECK_RANDOM ?? 0)),
     },
   );
 });

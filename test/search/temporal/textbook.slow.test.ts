@@ -9,7 +9,7 @@ import type { Spec } from "../../../src/spec/define-spec.ts";
 import { isTemporal } from "../../../src/spec/model/definitions.ts";
 import type { ParameterValue } from "../../../src/spec/parameters.ts";
 import { type BundledSpec, bundled, explore, modelOf } from "../../support/engine.ts";
-import { inFullForm } from "../../support/full.ts";
+import { fullTest, inFullForm } from "../../support/full.ts";
 
 interface Row {
   readonly name: string;
@@ -171,7 +171,7 @@ describe.each(Object.entries(ROWS))("%s", (file, rows) => {
   );
 });
 
-test("a loop in which more must have a turn than there is time to order is fair all the same", () => {
+fullTest("a loop in which more must have a turn than there is time to order is fair all the same", () => {
   const model = modelOf((m) => {
     const switches = m.orderedIds("switch", 12);
     const isOn = m.perNode("isOn", switches, false);
