@@ -103,12 +103,17 @@ export function lazyConnections(m: Model, ensemble: Ensemble, disconnects: Budge
     return leader !== null && s.get(isLost, j, leader) && leave(s, j);
   });
 
-  m.action("LeaderNotices", { i: nodes, j: nodes }, (s, { i, j }) => {
-    if (!s.get(server, i).followers.has(j) || !s.get(isLost, i, j)) return;
-    const me = without(s.get(server, i), j);
-    const next = s.set(isLost, i, j, false).set(server, i, me);
-    return isSupported(me, rules) ? next : resign(next, i);
-  });
+  m.action(
+    "LeaderNotices",
+    { i: nodes, j: nodes },
+    (s, { i, j }) => {
+      if (!s.get(server, i).followers.has(j) || !s.get(isLost, i, j)) return;
+      const me = without(s.get(server, i), j);
+      const next = s.set(isLost, i, j, false).set(server, i, me);
+      return isSupported(me, rules) ? next : resign(next, i);
+    },
+    { by: "i" },
+  );
 
   return {
     // A new connection replaces a lost one, even if the leader has not noticed the loss yet.

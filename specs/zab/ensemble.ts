@@ -246,38 +246,58 @@ export function declareEnsemble(m: Model, nodes: IdSet<Node>, options: EnsembleO
 
   // A leader without a quorum times out (ZooKeeper's initLimit or syncLimit), unless `isAwaited` makes it wait.
   if (options.giveUp && options.election !== "coarse")
-    m.action("GiveUp", { i: nodes }, (s, { i }) => {
-      const me = s.get(server, i);
-      return me.role === "leading" && !isSupported(me, rules) && !election.isAwaited(s, i) && resign(s, i);
-    });
+    m.action(
+      "GiveUp",
+      { i: nodes },
+      (s, { i }) => {
+        const me = s.get(server, i);
+        return me.role === "leading" && !isSupported(me, rules) && !election.isAwaited(s, i) && resign(s, i);
+      },
+      { by: "i" },
+    );
 
   // --- messages --------------------------------------------------------------------------------------------
+
+  // A server may close a connection while its peer is down or cut off. That also changes the peer's end of it.
+  const byReceiver = { by: "to" };
 
   const receive = <Type extends Message["type"]>(
     type: Type,
     from: "leader" | "follower",
     handle: (me: ServerRecord, message: MessageOf<Type>) => Turn | null,
   ): void => {
-    m.receive(type, net, type, (s, message) => {
-      const me = s.get(server, message.to);
-      const isKnown = from === "leader" ? me.leader === message.from : me.followers.has(message.from);
-      if (!isKnown) return s.record(surprises, "sender");
-      const turn = handle(me, message as MessageOf<Type>);
-      return turn === null ? leave(s, message.to) : take(s, message.to, me, turn);
-    });
+    m.receive(
+      type,
+      net,
+      type,
+      (s, message) => {
+        const me = s.get(server, message.to);
+        const isKnown = from === "leader" ? me.leader === message.from : me.followers.has(message.from);
+        if (!isKnown) return s.record(surprises, "sender");
+        const turn = handle(me, message as MessageOf<Type>);
+        return turn === null ? leave(s, message.to) : take(s, message.to, me, turn);
+      },
+      byReceiver,
+    );
   };
 
   // Discovery. A CEPOCH stays in the channel if handling it would make the leader propose an epoch beyond maxEpoch.
-  m.receive("CEPOCH", net, "CEPOCH", (s, message) => {
-    const me = s.get(server, message.to);
-    if (!me.followers.has(message.from)) return s.record(surprises, "sender");
-    const isDecided = me.best !== null || me.phase !== "discovery";
-    if (options.yields && isDecided && message.epoch > me.acceptedEpoch) return resign(s, message.to);
-    const turn = onCEPOCH(me, message as MessageOf<"CEPOCH">, rules);
-    const { acceptedEpoch } = turn.me;
-    if (acceptedEpoch > me.acceptedEpoch && !s.within(maxEpoch, acceptedEpoch)) return;
-    return take(s, message.to, me, turn);
-  });
+  m.receive(
+    "CEPOCH",
+    net,
+    "CEPOCH",
+    (s, message) => {
+      const me = s.get(server, message.to);
+      if (!me.followers.has(message.from)) return s.record(surprises, "sender");
+      const isDecided = me.best !== null || me.phase !== "discovery";
+      if (options.yields && isDecided && message.epoch > me.acceptedEpoch) return resign(s, message.to);
+      const turn = onCEPOCH(me, message as MessageOf<"CEPOCH">, rules);
+      const { acceptedEpoch } = turn.me;
+      if (acceptedEpoch > me.acceptedEpoch && !s.within(maxEpoch, acceptedEpoch)) return;
+      return take(s, message.to, me, turn);
+    },
+    byReceiver,
+  );
   receive("NEWEPOCH", "leader", (me, message) => onNEWEPOCH(me, message, rules));
   receive("ACKEPOCH", "follower", (me, message) => onACKEPOCH(me, message, rules));
 
@@ -293,7 +313,7 @@ export function declareEnsemble(m: Model, nodes: IdSet<Node>, options: EnsembleO
       if (turn === null) return leave(s, message.to);
       return take(turn.isDone ? s.discard(net, message) : s, message.to, me, turn);
     },
-    { keep: true },
+    { ...byReceiver, keep: true },
   );
   receive("ACKLD", "follower", (me, message) => onACKLD(me, message, rules));
   receive("COMMITLD", "leader", onCOMMITLD);

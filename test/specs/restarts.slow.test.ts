@@ -45,6 +45,11 @@ test.each<[string, AnySpec, Values]>([
   }
 });
 
+test("a Zab server can close its connection to a crashed peer", () => {
+  const model = modelOf(zab, { requests: 0, disconnect: 1, crash: 1, restart: 1 });
+  expect(explore(model, {}, memoryFor(model, 2 ** 28))).toMatchObject({ violations: [], queued: 0 });
+});
+
 describe("raft.ts and raft-modules.ts have equal counts", () => {
   const faults = [
     "restart",
