@@ -7,6 +7,7 @@ import { mayCompareIdSets } from "./id-set-flow.ts";
 export const OF_ENGINE_14: readonly Correction[] = [
   { subject: "a spec's own faults at a crashed, paused or partitioned node", affects: hindersOwnFault },
   { subject: "a variant's own restarts in the Raft modules", affects: hasOwnRestartInRaft },
+  { subject: "the healing of overlapping one-way partitions", affects: hasOverlappingCuts },
   { subject: "restarts of the clients of m.linearizable", affects: restartsClients },
   { subject: "comparisons of sets of ids", affects: ({ module }) => mayCompareIdSets(module) },
   { subject: "arrange with m.startAfter", affects: startsAfterArranging },
@@ -42,6 +43,11 @@ function hasOwnRestartInRaft(evidence: Evidence): boolean {
   const isNew = ({ action, kind }: OwnFault): boolean =>
     !(knewRestarts && action === "Restart" && kind === "restart");
   return calls(module, /^hasFaultAction$/) && ownNodeFaults(evidence).some(isNew);
+}
+
+/** A budget in the spec's code is not seen here. Such a search restarts when it loads, because its model has a new action. */
+function hasOverlappingCuts({ words }: Evidence): boolean {
+  return words.some((word) => Number(/\boneWayPartition=(\d+)/.exec(word)?.[1]) > 1);
 }
 
 function restartsClients(evidence: Evidence): boolean {
