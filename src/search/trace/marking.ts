@@ -8,6 +8,7 @@ import type { Engine } from "../../engine/engine.ts";
 import type { Finding } from "../../engine/properties/findings.ts";
 import type { Pass } from "../../engine/state-space.ts";
 import { CONTROL } from "../../engine/store/memory.ts";
+import { rangeOf } from "../bfs/levels.ts";
 import { DISK } from "../disk/control.ts";
 import { TRACE } from "./control.ts";
 
@@ -65,11 +66,15 @@ export class Marking implements Pass {
     const first = control[CONTROL.levelStart];
     const end = control[CONTROL.levelEnd];
     const isOnDisk = control[DISK.onDisk] === 1;
+    // In a sampled search, a state that was not expanded can have a successor that was first stored many levels later.
+    const nextEnd = isOnDisk
+      ? first
+      : rangeOf(memory, control[CONTROL.depth] + 1, space.table.roots.idCount)[1];
     space.lookUp();
     for (let k = 0; k < space.batch.count; k++) {
       const found = space.batch.targets[k];
       // Only successors in the next level count. That level has higher state ids than this one; with --disk, lower ids.
-      if (found < 0 || (isOnDisk ? found >= first : found < end) || marks[found] === 0) continue;
+      if (found < 0 || found >= nextEnd || (!isOnDisk && found < end) || marks[found] === 0) continue;
       this.#mark(space.batch.parentOf[k], marks[found] - 1 + (space.isFault(k) ? 1 : 0));
     }
   }

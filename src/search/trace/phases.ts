@@ -9,7 +9,7 @@ import { CONTROL } from "../../engine/store/memory.ts";
 import { causesOf } from "../../walk/causes.ts";
 import { Stepper } from "../../walk/stepper.ts";
 import { initialStates } from "../bfs/initial-states.ts";
-import { takeLevel, takeRange } from "../bfs/levels.ts";
+import { rangeOf, takeLevel, takeRange } from "../bfs/levels.ts";
 import type { WorkerContext } from "../context.ts";
 import { finish } from "../finish.ts";
 import { PHASE, type PhaseId, type Phases } from "../phase.ts";
@@ -101,7 +101,8 @@ export function traceContext({ engine, disk, isOnDisk, resultData, audit }: Work
     markOf(ids, depth) {
       if (isOnDisk) return disk!.marks.markOf(ids, depth);
       const state = space.find(ids);
-      return state < memory.levels[2 * depth] ? 0 : memory.marks[state];
+      const [first, end] = rangeOf(memory, depth, space.table.roots.idCount);
+      return state < first || state >= end ? 0 : memory.marks[state];
     },
     isSampled: resultData.isSampled,
     audit: audit.audit,
