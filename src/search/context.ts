@@ -51,6 +51,8 @@ export interface WorkerSetup {
   readonly openCheckpoint?: (() => Checkpoint) | null;
   /** A second instance of the model, from a copy of its module, for the cross-check. Only one worker has it. */
   readonly copy?: Model | null;
+  /** The hashes of the states of `options.guide`. */
+  readonly guided?: ReadonlySet<number> | null;
   /** Called after each batch of steps that this worker has generated. */
   readonly onSteps?: (space: StateSpace, parts: PartStore) => void;
 }
@@ -83,7 +85,8 @@ export class WorkerContext {
   constructor(model: Model, setup: WorkerSetup, reporter: Reporter) {
     const { memory, options, worker, storage = null, copy = null } = setup;
     const engine = new Engine(model, memory, options, worker);
-    const view = searchedView(model.frontEnd, options.trustsView);
+    // A VIEW could drop a state of the guide.
+    const view = options.guide !== undefined ? null : searchedView(model.frontEnd, options.trustsView);
     this.engine = engine;
     this.control = memory.control;
     this.options = options;

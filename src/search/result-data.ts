@@ -232,6 +232,7 @@ export class ResultData {
 
   /** Whether sampling has skipped states of an expanded level. */
   get isSampled(): boolean {
+    if (this.#options.guide !== undefined) return true;
     const { control, levels } = this.#engine.memory;
     const width = this.#options.sample?.width ?? Number.POSITIVE_INFINITY;
     for (let depth = 0; depth < control[CONTROL.levelCount] - 1; depth++)

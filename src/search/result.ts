@@ -8,6 +8,7 @@ import type { Remark } from "../spec/model/front-end.ts";
 import type { Dump, Walks } from "../spec/model/ordered.ts";
 import type { IgnoreOff, Learned } from "../spec/state/ignoring.ts";
 import type { Place, Violation } from "../walk/trace.ts";
+import type { WalkReport, WalkRound } from "./walks/round.ts";
 
 // Reports may import types from this file, but not from the spec layer.
 export type { AppliedFault, Remark };
@@ -45,6 +46,14 @@ export interface SearchOptions {
   readonly secondOpinion?: boolean;
   /** Expand only a random sample of each level; absent to expand all states. */
   readonly sample?: Sample;
+  /** With `sample`: stop before the first level that has more states than this. */
+  readonly widthMax?: number;
+  /** With `sample`: expand only the states of this path; see walks/guide.ts. */
+  readonly guide?: string;
+  /** The workers take random walks instead of searching, and report to `SearchHooks.onWalks`. */
+  readonly walkRound?: WalkRound;
+  /** Set with `walkRound` and `guide`: whether written `m.ignore` tests are off. Learned tests are then always off. */
+  readonly keepsIgnored?: boolean;
   /** The networks on which `m.ignore` is switched off; absent for none. */
   readonly ignoreOff?: readonly IgnoreOff[];
   /** The messages to keep, as learned by earlier rounds of an `m.ignore` without a test; absent in the first round. */
@@ -238,6 +247,29 @@ export interface SearchResult {
   readonly failure: SearchFailure | null;
   /** Set if the search skipped states. A trace may then not be the shortest. */
   readonly sampled?: Sample;
+  /** Set if `--simulate` did not search the whole model. */
+  readonly simulation?: WalkCoverage & {
+    /** With violations: the value for `--repeat`, and how much of each budget the traces spend. */
+    readonly repeat?: string;
+    readonly spent?: Readonly<Record<string, number>>;
+    /** Set if `--repeat` was given, but led to no violation. */
+    readonly isNotRepeated?: true;
+  };
+}
+
+/** The coverage of the random walks of `--simulate`. */
+export interface WalkCoverage {
+  readonly walks: number;
+  readonly steps: number;
+  /** The number of distinct values that steps gave to variables other than networks, counted by their hashes. */
+  readonly values: number;
+  /** When the last of these values was reported. */
+  readonly lastNew: { readonly walk: number; readonly seconds: number } | null;
+  /** The actions and goals that neither a walk nor the search of levels has covered. */
+  readonly neverTaken: readonly string[];
+  readonly neverReached: readonly string[];
+  /** With `--vary`: the values that each varied parameter had. */
+  readonly varied?: Readonly<Record<string, readonly (number | boolean | string)[]>>;
 }
 
 export interface Progress extends Omit<StateCounts, "boundTerminal"> {
@@ -247,6 +279,8 @@ export interface Progress extends Omit<StateCounts, "boundTerminal"> {
   readonly memoryBytes: number;
   /** All states are known, and temporal properties are being decided. */
   readonly isDeciding?: boolean;
+  /** Set while `--simulate` takes random walks, which store no states. */
+  readonly walks?: WalkCoverage;
   /** Names the variables that keep growing in a long search; empty if there are none or the search is short. */
   readonly growing: string;
 }
@@ -271,6 +305,7 @@ export interface SearchHooks {
   /** Called once the spec is loaded, with the data that `prepare` returned for the caller. */
   readonly onLoaded?: (told: unknown) => void;
   readonly onProgress?: (progress: Progress) => void;
+  readonly onWalks?: (report: WalkReport) => void;
   /** Aborting ends the search with its results so far (`stopped` by `interrupt`). */
   readonly signal?: AbortSignal;
   /** The `performance.now()` from which the search is timed, if that is before the call. */

@@ -236,6 +236,8 @@ class RunningSearch {
       case "growing":
         this.#watch.growing = message.growing;
         return;
+      case "walks":
+        return this.#hooks.onWalks?.(message.report);
       case "refused":
         return this.#end(new RefusedSpec("a worker thread could not load the spec", { cause: message.why }));
       case "split":

@@ -117,9 +117,13 @@ function countedSoFar({ control, memory, actions, failure }: Ended): Counted {
 
 function verdictOf(outcomes: Outcomes | null, violations: readonly Violation[], stop: number): Verdict {
   const [first] = violations;
-  if (first?.kind === "action-error" || first?.kind === "property-error") return "failed";
-  if (first !== undefined) return first.kind === "deadlock" ? "deadlock" : "violated";
+  if (first !== undefined) return verdictOfViolation(first);
   if (stop !== STOP.none || outcomes === null) return "stopped";
   if (outcomes.properties.some((property) => property.verdict === "unreached")) return "unreached";
   return outcomes.bounds.some((bound) => bound.hit) ? "holds-within" : "holds";
+}
+
+export function verdictOfViolation({ kind }: Violation): Verdict {
+  if (kind === "action-error" || kind === "property-error") return "failed";
+  return kind === "deadlock" ? "deadlock" : "violated";
 }

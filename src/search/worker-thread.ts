@@ -31,6 +31,7 @@ import { reserve } from "./reserve.ts";
 import type { LoadedSpec, SearchFailure, SearchOptions, UnloadedSpec } from "./result.ts";
 import type { Outcomes } from "./result-data.ts";
 import { asSpecCall, declarationName } from "./spec-calls.ts";
+import type { WalkReport, WalkRound } from "./walks/round.ts";
 import { memoryNeeds, WorkerProgram } from "./worker.ts";
 
 export type WorkerMessage =
@@ -49,6 +50,7 @@ export type WorkerMessage =
   /** The first spec error that this worker found. Of all workers' errors, the one with the least `place` is shown. */
   | { readonly type: "refusal"; readonly place: number; readonly failure: SearchFailure }
   | { readonly type: "split"; readonly plans: Plans }
+  | { readonly type: "walks"; readonly report: WalkReport }
   | { readonly type: "finished" }
   | { readonly type: "capacity"; readonly full: Full }
   | { readonly type: "failed"; readonly failure: SearchFailure };
@@ -123,12 +125,17 @@ async function prepare(spec: WorkerData["spec"]): Promise<Prepared> {
   return prepared;
 }
 
-/** Loads the model and returns the shared memory; null if the spec is refused. */
-async function begin(): Promise<SharedMemory | null> {
+interface Begun {
+  readonly spec: LoadedSpec;
+  readonly memory: SharedMemory;
+}
+
+/** Loads the model and gets the shared memory. Returns null if the spec is refused. */
+async function begin(): Promise<Begun | null> {
   if (setup.buffers !== null) {
     model = splitModel(await load(setup.spec as LoadedSpec), setup.options.plans);
     model.driverHooks?.beginSearch(setup.options.checkpoint, false);
-    return memoryOf(setup.buffers);
+    return { spec: setup.spec as LoadedSpec, memory: memoryOf(setup.buffers) };
   }
   const prepared = await prepare(setup.spec);
   if ("refused" in prepared) {
@@ -143,7 +150,8 @@ async function begin(): Promise<SharedMemory | null> {
   const memory = { ...reserved, control: new Int32Array(setup.control) };
   const { spec, loadInfo } = prepared;
   const isOrdered = orderOf(model, setup.options) !== null;
-  if (!isOrdered) copy = await loadCopy(spec);
+  const { walkRound, guide } = setup.options;
+  if (!isOrdered && walkRound === undefined && guide === undefined) copy = await loadCopy(spec);
   for (const one of [model, copy]) one?.driverHooks?.beginSearch(checkpoint, one === model);
   post({
     type: "loaded",
@@ -155,34 +163,55 @@ async function begin(): Promise<SharedMemory | null> {
       isOrdered,
     },
   });
-  return memory;
+  return { spec, memory };
+}
+
+async function searchStates(memory: SharedMemory): Promise<void> {
+  const { options, worker } = setup;
+  const { checkpoint } = options;
+  const storage = checkpoint?.isDisk === true ? new DirectoryStorage(checkpoint.directory) : null;
+  const open = checkpoint?.resume === true ? () => openCheckpoint(checkpoint.directory) : null;
+  const guided =
+    options.guide === undefined ? null : (await import("./walks/guide.ts")).guidedStates(model!, options);
+  const program = new WorkerProgram(
+    model!,
+    { memory, options, worker, storage, openCheckpoint: open, copy, guided },
+    {
+      restart: (why) => post({ type: "restart", why }),
+      growing: (growing) => post({ type: "growing", growing }),
+      outcomes: (outcomes) => post({ type: "outcomes", outcomes }),
+      violation: (place, violation) => post({ type: "violation", place, violation }),
+      causes: (place, causes) => post({ type: "causes", place, causes }),
+      refusal: ({ place, error }) => post({ type: "refusal", place, failure: failureOf(error, model) }),
+    },
+  );
+  if (worker === 0 && checkpoint !== undefined) post({ type: "schema", schema: program.schema });
+  if (options.plans !== undefined) refuseEqualDefaults(() => true);
+  program.run();
+  post({ type: "reported", worker, changes: outerChanges() });
+  program.reportCauses();
+}
+
+async function takeWalks(
+  { memory, spec: { moduleUrl, parameters } }: Begun,
+  round: WalkRound,
+): Promise<void> {
+  const { options, worker } = setup;
+  const { Walker } = await import("./walks/walker.ts");
+  const { default: spec } = (await import(moduleUrl)) as { default: Spec };
+  const given = { parameters, model: model! };
+  new Walker(
+    { spec, given, memory, worker, options, post: (report) => post({ type: "walks", report }) },
+    round,
+  ).run();
 }
 
 beginSpecThread(setup.calls, setup.worker);
 try {
-  const memory = await begin();
-  if (memory !== null) {
-    const { options, worker } = setup;
-    const { checkpoint } = options;
-    const storage = checkpoint?.isDisk === true ? new DirectoryStorage(checkpoint.directory) : null;
-    const open = checkpoint?.resume === true ? () => openCheckpoint(checkpoint.directory) : null;
-    const program = new WorkerProgram(
-      model!,
-      { memory, options, worker, storage, openCheckpoint: open, copy },
-      {
-        restart: (why) => post({ type: "restart", why }),
-        growing: (growing) => post({ type: "growing", growing }),
-        outcomes: (outcomes) => post({ type: "outcomes", outcomes }),
-        violation: (place, violation) => post({ type: "violation", place, violation }),
-        causes: (place, causes) => post({ type: "causes", place, causes }),
-        refusal: ({ place, error }) => post({ type: "refusal", place, failure: failureOf(error, model) }),
-      },
-    );
-    if (worker === 0 && checkpoint !== undefined) post({ type: "schema", schema: program.schema });
-    if (options.plans !== undefined) refuseEqualDefaults(() => true);
-    program.run();
-    post({ type: "reported", worker, changes: outerChanges() });
-    program.reportCauses();
+  const begun = await begin();
+  if (begun !== null) {
+    const { walkRound } = setup.options;
+    await (walkRound === undefined ? searchStates(begun.memory) : takeWalks(begun, walkRound));
     // Yield to the event loop, so that an unhandled rejection or a due timer of the spec always fails the thread before
     // it reports "finished".
     await new Promise((resume) => setTimeout(resume));

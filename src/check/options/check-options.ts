@@ -46,9 +46,13 @@ export interface CheckOptions {
   readonly audit?: boolean | "full" | "sample";
   /** False: store each Set or Map in a cell as one value, and never split it by key. */
   readonly split?: boolean;
-  /** Expand only a random sample of each level, for models that are too large to search. Proves nothing. */
+  /** Look for violations with random walks, in a model that is too large to search. Proves nothing. */
   readonly simulate?: boolean;
-  /** Seeds the sample of a simulation, and the random values of a TLA+ spec. */
+  /** With `simulate`: also try other numbers of nodes, and larger budgets. */
+  readonly vary?: boolean;
+  /** With `simulate`: repeat the violations of an earlier run. The value is `simulation.repeat` of its report. */
+  readonly repeat?: string;
+  /** Seeds a simulation, and the random values of a TLA+ spec. */
   readonly seed?: number;
   /** The directory for checkpoints, for `resume` or `dscheck resume`. It is removed once there is a verdict. */
   readonly checkpoint?: string;

@@ -178,13 +178,24 @@ export const OPTION_TABLE = {
   },
   simulate: {
     of: ["check"],
-    help: "explore only a random sample of the states, for a model that is too large; limited by --max-seconds (default: 60) and --max-depth (default: 200)",
+    help: "look for violations with random walks, in a model that is too large to search; limited by --max-seconds (default: 60) and --max-depth (default: 200)",
     isOfOneSearch: true,
   },
   seed: {
     of: ["check"],
     value: "N",
     help: "random seed for --simulate and for random values in TLA+ (default: 1)",
+  },
+  vary: {
+    of: ["check"],
+    help: "with --simulate: also try other numbers of nodes and larger budgets, and report the smallest that fail",
+    isOfOneSearch: true,
+  },
+  repeat: {
+    of: ["check"],
+    value: "KEY",
+    help: "with --simulate: repeat the counterexample whose command has this key",
+    isOfOneSearch: true,
   },
   continue: {
     of: ["check", "spark"],

@@ -12,6 +12,7 @@ import type { Expectation } from "../exit-code.ts";
 import { processorCount } from "../system/processors.ts";
 import { type Caller, OptionReader, type RawOptions } from "./option-reader.ts";
 import { type GivenParameter, OPTION_TABLE } from "./option-table.ts";
+import { type Key, parseKeys } from "./repeat-keys.ts";
 
 export type { Caller, RawOptions };
 
@@ -32,6 +33,9 @@ export interface CheckedOptions {
   readonly types: TypesMode | null;
   /** The seed of a simulation; null for a complete search. */
   readonly seed: number | null;
+  /** For a simulation: whether walks vary the parameters, and the searches to repeat. */
+  readonly varies?: boolean;
+  readonly repeat?: readonly Key[];
   /** The command that repeats the run, if it cannot be derived from the options. */
   readonly command?: string;
 }
@@ -64,6 +68,7 @@ export function checkOptions(raw: RawOptions, caller: Caller): CheckedOptions {
     expect: readExpectation(reader, search),
     types: reader.choice("types", TYPES_MODES),
     seed: kind.seed,
+    ...readSimulation(reader, kind),
   };
 }
 
@@ -87,6 +92,29 @@ function readSearchKind(reader: OptionReader): SearchKind {
     checkpoint,
     trustsSymmetry: readTrustSymmetry(reader),
   };
+}
+
+function readSimulation(
+  reader: OptionReader,
+  { seed }: SearchKind,
+): Pick<CheckedOptions, "varies" | "repeat"> {
+  const varies = reader.flag("vary", false);
+  const text = reader.raw.repeat;
+  if (!varies && text === undefined) return {};
+  const label = reader.label(varies ? "vary" : "repeat");
+  if (seed === null)
+    throw wrongOption(`${label} has no effect without ${reader.label("simulate")}; add that option`);
+  if (varies && reader.flag("continue", false))
+    throw wrongOption(
+      `${label} cannot be combined with ${reader.label("continue")}, because a report has only one set of parameters; remove one`,
+    );
+  if (text === undefined) return { varies };
+  const repeat = typeof text === "string" ? parseKeys(text) : null;
+  if (repeat === null)
+    throw wrongOption(
+      `${reader.label("repeat")}: ${JSON.stringify(text)} is not a key; copy the key from the command that the simulation printed`,
+    );
+  return { varies, repeat };
 }
 
 function readTrustSymmetry(reader: OptionReader): boolean {

@@ -32,9 +32,9 @@ import { displayPath } from "../paths.ts";
 import { ignoringSearch } from "../restart/ignoring-search.ts";
 import { splitSearch } from "../restart/split-search.ts";
 import { unreducedIfAsymmetric } from "../restart/unreduced-search.ts";
+import { Simulation } from "../simulate/simulate.ts";
 import { packageVersion } from "../version.ts";
 import type { CheckRequest } from "./prepare.ts";
-import { simulate } from "./simulate.ts";
 
 export interface FinishedRun
   extends Pick<ReportInput, "run" | "result" | "expected" | "fullStates" | "report" | "variablesRead"> {
@@ -75,18 +75,24 @@ export async function checkHere(
       const { prepareCheckpointing } = await import("./checkpointed-search.ts");
       checkpointing = await prepareCheckpointing(path, bundled, options);
     }
-    const search = (given: CheckedOptions, searchHooks: SearchHooks) =>
-      searched(file, bundling, given, { ...searchHooks, ...checkpointing.hooks }, searchWith);
-    const { loadedInfo, found } = await (options.seed === null
-      ? search(checkpointing.options, hooks)
-      : simulate(options, options.seed, hooks, search));
+    const search = (given: CheckedOptions, searchHooks: SearchHooks, round = given.search) =>
+      searched(
+        { file, bundling, options: given },
+        round,
+        { ...searchHooks, ...checkpointing.hooks },
+        searchWith,
+      );
+    const { loadedInfo, found, repeating } =
+      options.seed === null
+        ? { ...(await search(checkpointing.options, hooks)), repeating: options }
+        : await new Simulation(options, options.seed, hooks, search).run();
     const bundled = await bundling;
     const info =
       loadedInfo === null
         ? unloadedRun(file, options)
         : { ...loadedInfo, declared: declaredInSource(loadedInfo.declared, bundled) };
     const remarks = info.remarks && { remarks: [...info.remarks, ...fileWarnings(bundled.file)] };
-    const run = { ...info, ...remarks, command: commandFor(file, options, found.stopped !== null) };
+    const run = { ...info, ...remarks, command: commandFor(file, repeating, found.stopped !== null) };
     const result = await withRewrittenLine(withSourcePlaces(found, run, bundled, options.search.properties));
     const { expect } = options;
     const warningCount = warningsOf(run, result).length;
@@ -113,11 +119,17 @@ export async function checkHere(
   }
 }
 
+interface SpecToCheck {
+  readonly file: string;
+  readonly bundling: Promise<Bundle>;
+  /** The options as the user gave them. The rounds of a simulation search with other limits. */
+  readonly options: CheckedOptions;
+}
+
 /** Runs the search. The RunInfo is null if the first worker never loaded the spec. Locations refer to the bundle. */
 async function searched(
-  file: string,
-  bundling: Promise<Bundle>,
-  options: CheckedOptions,
+  { file, bundling, options }: SpecToCheck,
+  round: SearchOptions,
   hooks: SearchHooks,
   searchWith: SearchWith,
 ): Promise<{ readonly loadedInfo: RunInfo | null; readonly found: SearchResult }> {
@@ -131,9 +143,7 @@ async function searched(
     const repeating = isTla(file) ? unreducedIfAsymmetric : ignoringSearch;
     // All restarts share one start time, so that they share the time limit.
     const all = { startedAt: performance.now(), ...hooks, onLoaded };
-    const found = await repeating(options.search, all, (...given) =>
-      searchWith({ preparedBy, ask }, ...given),
-    );
+    const found = await repeating(round, all, (...given) => searchWith({ preparedBy, ask }, ...given));
     return { found, loadedInfo };
   } catch (error) {
     throw refusal(file, error);

@@ -1,4 +1,5 @@
 /** Runs in the first worker of a check: loads the spec, and validates the options against it. */
+
 import { watchEnvironment } from "../../guard/patches/environment-reads.ts";
 import type { Prepared } from "../../search/worker-thread.ts";
 import { errorData } from "../error-data.ts";
@@ -7,6 +8,7 @@ import { allowWrites } from "../load/data-files.ts";
 import { openSpec } from "../load/load-spec.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { checkAgainstModel, givenParameters } from "../options/options-for-spec.ts";
+import { expectVariable } from "../simulate/vary.ts";
 import { runInfo } from "./model-info.ts";
 
 export interface CheckRequest {
@@ -26,6 +28,7 @@ export async function prepare({ file, bundle, options }: CheckRequest): Promise<
     const parameters = loaded.resolve(givenParameters(loaded.spec, options));
     const model = loaded.instantiate(parameters);
     checkAgainstModel(loaded.spec, model, options);
+    if (options.varies) expectVariable(loaded.spec, { parameters, model }, options);
     const loadInfo = runInfo(loaded, model, parameters, options);
     return { spec: { moduleUrl: bundled.url, parameters }, model, loadInfo };
   } catch (error) {

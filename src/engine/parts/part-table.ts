@@ -170,6 +170,12 @@ export class PartTable {
     return this.#header[HEADER.entries] > this.memory.partIndex.length * 0.8;
   }
 
+  /** The share of the arena or of the index that is used, whichever is larger. */
+  get fill(): number {
+    const { arena, partIndex } = this.memory;
+    return Math.max(this.#header[HEADER.top] / arena.length, this.#header[HEADER.entries] / partIndex.length);
+  }
+
   get full(): boolean {
     return this.#header[HEADER.top] > this.memory.arena.length - 2 ** 20 || this.isIndexFull;
   }

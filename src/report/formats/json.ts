@@ -124,6 +124,8 @@ export interface CheckReport extends TlaFiles {
   readonly stopped: SearchResult["stopped"];
   /** Set if only a sample was searched (`--simulate`). Traces may then not be shortest. */
   readonly sampled?: SearchResult["sampled"];
+  /** What `--simulate` covered, unless it searched the whole model. */
+  readonly simulation?: SearchResult["simulation"];
   readonly expected: Expected | null;
   readonly time: { readonly wallSeconds: number };
   readonly memory: SearchResult["memory"];
@@ -189,6 +191,7 @@ export function checkReport(
     warnings: warningsOf(run, result),
     stopped: result.stopped,
     ...(result.sampled === undefined ? {} : { sampled: result.sampled }),
+    ...(result.simulation && { simulation: result.simulation }),
     expected: ending.expected,
     time: { wallSeconds: Math.round(result.seconds * 1000) / 1000 },
     memory: result.memory,

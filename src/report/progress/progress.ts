@@ -3,8 +3,10 @@
  * seconds, so a short run logs nothing. If a command runs several searches, each line names its search, and the first
  * line is logged sooner. Until that line, the user cannot see which search is running.
  */
+
 import type { Progress } from "../../search/result.ts";
 import { bytes, capital, clock, hang, short } from "../layout.ts";
+import { gapsInWords } from "../text/simulation-text.ts";
 import { type StatesLeft, statesLeft } from "./estimate.ts";
 
 const INTERVAL_MS = 200;
@@ -67,7 +69,8 @@ function movingLines(
       const columns = Math.min(stream.columns || COLUMNS_MAX, COLUMNS_MAX);
       const lines = [...(name === null ? [] : [name]), progressText(progress, speed.generated)];
       const left = estimate ? leftText(progress, speed.expanded) : null;
-      if (left !== null) lines.push(left);
+      if (progress.walks !== undefined) lines.push(...gapsInWords(progress.walks));
+      else if (left !== null) lines.push(left);
       else if (progress.growing !== "") lines.push(...hang("", capital(progress.growing), columns - 1));
       // Leave the last column empty, because a full line makes some terminals wrap.
       draw(lines.map((line) => line.slice(0, columns - 1)).join("\n"));
@@ -105,6 +108,7 @@ function plainLines(stream: ProgressStream, { estimate, name }: Required<Progres
       due = (Math.floor(progress.seconds / PLAIN_SECONDS) + 1) * PLAIN_SECONDS;
       const left = estimate ? leftText(progress, speed.expanded) : null;
       stream.write(`${start}${progressText(progress, speed.generated)}${left === null ? "" : `  ${left}`}\n`);
+      if (progress.walks !== undefined) stream.write(`${start}${gapsInWords(progress.walks).join("; ")}\n`);
       const { growing } = progress;
       if (left === null && growing !== "" && growing !== lastGrowing) stream.write(`${capital(growing)}\n`);
       lastGrowing = growing;
@@ -131,6 +135,11 @@ function speedometer(): (progress: Progress) => Record<"generated" | "expanded",
 
 export function progressText(progress: Progress, perSecond: number): string {
   const { depth, generated, distinct, queued, seconds, memoryBytes, isDeciding } = progress;
+  if (progress.walks !== undefined) {
+    const { walks, steps, lastNew } = progress.walks;
+    const counts = `${short(walks)} walks  ${short(steps)} steps  ${short(perSecond)}/s`;
+    return `${counts}  last new value at ${clock(lastNew?.seconds ?? 0)}  ${bytes(memoryBytes)}  ${clock(seconds)}`;
+  }
   const stored = `${short(distinct)} distinct`;
   const middle =
     isDeciding === true

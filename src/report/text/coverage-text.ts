@@ -79,7 +79,8 @@ export function coverageInWords(run: RunInfo, result: SearchResult, compact: boo
   if (!compact && never.length === 0 && actions.length > 0)
     texts.push("every action was enabled in some state");
   if (!sawAll(result)) {
-    list("never enabled so far", never);
+    // The "Walks" lines list these actions.
+    if (!result.simulation?.walks) list("never enabled so far", never);
     list("premise never true so far", named(result, "vacuous"));
   }
   list("not checked, because the parameters are too small", named(result, "not-checked"));

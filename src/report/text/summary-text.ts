@@ -1,10 +1,12 @@
 /** The labelled lines at the end of a text report: warnings, verdict, bounds and counts. */
+
 import type { SearchResult } from "../../search/result.ts";
 import { bytes, duration, grouped, hang, listed, plural } from "../layout.ts";
 import { type Expected, isComplete, type RunInfo } from "../run-info.ts";
 import { warningsOf, warningText } from "../warnings.ts";
 import { boundsInWords, checkedInWords, coverageInWords } from "./coverage-text.ts";
 import { faultsInWords } from "./faults-text.ts";
+import { spentInWords, walksInWords } from "./simulation-text.ts";
 import { ignoreAdvice, learningInWords, speedAdvice } from "./speed-advice.ts";
 import { causeLines, type TextOptions } from "./trace-text.ts";
 import { typesLines } from "./types-text.ts";
@@ -50,6 +52,8 @@ export function summaryLines(
     ...row("Bounds", hasScope && hasBounds ? [boundsInWords(result, compact)] : []),
     ...row("Faults", hasScope ? faultsInWords(run.faults ?? [], compact) : []),
     ...row("Coverage", coverageInWords(run, result, compact)),
+    ...row("Walks", walksInWords(result)),
+    ...row("Spent", spentInWords(result)),
     ...row("Learned", learningInWords(result)),
     ...countRows(result, compact).flatMap(([label, text]) => row(label, [text])),
     ...row("Faster", speedAdvice(result, options.recipes)),

@@ -172,7 +172,7 @@ function stoppedInWords(
     case "sample":
       if (sampled!.walks !== undefined)
         return `NOTHING FOUND by random walks of at most ${plural(sampled!.walks.depth, "step")}: no verdict. Only the states, steps and cycles of these walks were checked.`;
-      return `NOTHING FOUND by simulation: no verdict. The simulation explored about ${grouped(sampled!.width)} states at each depth, chosen at random with seed ${sampled!.seed}, and skipped the others.`;
+      return `NOTHING FOUND by simulation: no verdict. Only some states were explored, chosen at random with seed ${sampled!.seed}.`;
     case "bounds":
     case "capacity":
     case "disk":

@@ -37,7 +37,10 @@ export function endExploration(context: WorkerContext): PhaseId {
   control[CONTROL.stoppedBy] = control[CONTROL.interrupt];
   control[CONTROL.interrupt] = STOP.none;
   control[BFS.statesMax] = 0;
-  return context.audit.hasFinalChecks ? PHASE.audit : firstTarget(context);
+  // A search that `widthMax` has stopped claims nothing, and the test of `m.ignore` is slow with many nodes.
+  const claimsNothing =
+    control[CONTROL.stoppedBy] === STOP.sample && context.engine.findings.violations().length === 0;
+  return context.audit.hasFinalChecks && !claimsNothing ? PHASE.audit : firstTarget(context);
 }
 
 function afterAudit(context: WorkerContext): PhaseId {

@@ -4,6 +4,7 @@
  */
 
 import type { Engine } from "../../engine/engine.ts";
+import type { PartStore } from "../../engine/parts/part-store.ts";
 import { avalanche } from "../../engine/parts/words.ts";
 import type { Check } from "../../engine/properties/check.ts";
 import type { Checks } from "../../engine/properties/checks.ts";
@@ -23,10 +24,19 @@ function drawLimitOf({ width }: Sample, levelWidth: number): number {
   return levelWidth <= width ? DRAW_END : Math.floor((width / levelWidth) * DRAW_END);
 }
 
+/** Hashes the content of a state, so the result is the same in every engine and for any number of workers. */
+export function hashOfState(parts: PartStore, ids: Int32Array, seed: number): number {
+  let hash = seed;
+  for (let at = 0; at < ids.length; at++) hash = avalanche(hash ^ parts.hashOfPart(at, ids[at]));
+  return hash >>> 0;
+}
+
 interface BreadthFirstOptions {
   readonly deadlock: boolean;
   readonly worker: number;
   readonly sample: Sample | null;
+  /** The hashes of the only states to expand; null if the search has no guide. */
+  readonly guided?: ReadonlySet<number> | null;
   /** Returns whether the states in memory must go to disk before more are stored. */
   readonly isFull: () => boolean;
   /** Called for each batch that is committed. */
@@ -55,6 +65,7 @@ export class BreadthFirst implements Pass {
   // A sampling search expands only the states whose random number is below `#drawLimit`.
   readonly #sample: Sample | null;
   #drawLimit = DRAW_END;
+  readonly #guided: ReadonlySet<number> | null;
   readonly #ids: Int32Array;
 
   constructor(engine: Engine, options: BreadthFirstOptions) {
@@ -68,6 +79,7 @@ export class BreadthFirst implements Pass {
     this.#checks = checks;
     this.#deadlock = options.deadlock;
     this.#sample = options.sample;
+    this.#guided = options.guided ?? null;
     this.#stats = statsOf(memory, options.worker);
     this.#batchChecks = new BatchChecks(space, checks, findings);
     this.#ids = new Int32Array(checks.slotCount);
@@ -84,17 +96,15 @@ export class BreadthFirst implements Pass {
   }
 
   wants(state: number): boolean {
+    if (this.#guided !== null) return this.#guided.has(this.#drawn(state));
     return this.#drawLimit === DRAW_END || this.#drawn(state) < this.#drawLimit;
   }
 
-  /** Returns a random number for a state. It hashes the content, so it is the same for any number of workers. */
+  /** Returns a random number for a state. */
   #drawn(state: number): number {
     const ids = this.#ids;
     this.#space.table.load(state, ids);
-    let hash = this.#sample!.seed;
-    const { parts } = this.#engine;
-    for (let at = 0; at < ids.length; at++) hash = avalanche(hash ^ parts.hashOfPart(at, ids[at]));
-    return hash >>> 0;
+    return hashOfState(this.#engine.parts, ids, this.#sample!.seed);
   }
 
   onEnd(_: number, ids: Int32Array, boundsHit: number): void {

@@ -19,12 +19,13 @@ import { initialStates, refuseAllOutside } from "./initial-states.ts";
 import { takeRange } from "./levels.ts";
 import { finerPlans, STORED_MAX } from "./slow-collections.ts";
 
-export function bfsPhases(context: WorkerContext, { worker, onSteps }: WorkerSetup): Phases {
+export function bfsPhases(context: WorkerContext, { worker, onSteps, guided = null }: WorkerSetup): Phases {
   const { engine, control, options, disk } = context;
   const breadthFirst = new BreadthFirst(engine, {
     deadlock: options.deadlock,
     worker,
     sample: options.sample ?? null,
+    guided,
     isFull: () => disk?.states.isFull() ?? false,
     ...(onSteps && { onSteps: () => onSteps(engine.space, engine.parts) }),
   });
@@ -202,6 +203,8 @@ export function mustEndLevels({ engine, control, options, resultData }: WorkerCo
   if (options.statesMax !== null && resultData.total(STATS.distinct) >= options.statesMax)
     control[CONTROL.interrupt] = STOP.states;
   else if (next === options.depthMax) control[CONTROL.interrupt] = STOP.depth;
+  else if (levels[2 * next + 1] > (options.widthMax ?? Number.POSITIVE_INFINITY))
+    control[CONTROL.interrupt] = STOP.sample;
   else if (next >= levels.length / 2 - 2) engine.findings.noteCapacity("levels");
   else return false;
   return true;

@@ -1,0 +1,152 @@
+// @ts-check
+/**
+ * Measures which bugs of find/bugs.js a strategy finds, how soon, and with how long a trace. Build first.
+ *
+ *   node bench/find.js [--deep | --repaired] [--only REGEXP] [--seeds 1] [--seconds 60] [--workers 2]
+ *                      [--strategies simulate,uniform,exhaustive] [--against REVISION]
+ *
+ * `--deep` takes the short list of deep bugs. `--repaired` removes the defects, and fails if a violation is found.
+ * `--against` adds the `--simulate` of another revision. Uniform walks use one process for each worker, and are not shrunk.
+ */
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { parseArgs } from "node:util";
+import { build } from "esbuild";
+import { BUGS, DEEP_BUGS } from "./find/bugs.js";
+import { BenchError, measuredRun } from "./measured-run.js";
+import { withRevision } from "./revision.js";
+
+/**
+ * @typedef {import("./find/bugs.js").Bug} Bug
+ * @typedef {{ seconds: number, verdict: string, found: { property: string, steps: number } | null }} Run
+ * @typedef {(bug: Bug, seed: number) => Promise<Run>} Strategy
+ */
+
+const ROOT = fileURLToPath(new URL("..", import.meta.url));
+const UNIFORM = join(ROOT, "node_modules/.cache/dscheck-uniform.mjs");
+
+const { values: options } = parseArgs({
+  options: {
+    deep: { type: "boolean" },
+    repaired: { type: "boolean" },
+    only: { type: "string", default: "" },
+    seeds: { type: "string", default: "1" },
+    seconds: { type: "string", default: "60" },
+    workers: { type: "string", default: "2" },
+    strategies: { type: "string", default: "simulate" },
+    against: { type: "string" },
+  },
+});
+const interrupt = new AbortController();
+process.on("SIGINT", () => interrupt.abort());
+
+/** @type {(words: string[], cwd: string, signal?: AbortSignal) => Promise<Run>} */
+async function run(words, cwd, signal = interrupt.signal) {
+  const { output, wallSeconds } = await measuredRun([process.execPath, ...words], { cwd, signal });
+  const { verdict, violations } = JSON.parse(output);
+  const [first] = violations;
+  return {
+    seconds: wallSeconds,
+    verdict,
+    found: first ? { property: first.property, steps: first.trace.length - 1 } : null,
+  };
+}
+
+/** @type {(tree: string, isSimulated: boolean) => Strategy} */
+function checkIn(tree, isSimulated) {
+  return ({ spec, settings, property }, seed) =>
+    run(
+      [
+        ...["bin/dscheck.js", `specs/${spec}.ts`, "--property", property, "--report", "json", "--quiet"],
+        ...settings.split(" ").flatMap((setting) => ["--set", setting]),
+        ...["--workers", options.workers, "--max-seconds", options.seconds],
+        ...(isSimulated ? ["--simulate", "--seed", String(seed)] : []),
+      ],
+      tree,
+    );
+}
+
+/** @type {Strategy} */
+async function uniform({ spec, settings, property }, seed) {
+  const done = new AbortController();
+  const signal = AbortSignal.any([done.signal, interrupt.signal]);
+  const runs = Array.from({ length: Number(options.workers) }, (_, worker) =>
+    run([UNIFORM, spec, settings, property, String(1024 * seed + worker), options.seconds], ROOT, signal),
+  );
+  return Promise.race(runs).finally(() => done.abort());
+}
+
+function selectedBugs() {
+  const bugs = (options.deep ? DEEP_BUGS : BUGS).filter(({ name }) => new RegExp(options.only).test(name));
+  if (!options.repaired) return bugs;
+  const repaired = bugs.map((bug) => ({ ...bug, settings: bug.repair }));
+  return [...new Map(repaired.map((bug) => [`${bug.spec} ${bug.settings} ${bug.property}`, bug])).values()];
+}
+
+/** @param {number[]} numbers */
+function median(numbers) {
+  const sorted = numbers.toSorted((a, b) => a - b);
+  return (sorted[(sorted.length - 1) >> 1] + sorted[sorted.length >> 1]) / 2;
+}
+
+/** Names the property only if it is not the selected one. @type {(bug: Bug, runs: Run[]) => string} */
+function cellOf({ property }, runs) {
+  const found = runs.flatMap((one) => one.found ?? []);
+  const count = `${found.length}/${runs.length}`;
+  if (found.length === 0) return `${count}, ${runs[0].verdict}`;
+  const others = new Set(found.map((one) => one.property).filter((name) => name !== property));
+  const seconds = median(runs.map((one) => one.seconds)).toFixed(1);
+  return [count, `${seconds} s`, `${median(found.map(({ steps }) => steps))} steps`, ...others].join(", ");
+}
+
+/** @param {[name: string, strategy: Strategy][]} strategies */
+async function printTable(strategies) {
+  const bugs = selectedBugs();
+  /** @type {Bug[][]} */
+  const foundBy = strategies.map(() => []);
+  console.log(
+    `| bug (* held out) | ${strategies.map(([name]) => name).join(" | ")} |\n|---|${"---|".repeat(strategies.length)}`,
+  );
+  for (const bug of bugs) {
+    const cells = [];
+    for (const [at, [, strategy]] of strategies.entries()) {
+      const runs = [];
+      for (let seed = 1; seed <= Number(options.seeds); seed++) runs.push(await strategy(bug, seed));
+      if (2 * runs.filter(({ found }) => found).length >= runs.length) foundBy[at].push(bug);
+      if (options.repaired && runs.some(({ found, verdict }) => found || verdict === "failed"))
+        process.exitCode = 1;
+      cells.push(cellOf(bug, runs));
+    }
+    console.log(`| ${bug.name}${bug.isHeldOut ? " *" : ""} | ${cells.join(" | ")} |`);
+  }
+  /** @param {Bug[]} some */
+  const counts = (some) => `${some.length} (${some.filter(({ isHeldOut }) => isHeldOut).length} *)`;
+  console.log(
+    `| found with at least half of the seeds, of ${counts(bugs)} | ${foundBy.map(counts).join(" | ")} |`,
+  );
+}
+
+/** @type {Record<string, Strategy>} */
+const STRATEGIES = { simulate: checkIn(ROOT, true), uniform, exhaustive: checkIn(ROOT, false) };
+
+/** @type {[string, Strategy][]} */
+const strategies = options.strategies.split(",").map((name) => {
+  if (!Object.hasOwn(STRATEGIES, name))
+    throw new BenchError(`--strategies: ${name} is not one of ${Object.keys(STRATEGIES).join(", ")}`);
+  return [name, STRATEGIES[name]];
+});
+await build({
+  entryPoints: [join(ROOT, "bench/find/uniform.ts")],
+  outfile: UNIFORM,
+  bundle: true,
+  platform: "node",
+  format: "esm",
+  packages: "external",
+  alias: { dscheck: join(ROOT, "src/index.ts") },
+});
+const { against } = options;
+if (against === undefined) await printTable(strategies);
+else
+  await withRevision(ROOT, against, interrupt.signal, (tree) =>
+    printTable([...strategies, [against, checkIn(tree, true)]]),
+  );

@@ -1,0 +1,28 @@
+/**
+ * The keys of `--repeat`. A key names the search that found a violation, so that the printed command gives the same
+ * trace whatever the speed of the machine. `s4000` is a search of sampled levels with that width. `w` and `k` precede
+ * the guide of a walk (search/walks/guide.ts); with `k`, the walk kept the messages that `m.ignore` would drop.
+ */
+export type Key = { readonly width: number } | { readonly guide: string; readonly keepsIgnored: boolean };
+
+const SAMPLED = /^s[1-9]\d{0,11}$/;
+const STEP = /^[0-9a-z]+(-[0-9a-z]+){0,2}$/;
+
+export function keysText(keys: readonly Key[]): string {
+  return keys
+    .map((key) => ("width" in key ? `s${key.width}` : (key.keepsIgnored ? "k" : "w") + key.guide))
+    .join(",");
+}
+
+/** Returns null if the text is not a list of keys. */
+export function parseKeys(text: string): Key[] | null {
+  const keys = text.trim().toLowerCase().split(",").map(parseKey);
+  return keys.every((key) => key !== null) ? keys : null;
+}
+
+function parseKey(text: string): Key | null {
+  const rest = text.slice(1);
+  if (SAMPLED.test(text)) return { width: Number(rest) };
+  const isGuide = /^[wk]/.test(text) && rest.split(".").every((step) => STEP.test(step));
+  return isGuide ? { guide: rest, keepsIgnored: text.startsWith("k") } : null;
+}

@@ -1,0 +1,39 @@
+/** Combines the searches of a simulation into one result. */
+import type { SearchResult } from "../../search/result.ts";
+import { verdictOfViolation } from "../../search/summary.ts";
+import type { Violation } from "../../walk/trace.ts";
+
+/** Returns whether a search has expanded every reachable state. */
+export function isExhaustive({ stopped, sampled, failure }: SearchResult): boolean {
+  return failure === null && sampled === undefined && (stopped === null || stopped.by === "bounds");
+}
+
+/** Returns the counts of a search as those of a simulation without a verdict: no property holds or is unreachable. */
+export function withoutVerdict(result: SearchResult, stopped: SearchResult["stopped"]): SearchResult {
+  const properties = result.properties.map(({ why, ...one }) =>
+    ["holds", "vacuous", "unreached"].includes(one.verdict) ? { ...one, verdict: "undecided" as const } : one,
+  );
+  return { ...result, verdict: "stopped", properties, stopped };
+}
+
+/** Returns a result with the violations that all searches have found. */
+export function withViolations(result: SearchResult, found: readonly Violation[]): SearchResult {
+  if (found.length === 0 || result.failure !== null) return result;
+  const violations = found.toSorted((a, b) => a.trace.length - b.trace.length);
+  const properties = result.properties.map((one) =>
+    found.some(({ property }) => property === one.name) ? { ...one, verdict: "violated" as const } : one,
+  );
+  return { ...result, verdict: verdictOfViolation(violations[0]), violations, properties };
+}
+
+/** Returns how much of each budget the traces need. A search with these limits contains all of them. */
+export function spentBudgets({ bounds, violations }: SearchResult): Record<string, number> {
+  const budgets = bounds.filter(({ kind, limit }) => (kind === "budget" || kind === "fault") && limit !== 0);
+  const ends = violations.flatMap(({ trace }) => trace.slice(-1));
+  return Object.fromEntries(
+    budgets.map(({ name, limit }) => [
+      name,
+      Math.max(0, ...ends.map(({ state }) => limit! - Number(state[name]))),
+    ]),
+  );
+}

@@ -1,0 +1,51 @@
+/** Adds up the workers' reports of all rounds of walks. */
+import type { SearchResult, WalkCoverage } from "../../search/result.ts";
+import { emptyReport, type WalkReport } from "../../search/walks/round.ts";
+
+export class WalkTotals {
+  readonly sum = emptyReport();
+  #lastNew: WalkCoverage["lastNew"] = null;
+
+  add(report: WalkReport, seconds: number): void {
+    const { sum } = this;
+    sum.walks += report.walks;
+    sum.steps += report.steps;
+    sum.newValues += report.newValues;
+    for (const [action, count] of report.taken) sum.taken.set(action, (sum.taken.get(action) ?? 0) + count);
+    for (const goal of report.reached) sum.reached.add(goal);
+    for (const [name, values] of report.varied) sum.varied.set(name, values);
+    if (report.newValues > 0) this.#lastNew = { walk: sum.walks, seconds };
+  }
+
+  /** Returns the result of a sampled search, with the actions and goals that the walks have covered. */
+  mergedInto(result: SearchResult): SearchResult {
+    const { taken, reached } = this.sum;
+    const actions = Object.entries(result.coverage.actions).map(([name, { enabled, generated }]) => {
+      const count = taken.get(name) ?? 0;
+      return [name, { enabled: enabled + count, generated: generated + count }];
+    });
+    return {
+      ...result,
+      coverage: { actions: Object.fromEntries(actions) },
+      properties: result.properties.map((one) =>
+        reached.has(one.name) && one.verdict !== "violated" ? { ...one, verdict: "reached" } : one,
+      ),
+    };
+  }
+
+  /** Returns what the walks and a sampled search have covered together. */
+  coverage(result: SearchResult): WalkCoverage {
+    const { walks, steps, newValues, varied } = this.sum;
+    const { coverage, properties } = this.mergedInto(result);
+    const goals = properties.filter(({ kind, verdict }) => kind === "reachable" && verdict === "undecided");
+    return {
+      walks,
+      steps,
+      values: newValues,
+      lastNew: this.#lastNew,
+      neverTaken: Object.keys(coverage.actions).filter((name) => coverage.actions[name].generated === 0),
+      neverReached: goals.map(({ name }) => name),
+      ...(varied.size > 0 && { varied: Object.fromEntries(varied) }),
+    };
+  }
+}

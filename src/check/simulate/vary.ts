@@ -1,0 +1,16 @@
+import { type Variant, Variants } from "../../search/walks/variants.ts";
+import type { Spec } from "../../spec/define-spec.ts";
+import { wrongOption } from "../errors.ts";
+import { labelOf } from "../options/option-reader.ts";
+import type { CheckedOptions } from "../options/options.ts";
+
+/** Throws a UserError if `--vary` would change no parameter of the spec. */
+export function expectVariable(spec: Spec, given: Variant, { search, caller }: CheckedOptions): void {
+  const label = labelOf("vary", caller);
+  if (given.model.driverHooks)
+    throw wrongOption(`${label} cannot be used with a real library; set the nodes and budgets yourself`);
+  if (new Variants(spec, given, search.properties).generous().every((variant) => variant === given))
+    throw wrongOption(
+      `${label} has no effect: ${spec.name} has no parameter nodes, and no parameter of a budget, that can change; remove the option`,
+    );
+}

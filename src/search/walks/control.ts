@@ -1,0 +1,10 @@
+import { controlRange } from "../../engine/store/memory.ts";
+
+export const WALKS = controlRange(6, {
+  /** The number of walks that the workers have claimed in this round. */
+  claimed: 0,
+  /** 1 once the workers must claim no more walks. */
+  isClosed: 1,
+  /** 1 + the number, within the round, of the first walk that has failed; 0 if none has. */
+  failed: 2,
+});

@@ -1,0 +1,136 @@
+/**
+ * A model as a system to walk on: its steps, and the checks of each step. It has an engine that no other thread uses,
+ * so walks need no barrier, and the engine can be emptied at any time between two walks.
+ *
+ * The engine has no audit. A failure that is found here is only a candidate, which a real search confirms (guide.ts).
+ */
+
+import { Engine } from "../../engine/engine.ts";
+import { off, reducedNetworks } from "../../engine/ignore/ignore-off.ts";
+import type { Check } from "../../engine/properties/check.ts";
+import { FOUND } from "../../engine/properties/checks.ts";
+import type { SharedMemory } from "../../engine/store/memory.ts";
+import type { Model } from "../../spec/model/model.ts";
+import { initialStates } from "../bfs/initial-states.ts";
+import { isInside } from "../trace/counterexample.ts";
+import { type Ids, ModelSteps } from "./model-steps.ts";
+import type { Checked, Step, System } from "./system.ts";
+
+export interface ModelSystemOptions {
+  readonly properties: readonly string[] | null;
+  readonly deadlock: boolean;
+  /** The names of the failures that are already reported. Walks pass them. */
+  readonly known: readonly string[];
+}
+
+const DEADLOCK = "deadlock";
+
+/** The size of the engine's index of states, which stays empty. */
+const STATE_SLOTS = 1024;
+
+export class ModelSystem extends ModelSteps implements System<Ids> {
+  readonly engine: Engine;
+  readonly starts: readonly Ids[];
+  /** The goals that are true in some checked state. */
+  readonly reached = new Set<string>();
+  /** By initial state: the name of the first check that fails in it, or null. */
+  readonly startFailures: readonly (string | null)[];
+  /** The share of the table of parts that the initial states fill. */
+  readonly fillAtStart: number;
+  readonly #options: ModelSystemOptions;
+  readonly #checks: readonly Check[];
+  /** A bitmap of the slots that the current step changes. */
+  readonly #changed: Int32Array;
+
+  /** `memory` must be empty. */
+  constructor(model: Model, memory: SharedMemory, options: ModelSystemOptions) {
+    const engine = new Engine(
+      model,
+      memory,
+      { symmetry: false, properties: options.properties, workers: 1 },
+      0,
+    );
+    engine.begin(STATE_SLOTS);
+    engine.refresh();
+    super(engine);
+    this.engine = engine;
+    this.#options = options;
+    this.#checks = engine.checks.all.filter(
+      ({ active, name, kind }) => kind === "constraint" || (active && !options.known.includes(name)),
+    );
+    this.#changed = new Int32Array(Math.floor(model.slotCount / 32) + 1);
+    this.starts = startsOf(engine);
+    // A step skips the checks that have never read a slot which it changes. That needs their reads in the first state.
+    this.startFailures = this.starts.map((start) => {
+      this.#makeRoom();
+      return this.#checks.find((check) => this.#fails(check, start, null))?.name ?? null;
+    });
+    this.fillAtStart = engine.parts.fill;
+  }
+
+  check(from: Ids, { to, offer, threw }: Step<Ids>): Checked {
+    const { model, checks } = this.engine;
+    const action = offer.move.kind;
+    if (threw) {
+      const { name } = model.actions[action];
+      return this.#options.known.includes(name) ? "outside" : { failure: name };
+    }
+    this.#makeRoom();
+    const changed = this.#changed.fill(0);
+    for (let slot = 0; slot < to.length; slot++)
+      if (from[slot] !== to[slot]) changed[slot >>> 5] |= 1 << slot;
+    for (const check of this.#checks) {
+      const fails =
+        check.kind === "step"
+          ? !check.except.has(action) && checks.evaluate(check, from, to, null) !== 0
+          : this.#fails(check, to, changed);
+      if (fails) return { failure: check.name };
+    }
+    return isInside(checks, to) ? "inside" : "outside";
+  }
+
+  checkEnd(state: Ids): string | null {
+    const { transitions, checks } = this.engine;
+    const { deadlock, known } = this.#options;
+    if (!deadlock || known.includes(DEADLOCK)) return null;
+    if (this.offers(state).some((offer) => this.steps(state, offer).length > 0)) return null;
+    if (transitions.replay.cutBy(state) !== "nothing" || checks.isFinal(state)) return null;
+    // Unlike `steps`, this includes stuttering steps, which also prevent a deadlock.
+    return transitions.replay.successors(state).length === 0 ? DEADLOCK : null;
+  }
+
+  /** Evaluates a check of one state. A goal or a constraint fails only by throwing. */
+  #fails(check: Check, state: Ids, changed: Int32Array | null): boolean {
+    const { checks } = this.engine;
+    const { kind, name } = check;
+    if (kind === "invariant") return checks.evaluate(check, state, state, changed) !== 0;
+    if (kind === "constraint")
+      return (
+        (checks.evaluate(check, state, state, changed) & FOUND.error) !== 0 &&
+        !this.#options.known.includes(name)
+      );
+    if (kind !== "reachable" || this.reached.has(name)) return false;
+    const answer = checks.some(check, state);
+    if (answer === true) this.reached.add(name);
+    return answer instanceof Error;
+  }
+
+  #makeRoom(): void {
+    const { parts, tree } = this.engine;
+    parts.resizeIfNeeded();
+    if (!tree.needsResizing) return;
+    tree.makeRoom();
+    tree.refresh();
+  }
+}
+
+/** Returns the initial states that satisfy the constraints, in the spec's order. */
+function startsOf(engine: Engine): Ids[] {
+  return initialStates(engine).filter((ids) => isInside(engine.checks, ids));
+}
+
+/** Switches off the learned `m.ignore` tests, which need a whole search, and the written ones too if `keepsIgnored`. */
+export function keepMessages(model: Model, keepsIgnored = false): void {
+  const networks = keepsIgnored ? reducedNetworks(model) : [...model.learnedNetworks];
+  model.switchIgnoreOff(off(networks, "random walks keep these messages"));
+}

@@ -1,0 +1,71 @@
+/**
+ * A plan is a list of steps to try. It is followed leniently: a step that is not enabled is skipped, and a delivery takes
+ * another message of its link if its own is absent. So a plan still works after an election is removed from it, although
+ * all later terms change.
+ */
+import type { Random } from "./random.ts";
+import type { Move, Path, Step, System } from "./system.ts";
+
+export interface PlannedStep {
+  readonly move: Move;
+  readonly content: number;
+  readonly outcome: number;
+  readonly node: number;
+}
+
+export type Plan = readonly PlannedStep[];
+
+export function planOf(steps: readonly Step<unknown>[]): Plan {
+  return steps.map(({ offer: { move, content }, outcome, node }) => ({ move, content, outcome, node }));
+}
+
+export class Follower<State> {
+  /** The number of planned steps that were tried. It measures work in a way that is the same in every run. */
+  work = 0;
+  readonly #system: System<State>;
+  readonly #random: Random;
+  readonly #moves: ReadonlyMap<string, Move>;
+
+  constructor(system: System<State>, random: Random) {
+    this.#system = system;
+    this.#random = random;
+    this.#moves = new Map(system.moves.map((move) => [move.words.join("\n"), move]));
+  }
+
+  /** Keeps the first `keptCount` steps of a path, and then follows `plan` until it ends or something fails. */
+  follow({ start, steps: old }: Path<State>, keptCount: number, plan: Plan): Path<State> {
+    const system = this.#system;
+    const steps = old.slice(0, keptCount);
+    let state = steps.at(-1)?.to ?? system.starts[start];
+    for (const planned of plan) {
+      this.work++;
+      const step = this.#closestStep(state, planned);
+      if (step === null) continue;
+      const checked = system.check(state, step);
+      if (checked === "outside") continue;
+      steps.push(step);
+      if (checked !== "inside") return { start, steps, failure: checked.failure };
+      state = step.to;
+    }
+    return { start, steps, failure: system.checkEnd(state) };
+  }
+
+  /** Returns a plan with other node names, without the moves that this system lacks. It may come from another system. */
+  renamed(plan: Plan, names: ReadonlyMap<string, string>): Plan {
+    return plan.flatMap((planned) => {
+      const move = this.#moves.get(planned.move.words.map((word) => names.get(word) ?? word).join("\n"));
+      return move === undefined ? [] : [{ ...planned, move }];
+    });
+  }
+
+  #closestStep(state: State, { move, content, outcome, node }: PlannedStep): Step<State> | null {
+    const offers = this.#system.offersOf(state, move);
+    if (offers.length === 0) return null;
+    const offer = offers.find((one) => one.content === content) ?? this.#random.pick(offers);
+    const steps = this.#system.steps(state, offer);
+    if (steps.length < 2) return steps[0] ?? null;
+    if (steps[outcome]?.node === node) return steps[outcome];
+    const ofNode = steps.filter((step) => step.node === node);
+    return this.#random.pick(ofNode.length > 0 ? ofNode : steps);
+  }
+}

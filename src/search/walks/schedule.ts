@@ -1,0 +1,151 @@
+/**
+ * Chooses the steps of one walk, with the settings of mix.ts.
+ *
+ * A uniform walk spends its elections and faults at once, and then commits little. So steps that spend no budget are
+ * preferred, and the others are mostly taken when the system has become quiet.
+ */
+
+import { drawHold, drawIsolation, type Hold } from "./holds.ts";
+import { drawKindMix, drawMix, type KindMix, type Mix } from "./mix.ts";
+import { drawnFor, type Random } from "./random.ts";
+import { type Move, NO_NODE, type Offer, type Step, type System } from "./system.ts";
+import type { Schedule } from "./walk.ts";
+
+/** A held offer has this weight, so it is taken only if nothing else is enabled. */
+const HELD = 1e-9;
+
+/** The factor for the weight of a rare kind, and of a node that a kind does not prefer. */
+const RARE = 0.02;
+
+/** Offers that share one weight in the draw, and their own weights within that share. */
+interface Lot {
+  readonly offers: Offer[];
+  readonly weights: number[];
+}
+
+export class MixedSchedule implements Schedule {
+  readonly #random: Random;
+  readonly #mix: Mix;
+  readonly #salt: number;
+  readonly #kinds: KindMix[] = [];
+  #hold: Hold = () => false;
+  #eventCount = 0;
+  #lastActor = NO_NODE;
+
+  constructor(random: Random) {
+    this.#random = random;
+    this.#mix = drawMix(random);
+    this.#salt = random.salt();
+  }
+
+  next<State>(system: System<State>, state: State): Step<State> | null {
+    const { lots, weights } = this.#lotsOf(system.offers(state));
+    for (let at = this.#random.index(weights); at >= 0; at = this.#random.index(weights)) {
+      weights[at] = 0;
+      const step = this.#drawStep(system, state, lots[at]);
+      if (step === null) continue;
+      const kind = this.#kindOf(step.offer.move);
+      if (reclassify(kind, step)) return this.next(system, state);
+      this.#noteStep(step, kind);
+      return step;
+    }
+    return null;
+  }
+
+  /**
+   * An eager offer is a lot of its own. The other offers form one lot for each kind, so that an action which only the
+   * leader can take is as likely as one which every node can take.
+   */
+  #lotsOf(offers: readonly Offer[]): { lots: Lot[]; weights: number[] } {
+    const lots: Lot[] = [];
+    const weights: number[] = [];
+    const byKind: Lot[] = [];
+    for (const offer of offers) {
+      const { move } = offer;
+      const kind = this.#kindOf(move);
+      if (kind.isEager || byKind[move.kind] === undefined) {
+        byKind[move.kind] = { offers: [], weights: [] };
+        lots.push(byKind[move.kind]);
+        weights.push(this.#weightOf(kind, offer));
+      }
+      byKind[move.kind].offers.push(offer);
+      byKind[move.kind].weights.push(this.#isPreferred(kind, move) ? 1 : RARE);
+    }
+    return { lots, weights };
+  }
+
+  /** Evaluates only the offers that it draws, because evaluations take most of a walk's time. */
+  #drawStep<State>(system: System<State>, state: State, { offers, weights }: Lot): Step<State> | null {
+    for (let at = this.#random.index(weights); at >= 0; at = this.#random.index(weights)) {
+      weights[at] = 0;
+      const steps = system.steps(state, offers[at]);
+      if (steps.length > 0) return this.#random.pick(steps);
+    }
+    return null;
+  }
+
+  #isHeld(offer: Offer): boolean {
+    const { move, content } = offer;
+    if (content !== 0 && drawnFor(this.#salt, content) < this.#mix.late) return true;
+    return move.from !== move.to && this.#hold(offer);
+  }
+
+  #weightOf({ weight, isEager, firstEvent }: KindMix, offer: Offer): number {
+    if (isEager) return weight * (this.#isHeld(offer) ? HELD : this.#mix.eagerness);
+    return this.#eventCount < firstEvent ? weight * RARE : weight;
+  }
+
+  #isPreferred({ prefers }: KindMix, { from, to }: Move): boolean {
+    if (prefers === "last actor") return from === this.#lastActor || to === this.#lastActor;
+    return prefers === "any node" || from < 2;
+  }
+
+  #noteStep({ node, spendsBudget }: Step<unknown>, kind: KindMix): void {
+    const random = this.#random;
+    const { fatigue, calmEvents, isolation, change, changeAtEvent } = this.#mix;
+    const isEvent = !kind.isEager;
+    this.#lastActor = node;
+    if (isEvent) this.#eventCount++;
+    if (isEvent && spendsBudget) kind.weight *= fatigue;
+    if (this.#eventCount < calmEvents) return;
+    if (isEvent && kind.isolates && node !== NO_NODE && random.chance(isolation))
+      this.#hold = drawIsolation(random, node);
+    else if (random.chance(isEvent ? changeAtEvent : change)) this.#hold = drawHold(random);
+  }
+
+  #kindOf({ kind, role }: Move): KindMix {
+    this.#kinds[kind] ??= drawKindMix(this.#random, this.#mix, role);
+    return this.#kinds[kind];
+  }
+}
+
+/** Only an evaluated step shows whether its kind spends a budget. Returns whether that has changed the kind's weight. */
+function reclassify(kind: KindMix, { spendsBudget, offer }: Step<unknown>): boolean {
+  if (spendsBudget && kind.isEager && offer.move.role === "local") {
+    kind.isEager = false;
+    return true;
+  }
+  if (spendsBudget || !kind.mayBeSlow) return false;
+  kind.mayBeSlow = false;
+  kind.weight *= RARE;
+  return true;
+}
+
+/** Takes each enabled offer with the same probability. */
+export class UniformSchedule implements Schedule {
+  readonly #random: Random;
+
+  constructor(random: Random) {
+    this.#random = random;
+  }
+
+  next<State>(system: System<State>, state: State): Step<State> | null {
+    const offers = system.offers(state);
+    while (offers.length > 0) {
+      const [offer] = offers.splice(this.#random.below(offers.length), 1);
+      const steps = system.steps(state, offer);
+      if (steps.length > 0) return this.#random.pick(steps);
+    }
+    return null;
+  }
+}

@@ -1,0 +1,101 @@
+/** Lowers the parameters of a failure that `--vary` has found, as far as the failure can be reproduced. */
+
+import type { Ids } from "./model-steps.ts";
+import type { ModelSystem } from "./model-system.ts";
+import { Follower, planOf } from "./plan.ts";
+import type { Random } from "./random.ts";
+import { MixedSchedule } from "./schedule.ts";
+import { Shrinker } from "./shrink.ts";
+import type { Path } from "./system.ts";
+import type { Variant, Variants } from "./variants.ts";
+import { walk } from "./walk.ts";
+
+/** The number of random ways to give the steps of a path to fewer nodes. */
+const RENAMINGS_MAX = 300;
+
+/** The number of steps of new walks for each smaller number of nodes. */
+const WALK_STEPS_MAX = 20_000;
+
+export interface Reproduced {
+  readonly variant: Variant;
+  readonly system: ModelSystem;
+  readonly path: Path<Ids>;
+}
+
+export interface Lowering {
+  readonly variants: Variants;
+  readonly systemOf: (variant: Variant) => ModelSystem;
+  readonly random: Random;
+  readonly depthMax: number;
+  readonly mustStop: () => boolean;
+}
+
+export function withSmallestParameters(found: Reproduced, lowering: Lowering): Reproduced {
+  const { variants, random, mustStop } = lowering;
+  let best = variants.hasNodes ? withFewestNodes(found, lowering) : found;
+  if (best !== found) best = { ...best, path: new Shrinker(best.system, random, mustStop).shrunk(best.path) };
+  return variants.limiting.reduce((smaller, name) => withLowestLimit(smaller, name, lowering), best);
+}
+
+/** Tries every count, because a bug may need an even or an odd number of nodes. */
+function withFewestNodes(found: Reproduced, lowering: Lowering): Reproduced {
+  const { variants } = lowering;
+  for (let count = variants.lowest("nodes"); count < Number(found.variant.parameters.nodes); count++) {
+    const variant = variants.with(found.variant, "nodes", count);
+    const smaller = reproducedIn(variant, found, lowering) ?? foundAgainIn(variant, found, lowering);
+    if (smaller !== null) return smaller;
+  }
+  return found;
+}
+
+function withLowestLimit(found: Reproduced, name: string, lowering: Lowering): Reproduced {
+  let best = found;
+  for (let low = lowering.variants.lowest(name); low < Number(best.variant.parameters[name]); ) {
+    const middle = Math.floor((low + Number(best.variant.parameters[name])) / 2);
+    const smaller = reproducedIn(lowering.variants.with(best.variant, name, middle), best, lowering);
+    if (smaller === null) low = middle + 1;
+    else best = smaller;
+  }
+  return best;
+}
+
+function reproducedIn(
+  variant: Variant | null,
+  found: Reproduced,
+  { systemOf, random }: Lowering,
+): Reproduced | null {
+  if (variant === null) return null;
+  const system = systemOf(variant);
+  if (system.starts.length === 0) return null;
+  const follower = new Follower(system, random);
+  const { nodes } = found.system;
+  const tries = system.nodes.length < nodes.length ? RENAMINGS_MAX : 1;
+  const names = [...nodes];
+  const start = Math.min(found.path.start, system.starts.length - 1);
+  const empty = { start, steps: [], failure: system.startFailures[start] };
+  for (let tried = 0; tried < tries; tried++) {
+    const plan = follower.renamed(
+      planOf(found.path.steps),
+      new Map(nodes.map((name, at) => [name, names[at]])),
+    );
+    const path = empty.failure === null ? follower.follow(empty, 0, plan) : empty;
+    if (path.failure === found.path.failure) return { variant, system, path };
+    const [one, other] = [random.below(names.length), random.below(names.length)];
+    [names[one], names[other]] = [names[other], names[one]];
+  }
+  return null;
+}
+
+/** Takes new walks, because other quorums often need other steps. */
+function foundAgainIn(variant: Variant | null, found: Reproduced, lowering: Lowering): Reproduced | null {
+  if (variant === null) return null;
+  const { systemOf, random, depthMax, mustStop } = lowering;
+  const system = systemOf(variant);
+  for (let stepCount = 0; stepCount < WALK_STEPS_MAX && system.starts.length > 0 && !mustStop(); ) {
+    const empty = { start: random.below(system.starts.length), steps: [], failure: null };
+    const path = walk(system, new MixedSchedule(random), empty, depthMax);
+    if (path.failure === found.path.failure) return { variant, system, path };
+    stepCount += path.steps.length + 1;
+  }
+  return null;
+}

@@ -1,0 +1,74 @@
+/**
+ * The interface between random walks and the system that they explore. The schedule, the loop and the shrinker see only
+ * these types, so they know nothing about a protocol, the engine or the form of a state.
+ */
+
+/** Stands for the node of a move that has no id among its arguments. */
+export const NO_NODE = -1;
+
+/** An action with fixed arguments or, for a delivery, with a fixed link. */
+export interface Move {
+  /** The index in `System.moves`. */
+  readonly ordinal: number;
+  /** All moves of one action share a kind. Kinds are numbered from 0. */
+  readonly kind: number;
+  readonly role: "delivery" | "fault" | "local";
+  /** The sender and the receiver of a delivery. For other moves, the first and last id among the arguments. */
+  readonly from: number;
+  readonly to: number;
+  /** The action's name and arguments. They only identify the move after a change of parameters, or of node names. */
+  readonly words: readonly string[];
+}
+
+/** A move that may be enabled in a state. */
+export interface Offer {
+  readonly move: Move;
+  /** The system's handle for the message; -1 if the move receives none. */
+  readonly message: number;
+  /** A hash of the message's content; 0 if the move receives none. */
+  readonly content: number;
+}
+
+export interface Step<State> {
+  readonly offer: Offer;
+  /** The index among the steps of the offer. */
+  readonly outcome: number;
+  readonly to: State;
+  /** The node that acts, as an index into `System.nodes`, or NO_NODE. */
+  readonly node: number;
+  readonly isFault: boolean;
+  readonly spendsBudget: boolean;
+  /** Whether the action threw. `to` is then the state before the step. */
+  readonly threw: boolean;
+}
+
+/** The result of checking a step: a failure's name, a state that a constraint excludes, or a state to continue from. */
+export type Checked = { readonly failure: string } | "outside" | "inside";
+
+export interface System<State> {
+  /** The names of the ids. */
+  readonly nodes: readonly string[];
+  readonly moves: readonly Move[];
+  readonly starts: readonly State[];
+  /** Returns the offers of one move, in an order that depends only on the content of the state. */
+  offersOf(state: State, move: Move): readonly Offer[];
+  /** Returns the offers of all moves, as a new array. */
+  offers(state: State): Offer[];
+  /** Returns the non-stuttering steps of an offer; none if it is disabled. */
+  steps(state: State, offer: Offer): readonly Step<State>[];
+  check(from: State, step: Step<State>): Checked;
+  /** Checks a state in which a walk ends. Returns the name of a failure, such as a deadlock, or null. */
+  checkEnd(state: State): string | null;
+}
+
+export interface Path<State> {
+  /** An index into `System.starts`. */
+  readonly start: number;
+  readonly steps: readonly Step<State>[];
+  /** The name of the failure at the end of the path, or null. */
+  readonly failure: string | null;
+}
+
+export function lastState<State>(system: System<State>, { start, steps }: Path<State>): State {
+  return steps.at(-1)?.to ?? system.starts[start];
+}

@@ -1,0 +1,100 @@
+/**
+ * The parameters that `--vary` tries: several numbers of nodes, each with generous budgets. A parameter belongs to a
+ * budget or a bound if changing the parameter changes that limit. A limit of 0 stays 0, so no fault is switched on.
+ */
+import type { Spec } from "../../spec/define-spec.ts";
+import type { Model } from "../../spec/model/model.ts";
+import type { ParameterValues } from "./round.ts";
+
+const NODE_COUNTS = [3, 4, 5, 7];
+const BUDGET_FACTOR = 4;
+const FAULT_FACTOR = 2;
+
+export interface Variant {
+  readonly parameters: ParameterValues;
+  readonly model: Model;
+}
+
+export class Variants {
+  readonly given: Variant;
+  /** The parameters of budgets and bounds. */
+  readonly limiting: readonly string[];
+  readonly hasNodes: boolean;
+  readonly #spec: Spec;
+  readonly #selected: readonly string[];
+
+  /** `selected`: the properties that the user has selected. Every variant must declare them. */
+  constructor(spec: Spec, given: Variant, selected: readonly string[] | null) {
+    this.#spec = spec;
+    this.given = given;
+    this.#selected = selected ?? [];
+    this.hasNodes = spec.parameters.nodes?.type === "integer";
+    this.limiting = Object.keys(given.parameters).filter(
+      (name) => name !== "nodes" && this.#isLimiting(name),
+    );
+  }
+
+  /** Returns the variants to walk on. */
+  generous(): Variant[] {
+    const { given } = this;
+    const counts = this.hasNodes ? NODE_COUNTS.filter((count) => count !== given.parameters.nodes) : [];
+    const sized = [given, ...counts.flatMap((count) => this.with(given, "nodes", count) ?? [])];
+    return sized.map((first) => this.limiting.reduce((variant, name) => this.#raised(variant, name), first));
+  }
+
+  /** Returns the lowest value to try for a parameter. With one or two nodes, a failure often has another cause. */
+  lowest(name: string): number {
+    return name === "nodes" ? Math.min(Number(this.given.parameters.nodes), NODE_COUNTS[0]) : 0;
+  }
+
+  /** Returns a variant with one parameter changed; null if the spec does not allow that value. */
+  with({ parameters: old }: Variant, name: string, value: number): Variant | null {
+    try {
+      const parameters = this.#spec.resolve({ ...old, [name]: value });
+      const model = this.#spec.instantiate(parameters);
+      return this.#isComparable(model) ? { parameters, model } : null;
+    } catch {
+      // A spec may refuse a value with any error. The report lists the values that were used.
+      return null;
+    }
+  }
+
+  #isComparable({ variables, properties }: Model): boolean {
+    const limits = limitsOf(this.given.model);
+    return (
+      variables.every(({ fault, limit, name }) => !fault || limit === 0 || (limits.get(name) ?? 0) > 0) &&
+      this.#selected.every((name) => properties.some((property) => property.name === name))
+    );
+  }
+
+  #isLimiting(name: string): boolean {
+    const value = this.given.parameters[name];
+    if (typeof value !== "number" || value <= 0 || this.given.model.frontEnd !== null) return false;
+    const other = this.with(this.given, name, value + 1) ?? this.with(this.given, name, value - 1);
+    if (other === null) return false;
+    const limits = limitsOf(other.model);
+    return [...limitsOf(this.given.model)].some(([limit, size]) => limits.get(limit) !== size);
+  }
+
+  #raised(variant: Variant, name: string): Variant {
+    const declared = this.#spec.parameters[name];
+    // A standard fault from --faults is no declared parameter.
+    const { fault, max } =
+      declared?.type === "integer" ? declared : { fault: true, max: Number.POSITIVE_INFINITY };
+    const value = Number(variant.parameters[name]);
+    for (
+      let higher = Math.min(max, value * (fault ? FAULT_FACTOR : BUDGET_FACTOR));
+      higher > value;
+      higher--
+    ) {
+      const raised = this.with(variant, name, higher);
+      if (raised !== null) return raised;
+    }
+    return variant;
+  }
+}
+
+function limitsOf({ bounds, variables }: Model): Map<string, number> {
+  const budgets = variables.filter(({ role }) => role === "budget");
+  return new Map([...bounds, ...budgets].map(({ name, limit }) => [name, limit]));
+}

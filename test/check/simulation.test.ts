@@ -1,0 +1,55 @@
+/** The order of a simulation's searches, and how their results combine. */
+import { expect, test } from "vitest";
+import { checkOptions, type RawOptions } from "../../src/check/options/options.ts";
+import { Simulation } from "../../src/check/simulate/simulate.ts";
+import type { SearchResult } from "../../src/search/result.ts";
+import { emptyReport } from "../../src/search/walks/round.ts";
+import { result, violation } from "../report/results.ts";
+
+const sampled = { width: 1000, seed: 1 };
+const HOLDS = result({ verdict: "holds-within" });
+const VIOLATED = result({ verdict: "violated", violations: [violation()], sampled });
+const SKIPPED = result({ verdict: "stopped", stopped: { by: "sample", message: "", growing: "" }, sampled });
+const CANDIDATE = { walk: 0, failure: "Safe", guide: "0.1", parameters: {} };
+
+/** Runs a simulation whose searches of states give these results in turn. */
+async function simulated(results: SearchResult[], walksFail = false, more: RawOptions = {}) {
+  const rounds: unknown[] = [];
+  const options = checkOptions({ simulate: true, ...more }, "program");
+  const { found } = await new Simulation(options, 1, {}, async (_, { onWalks }, round) => {
+    rounds.push(round.walkRound ? "walks" : (round.guide ?? round.widthMax ?? round.sample!.width));
+    if (!round.walkRound) return { found: results.shift()! };
+    onWalks!({ ...emptyReport(), walks: 1, ...(walksFail && { candidate: CANDIDATE }) });
+    return { found: result({ verdict: "stopped" }) };
+  }).run();
+  return { rounds, found };
+}
+
+test("after the walks, samples widen until one finds a violation", async () => {
+  const { rounds, found } = await simulated([SKIPPED, SKIPPED, VIOLATED]);
+  expect(rounds).toEqual([100, "walks", 1000, 4000]);
+  expect(found).toMatchObject({ verdict: "violated", simulation: { repeat: "s4000" } });
+});
+
+test("a sample that skips nothing gives a verdict", async () => {
+  expect((await simulated([SKIPPED, HOLDS])).found.verdict).toBe("holds-within");
+});
+
+test("a failing walk counts only if its guided search fails too", async () => {
+  expect((await simulated([SKIPPED, VIOLATED], true)).found.simulation?.repeat).toBe("w0.1");
+  expect((await simulated([SKIPPED, SKIPPED], true)).found.failure?.message).toContain(
+    "not when the walk was repeated",
+  );
+});
+
+test("with vary, a model that holds for the given parameters has no verdict", async () => {
+  const { found } = await simulated([HOLDS], false, { vary: true, maxStates: 3 });
+  expect(found).toMatchObject({ verdict: "stopped", stopped: { by: "sample" } });
+  expect(found.properties.filter(({ verdict }) => verdict === "holds")).toEqual([]);
+});
+
+test("a key that leads to no violation is followed by a new simulation", async () => {
+  const { rounds, found } = await simulated([SKIPPED, SKIPPED, VIOLATED], true, { repeat: "w0.5" });
+  expect(rounds).toEqual(["0.5", 100, "walks", "0.1"]);
+  expect(found.simulation?.isNotRepeated).toBe(true);
+});
