@@ -18,7 +18,8 @@ export const REVISIONS: readonly Revision[] = [
   { file: "raft/cluster.ts", before: "4b94cfe2b567731f", after: "17cd81254eed07ec" },
   { file: "raft/modules/index.ts", before: "981b432040efd56c", after: "2c78b14b95b8935c" },
   { file: "raft/properties.ts", before: "8cbeb8b164ade812", after: "e74b30219859f34b" },
-  { file: "zab/ensemble.ts", before: "2f3d20f03e91f060", after: "bb527e93e037f2ad" },
+  { file: "zab/connections.ts", before: "ddbb6c7f3f84d869", after: "1bc4b8f5bb456174" },
+  { file: "zab/ensemble.ts", before: "2f3d20f03e91f060", after: "cbcf69926926b4c8" },
   { file: "zab/properties.ts", before: "228533db2f5844e3", after: "ca8f5dcae7e9d422" },
   { file: "zookeeper.ts", before: "0851824b4c82d9ec", after: "be9f69498cd90e4a" },
 ];
