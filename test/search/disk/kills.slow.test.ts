@@ -10,10 +10,10 @@ import { fileURLToPath } from "node:url";
 import { afterAll, expect, test } from "vitest";
 import { IS_FULL } from "../../support/full.ts";
 
-const KILLS = Number(process.env.DSCHECK_KILLS ?? (IS_FULL ? 6 : 2));
+const KILLS = Number(process.env.DSCHECK_KILLS ?? 6);
 const PROGRAM = fileURLToPath(new URL("../../fixtures/disk-run.mjs", import.meta.url));
 /** The memory holds from a twentieth to a fifth of the states. */
-const [SIZE, IN_MEMORY_MIN] = IS_FULL ? [22, 500] : [12, 85];
+const [SIZE, IN_MEMORY_MIN] = IS_FULL ? [22, 500] : [15, 160];
 const PARAMETERS = JSON.stringify({ case: "one-cell", size: SIZE });
 
 const scratch = mkdtempSync(join(tmpdir(), "dscheck-kills-"));
