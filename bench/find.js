@@ -57,7 +57,7 @@ function checkIn(tree, isSimulated) {
   return ({ spec, settings, property }, seed) =>
     run(
       [
-        ...["bin/dscheck.js", `specs/${spec}.ts`, "--property", property, "--report", "json", "--quiet"],
+        ...["bin/dscheck.js", `specs/${spec}.ts`, "--property", property, "--format", "json"],
         ...settings.split(" ").flatMap((setting) => ["--set", setting]),
         ...["--workers", options.workers, "--max-seconds", options.seconds],
         ...(isSimulated ? ["--simulate", "--seed", String(seed)] : []),

@@ -55,11 +55,11 @@ test.each([
 
 test("--vary finds figure 8 beyond the default budgets, and its command gives the same trace", () => {
   const words =
-    "specs/raft.ts --set bug=commit-old-term --property StateMachineSafety --simulate --vary --max-seconds 150 --report json";
+    "specs/raft.ts --set bug=commit-old-term --property StateMachineSafety --simulate --vary --max-seconds 150 --format json";
   const report = JSON.parse(dscheck(words.split(" ")).stdout);
   expect(report.parameters).toMatchObject({ nodes: 3, maxElections: 4, requests: 2, restart: 0 });
   expect(report.simulation.spent).toEqual({ elections: 4, requests: 2 });
-  const again = dscheck([...report.command.split(" ").slice(2), "--workers", "3", "--report", "json"]);
+  const again = dscheck([...report.command.split(" ").slice(2), "--workers", "3", "--format", "json"]);
   expect(again.code).toBe(12);
   expect(JSON.parse(again.stdout).violations).toEqual(report.violations);
 });

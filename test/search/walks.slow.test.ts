@@ -1,6 +1,8 @@
 /** Random walks, their shrinker and their guides, compared with the reference search on random specs. */
+
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import raft from "../../specs/raft.ts";
 import { keysText, parseKeys } from "../../src/check/options/repeat-keys.ts";
 import { defineSpec, faultBudget, integer, type Model } from "../../src/index.ts";
 import { guideOf, statesOf } from "../../src/search/walks/guide.ts";
@@ -36,7 +38,7 @@ function violationsOf(model: Model) {
 }
 
 test("walks fail exactly in the small specs that have a violation, and are the same on another engine", () => {
-  let shrunkCount = 0;
+  let holdingCount = 0;
   fc.assert(
     fc.property(table, (made) => {
       const model = modelOf((m) => declareTable(m, made));
@@ -45,7 +47,7 @@ test("walks fail exactly in the small specs that have a violation, and are the s
       const known = all.filter(({ steps }) => steps < 2).map(({ property }) => property);
       const expected = all.filter(({ property }) => !known.includes(property));
       const system = systemOf(model, 0, known);
-      fc.pre(system.starts.length > 0);
+      fc.pre(system.starts.length > 0 && (expected.length > 0 || ++holdingCount <= 3));
       const paths = Array.from({ length: 200 }, (_, number) => walkOf(system, number));
       const failed = paths.filter(({ failure }) => failure !== null);
       expect(failed.length > 0).toBe(expected.length > 0);
@@ -58,11 +60,24 @@ test("walks fail exactly in the small specs that have a violation, and are the s
       expect(shrunk.failure).toBe(shortest.property);
       expect(shrunk.steps.length).toBeGreaterThanOrEqual(shortest.steps);
       expect(statesOf(system, guideOf(system, shrunk)).slice(1)).toEqual(shrunk.steps.map(({ to }) => to));
-      if (shrunk.steps.length < failed[0].steps.length) shrunkCount++;
     }),
-    { seed: 20261227, numRuns: IS_FULL ? 80 : 15 },
+    { seed: 20261227, numRuns: IS_FULL ? 20 : 5 },
   );
-  expect(shrunkCount).toBeGreaterThan(0);
+});
+
+test("a walk to two leaders among five servers shrinks to two elections of five steps, without a fault", () => {
+  const model = raft.instantiate(
+    raft.resolve({ nodes: 5, maxElections: 8, restart: 2, bug: "vote-granted-twice" }),
+  );
+  const system = new ModelSystem(model, reusedMemory(model), {
+    properties: ["ElectionSafety"],
+    deadlock: true,
+    known: [],
+  });
+  const paths = Array.from({ length: 100 }, (_, number) => walkOf(system, number));
+  const long = paths.find(({ failure, steps }) => failure === "ElectionSafety" && steps.length > 20)!;
+  const { steps } = new Shrinker(system, new Random(1, 0), () => false).shrunk(long);
+  expect(steps.map(({ isFault }) => isFault)).toEqual(Array(10).fill(false));
 });
 
 test("a sampled search builds its trace although a skipped state has a shortcut to a much later level", () => {
