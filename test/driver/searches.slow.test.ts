@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { BINARY, dscheck, ROOT, Scratch } from "../cli/binary.ts";
 import { Repository } from "../cli/ci-repository.ts";
-import { fullDescribe, fullTest } from "../support/full.ts";
+import { fullDescribe, fullTest, IS_FULL } from "../support/full.ts";
 import { IS_WINDOWS } from "../support/platform.ts";
 import { stillRunning } from "./processes.ts";
 
@@ -119,7 +119,7 @@ fullDescribe("a driver function", () => {
   });
 });
 
-fullDescribe.skipIf(IS_WINDOWS)("a driver that fails gives one error, and leaves no process", () => {
+describe.runIf(IS_FULL && !IS_WINDOWS)("a driver that fails gives one error, and leaves no process", () => {
   test.each([
     [
       "ends",
