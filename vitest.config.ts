@@ -25,6 +25,8 @@ function project(name: string, include: string, exclude: readonly string[]): Use
       // Otherwise each use of a name from immutable goes through a Proxy.
       deps: { interopDefault: false },
       setupFiles: ["test/support/patches.ts"],
+      // Thousands of checks would each start the compiler. The tests of types, and those that act as a new user, undo this.
+      env: { DSCHECK_TYPES: "off" },
       testTimeout: 180_000,
       hookTimeout: 180_000,
     },
