@@ -11,8 +11,11 @@ import { fullTest } from "./support/full.ts";
 
 const TYPESCRIPT = join(ROOT, "node_modules/typescript/bin/tsc");
 const INSTALL_MS = 180_000;
-/** Made by src/viewer/build.js of several sources. */
-const BUNDLED = ["explore.js", "viewer.css", "viewer.js"].map((name) => `dist/viewer/${name}`);
+/** Made by src/viewer/build.js and src/immutable-types.js, not by the compiler. */
+const BUNDLED = [
+  ...["explore.js", "viewer.css", "viewer.js"].map((name) => `dist/viewer/${name}`),
+  "dist/check/types/immutable.d.cts",
+];
 
 const scratch = new Scratch();
 const project = join(scratch.directory, "project");
