@@ -19,10 +19,12 @@ export function connectInProcess(create: InProcessDriver, nodes: number): Connec
   let [node, sent, outputs] = [1, [] as unknown[], [] as unknown[]];
   let library: ReturnType<InProcessDriver>;
   const work = new DeferredWork();
+  /** What the current command's answer rests on. */
+  const claims = new Set<string>();
   // Copy each message at once, as a network would: the library may change the object later.
   const host = {
     nodes,
-    send: (one: object) => void sent.push(JSON.parse(plainJson(one, "library"))),
+    send: (one: object) => void sent.push(JSON.parse(plainJson(one, "library", claims))),
     output: (one: object) => void outputs.push(JSON.parse(plainJson(one, "spec"))),
   };
 
@@ -47,8 +49,10 @@ export function connectInProcess(create: InProcessDriver, nodes: number): Connec
     return commandName(line) === "hello" ? { error: made.message } : { crashed: made.message };
   };
   const guarded = (line: string): string => {
+    claims.clear();
     const { made, read } = withFixedClock(JSON.parse(line).node ?? node, () => answerOrCrash(line));
-    const assumed = read.length === 0 ? undefined : read.map((source) => ASSUMED[source]);
+    for (const source of read) claims.add(ASSUMED[source]);
+    const assumed = claims.size === 0 ? undefined : [...claims];
     const text = plainJson({ ...made, assumed }, "spec");
     const deferred = work.take();
     if (deferred === null) return text;

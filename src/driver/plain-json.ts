@@ -8,18 +8,26 @@ type Reader = "library" | "spec";
 
 const CONVERT = "convert it to a plain object, an array or a string";
 
-export function plainJson(data: unknown, reader: Reader): string {
+const ASSUMED_OF_GAP = "the receiver of a message accepts null in place of undefined in an array";
+
+/** If `assumed` is given, a loss that the library can undo is accepted, and adds a claim for the verdict. */
+export function plainJson(data: unknown, reader: Reader, assumed?: Set<string>): string {
   /** The objects that contain the current value. */
   const outer: unknown[] = [];
   return JSON.stringify(data, function (this: Record<string, unknown>, name, written) {
     const given = this[name];
     outer.length = outer.lastIndexOf(this) + 1;
     const isGap = given === undefined && reader === "library" && Array.isArray(this);
-    if (isGap) throw notPlain(name, "undefined in an array; use null");
+    if (isGap && assumed === undefined) throw notPlain(name, "undefined in an array; use null");
+    if (isGap) assumed?.add(ASSUMED_OF_GAP);
     if (outer.includes(written)) throw notPlain(name, "an object that contains itself; omit that field");
-    const loss =
-      given instanceof Date || ArrayBuffer.isView(given) ? instanceText(given) : lossOf(written, reader);
-    if (loss !== null) throw notPlain(name, loss);
+    if (given instanceof Date || ArrayBuffer.isView(given)) throw notPlain(name, instanceText(given));
+    const loss = lossOf(written, reader);
+    if (loss !== null) {
+      const losesOnlyClass = lossOf(written, "spec") === null;
+      if (assumed === undefined || !losesOnlyClass) throw notPlain(name, loss);
+      assumed.add(assumedOfInstance(written));
+    }
     outer.push(written);
     return written;
   });
@@ -29,6 +37,10 @@ function notPlain(field: string, loss: string): RuleError {
   return new RuleError(
     `${field === "" ? "" : `the field "${field}" of `}a driver's data is not plain JSON, but ${loss}`,
   );
+}
+
+function assumedOfInstance({ constructor: type }: object): string {
+  return `the receiver of a message rebuilds each ${type?.name || "instance"}, or needs only its public fields (it arrives as plain data, so instanceof is false)`;
 }
 
 function instanceText(given: object): string {

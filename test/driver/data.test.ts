@@ -11,6 +11,7 @@ import { jsonLines, readLines } from "../../src/driver/lines.ts";
 import { plainJson } from "../../src/driver/plain-json.ts";
 import { Driver, type Result } from "../../src/driver/protocol.ts";
 import { assert, takeFailedAssertion } from "../../src/spec/errors.ts";
+import type { InProcessDriver } from "../../src/spec/model/implementation.ts";
 import { OrderedId } from "../../src/spec/values/ids.ts";
 import { value } from "../../src/spec/values/value.ts";
 
@@ -91,6 +92,36 @@ describe("a driver function", () => {
     ["a promise", () => Promise.resolve().then(() => {})],
   ])("must not give a callback to %s", (_, go) => {
     expect(() => resultOf(go)).toThrow("left work for later");
+  });
+});
+
+describe("a message of a driver function", () => {
+  function sending(body: unknown): { body: unknown; assumed: string[] } {
+    const create: InProcessDriver = ({ send }) => ({
+      inputs: { go: () => send({ to: 1, type: "Append", body }) },
+      deliver() {},
+      view: () => ({}),
+      digest: () => "",
+    });
+    const driver = new Driver(connectInProcess(create, 1), 1);
+    const command = driver.input("go");
+    const { sent } = driver.result(command, driver.connection.ask([driver.reset(1), command])[1]);
+    return { body: sent[0].body, assumed: [...driver.assumed] };
+  }
+
+  test.each([
+    ["rebuilds each Entry", new Entry(), { term: 1 }],
+    ["accepts null in place of undefined", [undefined], [null]],
+  ])("assumes that the receiver %s", (claim, given, body) => {
+    expect(sending(given)).toEqual({ body, assumed: [expect.stringContaining(claim)] });
+  });
+
+  test("needs no assumption if it is plain", () => {
+    expect(sending({ ...new Entry() }).assumed).toEqual([]);
+  });
+
+  test.each([new Log(), new Set(), new Date(0), () => 1])("is refused if it contains %s", (body) => {
+    expect(() => sending(body)).toThrow("is not plain JSON");
   });
 });
 

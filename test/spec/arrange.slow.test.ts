@@ -35,15 +35,22 @@ test.each([
 });
 
 test.each([
-  ["nodes.reduce((next, i) => next.set(own, i, List(arrange(nodes))), s)", TWICE],
-  ["nodes.reduce((next, i) => next.set(own, i, arrange(nodes.others(i))[0]), s)", TWICE],
-  ["s.set(x, arrange(nodes)[0]).set(y, arrange(nodes)[0])", TWICE],
   ["s.set(x, arrange(nodes)[0]).set(y, nodes.toSet().first())", PICKS],
   ["s.set(x, arrange(nodes)[0]).set(own, nodes[2], true)", PICKS],
   ["s.set(x, arrange([1, 2])[0])", "calls arrange() with [1, 2]; pass a scalarset"],
 ])("%s is refused", async (outcome, message) => {
   const { failure } = await searched(`m.initial((s, arrange) => ${outcome});`);
   expect(failure?.message).toContain(message);
+});
+
+test.each([
+  "nodes.reduce((next, i) => next.set(own, i, List(arrange(nodes))), s)",
+  "nodes.reduce((next, i) => next.set(own, i, arrange(nodes.others(i))[0]), s)",
+  "s.set(x, arrange(nodes)[0]).set(y, arrange(nodes)[0])",
+])("%s gets a warning", async (outcome) => {
+  const { failure, specWarnings } = await searched(`m.initial((s, arrange) => ${outcome});`);
+  expect(failure).toBe(null);
+  expect(specWarnings.map(({ message }) => message)).toEqual([expect.stringContaining(TWICE)]);
 });
 
 test("two initial functions that take the same id get a warning", async () => {

@@ -2,7 +2,7 @@
  * Implements the `arrange` of `m.initial`. Each scalarset has one order, and a subset gets its members in that order.
  *
  * By symmetry, one order represents all others, but only if nothing else in the initial state depends on an order:
- * - Two calls do not give independent orders. This file refuses or reports an id that a spec takes from two calls.
+ * - Two calls do not give independent orders. This file reports an id that a spec takes from two calls.
  * - `first()` and the like must not single out an id. guard/audit/arranged-starts.ts tests that.
  * - The steps of `m.startAfter` name ids, so the stepper takes them from every order.
  */
@@ -10,7 +10,7 @@ import { cached } from "../../util/maps.ts";
 import { callSite, type SourceLocation } from "../call-site.ts";
 import { RuleError } from "../errors.ts";
 import { Scoped } from "../scoped.ts";
-import { type Outcome, State } from "../state/state.ts";
+import type { Outcome, State } from "../state/state.ts";
 import { type Id, type IdSet, indexOfId, isId, membersOf } from "../values/ids.ts";
 import { show } from "../values/show.ts";
 import { Unordered } from "../values/unordered.ts";
@@ -33,7 +33,6 @@ interface Evaluation {
   readonly initializer: object;
   /** For each id, the result of `arrange` from which the function took it. */
   readonly takenFrom: Map<Id, readonly Id[]>;
-  repetition: Repetition | null;
 }
 
 /** Set by the audit: another order for one scalarset, as the positions of its members. */
@@ -44,7 +43,7 @@ export const otherOrder = new Scoped<{ readonly set: IdSet; readonly positions: 
 export class Arrangements {
   /** Whether a function of `m.initial` has a parameter for `arrange`, or has called it. */
   isUsed = false;
-  /** A repetition that may be harmless, because the calls may build separate states or be meant to agree. */
+  /** The first repetition. It is only a warning, because the calls may build separate states or be meant to agree. */
   doubtful: Repetition | null = null;
   readonly #declared: readonly IdSet[];
   readonly #arranged: Set<IdSet>;
@@ -61,12 +60,8 @@ export class Arrangements {
   initializerOf(make: Make): (state: State) => Outcome {
     this.isUsed ||= make.length > 1;
     const initializer = (state: State): Outcome => {
-      const evaluation: Evaluation = { initializer, takenFrom: new Map(), repetition: null };
-      const outcome = make(state, (ids) => this.#watched(this.#inOrder(ids), evaluation));
-      const { repetition } = evaluation;
-      if (repetition === null || !(outcome instanceof State)) return outcome;
-      // The spec has returned, so the stack no longer has its line. `callSite` reads `at` instead.
-      throw Object.assign(new RuleError(repetition.message), { at: repetition.location });
+      const evaluation: Evaluation = { initializer, takenFrom: new Map() };
+      return make(state, (ids) => this.#watched(this.#inOrder(ids), evaluation));
     };
     return initializer;
   }
@@ -108,7 +103,6 @@ export class Arrangements {
     const { initializer, takenFrom } = evaluation;
     const isRepeated = cached(takenFrom, id, () => order) !== order;
     const isShared = cached(this.#takenBy, id, () => initializer) !== initializer;
-    if (isRepeated) evaluation.repetition ??= repetitionOf(id);
     if (isRepeated || isShared) this.doubtful ??= repetitionOf(id);
   }
 }
