@@ -48,6 +48,8 @@ export interface SearchOptions {
   readonly sample?: Sample;
   /** With `sample`: stop before the first level that has more states than this. */
   readonly widthMax?: number;
+  /** The time limit that messages name, if `secondsMax` is only this search's share of it. */
+  readonly secondsGiven?: number | null;
   /** With `sample`: expand only the states of this path; see walks/guide.ts. */
   readonly guide?: string;
   /** The workers take random walks instead of searching, and report to `SearchHooks.onWalks`. */

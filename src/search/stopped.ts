@@ -44,7 +44,9 @@ export function stoppedAt(
   if (stop === STOP.bounds) return { by, message: undecidedText(undecided), growing: "", undecided };
   const [why, advice] = reasonOf(stop, full, options);
   const claims = unshown.map((network) => `, and m.ignore(${network}) was not fully tested`).join("");
-  const text = `${why}: ${where}; no verdict${claims}`;
+  // Walks store no states, so they have no counts.
+  const reason = options.walkRound === undefined ? `${why}: ${where}` : `${why} during random walks`;
+  const text = `${reason}; no verdict${claims}`;
   const message =
     unended === null
       ? [text, growing || advice].filter((part) => part !== "").join(". ")
@@ -64,12 +66,15 @@ function undecidedText(undecided: readonly Undecided[]): string {
 }
 
 function reasonOf(stop: number, full: Full, options: SearchOptions): [why: string, advice: string] {
-  const { secondsMax, statesMax, depthMax, memoryBytesMax } = options;
+  const { secondsGiven, secondsMax, statesMax, depthMax, memoryBytesMax } = options;
   switch (stop) {
     case STOP.interrupt:
       return ["interrupted", ""];
     case STOP.seconds:
-      return [`stopped at --max-seconds ${secondsMax}`, "Raise --max-seconds or lower the bounds"];
+      return [
+        `stopped at --max-seconds ${secondsGiven ?? secondsMax}`,
+        "Raise --max-seconds or lower the bounds",
+      ];
     case STOP.memory:
       return [
         `stopped at --max-memory ${(memoryBytesMax / 2 ** 30).toFixed(2)} GiB`,

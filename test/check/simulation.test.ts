@@ -53,3 +53,38 @@ test("a key that leads to no violation is followed by a new simulation", async (
   expect(rounds).toEqual(["0.5", 100, "walks", "0.1"]);
   expect(found.simulation?.isNotRepeated).toBe(true);
 });
+
+test("a later exhaustive search does not erase a violation", async () => {
+  const first = { ...VIOLATED, stopped: SKIPPED.stopped };
+  const { found } = await simulated([first, HOLDS], false, { continue: true });
+  expect(found).toMatchObject({ verdict: "violated", violations: VIOLATED.violations });
+});
+
+test("a goal stays reached if a later sample misses it", async () => {
+  const withGoal = (base: SearchResult, verdict: "reached" | "undecided"): SearchResult => ({
+    ...base,
+    properties: [{ name: "Goal", kind: "reachable", verdict }],
+  });
+  const { found } = await simulated([SKIPPED, withGoal(SKIPPED, "reached"), withGoal(VIOLATED, "undecided")]);
+  expect(found.simulation?.neverReached).toEqual([]);
+});
+
+test("an interrupt during shrinking keeps the violation", async () => {
+  const interrupt = new AbortController();
+  const options = checkOptions({ simulate: true }, "program");
+  const interrupted = result({ verdict: "stopped", stopped: { by: "interrupt", message: "", growing: "" } });
+  const { found } = await new Simulation(
+    options,
+    1,
+    { signal: interrupt.signal },
+    async (_, hooks, round) => {
+      if (round.walkRound) {
+        interrupt.abort();
+        hooks.onWalks!({ ...emptyReport(), walks: 1, candidate: CANDIDATE });
+      }
+      if (hooks.signal?.aborted) return { found: interrupted };
+      return { found: round.guide === undefined ? SKIPPED : VIOLATED };
+    },
+  ).run();
+  expect(found.verdict).toBe("violated");
+});

@@ -206,11 +206,15 @@ export class Simulation<Found extends Searched> {
       : this.#searchWith(
           { ...key, symmetry: false, workers: 1, statesMax: null },
           Math.max(until, this.#seconds + GUIDED_SECONDS_MIN),
+          // An interrupt ends the shrinking of a failure, but must not lose the failure.
+          this.#hooks.signal?.aborted === true ? { signal: new AbortController().signal } : {},
         ));
     const isNew = (one: Violation): boolean =>
       this.#violations.every(({ property }) => property !== one.property);
     const added = round.found.violations.filter(isNew);
     this.#violations.push(...added);
+    for (const { name, verdict } of round.found.properties)
+      if (verdict === "reached") this.#totals.sum.reached.add(name);
     if (added.length > 0) this.#keys.push(key);
     if (this.#isFinal(round.found, "width" in key)) this.#last = round;
     if (isExhaustive(round.found)) this.#width = null;
@@ -241,6 +245,7 @@ export class Simulation<Found extends Searched> {
     const search = {
       ...options.search,
       secondsMax: until - this.#seconds,
+      secondsGiven: options.search.secondsMax,
       sample: { width: 1, seed: this.#seed },
       ...changes,
     };
@@ -263,7 +268,11 @@ export class Simulation<Found extends Searched> {
       memory: { ...round.found.memory, peakBytes: this.#peakBytes },
     };
     const hasSkipped = this.#totals.sum.walks > 0 || timed.sampled !== undefined;
-    if (this.#last !== null && (isExhaustive(timed) || !hasSkipped))
+    // Walks ignore a VIEW, so they can find a violation that even an exhaustive search misses.
+    const hasAllViolations = this.#violations.every(({ property }) =>
+      timed.violations.some((one) => one.property === property),
+    );
+    if (this.#last !== null && hasAllViolations && (isExhaustive(timed) || !hasSkipped))
       return { ...round, found: timed, repeating: this.#options };
     const stopped = hasSkipped || timed.stopped?.by !== "seconds" ? NOTHING_FOUND : timed.stopped;
     const ended = this.#last === null ? withoutVerdict(timed, stopped) : timed;
