@@ -100,6 +100,7 @@ export const OUTCOMES = [
   "deadlock",
   "violated",
   "unreached",
+  "nothing-found",
   "stopped",
 ] as const;
 
@@ -153,6 +154,9 @@ export function isMet(expectation: Expectation, result: SearchResult, warningCou
         result.verdict === "unreached" &&
         result.properties.some((p) => p.verdict === "unreached" && (name === null || p.name === name))
       );
+    case "nothing-found":
+      // A simulation stops at its depth if it has searched all states that a walk could reach.
+      return holds || (result.verdict === "stopped" && ["sample", "depth"].includes(result.stopped?.by ?? ""));
     case "stopped":
       return result.verdict === "stopped";
   }

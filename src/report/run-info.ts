@@ -50,6 +50,12 @@ export interface TlaFiles {
   readonly map?: string;
 }
 
+/** The commands that may follow a search that stopped at a limit. Each is null if it cannot work or cannot help. */
+export interface NextCommands {
+  readonly longer: string | null;
+  readonly simulate: string | null;
+}
+
 export interface RunInfo {
   readonly version: string;
   readonly spec: string;
@@ -65,12 +71,16 @@ export interface RunInfo {
   readonly view?: string;
   /** Set if a formula reads `TLCGet("level")`. */
   readonly hasLevel?: true;
+  /** Set if a formula reads `TLCGet("config").mode`, which rules out a simulation. */
+  readonly asksMode?: true;
   /** All parameter values, in the order of their declaration. */
   readonly parameters: Readonly<Record<string, number | boolean | string>>;
   /** The parameters that have their default values. */
   readonly atDefault?: readonly string[];
   /** The command that reproduces the verdict and trace. */
   readonly command: string;
+  /** Set if an exhaustive search stopped at a limit. */
+  readonly next?: NextCommands;
   readonly declared: Declared;
   /** The state variables that are networks. Text reports show their changes as sent and received messages. */
   readonly networks: readonly string[];

@@ -180,16 +180,19 @@ export const OPTION_TABLE = {
     of: ["check"],
     help: "look for violations with random walks, in a model that is too large to search; limited by --max-seconds (default: 60) and --max-depth (default: 200)",
     isOfOneSearch: true,
+    inConfig: true,
   },
   seed: {
     of: ["check"],
     value: "N",
     help: "random seed for --simulate and for random values in TLA+ (default: 1)",
+    inConfig: true,
   },
   vary: {
     of: ["check"],
     help: "with --simulate: also try other numbers of nodes and larger budgets, and report the smallest that fail",
     isOfOneSearch: true,
+    inConfig: true,
   },
   repeat: {
     of: ["check"],
@@ -250,7 +253,7 @@ export const OPTION_TABLE = {
   expect: {
     of: ["check", "spark"],
     value: "OUTCOME",
-    help: "exit with 0 if the verdict is OUTCOME, and with 1 on any other verdict; OUTCOME is holds, holds-without-warnings, deadlock, violated[:NAME], unreached[:NAME] or stopped",
+    help: "exit with 0 if the verdict is OUTCOME, and with 1 on any other verdict; OUTCOME is holds, holds-without-warnings, deadlock, violated[:NAME], unreached[:NAME], nothing-found or stopped",
     decides: "ending",
     inConfig: true,
     isOfOneSearch: true,

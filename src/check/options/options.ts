@@ -17,7 +17,7 @@ import { type Key, parseKeys } from "./repeat-keys.ts";
 export type { Caller, RawOptions };
 
 /** Defaults for a simulation, which might otherwise never end. */
-const SIMULATED = { seed: 1, secondsMax: 60, depthMax: 200 } as const;
+export const SIMULATED = { seed: 1, secondsMax: 60, depthMax: 200 } as const;
 const SEED_MAX = 2 ** 31 - 1;
 
 export interface CheckedOptions {
@@ -161,5 +161,7 @@ function readExpectation(reader: OptionReader, search: SearchOptions): Expectati
     throw wrongOption(
       `${reader.label("expect")} deadlock can never succeed, because ${reader.label("deadlock")} turns the deadlock check off; remove one of the two`,
     );
+  if (expectation?.outcome === "nothing-found" && !reader.flag("simulate", false))
+    throw wrongOption(`${reader.label("expect")} nothing-found requires ${reader.label("simulate")}; add that option, or expect holds`);
   return expectation;
 }

@@ -32,6 +32,7 @@ import { displayPath } from "../paths.ts";
 import { ignoringSearch } from "../restart/ignoring-search.ts";
 import { splitSearch } from "../restart/split-search.ts";
 import { unreducedIfAsymmetric } from "../restart/unreduced-search.ts";
+import { nextCommands } from "./next-commands.ts";
 import { Simulation } from "../simulate/simulate.ts";
 import { packageVersion } from "../version.ts";
 import type { CheckRequest } from "./prepare.ts";
@@ -92,7 +93,9 @@ export async function checkHere(
         ? unloadedRun(file, options)
         : { ...loadedInfo, declared: declaredInSource(loadedInfo.declared, bundled) };
     const remarks = info.remarks && { remarks: [...info.remarks, ...fileWarnings(bundled.file)] };
-    const run = { ...info, ...remarks, command: commandFor(file, repeating, found.stopped !== null) };
+    const command = commandFor(file, repeating, found.stopped !== null);
+    const next = nextCommands(info, found, options, bundled.readers.length > 0);
+    const run = { ...info, ...remarks, command, ...(next && { next }) };
     const result = await withRewrittenLine(withSourcePlaces(found, run, bundled, options.search.properties));
     const { expect } = options;
     const warningCount = warningsOf(run, result).length;

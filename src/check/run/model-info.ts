@@ -93,6 +93,7 @@ function frontEndInfo(
     ...(frontEnd.uncovered.length === 0 ? {} : { uncovered: frontEnd.uncovered }),
     ...(applied === null ? {} : { view: applied.name }),
     ...(frontEnd.run.level && { hasLevel: true }),
+    ...(frontEnd.modeAskedAt && { asksMode: true }),
   };
 }
 

@@ -17,7 +17,7 @@ import { duration, grouped, plural } from "../../report/layout.ts";
 import { repositoryPath } from "../../report/source-root.ts";
 import { addTo, firstByKey } from "../../util/maps.ts";
 import { jsonText } from "../terminal.ts";
-import { type CiRow, isUnfinished } from "./ci-text.ts";
+import { type CiRow, isUnfinished, verdictLabel } from "./ci-text.ts";
 
 export async function ciJunit(rows: readonly CiRow[]): Promise<string> {
   const { junitDocument } = await import("../../report/formats/junit.ts");
@@ -154,7 +154,7 @@ function tableRow(row: CiRow): string {
       : [
           good ? "ok" : isUnfinished(row) ? "unfinished" : "**FAILED**",
           escaped(name),
-          `${escaped(input.result.verdict)}${since}`,
+          `${escaped(verdictLabel(input.result))}${since}`,
           grouped(input.result.states.distinct),
           cached ? "cached" : duration(input.result.seconds),
         ];

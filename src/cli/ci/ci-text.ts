@@ -3,10 +3,11 @@
 import { assumptionsText } from "../../report/assumptions.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
 import { duration, hang, plural } from "../../report/layout.ts";
+import { walksInWords } from "../../report/text/simulation-text.ts";
 import type { Paint } from "../../report/text/style.ts";
 import { findingsInWords } from "../../report/type-check.ts";
 import { warningsOf, warningText } from "../../report/warnings.ts";
-import type { Verdict } from "../../search/result.ts";
+import type { SearchResult, Verdict } from "../../search/result.ts";
 import type { CiCheck } from "../recorded-check.ts";
 
 export interface CiRow extends Pick<CiCheck, "index" | "name" | "expect" | "place" | "at"> {
@@ -59,6 +60,10 @@ export function ciRowLines(row: CiRow, paint: Paint): string[] {
     lines.push(...hang(`${indent}  `, text, WIDTH));
   };
   say(resultText(row));
+  if (input !== null && isNothingFound(input.result)) {
+    const { result } = input;
+    for (const text of result.simulation ? walksInWords(result) : [result.stopped!.message]) say(text);
+  }
   const assumed = input && assumptionsText(input.run, input.result);
   if (assumed !== null) say(assumed);
   if (row.changed !== null) say(`${row.changed ? "changed" : "unchanged"} since the base revision`);
@@ -77,13 +82,21 @@ export function ciRowLines(row: CiRow, paint: Paint): string[] {
   return lines;
 }
 
+function isNothingFound({ verdict, stopped }: SearchResult): boolean {
+  return verdict === "stopped" && stopped?.by === "sample";
+}
+
+export function verdictLabel(result: SearchResult): string {
+  return isNothingFound(result) ? "NOTHING FOUND" : result.verdict;
+}
+
 /** Returns a text such as `holds-within, 89,012 states, 1.20 s`. */
 function resultText({ input, why, cached, key, statesBefore }: CiRow): string {
   if (input === null) return why ?? "";
-  const { verdict, states, seconds } = input.result;
+  const { states, seconds } = input.result;
   const time = `${duration(seconds)}${statesBefore > 0 ? " including earlier runs" : ""}`;
   const from = cached ? `result from the cache, key ${key?.slice(0, 12)}` : time;
-  return `${verdict}, ${plural(states.distinct, "state")}, ${from}`;
+  return `${verdictLabel(input.result)}, ${plural(states.distinct, "state")}, ${from}`;
 }
 
 export function ciEnd(rows: readonly CiRow[], paint: Paint): string {
@@ -157,6 +170,7 @@ export function ciReport(rows: readonly CiRow[], files: readonly WrittenFile[]):
       key: row.key,
       verdict: row.input?.result.verdict ?? null,
       states: row.input?.result.states ?? null,
+      simulation: row.input?.result.simulation,
       error: row.input?.report.error ?? null,
       types: row.input?.run.types,
       seconds: row.input?.report.time.wallSeconds ?? null,

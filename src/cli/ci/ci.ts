@@ -22,6 +22,7 @@ import type { CiCheck } from "../recorded-check.ts";
 import { differencesFrom, optionsOf, wordsOf } from "../recorded-check.ts";
 import type { Base } from "./ci-base.ts";
 import type { CiCheckpoints, SavedSearch } from "./ci-checkpoints.ts";
+import { NOTHING_FOUND, secondsOf, withoutHolds } from "./ci-simulation.ts";
 import type { CiRow } from "./ci-text.ts";
 import { rowWithTypes, type TypesOf } from "./ci-types.ts";
 import { coverageOf } from "./coverage.ts";
@@ -110,13 +111,18 @@ async function rowOf(looked: LookedUp, options: CiOptions, secondsLeft: number):
   // A check that gets no time has no result, so it must not count as a pass.
   if (secondsLeft < SECONDS_MIN)
     return { ...notRun(check, `--max-seconds ${options.secondsMax} was reached`), ...more, good: false };
-  const maxSeconds = Math.min(check.maxSeconds ?? Number.POSITIVE_INFINITY, Number(secondsLeft.toFixed(1)));
+  // A simulation that is cut short would pass too easily.
+  if (check.expect === NOTHING_FOUND && secondsLeft < secondsOf(check)) {
+    const why = `--max-seconds ${options.secondsMax} leaves less than the ${secondsOf(check)} s of this simulation; raise it, or lower maxSeconds`;
+    return { ...notRun(check, why), ...more, good: false };
+  }
+  const maxSeconds = Math.min(secondsOf(check), Number(secondsLeft.toFixed(1)));
   const budgeted = Number.isFinite(maxSeconds) ? { ...check, maxSeconds } : check;
   const saved = (await options.checkpoints?.begin(budgeted, options.resources)) ?? null;
   const found = await runCheck(budgeted, options, saved);
   // Cache the result before `settle` removes the checkpoint, so that a kill in between does not lose both. If a source
   // file changed during the search, the key may be wrong.
-  if (options.cache !== null && key !== null && found !== null && isCacheable(found))
+  if (options.cache !== null && key !== null && found !== null && !check.simulate && isCacheable(found))
     if ((await currentKey(check))?.hash === key.hash) options.cache.write(key.hash, found);
   const resumed = {
     statesBefore: saved?.statesBefore ?? 0,
@@ -168,7 +174,7 @@ function rowFrom(
   // Omit the expectation from reports if it is "holds" and only a violation contradicts it. The violation says enough.
   const isShown = found.violations.length > 0 || found.verdict === "unreached";
   const expected =
-    check.expect === "holds" && isShown && differences.length === 1
+    ["holds", NOTHING_FOUND].includes(check.expect) && isShown && differences.length === 1
       ? null
       : { outcome: `${check.expect}${counts.join("")}`, met: differences.length === 0 };
   const reported = found.failure === null ? { ...input, expected, allowed: coverage.allowed } : input;
@@ -231,7 +237,8 @@ async function runCheck(
       signal,
       onProgress: (progress) => onProgress(check, progress),
     });
-    return signal.aborted ? null : checked;
+    if (signal.aborted) return null;
+    return check.simulate ? withoutHolds(checked) : checked;
   } catch (error) {
     if (signal.aborted) return null;
     const { code, message, place } = errorData(error);

@@ -18,6 +18,7 @@ import type { TypesMode } from "../../report/type-check.ts";
 /** One check: a spec, its parameter values, the properties to check, the expected result and the limits. */
 export interface CheckConfig
   extends Pick<CheckOptions, "symmetry" | "deadlock" | "properties" | "continue" | "audit" | "split">,
+    Pick<CheckOptions, "simulate" | "seed" | "vary">,
     Pick<CheckOptions, "trustView" | "trustSymmetry" | "maxDepth" | "maxMemory" | "types"> {
   /** The path of the spec, relative to the configuration file. */
   readonly spec: string;
@@ -33,7 +34,7 @@ export interface CheckConfig
   readonly parameters?: Readonly<Record<string, number | boolean | string>>;
   /** Fault budgets by name, such as `{ restart: 1 }`. They may also be given in `parameters`. */
   readonly faults?: Readonly<Record<string, number>>;
-  /** The expected outcome, as for `--expect`, such as "violated:ElectionSafety". Default: "holds". */
+  /** An outcome of `--expect`, such as "violated:ElectionSafety". Default: "holds"; with `simulate`, "nothing-found". */
   readonly expect?: string;
   /** The exact counts that the search must produce. Any difference fails the check. */
   readonly counts?: ExpectedCounts;

@@ -17,6 +17,7 @@ import { isFields } from "../../walk/pattern.ts";
 import type { Place } from "../../walk/trace.ts";
 import type { CiCheck } from "../recorded-check.ts";
 import { CHECK_FIELDS, decisiveOptions, optionsOf } from "../recorded-check.ts";
+import { NOTHING_FOUND, simulationMistake } from "./ci-simulation.ts";
 import { type CheckConfig, type CiReport, Config } from "./config.ts";
 import { ALLOWANCES } from "./coverage.ts";
 
@@ -128,7 +129,8 @@ function validated(file: string, argument: unknown, callLine: number): LoadedCon
   function checkOf(given: unknown, index: number): CiCheck {
     const what = `checks[${index}]`;
     const check = objectOf(given, what, CHECK_FIELDS) as { readonly [K in keyof CheckConfig]?: unknown };
-    const { spec, parameters = {}, counts = {}, allow = {}, expect = "holds" } = check;
+    const { spec, parameters = {}, counts = {}, allow = {} } = check;
+    const { expect = check.simulate === true ? NOTHING_FOUND : "holds" } = check;
     if (typeof spec !== "string") throw wrong(what, `spec must be a file name, got ${show(spec)}`);
     const path = resolve(directory, spec);
     if (!isFile(path)) throw wrong(what, `there is no file ${displayPath(path)}`, spec);
@@ -153,6 +155,8 @@ function validated(file: string, argument: unknown, callLine: number): LoadedCon
     const valid = { ...check, spec, parameters, counts, allow, expect } as CheckConfig & {
       readonly expect: string;
     };
+    const mistake = valid.simulate ? simulationMistake(valid.expect, check.counts !== undefined) : null;
+    if (mistake !== null) throw wrong(what, mistake, spec);
     const files = mapFiles(foundFiles(path, valid, directory), displayPath);
     return {
       ...valid,
@@ -212,7 +216,7 @@ function nameOf(check: CheckConfig & { readonly expect: string }): string {
       if (name === "library") return [`library=${(value as readonly string[]).join(",")}`];
       return [[flag.slice(2), ...values].join("=")];
     }),
-    ...(expect === "holds" ? [] : [`(${expect})`]),
+    ...(expect === "holds" || expect === NOTHING_FOUND ? [] : [`(${expect})`]),
   ].join(" ");
 }
 

@@ -6,6 +6,7 @@ import { type Expected, isComplete, type RunInfo } from "../run-info.ts";
 import { warningsOf, warningText } from "../warnings.ts";
 import { boundsInWords, checkedInWords, coverageInWords } from "./coverage-text.ts";
 import { faultsInWords } from "./faults-text.ts";
+import { outlookOf } from "./outlook-text.ts";
 import { spentInWords, walksInWords } from "./simulation-text.ts";
 import { ignoreAdvice, learningInWords, speedAdvice } from "./speed-advice.ts";
 import { causeLines, type TextOptions } from "./trace-text.ts";
@@ -46,7 +47,11 @@ export function summaryLines(
   const hasBounds = result.bounds.some(({ hit }) => hit || !compact) || (!compact && isComplete(result));
   const isTooLarge = stopped !== null && TOO_LARGE.has(stopped.by);
   const isLarge = result.states.distinct >= LARGE_STATES;
+  const outlook = run.next && outlookOf(run.next, result);
   const details = [
+    ...row("Outlook", outlook ? [outlook.text] : []),
+    // Commands are not wrapped, so that they can be copied.
+    ...(outlook?.commands ?? []).map((command, at) => (at === 0 ? "Next" : "  or").padEnd(10) + command),
     ...row("Smaller", isTooLarge ? [smallerModel(run, options)] : isLarge ? ignoreAdvice(run) : []),
     ...row("Checked", compact && result.sampled === undefined ? checkedInWords(run, result) : []),
     ...row("Bounds", hasScope && hasBounds ? [boundsInWords(result, compact)] : []),

@@ -170,9 +170,10 @@ function stoppedInWords(
     case "memory":
       return sentence(`STOPPED at --max-memory ${bytes(limits.memoryBytes)}: no verdict.`, raise);
     case "sample":
-      if (sampled!.walks !== undefined)
-        return `NOTHING FOUND by random walks of at most ${plural(sampled!.walks.depth, "step")}: no verdict. Only the states, steps and cycles of these walks were checked.`;
-      return `NOTHING FOUND by simulation: no verdict. Only some states were explored, chosen at random with seed ${sampled!.seed}.`;
+      if (sampled === undefined) return `NOTHING FOUND by simulation: no verdict. ${capital(message)}.`;
+      if (sampled.walks !== undefined)
+        return `NOTHING FOUND by random walks of at most ${plural(sampled.walks.depth, "step")}: no verdict. Only the states, steps and cycles of these walks were checked.`;
+      return `NOTHING FOUND by simulation: no verdict. Only some states were explored, chosen at random with seed ${sampled.seed}.`;
     case "bounds":
     case "capacity":
     case "disk":

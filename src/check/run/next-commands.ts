@@ -1,0 +1,59 @@
+/** Builds the commands that may follow an exhaustive search that stopped at a limit. */
+import { existsSync } from "node:fs";
+import type { NextCommands, RunInfo } from "../../report/run-info.ts";
+import type { SearchResult } from "../../search/result.ts";
+import { wordsFor } from "../options/check-words.ts";
+import { optionWords } from "../options/option-table.ts";
+import type { CheckedOptions } from "../options/options.ts";
+import { shellCommand } from "../system/shell.ts";
+
+/** More time helps only after one of these limits. */
+const TIME_LIMITS: ReadonlySet<string> = new Set(["states", "depth", "seconds"]);
+const SPACE_LIMITS: ReadonlySet<string> = new Set(["memory", "capacity", "disk"]);
+
+const TIME_FACTOR = 10;
+const SECONDS_MIN = 600;
+
+/** Returns null unless a limit stopped an exhaustive search that had found no violation and had states left. */
+export function nextCommands(
+  run: RunInfo,
+  result: SearchResult,
+  options: CheckedOptions,
+  readsFiles: boolean,
+): NextCommands | null {
+  const { stopped, verdict, sampled, states, inOrder } = result;
+  if (verdict !== "stopped" || stopped === null || stopped.unended !== undefined) return null;
+  if (options.seed !== null || sampled !== undefined || states.queued === 0) return null;
+  if (!TIME_LIMITS.has(stopped.by) && !SPACE_LIMITS.has(stopped.by)) return null;
+  // `dscheck tlc` has other options, and `dscheck ci` resumes by itself.
+  if (options.command !== undefined || options.search.checkpoint?.isOptional) return { longer: null, simulate: null };
+  const canSave = !readsFiles && inOrder === undefined && run.implementation === undefined;
+  return {
+    longer: TIME_LIMITS.has(stopped.by) ? longerCommand(run, result, options, canSave) : null,
+    simulate: run.asksMode ? null : simulateCommand(run, options),
+  };
+}
+
+function longerCommand(run: RunInfo, { stopped }: SearchResult, options: CheckedOptions, canSave: boolean): string {
+  const { checkpoint, secondsMax } = options.search;
+  const { maxDepth, ...unlimited } = options.given;
+  const isAtDepth = stopped?.by === "depth";
+  const maxSeconds = secondsMax === null ? undefined : Math.max(SECONDS_MIN, Math.ceil(TIME_FACTOR * secondsMax));
+  const limits = optionWords({ maxSeconds, maxMemory: options.given.maxMemory });
+  // A search that reached --max-depth keeps no checkpoint.
+  if (checkpoint !== undefined && canSave && !isAtDepth) return shellCommand(["resume", checkpoint.directory, ...limits]);
+  const words = wordsFor(isAtDepth ? { ...options, given: unlimited } : options, false);
+  const saving = checkpoint?.isDisk ? ["--disk", unusedDirectory()] : canSave ? ["--checkpoint", unusedDirectory()] : [];
+  return shellCommand([run.file, ...words, ...limits, ...saving]);
+}
+
+function simulateCommand({ file }: RunInfo, options: CheckedOptions): string {
+  const { maxDepth, maxStates, maxSeconds, split, ...given } = options.given;
+  return shellCommand([file, ...wordsFor({ ...options, given }, true), "--simulate"]);
+}
+
+function unusedDirectory(): string {
+  let name = "saved";
+  for (let number = 2; existsSync(name); number++) name = `saved-${number}`;
+  return name;
+}

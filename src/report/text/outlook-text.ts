@@ -1,0 +1,48 @@
+/** Says how far a search got before it stopped at a limit, and which command to run next. */
+import type { SearchResult } from "../../search/result.ts";
+import { grouped, plural } from "../layout.ts";
+import { statesLeft } from "../progress/estimate.ts";
+import type { NextCommands } from "../run-info.ts";
+
+export interface Outlook {
+  readonly text: string;
+  readonly commands: readonly string[];
+}
+
+/** A search is nearly done if the high estimate of the states left is at most this share of all states. */
+const NEARLY_DONE_SHARE = 0.25;
+
+export function outlookOf({ longer, simulate }: NextCommands, { levels, states, stopped }: SearchResult): Outlook {
+  const { text, isShrinking } = trendOf(levels, states.distinct - states.queued);
+  if (isShrinking && longer !== null) return { text: `${text} Give it more time.`, commands: [longer] };
+  if (isShrinking && stopped?.by === "memory") return { text: `${text} Raise --max-memory.`, commands: [] };
+  if (simulate === null) return { text, commands: longer === null ? [] : [longer] };
+  // More time does not help if a variable grows without a bound.
+  if (longer === null || stopped?.growing) return { text: `${text} Look for bugs by simulation.`, commands: [simulate] };
+  return { text: `${text} Look for bugs by simulation, or search for longer.`, commands: [simulate, longer] };
+}
+
+function trendOf(levels: readonly number[], expanded: number): { text: string; isShrinking: boolean } {
+  const whole = wholeLevels(levels, expanded);
+  if (whole.length < 2) return { text: "The search stopped too early for an estimate.", isShrinking: false };
+  const [before, last] = whole.slice(-2);
+  const widths = `${grouped(before)}, then ${plural(last, "state")}`;
+  if (last >= before) {
+    const trend = last > before ? "still grow" : "do not shrink";
+    return { text: `The levels ${trend} (${widths}), so no end is in sight.`, isShrinking: false };
+  }
+  const left = statesLeft(whole);
+  if (left === null) return { text: `The last level shrank (${widths}), but the search has no estimate yet.`, isShrinking: true };
+  const earlier = whole.reduce((sum, width) => sum + width, 0) - last;
+  const percent = Math.min(99, Math.floor((100 * expanded) / (earlier + left.about)));
+  const isNear = expanded >= (1 - NEARLY_DONE_SHARE) * (earlier + left.high);
+  const done = isNear ? `nearly done (about ${percent}%)` : `about ${percent}% done`;
+  return { text: `The search is ${done}, if its levels keep shrinking.`, isShrinking: true };
+}
+
+/** Omits a level that was still being filled, because it would look like a shrinking one. */
+function wholeLevels(levels: readonly number[], expanded: number): readonly number[] {
+  let count = 0;
+  for (let earlier = 0; count < levels.length && earlier <= expanded; count++) earlier += levels[count];
+  return levels.slice(0, count);
+}
