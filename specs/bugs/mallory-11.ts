@@ -11,7 +11,7 @@ export default {
   happened:
     'The fuzzer MALLORY isolated the leader and one follower from the other three servers. Only the two isolated servers had the latest entry. MALLORY then crashed the leader. After the partition healed, the follower had to truncate its log to remove that entry, and aborted. The MALLORY paper attributes the abort to a snapshot. The bug report, issue #291, shows that the assertion "i < n_segments" failed. The log is stored in segment files, and this assertion requires that a closed segment file contains the first entry to remove. A maintainer found that the server\'s open segment file was missing, but did not find out why. The issue was closed after a change to the test harness; the library still has the assertion.',
   inference:
-    "Runs 1 and 2 assume defect #372 of dqlite's Raft library, which fits the MALLORY paper but does not reach the abort in the model. No source confirms it. Run 3 reaches the abort by deleting the open segment file of the log, which a maintainer found missing. For the repair of defect #372, run dscheck reproduce cr-372.",
+    "Runs 1, 2 and 4 assume defect #372 of dqlite's Raft library, which fits the MALLORY paper but does not reach the abort in the model. No source confirms it. Run 3 reaches the abort by deleting the open segment file of the log, which a maintainer found missing. For the repair of defect #372, run dscheck reproduce cr-372.",
   sources: [
     "Meng, Pirlea, Roychoudhury, Sergey: Greybox fuzzing of distributed systems, CCS 2023, bug 11",
     "https://github.com/canonical/raft/issues/291",
@@ -44,6 +44,7 @@ export default {
       expect: "violated:DiskIsMemory",
       steps: 12,
       seconds: 5,
+      isBrief: true,
     },
     {
       shows:
@@ -54,6 +55,19 @@ export default {
       expect: "violated:HandleAppendEntries",
       steps: 9,
       seconds: 1,
+      isBrief: true,
+    },
+    {
+      shows: "random walks find defect #372 with five servers, from the initial state",
+      spec: "dqlite.ts",
+      parameters: { nodes: 5, requests: 4, maxElections: 4, restart: 0, defect: "truncation-lost" },
+      properties: ["DiskIsMemory"],
+      simulate: true,
+      // The run ends at the violation. Only a very slow machine needs this much time.
+      maxSeconds: 1800,
+      expect: "violated:DiskIsMemory",
+      steps: 22,
+      seconds: 20,
     },
   ],
 } satisfies PublishedBug;

@@ -156,7 +156,9 @@ export function isMet(expectation: Expectation, result: SearchResult, warningCou
       );
     case "nothing-found":
       // A simulation stops at its depth if it has searched all states that a walk could reach.
-      return holds || (result.verdict === "stopped" && ["sample", "depth"].includes(result.stopped?.by ?? ""));
+      return (
+        holds || (result.verdict === "stopped" && ["sample", "depth"].includes(result.stopped?.by ?? ""))
+      );
     case "stopped":
       return result.verdict === "stopped";
   }

@@ -32,6 +32,7 @@ describe("the registry", () => {
       { defect: "truncation-lost" },
       { defect: "truncation-lost", start: "partition" },
       { lostSegment: 1 },
+      { defect: "truncation-lost" },
     ]);
   });
 

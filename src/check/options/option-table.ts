@@ -18,7 +18,7 @@ export const USAGES = {
   conform: ["conform <log> <spec>", "check a real system's logs against a spec; use - for standard input"],
   drive: ["drive <trace>", "take the steps of a counterexample on a real library"],
   bugs: ["bugs [words]", "list published bugs and fault-tolerance patterns, or search them by symptom"],
-  reproduce: ["reproduce <bug>", "show a shortest trace of a known bug or pattern, and check any repair"],
+  reproduce: ["reproduce <bug>", "show a trace of a known bug or pattern, and check any repair"],
   mutate: ["mutate <spec>", "make small changes to a spec, and list the changes that cause no failure"],
   explore: ["explore <spec>", "step through a spec interactively in the browser"],
   spark: ["spark <spec>", "check a spec on an Apache Spark cluster (see LARGE-MODELS.md)"],

@@ -162,6 +162,8 @@ function readExpectation(reader: OptionReader, search: SearchOptions): Expectati
       `${reader.label("expect")} deadlock can never succeed, because ${reader.label("deadlock")} turns the deadlock check off; remove one of the two`,
     );
   if (expectation?.outcome === "nothing-found" && !reader.flag("simulate", false))
-    throw wrongOption(`${reader.label("expect")} nothing-found requires ${reader.label("simulate")}; add that option, or expect holds`);
+    throw wrongOption(
+      `${reader.label("expect")} nothing-found requires ${reader.label("simulate")}; add that option, or expect holds`,
+    );
   return expectation;
 }

@@ -32,9 +32,9 @@ import { displayPath } from "../paths.ts";
 import { ignoringSearch } from "../restart/ignoring-search.ts";
 import { splitSearch } from "../restart/split-search.ts";
 import { unreducedIfAsymmetric } from "../restart/unreduced-search.ts";
-import { nextCommands } from "./next-commands.ts";
 import { Simulation } from "../simulate/simulate.ts";
 import { packageVersion } from "../version.ts";
+import { nextCommands } from "./next-commands.ts";
 import type { CheckRequest } from "./prepare.ts";
 
 export interface FinishedRun

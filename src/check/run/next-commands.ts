@@ -26,7 +26,8 @@ export function nextCommands(
   if (options.seed !== null || sampled !== undefined || states.queued === 0) return null;
   if (!TIME_LIMITS.has(stopped.by) && !SPACE_LIMITS.has(stopped.by)) return null;
   // `dscheck tlc` has other options, and `dscheck ci` resumes by itself.
-  if (options.command !== undefined || options.search.checkpoint?.isOptional) return { longer: null, simulate: null };
+  if (options.command !== undefined || options.search.checkpoint?.isOptional)
+    return { longer: null, simulate: null };
   const canSave = !readsFiles && inOrder === undefined && run.implementation === undefined;
   return {
     longer: TIME_LIMITS.has(stopped.by) ? longerCommand(run, result, options, canSave) : null,
@@ -34,16 +35,27 @@ export function nextCommands(
   };
 }
 
-function longerCommand(run: RunInfo, { stopped }: SearchResult, options: CheckedOptions, canSave: boolean): string {
+function longerCommand(
+  run: RunInfo,
+  { stopped }: SearchResult,
+  options: CheckedOptions,
+  canSave: boolean,
+): string {
   const { checkpoint, secondsMax } = options.search;
   const { maxDepth, ...unlimited } = options.given;
   const isAtDepth = stopped?.by === "depth";
-  const maxSeconds = secondsMax === null ? undefined : Math.max(SECONDS_MIN, Math.ceil(TIME_FACTOR * secondsMax));
+  const maxSeconds =
+    secondsMax === null ? undefined : Math.max(SECONDS_MIN, Math.ceil(TIME_FACTOR * secondsMax));
   const limits = optionWords({ maxSeconds, maxMemory: options.given.maxMemory });
   // A search that reached --max-depth keeps no checkpoint.
-  if (checkpoint !== undefined && canSave && !isAtDepth) return shellCommand(["resume", checkpoint.directory, ...limits]);
+  if (checkpoint !== undefined && canSave && !isAtDepth)
+    return shellCommand(["resume", checkpoint.directory, ...limits]);
   const words = wordsFor(isAtDepth ? { ...options, given: unlimited } : options, false);
-  const saving = checkpoint?.isDisk ? ["--disk", unusedDirectory()] : canSave ? ["--checkpoint", unusedDirectory()] : [];
+  const saving = checkpoint?.isDisk
+    ? ["--disk", unusedDirectory()]
+    : canSave
+      ? ["--checkpoint", unusedDirectory()]
+      : [];
   return shellCommand([run.file, ...words, ...limits, ...saving]);
 }
 

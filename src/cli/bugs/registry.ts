@@ -13,10 +13,12 @@ export interface BugRun extends CheckConfig {
   readonly shows: string;
   readonly parameters: Readonly<Record<string, ParameterValue>>;
   readonly expect: string;
-  /** The length of the shortest counterexample; null if there is none. */
+  /** The length of the shortest counterexample; null if there is none. For a simulation, a typical length. */
   readonly steps: number | null;
   /** The approximate duration on two cores. */
   readonly seconds: number;
+  /** If true, `dscheck reproduce` prints the verdict of this run, but its trace only on request. */
+  readonly isBrief?: boolean;
 }
 
 /** How `dscheck reproduce --real` takes the counterexample of a bug's first run on the real library. */
@@ -93,10 +95,11 @@ const SMALL_REPAIR_SECONDS_MAX = 1;
 
 /** Converts a run of a bug or a pattern into a check of the suite. */
 export function recordedCheck({ id }: { readonly id: string }, run: BugRun): RecordedCheck {
-  const { shows, steps, seconds, ...check } = run;
+  const { shows, steps, seconds, isBrief, ...check } = run;
   return {
     ...check,
-    counts: { ...check.counts, ...(steps === null ? {} : { traceLength: steps }) },
+    // Shrinking has a time limit, so the trace of a simulation may be longer on a slow machine.
+    counts: { ...check.counts, ...(steps === null || run.simulate ? {} : { traceLength: steps }) },
     source: `dscheck reproduce ${id}: ${shows}`,
     small: seconds <= (steps === null ? SMALL_REPAIR_SECONDS_MAX : SMALL_SECONDS_MAX),
   };

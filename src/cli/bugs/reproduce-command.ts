@@ -26,6 +26,8 @@ export async function reproduceCommand(given: Arguments, json: boolean): Promise
   expectEffect(given, json, targets);
   const verbose = given.flags.has("verbose");
   const runs = json || given.flags.has("all") ? subject.runs : mainRuns(subject.runs);
+  const showsAll = json || verbose || given.flags.has("all") || given.flags.has("full-states");
+  const brief = showsAll ? [] : runs.filter(({ isBrief }) => isBrief);
   interruptible();
   const [colours, columns] = [paint(), width()];
   if (!json) await printOn(subject.story(colours, columns, verbose));
@@ -43,7 +45,8 @@ export async function reproduceCommand(given: Arguments, json: boolean): Promise
     isAsRecorded &&= differences.length === 0;
     const command = commandOf(recorded, resources(given));
     reports.push({ shows, differences, command, report });
-    const style = { paint: colours, width: columns, quiet: report.violations.length === 0 };
+    const quiet = report.violations.length === 0 || brief.includes(run);
+    const style = { paint: colours, width: columns, quiet };
     const shown = { expected: verbose ? checked.expected : null, fullStates: given.flags.has("full-states") };
     const text = await textOfRun({ ...checked, ...shown, verbose }, style);
     if (!json) await printOn(`${text}${runResult({ differences, command }, recorded.expect!, colours)}`);
@@ -52,6 +55,8 @@ export async function reproduceCommand(given: Arguments, json: boolean): Promise
   const skipped = subject.runs.length - runs.length;
   if (skipped > 0)
     await printOn(`\nTo see ${plural(skipped, "more run")}: npx dscheck reproduce ${given.spec} --all\n`);
+  else if (brief.length > 0)
+    await printOn(`\nTo see all traces: npx dscheck reproduce ${given.spec} --all\n`);
   const exitCode = isAsRecorded ? EXIT.ok : EXIT.different;
   if (json) await print(documentText({ ...subject.json, runs: reports, exitCode }));
   return exitCode;

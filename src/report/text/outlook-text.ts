@@ -12,13 +12,17 @@ export interface Outlook {
 /** A search is nearly done if the high estimate of the states left is at most this share of all states. */
 const NEARLY_DONE_SHARE = 0.25;
 
-export function outlookOf({ longer, simulate }: NextCommands, { levels, states, stopped }: SearchResult): Outlook {
+export function outlookOf(
+  { longer, simulate }: NextCommands,
+  { levels, states, stopped }: SearchResult,
+): Outlook {
   const { text, isShrinking } = trendOf(levels, states.distinct - states.queued);
   if (isShrinking && longer !== null) return { text: `${text} Give it more time.`, commands: [longer] };
   if (isShrinking && stopped?.by === "memory") return { text: `${text} Raise --max-memory.`, commands: [] };
   if (simulate === null) return { text, commands: longer === null ? [] : [longer] };
   // More time does not help if a variable grows without a bound.
-  if (longer === null || stopped?.growing) return { text: `${text} Look for bugs by simulation.`, commands: [simulate] };
+  if (longer === null || stopped?.growing)
+    return { text: `${text} Look for bugs by simulation.`, commands: [simulate] };
   return { text: `${text} Look for bugs by simulation, or search for longer.`, commands: [simulate, longer] };
 }
 
@@ -32,7 +36,11 @@ function trendOf(levels: readonly number[], expanded: number): { text: string; i
     return { text: `The levels ${trend} (${widths}), so no end is in sight.`, isShrinking: false };
   }
   const left = statesLeft(whole);
-  if (left === null) return { text: `The last level shrank (${widths}), but the search has no estimate yet.`, isShrinking: true };
+  if (left === null)
+    return {
+      text: `The last level shrank (${widths}), but the search has no estimate yet.`,
+      isShrinking: true,
+    };
   const earlier = whole.reduce((sum, width) => sum + width, 0) - last;
   const percent = Math.min(99, Math.floor((100 * expanded) / (earlier + left.about)));
   const isNear = expanded >= (1 - NEARLY_DONE_SHARE) * (earlier + left.high);

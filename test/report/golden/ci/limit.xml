@@ -17,6 +17,10 @@
     </testcase>
     <system-out>Verdict   STOPPED at --max-depth 1: no verdict. Deeper states were not explored. Raise the limit, or
           bound the model instead.
+Outlook   The levels do not shrink (1, then 1 state), so no end is in sight. Look for bugs by
+          simulation, or search for longer.
+Next      npx dscheck test/fixtures/ping.ts --simulate
+  or      npx dscheck test/fixtures/ping.ts --checkpoint saved
 Smaller   Add m.ignore(net) to drop messages that can have no effect. See "Specs that are fast" in
           RECIPES.md.
 Bounds    none was reached
