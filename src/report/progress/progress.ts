@@ -5,9 +5,9 @@
  */
 
 import type { Progress } from "../../search/result.ts";
+import { type StatesLeft, statesLeft } from "../estimate.ts";
 import { bytes, capital, clock, hang, short } from "../layout.ts";
 import { gapsInWords } from "../text/simulation-text.ts";
-import { type StatesLeft, statesLeft } from "./estimate.ts";
 
 const INTERVAL_MS = 200;
 const COLUMNS_MAX = 80;

@@ -1,7 +1,7 @@
 /** Says how far a search got before it stopped at a limit, and which command to run next. */
 import type { SearchResult } from "../../search/result.ts";
+import { statesLeft } from "../estimate.ts";
 import { grouped, plural } from "../layout.ts";
-import { statesLeft } from "../progress/estimate.ts";
 import type { NextCommands } from "../run-info.ts";
 
 export interface Outlook {
