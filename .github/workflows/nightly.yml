@@ -42,11 +42,6 @@ jobs:
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v6
-      - uses: actions/checkout@v6
-        with:
-          repository: tlaplus/tlaplus
-          ref: cc6b616cf7e7384a8335e74f36c446a0cede5bad
-          path: tlaplus
       - uses: actions/setup-node@v6
         with:
           node-version: "22"
@@ -56,9 +51,10 @@ jobs:
           distribution: temurin
           java-version: "17"
       - run: npm ci
+      # The recorded results need TLC 1.8. Its makers update this jar, so the job also shows when TLC changes.
       - run: |
-          TLA2TOOLS=$(.ci/tlc tlaplus)
-          export TLA2TOOLS
+          export TLA2TOOLS="$RUNNER_TEMP/tla2tools.jar"
+          curl --fail --location --output "$TLA2TOOLS" https://github.com/tlaplus/tlaplus/releases/download/v1.8.0/tla2tools.jar
           npx vitest run test/tla/tlc.test.ts test/tla/temporal/tlc.test.ts
 
   # What a reduction hides would be a wrong verdict: the same properties fail with it and without it.
