@@ -67,7 +67,7 @@ export default {
       maxSeconds: 1800,
       expect: "violated:DiskIsMemory",
       steps: 22,
-      seconds: 20,
+      seconds: 6,
     },
   ],
 } satisfies PublishedBug;
