@@ -1,5 +1,14 @@
 /** Builds a spec from Raft and its modules. A variant selects modules and changes rules; see docs/RAFT.md. */
 import { choice, defineSpec, faultBudget, flag, integer, type Model, type ParameterValues } from "dscheck";
+import {
+  checkOwnParameters,
+  type Dependent,
+  hidingOwn,
+  type NoParameters,
+  type Parameters,
+  partFor,
+  withDefaults,
+} from "../variant/parameters.ts";
 import { declareAvailability } from "./availability.ts";
 import { BUG_NAMES, withBug } from "./bugs.ts";
 import { declareCluster } from "./cluster.ts";
@@ -81,48 +90,44 @@ export interface Variant<A> {
   readonly change?: Omit<Feature<A>, "name">;
 }
 
+/** A variant with parameters of its own. `modules` and `change` may be functions of all parameter values. */
+export interface VariantWith<A, P extends Parameters> extends Omit<Variant<A>, "modules" | "change"> {
+  readonly parameters?: P;
+  readonly modules?: Dependent<Values & ParameterValues<P>, readonly AnyFeature[]>;
+  readonly change?: Dependent<Values & ParameterValues<P>, Omit<Feature<A>, "name">>;
+}
+
+const KEYS = ["name", "summary", "source", "defaults", "parameters", "modules", "startAfter", "change"];
+
 /**
  * Returns the spec of a Raft variant. The type argument `A` describes the fields, messages and rules that `change` adds
- * or uses. To use several modules, intersect their types, as in `CheckQuorum & Configurations`.
+ * or uses. To use several modules, intersect their types, as in `CheckQuorum & Configurations`. If `A` is given and the
+ * variant has parameters, give their type too: `defineRaft<A, typeof parameters>`.
  */
-export function defineRaft<A = unknown>({
-  defaults = {},
-  modules = [],
-  change,
-  startAfter,
-  ...about
-}: Variant<NoInfer<A>>) {
-  expectKnown(about, "has the key", Object.keys(about), [
-    "name",
-    "summary",
-    "source",
-    "defaults",
-    "modules",
-    "startAfter",
-    "change",
-  ]);
-  const parameters = { ...PARAMETERS };
-  for (const name of namesOf(defaults)) {
-    if (!(name in PARAMETERS))
-      throw new Error(
-        `${about.name}: \`defaults\` sets the unknown parameter ${name}; to list the parameters, run \`dscheck describe\` on raft-modules.ts`,
-      );
-    Object.assign(parameters, { [name]: { ...PARAMETERS[name], default: defaults[name] } });
-  }
+export function defineRaft<A = unknown, P extends Parameters = NoParameters>(
+  variant: VariantWith<NoInfer<A>, P>,
+) {
+  const { defaults = {}, parameters: own = {}, modules = [], change, startAfter, ...about } = variant;
+  expectKnown(about, "has the key", Object.keys(about), KEYS);
+  checkOwnParameters(about.name, own, PARAMETERS, [modules, change]);
+  const parameters = { ...withDefaults(about.name, PARAMETERS, defaults, "raft-modules.ts"), ...own };
   const shared = { ...about, assumptions: ASSUMPTIONS };
+  const all = (p: Values) => p as Values & ParameterValues<P>;
   const model = (m: Model, p: Values, changes: readonly AnyFeature[] = []): void => {
-    declareRaft(m, p, modules, changes);
+    declareRaft(m, hidingOwn(p, own), partFor(modules, all(p)), changes);
     if (startAfter !== undefined) m.startAfter(startAfter);
   };
   if (change === undefined) return defineSpec({ ...shared, parameters, model });
-  const own = feature<A>({ name: about.name, ...change });
+  const named = (part: Omit<Feature<A>, "name">): AnyFeature => feature<A>({ name: about.name, ...part });
+  const changeFor =
+    typeof change === "function" ? (p: Values) => named(partFor(change, all(p))) : named(change);
   return defineSpec({
     ...shared,
     parameters: {
       ...parameters,
       changed: flag({ default: true, meaning: "true checks the modified Raft; false checks standard Raft" }),
     },
-    model: (m, p) => model(m, p, p.changed ? [own] : []),
+    model: (m, p) => model(m, p, p.changed ? [partFor<Values, AnyFeature>(changeFor, p)] : []),
   });
 }
 
