@@ -26,6 +26,7 @@ import { cached } from "../util/maps.ts";
 import { isFields } from "../walk/pattern.ts";
 import { auditDigests, expectSameLibrary, expectSteps } from "./digest-audit.ts";
 import { connectInProcess } from "./in-process.ts";
+import { LiveNodes } from "./live/live-nodes.ts";
 import { CRASHED, NodeGraph, prepareShared, type Step } from "./node-graph.ts";
 import { startDriver } from "./process.ts";
 import { type Connection, Driver } from "./protocol.ts";
@@ -88,6 +89,7 @@ function declare(m: Model, name: string, nodes: IdSet, options: Options): Implem
   const { file } = callSite()!;
   const driver = new Driver(connect(options, nodes.size, file), nodes.size);
   const graph = new NodeGraph(driver, nodes.size);
+  let steps: NodeGraph | LiveNodes = graph;
   /** The step that produced each node value. It lets a trace be repeated with its own commands. */
   const stepOf = new WeakMap<object, Step>();
 
@@ -104,7 +106,7 @@ function declare(m: Model, name: string, nodes: IdSet, options: Options): Implem
     hasCrashed(before)
       ? before
       : nodeAfter(
-          silent(graph.step(before[HIDDEN], driver.input("restart")), "restart"),
+          silent(steps.step(before[HIDDEN], driver.input("restart")), "restart"),
           visibleFieldsOf(before),
         );
   const initial = (i: Id): NodeValue => nodeAfter(silent(graph.resets[members.indexOf(i)], "reset"));
@@ -113,7 +115,7 @@ function declare(m: Model, name: string, nodes: IdSet, options: Options): Implem
   const take = (s: State, node: Id, command: string): State => {
     const old = s.get(variable, node);
     if (hasCrashed(old)) return s;
-    const [before, step] = [viewOf(node, old), graph.step(old[HIDDEN], command)];
+    const [before, step] = [viewOf(node, old), steps.step(old[HIDDEN], command)];
     const made = nodeAfter(step, before);
     const sent = step.result.sent.map((message) => {
       const { wire: _, ...shown } = message;
@@ -145,6 +147,13 @@ function declare(m: Model, name: string, nodes: IdSet, options: Options): Implem
       if (isFirst) prepareShared(shared, checkpoint?.resume === false);
       graph.share(shared);
       if (isFirst && checkpoint?.resume) expectSameLibrary(graph);
+    },
+    beginWalks() {
+      steps = new LiveNodes(graph);
+      return steps;
+    },
+    endWalks() {
+      steps = graph;
     },
     assumed() {
       // If a shared answer is invalid, the worker that got it reports that.

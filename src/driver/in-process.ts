@@ -41,7 +41,7 @@ export function connectInProcess(create: InProcessDriver, nodes: number): Connec
       if (error instanceof RuleError) throw error;
       return { crashed: messageOf(error) };
     }
-    return { view: library.view(), digest: library.digest(), sent, outputs };
+    return { view: library.view(), digest: library.digest?.(), sent, outputs };
   };
   const answerOrCrash = (line: string): object => {
     const made = orFailedAssertion(() => answer(line));

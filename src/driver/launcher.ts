@@ -3,18 +3,29 @@
  * collects their answers, and notices an end or a hang. dscheck cannot start them itself, because forking may fail once
  * a search has reserved its memory. The launcher exits when dscheck has ended or has removed the socket's directory.
  */
-import { spawn } from "node:child_process";
-import { existsSync } from "node:fs";
+import { type ChildProcess, execFileSync, spawn } from "node:child_process";
+import { closeSync, existsSync, openSync } from "node:fs";
 import { createServer, type Socket } from "node:net";
+import { join } from "node:path";
 import { jsonLines, readLines } from "./lines.ts";
 
-export interface Request {
+export interface Launch {
   readonly command: string;
   readonly directory: string;
   /** The longest wait for one answer. */
   readonly seconds: number;
-  readonly commands: readonly string[];
 }
+
+export type Task =
+  | { readonly do: "ask"; readonly commands: readonly string[] }
+  /** Starts the driver on two named pipes, which dscheck then uses itself. The reply's lines are their paths. */
+  | { readonly do: "pipe" }
+  /** Replies at once, or when the driver has ended. */
+  | { readonly do: "report" | "await end" }
+  /** Kills a driver that has not answered on its pipe in time. There is no reply. */
+  | { readonly do: "time out" };
+
+export type Request = Launch & Task;
 
 export interface Reply {
   readonly lines: readonly string[];
@@ -28,63 +39,126 @@ export interface Reply {
 const GUARDED = '(read line <&3; kill -KILL 0) >/dev/null 2>&1 <&- & exec sh -c "$1" 3<&-';
 const KEPT_CHARACTERS = 200_000;
 
-/** Starts a driver, and returns the function that sends it commands. */
-function start(
-  socket: Socket,
-  { command, directory: cwd, seconds }: Request,
-): (commands: readonly string[]) => void {
-  // On Windows, Node.js itself ends the children of a process that exits.
-  const child =
-    process.platform === "win32"
-      ? spawn(command, { cwd, shell: true })
-      : spawn("sh", ["-c", GUARDED, "sh", command], { cwd, detached: true, stdio: Array(4).fill("pipe") });
-  let [lines, wanted, errors] = [[] as string[], 0, ""];
-  let failure: string | null = null;
-  const stop = (): unknown => child.stdio[3]?.destroy() ?? child.kill("SIGKILL");
-  const reply = (): void => {
-    const standardError = failure === null ? errors.slice(-400) : errors;
-    if (wanted > 0)
-      socket.write(jsonLines([JSON.stringify({ lines, failure, standardError } satisfies Reply)]));
-    [lines, wanted] = [[], 0];
-  };
-  const fail = (why: string): void => {
-    failure ??= why;
-    stop();
-    reply();
-  };
-  const timer = setTimeout(() => wanted > 0 && fail(`gave no answer for ${seconds} s`), seconds * 1000);
-  readLines(child.stdout, (line) => {
-    if (line.trim() === "") return;
-    if (wanted === 0) return fail(`printed a line that answers no command (${line.slice(0, 80)})`);
-    timer.refresh();
-    if (lines.push(line.replace(/^\ufeff/, "")) === wanted) reply();
-  });
-  child.stderr.setEncoding("utf8").on("data", (text: string) => {
-    errors = (errors + text).slice(-KEPT_CHARACTERS);
-  });
-  // A failed write means that the process has ended, which "close" reports.
-  child.stdin.on("error", () => {});
-  child.on("error", (error) => fail(`could not be started (${error.message})`));
-  child.on("exit", stop);
-  child.on("close", (code, signal) => fail(`ended with ${signal ?? `exit code ${code}`}`));
-  socket.on("close", stop);
-  return (commands) => {
-    wanted = commands.length;
-    if (failure !== null) return reply();
-    timer.refresh();
-    child.stdin.write(jsonLines(commands));
-  };
+const [address, ownDirectory] = process.argv.slice(2);
+let pipeCount = 0;
+
+function makePipes(): string[] {
+  const paths = ["input", "output"].map((name) => join(ownDirectory, `${name}-${pipeCount++}`));
+  execFileSync("mkfifo", paths);
+  return paths;
 }
 
-const [address, ownDirectory] = process.argv.slice(2);
-const parent = process.ppid;
-setInterval(() => (process.ppid === parent && existsSync(ownDirectory)) || process.exit(), 200);
-createServer((socket) => {
-  let send: ReturnType<typeof start> | undefined;
+/** `pipes`: the named pipes for the standard input and output, or none. */
+function spawnDriver({ command, directory: cwd }: Launch, pipes: readonly string[]): ChildProcess {
+  // On Windows, Node.js itself ends the children of a process that exits.
+  if (process.platform === "win32") return spawn(command, { cwd, shell: true });
+  const ends = pipes.map((path) => openSync(path, "r+"));
+  const child = spawn("sh", ["-c", GUARDED, "sh", command], {
+    cwd,
+    detached: true,
+    stdio: [ends.at(0) ?? "pipe", ends.at(1) ?? "pipe", "pipe", "pipe"],
+  });
+  // Only the driver may keep the pipes open, so that dscheck notices its end.
+  for (const end of ends) closeSync(end);
+  return child;
+}
+
+function send(socket: Socket, reply: Reply): void {
+  socket.write(jsonLines([JSON.stringify(reply)]));
+}
+
+class WatchedDriver {
+  readonly #socket: Socket;
+  readonly #pipes: readonly string[];
+  readonly #child: ChildProcess;
+  readonly #timer: NodeJS.Timeout;
+  readonly #seconds: number;
+  #lines: string[] = [];
+  /** The number of lines that the next reply needs; 0 if no reply is due. */
+  #wanted = 0;
+  #errors = "";
+  #failure: string | null = null;
+
+  constructor(socket: Socket, request: Request) {
+    this.#socket = socket;
+    this.#seconds = request.seconds;
+    this.#pipes = request.do === "pipe" ? makePipes() : [];
+    this.#child = spawnDriver(request, this.#pipes);
+    this.#timer = setTimeout(() => this.#wanted > 0 && this.#timeOut(), request.seconds * 1000);
+    this.#listen();
+  }
+
+  handle(task: Task): void {
+    if (task.do === "time out") return this.#timeOut();
+    if (task.do === "pipe") this.#lines = [...this.#pipes];
+    this.#wanted = task.do === "ask" ? task.commands.length : 1;
+    if (this.#failure !== null || task.do === "pipe" || task.do === "report") return this.#reply();
+    this.#timer.refresh();
+    if (task.do === "ask") this.#child.stdin!.write(jsonLines(task.commands));
+  }
+
+  #listen(): void {
+    const child = this.#child;
+    if (child.stdout !== null) readLines(child.stdout, (line) => this.#addLine(line));
+    child.stderr!.setEncoding("utf8").on("data", (text: string) => {
+      this.#errors = (this.#errors + text).slice(-KEPT_CHARACTERS);
+    });
+    // A failed write means that the process has ended, which "close" reports.
+    child.stdin?.on("error", () => {});
+    child.on("error", (error) => this.#fail(`could not be started (${error.message})`));
+    child.on("exit", () => this.#stop());
+    child.on("close", (code, signal) => this.#fail(`ended with ${signal ?? `exit code ${code}`}`));
+    this.#socket.on("close", () => this.#stop());
+  }
+
+  #addLine(line: string): void {
+    if (line.trim() === "") return;
+    if (this.#wanted === 0)
+      return this.#fail(`printed a line that answers no command (${line.slice(0, 80)})`);
+    this.#timer.refresh();
+    if (this.#lines.push(line.replace(/^\ufeff/, "")) === this.#wanted) this.#reply();
+  }
+
+  #reply(): void {
+    const failure = this.#failure;
+    const standardError = failure === null ? this.#errors.slice(-400) : this.#errors;
+    if (this.#wanted > 0) send(this.#socket, { lines: this.#lines, failure, standardError });
+    this.#lines = [];
+    this.#wanted = 0;
+  }
+
+  #timeOut(): void {
+    this.#fail(`gave no answer for ${this.#seconds} s`);
+  }
+
+  #fail(why: string): void {
+    this.#failure ??= why;
+    this.#stop();
+    this.#reply();
+  }
+
+  #stop(): void {
+    const guard = this.#child.stdio[3];
+    if (guard) guard.destroy();
+    else this.#child.kill("SIGKILL");
+  }
+}
+
+function serve(socket: Socket): void {
+  let driver: WatchedDriver | undefined;
   socket.on("error", () => {});
   readLines(socket, (line) => {
     const request = JSON.parse(line) as Request;
-    send ??= start(socket, request);
-    send(request.commands);
+    try {
+      driver ??= new WatchedDriver(socket, request);
+    } catch (error) {
+      const failure = `could not be started (${(error as Error).message.replace(/\s+/g, " ")})`;
+      return send(socket, { lines: [], failure, standardError: "" });
+    }
+    driver.handle(request);
   });
-}).listen(address);
+}
+
+const parent = process.ppid;
+setInterval(() => (process.ppid === parent && existsSync(ownDirectory)) || process.exit(), 200);
+createServer(serve).listen(address);

@@ -132,13 +132,11 @@ export class NodeGraph {
 
   #add(from: NodeState | null, command: string, line: string, node = from!.node): Step {
     const result = this.driver.result(command, line);
-    if (result.digest === null)
-      throw new RuleError(
-        `the driver's answer to ${commandName(command)} has no "digest", which a search needs`,
-      );
     if (from === null && result.crashed !== null)
       throw new RuleError(`the library crashed at reset: ${result.crashed}`);
-    const hash = createHash("sha256").update(canonical([node, result.view, result.digest]));
+    // Without a digest, the history identifies the state.
+    const identity = result.digest ?? [from?.id, command];
+    const hash = createHash("sha256").update(canonical([node, result.view, identity]));
     const id = (result.crashed === null ? "" : CRASHED) + hash.digest("base64url").slice(0, 22);
     const to: NodeState = this.states.get(id) ?? { id, node, reachedBy: [], next: new Map() };
     const step = { from, command, line, result, to };
@@ -152,17 +150,24 @@ export class NodeGraph {
   #unrepeatable(path: readonly Step[], difference: string): RuleError {
     const last = path.at(-1)!;
     const first = [...historyOf(last.from), last];
-    const [one, other] = [first, path].map((steps) =>
-      steps.map(({ command }) => commandName(command)).join(", "),
-    );
     if (first.length === path.length && first.every((step, at) => step === path[at]))
-      return new RuleError(
-        `the driver is not deterministic: node ${last.to.node} got the commands [${one}] twice, and the last answer differed (${difference}); fix the library's clock, random numbers and iteration order, make reset forget everything, and leave memory addresses out of the digest`,
-      );
+      return notDeterministic(path, difference);
+    const [one, other] = [first, path].map(commandsText);
     return new RuleError(
       `the driver's digest omits part of a node's state, or the node is not deterministic: node ${last.to.node} got the commands [${one}] and, after a reset, [${other}]. It had the same digest before the last command, but its answers differed (${difference}); add the missing state to the digest`,
     );
   }
+}
+
+function commandsText(steps: readonly Step[]): string {
+  return steps.map(({ command }) => commandName(command)).join(", ");
+}
+
+/** Returns the error for a history whose last command got two different answers. */
+export function notDeterministic(history: readonly Step[], difference: string): RuleError {
+  return new RuleError(
+    `the driver is not deterministic: node ${history[0].to.node} got the commands [${commandsText(history)}] twice, and the last answer differed (${difference}); fix the library's clock, random numbers and iteration order, make reset forget everything, and leave memory addresses out of the digest`,
+  );
 }
 
 /** Prepares the shared file: empties it for a fresh search, and otherwise removes a line that a crash cut short. */

@@ -1,4 +1,4 @@
-/** The thread that passes requests to the launcher and replies back, while the thread of process.ts is blocked. */
+/** The thread that passes requests to the launcher and replies back, while the thread of launched-driver.ts is blocked. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { connect, type Socket } from "node:net";
@@ -8,17 +8,22 @@ import { setTimeout } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { type MessagePort, workerData } from "node:worker_threads";
 import { messageOf } from "../spec/errors.ts";
-import type { Reply, Request } from "./launcher.ts";
+import type { Launch, Reply, Request, Task } from "./launcher.ts";
 
 export interface Setup {
   /** A temporary directory. The threads that have the same one share a launcher. */
   readonly scratch: string;
-  /** Receives a Request, or null to end the current driver process. */
+  readonly launch: Launch;
+  /** Receives a Task, or null to end the current driver process. */
   readonly port: MessagePort;
   readonly replied: Int32Array;
+  /** The number of the answer that the other thread awaits on a named pipe; 0 if it awaits none. */
+  readonly wait: Int32Array;
 }
 
-const { scratch, port, replied } = workerData as Setup;
+const WATCH_MS = 250;
+
+const { scratch, launch, port, replied, wait } = workerData as Setup;
 const address = join(process.platform === "win32" ? "\\\\?\\pipe" : "", scratch, "drivers");
 let current: { readonly socket: Socket; readonly replies: AsyncIterator<string> } | null = null;
 
@@ -43,21 +48,34 @@ async function connected(attempt = 0): Promise<NonNullable<typeof current>> {
   }
 }
 
-port.on("message", async (request: Request | null) => {
-  if (request === null) {
+function send(task: Task): void {
+  current?.socket.write(`${JSON.stringify({ ...launch, ...task } satisfies Request)}\n`);
+}
+
+// A read of a named pipe has no time limit. It returns when the launcher has killed the driver.
+let watched = { number: 0, ms: 0 };
+setInterval(() => {
+  // Pairs with the stores in launched-driver.ts.
+  const number = Atomics.load(wait, 0);
+  watched = { number, ms: number === watched.number ? watched.ms + WATCH_MS : 0 };
+  if (number !== 0 && watched.ms >= launch.seconds * 1000) send({ do: "time out" });
+}, WATCH_MS);
+
+port.on("message", async (task: Task | null) => {
+  if (task === null) {
     current?.socket.destroy();
     current = null;
     return;
   }
   try {
     current ??= await connected();
-    current.socket.write(`${JSON.stringify(request)}\n`);
+    send(task);
     port.postMessage(JSON.parse((await current.replies.next()).value));
   } catch (error) {
     const failure = `could not be reached (${messageOf(error)})`;
     port.postMessage({ lines: [], failure, standardError: "" } satisfies Reply);
   }
-  // Pairs with the load in process.ts, which then takes the message.
+  // Pairs with the load in launched-driver.ts, which then takes the message.
   Atomics.store(replied, 0, 1);
   Atomics.notify(replied, 0);
 });

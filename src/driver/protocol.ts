@@ -27,6 +27,8 @@ export interface Connection {
   errors(): string;
   /** Replaces the driver's process, if it has one. */
   restart(): void;
+  /** Starts another process of the driver, for a live node. Absent if the driver runs inside dscheck. */
+  another?(): Connection;
 }
 
 export class DriverEnded extends RuleError {
@@ -39,6 +41,7 @@ export class DriverEnded extends RuleError {
 }
 
 const HELLO = JSON.stringify({ do: "hello", protocol: FORMATS.driver });
+const HELLO_OF_WALKS = JSON.stringify({ do: "hello", protocol: FORMATS.driver, digest: false });
 const LOOK = JSON.stringify({ do: "look" });
 const PAUSE_MS = 25;
 
@@ -80,10 +83,10 @@ export class Driver {
   readonly #inputs: readonly string[];
   readonly #nodes: number;
 
-  constructor(connection: Connection, nodes: number) {
+  constructor(connection: Connection, nodes: number, { digest } = { digest: true }) {
     this.connection = connection;
     this.#nodes = nodes;
-    const [line] = connection.ask([HELLO]);
+    const [line] = connection.ask([digest ? HELLO : HELLO_OF_WALKS]);
     const { protocol, library, inputs } = this.#parsed(HELLO, line);
     if (protocol !== FORMATS.driver)
       throw this.#nonsense(HELLO, line, `"protocol" must be ${FORMATS.driver} for this version of dscheck`);

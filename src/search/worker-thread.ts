@@ -197,13 +197,13 @@ async function takeWalks(
   round: WalkRound,
 ): Promise<void> {
   const { options, worker } = setup;
-  const { Walker } = await import("./walks/walker.ts");
+  const { walkRound } = await import("./walks/walker.ts");
   const { default: spec } = (await import(moduleUrl)) as { default: Spec };
   const given = { parameters, model: model! };
-  new Walker(
+  walkRound(
     { spec, given, memory, worker, options, post: (report) => post({ type: "walks", report }) },
     round,
-  ).run();
+  );
 }
 
 beginSpecThread(setup.calls, setup.worker);

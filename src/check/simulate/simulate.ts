@@ -8,6 +8,7 @@
  *
  * Only a search that has skipped no state can say that a property holds.
  */
+import type { RunInfo } from "../../report/run-info.ts";
 import { EXIT_BOUND, type SearchHooks, type SearchOptions, type SearchResult } from "../../search/result.ts";
 import type { Candidate, ParameterValues, WalkReport } from "../../search/walks/round.ts";
 import type { Violation } from "../../walk/trace.ts";
@@ -40,6 +41,7 @@ const NOTHING_FOUND = {
 
 interface Searched {
   readonly found: SearchResult;
+  readonly loadedInfo?: RunInfo | null;
 }
 
 type Search<Found> = (options: CheckedOptions, hooks: SearchHooks, round: SearchOptions) => Promise<Found>;
@@ -125,6 +127,9 @@ export class Simulation<Found extends Searched> {
   }
 
   async #runCycle(seconds: number): Promise<void> {
+    // Each round starts new driver processes, and levels are slow on a library. So only stale walks give way to them.
+    const isFirstOnLibrary = this.#widest!.loadedInfo?.implementation !== undefined && this.#nextWalk === 0;
+    if (isFirstOnLibrary) return this.#walkUntil(this.#secondsMax, true);
     const end = this.#seconds + seconds;
     const shareEnd = this.#seconds + WALK_SHARE * seconds;
     if (this.#width !== null) await this.#walkUntil(shareEnd, true);

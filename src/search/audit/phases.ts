@@ -22,7 +22,8 @@ export function auditPhases(context: WorkerContext): Phases {
 /** Audits the digests of a real library, unless the search has no verdict anyway. */
 function auditDigests(context: WorkerContext): void {
   const { control, engine, options } = context;
-  if (options.audit === false || control[CONTROL.stoppedBy] !== STOP.none) return;
+  if (options.audit === false || options.guide !== undefined || control[CONTROL.stoppedBy] !== STOP.none)
+    return;
   // The counter only hands out numbers; no other memory access pairs with it.
   const claim = (): number => Atomics.add(control, AUDIT.digests, 1);
   if (engine.model.driverHooks?.audit(claim, () => context.mustStop) === false) control[AUDIT.unshown] = 1;

@@ -1,9 +1,6 @@
 /** Counts what one worker's walks cover, and reports it to the main thread a few times a second. */
-import { avalanche } from "../../engine/parts/words.ts";
-import type { Ids } from "./model-steps.ts";
-import type { ModelSystem } from "./model-system.ts";
 import { emptyReport, type WalkReport } from "./round.ts";
-import type { Path } from "./system.ts";
+import type { Path, WalkedSystem } from "./system.ts";
 
 const REPORT_MS = 200;
 
@@ -14,6 +11,7 @@ const NEW_VALUES_MIN = 100;
 export class Coverage {
   report = emptyReport();
   isStale = false;
+  stepCount = 0;
   readonly #seen: Int32Array;
   readonly #post: (report: WalkReport) => void;
   #postedAt = 0;
@@ -24,17 +22,18 @@ export class Coverage {
     this.#post = post;
   }
 
-  note(system: ModelSystem, { start, steps }: Path<Ids>): void {
+  note<State>(system: WalkedSystem<State>, { start, steps }: Path<State>): void {
     const { report } = this;
     let from = system.starts[start];
     let newValues = 0;
     for (const { offer, to } of steps) {
-      const { name } = system.engine.model.actions[offer.move.kind];
+      const [name] = offer.move.words;
       report.taken.set(name, (report.taken.get(name) ?? 0) + 1);
-      newValues += this.#countNew(system, from, to);
+      newValues += this.#countNew(system.changedValues(from, to));
       from = to;
     }
     for (const goal of system.reached) report.reached.add(goal);
+    this.stepCount += steps.length;
     report.walks++;
     report.steps += steps.length;
     report.newValues += newValues;
@@ -56,12 +55,9 @@ export class Coverage {
     this.#window = { steps: 0, newValues: 0 };
   }
 
-  #countNew({ engine: { model, parts } }: ModelSystem, from: Ids, to: Ids): number {
+  #countNew(hashes: readonly number[]): number {
     let count = 0;
-    for (let slot = 0; slot < to.length; slot++) {
-      const kind = parts.kindAt[slot];
-      if (from[slot] === to[slot] || model.variables[kind].network !== null) continue;
-      const hash = avalanche(parts.hashOfPart(slot, to[slot]) + kind);
+    for (const hash of hashes) {
       const bit = 1 << (hash & 31);
       // Pairs with the same call in other workers, so that only one of them counts the value.
       if ((Atomics.or(this.#seen, (hash >>> 5) % this.#seen.length, bit) & bit) === 0) count++;

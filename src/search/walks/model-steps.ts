@@ -164,12 +164,12 @@ export class ModelSteps {
   }
 }
 
-function nodeNames({ frontEnd, idSets }: Model): string[] {
+export function nodeNames({ frontEnd, idSets }: Model): string[] {
   const declared = idSets.flatMap((set) => membersOf(set).map(nameOfId));
   return [...new Set([...declared, ...(frontEnd?.idSets.flatMap(({ members }) => members) ?? [])])];
 }
 
-function moveOf({ action, bound, ordinal }: Instance, nodes: readonly string[]): Move {
+export function moveOf({ action, bound, ordinal }: Instance, nodes: readonly string[]): Move {
   const given = Object.values(bound).map(toItfName);
   const ids = given.map((name) => nodes.indexOf(name)).filter((node) => node !== NO_NODE);
   return {

@@ -7,6 +7,7 @@
 
 import { Engine } from "../../engine/engine.ts";
 import { off, reducedNetworks } from "../../engine/ignore/ignore-off.ts";
+import { avalanche } from "../../engine/parts/words.ts";
 import type { Check } from "../../engine/properties/check.ts";
 import { FOUND } from "../../engine/properties/checks.ts";
 import type { SharedMemory } from "../../engine/store/memory.ts";
@@ -14,7 +15,7 @@ import type { Model } from "../../spec/model/model.ts";
 import { initialStates } from "../bfs/initial-states.ts";
 import { isInside } from "../trace/counterexample.ts";
 import { type Ids, ModelSteps } from "./model-steps.ts";
-import type { Checked, Step, System } from "./system.ts";
+import type { Checked, Step, WalkedSystem } from "./system.ts";
 
 export interface ModelSystemOptions {
   readonly properties: readonly string[] | null;
@@ -23,17 +24,15 @@ export interface ModelSystemOptions {
   readonly known: readonly string[];
 }
 
-const DEADLOCK = "deadlock";
+export const DEADLOCK = "deadlock";
 
 /** The size of the engine's index of states, which stays empty. */
 const STATE_SLOTS = 1024;
 
-export class ModelSystem extends ModelSteps implements System<Ids> {
+export class ModelSystem extends ModelSteps implements WalkedSystem<Ids> {
   readonly engine: Engine;
   readonly starts: readonly Ids[];
-  /** The goals that are true in some checked state. */
   readonly reached = new Set<string>();
-  /** By initial state: the name of the first check that fails in it, or null. */
   readonly startFailures: readonly (string | null)[];
   /** The share of the table of parts that the initial states fill. */
   readonly fillAtStart: number;
@@ -62,7 +61,7 @@ export class ModelSystem extends ModelSteps implements System<Ids> {
     this.starts = startsOf(engine);
     // A step skips the checks that have never read a slot which it changes. That needs their reads in the first state.
     this.startFailures = this.starts.map((start) => {
-      this.#makeRoom();
+      this.makeRoom();
       return this.#checks.find((check) => this.#fails(check, start, null))?.name ?? null;
     });
     this.fillAtStart = engine.parts.fill;
@@ -75,7 +74,7 @@ export class ModelSystem extends ModelSteps implements System<Ids> {
       const { name } = model.actions[action];
       return this.#options.known.includes(name) ? "outside" : { failure: name };
     }
-    this.#makeRoom();
+    this.makeRoom();
     const changed = this.#changed.fill(0);
     for (let slot = 0; slot < to.length; slot++)
       if (from[slot] !== to[slot]) changed[slot >>> 5] |= 1 << slot;
@@ -99,6 +98,17 @@ export class ModelSystem extends ModelSteps implements System<Ids> {
     return transitions.replay.successors(state).length === 0 ? DEADLOCK : null;
   }
 
+  changedValues(from: Ids, to: Ids): number[] {
+    const { model, parts } = this.engine;
+    const hashes: number[] = [];
+    for (let slot = 0; slot < to.length; slot++) {
+      const kind = parts.kindAt[slot];
+      if (from[slot] !== to[slot] && model.variables[kind].network === null)
+        hashes.push(avalanche(parts.hashOfPart(slot, to[slot]) + kind));
+    }
+    return hashes;
+  }
+
   /** Evaluates a check of one state. A goal or a constraint fails only by throwing. */
   #fails(check: Check, state: Ids, changed: Int32Array | null): boolean {
     const { checks } = this.engine;
@@ -115,7 +125,7 @@ export class ModelSystem extends ModelSteps implements System<Ids> {
     return answer instanceof Error;
   }
 
-  #makeRoom(): void {
+  makeRoom(): void {
     const { parts, tree } = this.engine;
     parts.resizeIfNeeded();
     if (!tree.needsResizing) return;

@@ -27,11 +27,11 @@ export class Shrinker<State> {
   readonly #follower: Follower<State>;
   readonly #mustStop: () => boolean;
 
-  constructor(system: System<State>, random: Random, mustStop: () => boolean) {
+  constructor(system: System<State>, random: Random, mustStop: () => boolean, workMax = WORK_MAX) {
     this.#system = system;
     this.#random = random;
     this.#follower = new Follower(system, random);
-    this.#mustStop = () => this.#follower.work > WORK_MAX || mustStop();
+    this.#mustStop = () => this.#follower.work > workMax || mustStop();
   }
 
   shrunk(path: Path<State>): Path<State> {

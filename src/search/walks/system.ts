@@ -61,6 +61,16 @@ export interface System<State> {
   checkEnd(state: State): string | null;
 }
 
+/** A system with the facts that the report of a simulation needs. */
+export interface WalkedSystem<State> extends System<State> {
+  /** The goals that are true in some checked state. */
+  readonly reached: ReadonlySet<string>;
+  /** By initial state: the name of the first check that fails in it, or null. */
+  readonly startFailures: readonly (string | null)[];
+  /** Returns a hash of each value that a step has changed, apart from networks. */
+  changedValues(from: State, to: State): number[];
+}
+
 export interface Path<State> {
   /** An index into `System.starts`. */
   readonly start: number;

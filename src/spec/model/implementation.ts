@@ -20,7 +20,7 @@ export type InProcessDriver = (host: {
   readonly inputs: Readonly<Record<string, (argument: never) => unknown>>;
   readonly deliver: (message: never, from: number) => unknown;
   readonly view: () => object;
-  readonly digest: () => string;
+  readonly digest?: () => string;
 };
 
 /** One step of a node. In views and outputs, JSON arrays are Lists and JSON objects are value objects. */
@@ -49,6 +49,16 @@ export interface Implementation<Node extends Id, View> {
   view(state: StateView, node: Node): View;
 }
 
+/** The nodes of a library during random walks. */
+export interface LiveLibrary {
+  /** The number of states of nodes that are kept in memory. */
+  readonly stateCount: number;
+  /** Drops all states of nodes, except those after a reset. */
+  forget(): void;
+  /** Calls `evaluate`. Meanwhile no command reaches the library, and each command leaves its node unchanged. */
+  dryRun<T>(evaluate: () => T): T;
+}
+
 /** The connection between a search and the driver of its model. */
 export interface DriverHooks {
   /** The library's name and version. `isCacheable` is false if the library could change without dscheck noticing. */
@@ -58,6 +68,9 @@ export interface DriverHooks {
     checkpoint: { readonly directory: string; readonly resume: boolean } | undefined,
     isFirst: boolean,
   ): void;
+  /** Runs the model's steps on live nodes until `endWalks`. Their states are valid only during that time. */
+  beginWalks(): LiveLibrary;
+  endWalks(): void;
   /** Returns the assumptions that the driver has named in the steps of any worker, such as a stopped clock. */
   assumed(): readonly string[];
   /** Audits the digests whose numbers `claim` returns. Returns false if `mustStop` ended the audit. */

@@ -1,0 +1,69 @@
+/** One worker's walks on a model with a real library. */
+import type { LiveLibrary } from "../../../spec/model/implementation.ts";
+import { engineMemory } from "../model-subject.ts";
+import { keepMessages, ModelSystem, type ModelSystemOptions } from "../model-system.ts";
+import type { Random } from "../random.ts";
+import type { WalkRound } from "../round.ts";
+import { MixedSchedule } from "../schedule.ts";
+import { Shrinker } from "../shrink.ts";
+import type { Shrunk, Subject, WalkerSetup } from "../subject.ts";
+import type { Path } from "../system.ts";
+import type { Schedule } from "../walk.ts";
+import { guideOfLivePath } from "./live-guide.ts";
+import type { LiveState } from "./live-state.ts";
+import { LiveSystem } from "./live-system.ts";
+import { OutageSchedule } from "./outages.ts";
+
+/** The share of walks with the schedule of ordinary specs, for the bugs that need no long outage. */
+const MIXED_SHARE = 0.1;
+
+/** The nodes' histories are dropped between two walks once they have this many steps. That bounds the memory. */
+const STATES_MAX = 5_000;
+
+/** The shrinker's limit. A step of a library takes far longer than a memoized step. */
+const SHRINK_WORK_MAX = 25_000;
+
+/** Walks that stay fresh for this many steps are not on a small model, so they continue until the time limit. */
+const STALE_STEPS_MAX = 30_000;
+
+export class LiveSubject implements Subject<LiveState> {
+  readonly varied = new Map();
+  readonly staleStepsMax = STALE_STEPS_MAX;
+  readonly #setup: WalkerSetup;
+  readonly #checked: ModelSystemOptions;
+  readonly #library: LiveLibrary;
+  #system: LiveSystem;
+
+  constructor(setup: WalkerSetup, round: WalkRound) {
+    const { model } = setup.given;
+    keepMessages(model, setup.options.keepsIgnored);
+    this.#setup = setup;
+    this.#checked = { ...setup.options, known: round.known };
+    this.#library = model.driverHooks!.beginWalks();
+    this.#system = this.#newSystem();
+  }
+
+  nextSystem(): LiveSystem {
+    if (this.#library.stateCount > STATES_MAX) {
+      this.#library.forget();
+      this.#system = this.#newSystem();
+    }
+    return this.#system;
+  }
+
+  nextSchedule(random: Random): Schedule {
+    return random.chance(MIXED_SHARE) ? new MixedSchedule(random) : new OutageSchedule(random);
+  }
+
+  shrunk(path: Path<LiveState>, random: Random, mustStop: () => boolean): Shrunk {
+    const { given, options } = this.#setup;
+    const short = new Shrinker(this.#system, random, mustStop, SHRINK_WORK_MAX).shrunk(path);
+    given.model.driverHooks!.endWalks();
+    const system = new ModelSystem(given.model, engineMemory(given.model, options, 1), this.#checked);
+    return { guide: guideOfLivePath(this.#system, short, system), parameters: {} };
+  }
+
+  #newSystem(): LiveSystem {
+    return new LiveSystem(this.#setup.given.model, this.#library, this.#checked);
+  }
+}

@@ -1,0 +1,110 @@
+/**
+ * A model with a real library as a system to walk on: its steps on live nodes, and the checks of each step. As in
+ * model-system.ts, a failure is only a candidate, which a real search confirms.
+ */
+import { hash } from "immutable";
+import { type Question, supposing } from "../../../engine/evaluation/evaluate-spec.ts";
+import { productOf } from "../../../engine/evaluation/instances.ts";
+import { avalanche } from "../../../engine/parts/words.ts";
+import type { LiveLibrary } from "../../../spec/model/implementation.ts";
+import type { Model } from "../../../spec/model/model.ts";
+import { HIDDEN } from "../../../spec/values/value.ts";
+import type { Parts } from "../../../walk/stepper.ts";
+import { DEADLOCK, type ModelSystemOptions } from "../model-system.ts";
+import type { Checked, Step, WalkedSystem } from "../system.ts";
+import { isOfLibrary, type LiveState } from "./live-state.ts";
+import { LiveSteps } from "./live-steps.ts";
+import { RepeatedQuestion } from "./repeated-question.ts";
+
+interface LiveCheck {
+  readonly question: Question;
+  readonly instances: readonly RepeatedQuestion[];
+}
+
+export class LiveSystem extends LiveSteps implements WalkedSystem<LiveState> {
+  readonly starts: readonly LiveState[];
+  readonly startFailures: readonly (string | null)[];
+  readonly reached = new Set<string>();
+  readonly #options: ModelSystemOptions;
+  readonly #checks: readonly LiveCheck[];
+
+  constructor(model: Model, library: LiveLibrary, options: ModelSystemOptions) {
+    super(model, library);
+    this.#options = options;
+    this.#checks = checksOf(model, options);
+    const starts = this.stepper.initialStates().filter((parts) => this.stepper.isInside(parts));
+    this.starts = starts.map((parts) => ({ parts, shown: parts }));
+    this.startFailures = starts.map((parts) => this.#failure(parts, parts, null));
+  }
+
+  check({ shown: before }: LiveState, { to, offer, threw }: Step<LiveState>): Checked {
+    const [action] = offer.move.words;
+    if (threw) return this.#options.known.includes(action) ? "outside" : { failure: action };
+    // A search with digests may take this for a stuttering step, which violates no step property.
+    if (to.shown.every((part, slot) => part === before[slot])) return "inside";
+    const failure =
+      this.#failure(before, to.shown, action) &&
+      this.#failure(this.#normalizedParts(before), this.#normalizedParts(to.shown), action);
+    if (failure !== null) return { failure };
+    return this.stepper.isInside(to.shown) ? "inside" : "outside";
+  }
+
+  checkEnd(state: LiveState): string | null {
+    const { deadlock, known } = this.#options;
+    if (!deadlock || known.includes(DEADLOCK)) return null;
+    if (supposing(() => this.stepper.isFinal(state.parts)) === true) return null;
+    if (this.offers(state).some((offer) => this.steps(state, offer).length > 0)) return null;
+    const { successors, cut } = this.stepper.expand(state.parts);
+    return successors.length === 0 && !cut ? DEADLOCK : null;
+  }
+
+  /** Only the views of nodes count, because hashing every history would take as long as the step. */
+  changedValues(from: LiveState, to: LiveState): number[] {
+    const views = to.shown.filter((part, slot) => part !== from.shown[slot]).filter(isOfLibrary);
+    return views.map((view) =>
+      Object.keys(view).reduce((sum, name) => (name === HIDDEN ? sum : avalanche(sum + hash(view[name]))), 0),
+    );
+  }
+
+  #normalizedParts(parts: Parts): Parts {
+    return parts.map((part, slot) => this.normalized(part, slot));
+  }
+
+  /** Returns the name of the first check that fails. `action` is null in an initial state. */
+  #failure(before: Parts, after: Parts, action: string | null): string | null {
+    return this.#checks.find((check) => this.#fails(check, before, after, action))?.question.of.name ?? null;
+  }
+
+  /** A goal or a constraint fails only by throwing. */
+  #fails({ question, instances }: LiveCheck, before: Parts, after: Parts, action: string | null): boolean {
+    const { kind, of } = question;
+    if (kind === "invariant") return instances.some((one) => one.answer(after, after) !== true);
+    if (kind === "step") {
+      const applies = action !== null && !of.except.includes(action);
+      return applies && instances.some((one) => one.answer(before, after) !== true);
+    }
+    if (this.reached.has(of.name)) return false;
+    const answers = instances.map((one) => one.answer(after, after));
+    if (!answers.includes(true)) return answers.some((answer) => answer instanceof Error);
+    if (kind === "reachable") this.reached.add(of.name);
+    return false;
+  }
+}
+
+function checksOf(model: Model, { properties, known }: ModelSystemOptions): LiveCheck[] {
+  const checked = model
+    .checkedProperties(properties)
+    .filter(
+      ({ kind, expected }) => kind === "invariant" || kind === "step" || (kind === "reachable" && expected),
+    );
+  const questions = [
+    ...model.constraints.map((of): Question => ({ kind: "constraint", of })),
+    ...checked.map((of): Question => ({ kind: of.kind, of })),
+  ];
+  return questions
+    .filter(({ of }) => !known.includes(of.name))
+    .map((question) => {
+      const bindings = productOf("bindings" in question.of ? question.of.bindings : []);
+      return { question, instances: bindings.map((bound) => new RepeatedQuestion(question, bound)) };
+    });
+}
