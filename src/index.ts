@@ -24,6 +24,7 @@ export {
 } from "./cli/drive/map.ts";
 export { defineMap, type EventRule, type LogMap, type Shown, type ShownState } from "./conform/map.ts";
 export { defineRefinement, type RefinementMap } from "./diff/refinement/map.ts";
+export { driverHello } from "./driver/implementation.ts";
 export { same } from "./engine/identity/same.ts";
 export { type Replay, type ReplayedStep, type ReplayOptions, type ReplayStep, replay } from "./replay.ts";
 export { byzantineQuorum } from "./spec/byzantine.ts";

@@ -5,13 +5,14 @@
 
 import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { List } from "immutable";
 import { supposing } from "../engine/evaluation/evaluate-spec.ts";
 import { DRIVER_STEPS } from "../search/checkpoint/checkpoint-file.ts";
 import { callSite } from "../spec/call-site.ts";
 import { assert, RuleError, SpecError } from "../spec/errors.ts";
 import { checkOptions } from "../spec/model/declared.ts";
 import {
+  type DriverHello,
+  type DriverOptions,
   type Implementation,
   type ImplementationOptions,
   type LibraryMessage,
@@ -23,72 +24,99 @@ import { State } from "../spec/state/state.ts";
 import { type Id, type IdSet, membersOf } from "../spec/values/ids.ts";
 import { HIDDEN, value } from "../spec/values/value.ts";
 import { cached } from "../util/maps.ts";
-import { isFields } from "../walk/pattern.ts";
 import { auditDigests, expectSameLibrary, expectSteps } from "./digest-audit.ts";
 import { connectInProcess } from "./in-process.ts";
 import { LiveNodes } from "./live/live-nodes.ts";
 import { CRASHED, NodeGraph, prepareShared, type Step } from "./node-graph.ts";
 import { startDriver } from "./process.ts";
 import { type Connection, Driver } from "./protocol.ts";
-import { type NodeValue, viewOf, visibleFieldsOf } from "./views.ts";
+import { startTrial } from "./trial.ts";
+import { type NodeValue, stateValue, viewOf, visibleFieldsOf } from "./views.ts";
 
 type Options = ImplementationOptions<Id, object, object>;
 
 /** The driver processes of this thread. A thread may declare a model several times. */
 const processes = new Map<string, Connection>();
 
-/** Converts JSON to a state value. */
-function stateValue(json: unknown): unknown {
-  if (Array.isArray(json)) return List(json.map(stateValue));
-  if (!isFields(json)) return json;
-  return value(Object.fromEntries(Object.entries(json).map(([name, one]) => [name, stateValue(one)])));
-}
-
 /** Connects to the driver. `file` is the spec's bundle. */
-function connect({ driver, answerSeconds }: Options, nodes: number, file: string): Connection {
+function connect(
+  { driver, answerSeconds, directory: place }: DriverOptions,
+  nodes: number,
+  file: string,
+): Connection {
   if (typeof driver === "function") return connectInProcess(driver, nodes);
   if (factsAt({ file }) === null)
     throw new SpecError("a driver process needs a spec that dscheck has loaded itself");
-  const directory = dirname(readFileSync(`${file}.entry`, "utf8"));
+  const directory = place === "current" ? process.cwd() : dirname(readFileSync(`${file}.entry`, "utf8"));
   return cached(processes, `${file} ${driver}`, () =>
     startDriver(driver, directory, dirname(file), answerSeconds),
   );
 }
 
-function validate(m: Model, nodes: IdSet, options: Options): void {
-  checkOptions("m.implementation()", options, ["driver", "network", "observe", "answerSeconds"]);
-  const { driver, network, answerSeconds } = options ?? {};
+type Rule = readonly [holds: boolean, rule: string];
+const DRIVER_OPTIONS = ["driver", "answerSeconds", "directory"];
+
+function driverRules(options: DriverOptions): Rule[] {
+  const { driver, answerSeconds, directory } = options ?? {};
   const isProcess = typeof driver === "string";
-  const isAmongNodes = network?.kind?.rules != null && network.kind.owners.every((set) => set === nodes);
-  const rules: [holds: boolean, rule: string][] = [
-    [m.driverHooks === null, "can be called only once in a spec"],
-    [nodes?.ordered === true, "requires ids from m.orderedIds(), because a library can tell its nodes apart"],
+  return [
     [isProcess || typeof driver === "function", 'requires the option "driver": a command or a function'],
-    [isAmongNodes, 'requires the option "network": a network among the same nodes'],
     [
       answerSeconds === undefined || (isProcess && answerSeconds > 0),
       "takes answerSeconds > 0 only with a command",
     ],
+    [
+      directory === undefined || (isProcess && ["spec", "current"].includes(directory)),
+      'takes the directory "spec" or "current", and only with a command',
+    ],
   ];
+}
+
+function expectRules(call: string, rules: readonly Rule[]): void {
   const broken = rules.find(([holds]) => !holds);
-  if (broken !== undefined) throw new SpecError(`m.implementation() ${broken[1]}`);
+  if (broken !== undefined) throw new SpecError(`${call} ${broken[1]}`);
+}
+
+function validate(m: Model, nodes: IdSet, options: Options): void {
+  checkOptions("m.implementation()", options, [
+    ...DRIVER_OPTIONS,
+    "network",
+    "observe",
+    "accepts",
+    "members",
+  ]);
+  const network = options?.network;
+  const isAmongNodes = network?.kind?.rules != null && network.kind.owners.every((set) => set === nodes);
+  expectRules("m.implementation()", [
+    [m.driverHooks === null, "can be called only once in a spec"],
+    [nodes?.ordered === true, "requires ids from m.orderedIds(), because a library can tell its nodes apart"],
+    ...driverRules(options),
+    [isAmongNodes, 'requires the option "network": a network among the same nodes'],
+  ]);
+}
+
+/** Returns what a driver offers, so that a model can adapt to it. A driver function is created as node 1 of `nodes`. */
+export function driverHello(options: DriverOptions, nodes: number): DriverHello {
+  checkOptions("driverHello()", options, DRIVER_OPTIONS);
+  expectRules("driverHello()", driverRules(options));
+  return new Driver(connect(options, nodes, callSite()!.file), nodes).hello;
 }
 
 /** The initial state and the restart faults set only the node's variable, so these steps may do nothing else. */
 function silent(step: Step, what: string): Step {
   if (step.result.sent.length + step.result.outputs.length === 0) return step;
   throw new RuleError(
-    `the driver's answer to ${what} has messages or outputs; give the node another input for that work`,
+    `the driver's answer to ${what} has messages or outputs; give the node another input for that work, such as "start" in a Raft driver`,
   );
 }
 
 function declare(m: Model, name: string, nodes: IdSet, options: Options): Implementation<Id, object> {
   validate(m, nodes, options);
-  const { network, observe } = options;
+  const { network, observe, accepts } = options;
   const members = membersOf(nodes);
   const { file } = callSite()!;
   const driver = new Driver(connect(options, nodes.size, file), nodes.size);
-  const graph = new NodeGraph(driver, nodes.size);
+  const graph = new NodeGraph(driver, nodes.size, options.members);
   let steps: NodeGraph | LiveNodes = graph;
   /** The step that produced each node value. It lets a trace be repeated with its own commands. */
   const stepOf = new WeakMap<object, Step>();
@@ -130,6 +158,7 @@ function declare(m: Model, name: string, nodes: IdSet, options: Options): Implem
     throw new RuleError("observe must return a state");
   };
   m.receive("Deliver", network, (s, message) => {
+    if (accepts !== undefined && !accepts(s, message)) return;
     if (HIDDEN in message) return take(s, message.to, message[HIDDEN] as string);
     throw new RuleError(
       `got a message that the library did not send; use another network than ${network.kind.name}`,
@@ -169,6 +198,14 @@ function declare(m: Model, name: string, nodes: IdSet, options: Options): Implem
   };
   return {
     input: (s, node, input, argument) => take(s, node, driver.input(input, argument)),
+    trial: (s) =>
+      startTrial(s, {
+        driver,
+        members,
+        network,
+        valueAt: (i) => s.get(variable, i),
+        step: (id, command) => steps.step(id, command),
+      }),
     view(s, node) {
       const now = s.get(variable, node);
       // An action could mistake the unchanged view for a refused input, and drop the state that has the crash.

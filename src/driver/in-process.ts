@@ -31,9 +31,15 @@ export function connectInProcess(create: InProcessDriver, nodes: number): Connec
   const answer = (line: string): object => {
     const command = JSON.parse(line);
     [node, sent, outputs] = [command.node ?? node, [], []];
-    if (command.do === "hello" || command.do === "reset") library = create({ ...host, node });
+    if (command.do === "hello" || command.do === "reset")
+      library = create({ ...host, node, voters: command.voters, learners: command.learners });
     if (command.do === "hello")
-      return { protocol: FORMATS.driver, library: "the library", inputs: Object.keys(library.inputs) };
+      return {
+        protocol: FORMATS.driver,
+        library: "the library",
+        ...library.hello,
+        inputs: Object.keys(library.inputs),
+      };
     try {
       if (command.do === "input") library.inputs[command.input](command.argument as never);
       if (command.do === "deliver") library.deliver(command.message as never, command.from);

@@ -19,6 +19,7 @@ import {
 } from "node:fs";
 import { dirname } from "node:path";
 import { RuleError } from "../spec/errors.ts";
+import type { FirstMembers } from "../spec/model/implementation.ts";
 import { canonical, commandName, type Driver, differenceOf, type Result } from "./protocol.ts";
 
 export interface Step {
@@ -61,10 +62,10 @@ export class NodeGraph {
   readonly #kinds = new Map<string, number>();
   #shared: { readonly file: string; descriptor: number | null; read: number } | null = null;
 
-  constructor(driver: Driver, nodes: number) {
+  constructor(driver: Driver, nodes: number, members?: FirstMembers) {
     this.driver = driver;
     this.resets = Array.from({ length: nodes }, (_, at) => {
-      const command = driver.reset(at + 1);
+      const command = driver.reset(at + 1, members);
       return this.#add(null, command, driver.connection.ask([command])[0], at + 1);
     });
   }

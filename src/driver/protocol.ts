@@ -4,7 +4,9 @@ import { FORMATS } from "../formats.ts";
 import { truncated } from "../report/layout.ts";
 import { didYouMean } from "../spec/did-you-mean.ts";
 import { RuleError } from "../spec/errors.ts";
+import type { DriverHello, FirstMembers } from "../spec/model/implementation.ts";
 import { isFields } from "../walk/pattern.ts";
+import { readHello } from "./hello.ts";
 import { plainJson } from "./plain-json.ts";
 
 export type JsonObject = { readonly [field: string]: unknown };
@@ -80,29 +82,28 @@ export class Driver {
   readonly library: string;
   /** The claims in the field `assumed` of all results so far. */
   readonly assumed = new Set<string>();
-  readonly #inputs: readonly string[];
+  readonly hello: DriverHello;
   readonly #nodes: number;
 
   constructor(connection: Connection, nodes: number, { digest } = { digest: true }) {
     this.connection = connection;
     this.#nodes = nodes;
     const [line] = connection.ask([digest ? HELLO : HELLO_OF_WALKS]);
-    const { protocol, library, inputs } = this.#parsed(HELLO, line);
-    if (protocol !== FORMATS.driver)
-      throw this.#nonsense(HELLO, line, `"protocol" must be ${FORMATS.driver} for this version of dscheck`);
-    if (typeof library !== "string" || !Array.isArray(inputs))
-      throw this.#nonsense(HELLO, line, '"library" must be a string, and "inputs" an array');
-    this.library = library;
-    this.#inputs = inputs.map(String);
+    const hello = readHello(this.#parsed(HELLO, line));
+    if (typeof hello === "string") throw this.#nonsense(HELLO, line, hello);
+    this.hello = hello;
+    this.library = hello.library;
   }
 
-  reset(node: number): string {
-    return JSON.stringify({ do: "reset", node, nodes: this.#nodes });
+  reset(node: number, members?: FirstMembers): string {
+    if (members !== undefined && !this.hello.members)
+      throw new RuleError('the option "members" needs a driver whose hello has "members":true');
+    return JSON.stringify({ do: "reset", node, nodes: this.#nodes, ...members });
   }
 
   input(input: string, argument?: unknown): string {
-    if (this.#inputs.includes(input)) return plainJson({ do: "input", input, argument }, "library");
-    throw new RuleError(`the driver has no input ${input}${didYouMean(String(input), this.#inputs)}`);
+    if (this.hello.inputs.includes(input)) return plainJson({ do: "input", input, argument }, "library");
+    throw new RuleError(`the driver has no input ${input}${didYouMean(String(input), this.hello.inputs)}`);
   }
 
   deliver(from: number, message: SentMessage): string {

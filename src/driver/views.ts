@@ -1,14 +1,23 @@
 /** Makes a node's view from its value in the state, so that `===` treats a view like the value of a variable. */
+import { List } from "immutable";
 import { currentAttempt } from "../engine/identity/comparisons.ts";
 import { type Copies, copyOf } from "../engine/identity/copies.ts";
 import type { Id } from "../spec/values/ids.ts";
 import { HIDDEN, value } from "../spec/values/value.ts";
 import { cached } from "../util/maps.ts";
+import { isFields } from "../walk/pattern.ts";
 
 export type NodeValue = { readonly [HIDDEN]: string; readonly [field: string]: unknown };
 
 /** The views that an evaluation on copies has seen: by node, and then by the node's value. */
 const seenViews = new WeakMap<Copies, Map<Id, Map<NodeValue, object>>>();
+
+/** Converts JSON to a state value. */
+export function stateValue(json: unknown): unknown {
+  if (Array.isArray(json)) return List(json.map(stateValue));
+  if (!isFields(json)) return json;
+  return value(Object.fromEntries(Object.entries(json).map(([name, one]) => [name, stateValue(one)])));
+}
 
 export function visibleFieldsOf(stored: NodeValue): object {
   const names = Object.keys(stored).filter((name) => name !== HIDDEN);

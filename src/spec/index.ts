@@ -1,7 +1,7 @@
 /** Everything an author of a spec imports. */
 
 export { defineSpec, Spec, type SpecDefinition } from "./define-spec.ts";
-export { assert } from "./errors.ts";
+export { assert, ParameterError } from "./errors.ts";
 export type { Environment } from "./faults/environment.ts";
 export type { StandardFaultName } from "./faults/index.ts";
 export type { FaultKind } from "./faults/kinds.ts";
@@ -15,11 +15,18 @@ export {
   type SequentialObject,
 } from "./linearizable/objects.ts";
 export type { Clock } from "./model/clock.ts";
-export type { Implementation, InProcessDriver, LibraryMessage, NodeStep } from "./model/implementation.ts";
+export type {
+  DriverHello,
+  Implementation,
+  InProcessDriver,
+  LibraryMessage,
+  NodeStep,
+  Trial,
+} from "./model/implementation.ts";
 export type { Model } from "./model/model.ts";
 export type { NetworkOptions } from "./model/options.ts";
 export type { NetworkKind } from "./networks/index.ts";
-export { choice, faultBudget, flag, integer, type ParameterValues } from "./parameters.ts";
+export { choice, faultBudget, flag, integer, type ParameterValues, text } from "./parameters.ts";
 export { restarted } from "./state/restart.ts";
 export type { Outcome, State, StateView } from "./state/state.ts";
 export type {

@@ -17,6 +17,8 @@ export interface IntegerParameter extends Common<number> {
   readonly max: number;
   /** Whether the parameter is a fault budget, which `--faults` can set. */
   readonly fault: boolean;
+  /** The default under `--simulate`, if it differs. */
+  readonly simulate?: number;
 }
 
 export interface FlagParameter extends Common<boolean> {
@@ -28,12 +30,21 @@ export interface ChoiceParameter<T extends string = string> extends Common<T> {
   readonly choices: readonly T[];
 }
 
+export interface TextParameter extends Common<string> {
+  readonly type: "text";
+}
+
 /** A constant of a TLA+ spec. Its value is a number, or text in the syntax of a TLC configuration. */
 interface ConstantParameter extends Common<number | string> {
   readonly type: "constant";
 }
 
-export type Parameter = IntegerParameter | FlagParameter | ChoiceParameter | ConstantParameter;
+export type Parameter =
+  | IntegerParameter
+  | FlagParameter
+  | ChoiceParameter
+  | TextParameter
+  | ConstantParameter;
 export type ParameterValue = number | boolean | string;
 export type Parameters = Readonly<Record<string, Parameter>>;
 
@@ -45,6 +56,8 @@ export type ParameterValues<P extends Parameters> = {
 interface IntegerOptions extends Common<number> {
   readonly min?: number;
   readonly max?: number;
+  /** The default under `--simulate`, which can afford larger budgets. */
+  readonly simulate?: number;
 }
 
 /** Declares an integer parameter in [min, max]. By default `min` is 0 and `max` is 1,000,000. */
@@ -68,14 +81,21 @@ export function choice<const T extends string>(
   return { type: "choice", choices, ...options };
 }
 
+/** Declares a parameter that takes any text, such as a command. */
+export function text(options: { readonly default: string; readonly meaning: string }): TextParameter {
+  return { type: "text", ...options };
+}
+
 /** Throws SpecError if `parameter` is not a parameter, or if its default is not one of its values. */
 export function checkParameter(name: string, parameter: Parameter): void {
-  if (!["integer", "flag", "choice", "constant"].includes(parameter?.type))
+  if (!["integer", "flag", "choice", "text", "constant"].includes(parameter?.type))
     throw new SpecError(
-      `parameter ${name} must be created with integer(), faultBudget(), flag() or choice()`,
+      `parameter ${name} must be created with integer(), faultBudget(), flag(), choice() or text()`,
     );
   try {
     readParameter(name, parameter, parameter.default);
+    if (parameter.type === "integer" && parameter.simulate !== undefined)
+      readParameter(name, parameter, parameter.simulate);
   } catch (error) {
     if (!(error instanceof ParameterError)) throw error;
     throw new SpecError(`invalid default for ${error.message}`);
@@ -101,6 +121,8 @@ export function readParameter(name: string, parameter: Parameter, given: Paramet
       if (answer === "false") return false;
       throw new ParameterError(`parameter ${name}: ${JSON.stringify(given)} is neither true nor false`);
     }
+    case "text":
+      return String(given);
     case "constant": {
       const text = typeof given === "boolean" ? String(given).toUpperCase() : String(given).trim();
       return /^-?\d{1,15}$/.test(text) ? Number(text) : text;

@@ -48,6 +48,10 @@ export function givenParameters(
   }
   if (Object.hasOwn(spec.parameters, SEED) && options.given?.seed !== undefined)
     given[SEED] ??= Number(options.given.seed);
+  if (options.given?.simulate)
+    for (const [name, parameter] of Object.entries(spec.parameters))
+      if (parameter.type === "integer" && parameter.simulate !== undefined)
+        given[name] ??= parameter.simulate;
   return given;
 }
 

@@ -114,6 +114,7 @@ function parameterRow(parameter: Description["parameters"][number]): string[] {
         ? "true or false"
         : (parameter.choices ?? []).join(", ");
   const fallback = value === parameter.default ? "" : `; default ${parameter.default}`;
+  if (type === "text") return [`${name}=${JSON.stringify(value)}`, meaning];
   if (type === "constant") return [`${name}=${value}`, meaning + fallback];
   return [`${name}=${value}`, `${unbroken(meaning)} (${range}${fallback})`];
 }

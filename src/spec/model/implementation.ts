@@ -10,13 +10,34 @@ export interface LibraryMessage<Node extends Id = Id> {
   readonly to: Node;
 }
 
+/** A driver's answer to `hello`; see docs/DRIVERS.md. */
+export interface DriverHello {
+  readonly library: string;
+  readonly inputs: readonly string[];
+  /** Null if the driver does not say. */
+  readonly links: "ordered" | "unordered" | null;
+  /** The nodes that get each further input. */
+  readonly timers: Readonly<Record<string, "leader" | "follower" | "any" | "never">>;
+  /** Whether `reset` may name the first members. */
+  readonly members: boolean;
+}
+
+/** The numbers of the nodes that form the cluster at the start. */
+export interface FirstMembers {
+  readonly voters: readonly number[];
+  readonly learners: readonly number[];
+}
+
 /** Creates one fresh node of a synchronous JavaScript library. Nodes are numbered from 1. */
 export type InProcessDriver = (host: {
   readonly node: number;
   readonly nodes: number;
+  readonly voters?: readonly number[];
+  readonly learners?: readonly number[];
   readonly send: (message: { readonly to: number; readonly type: string; [field: string]: unknown }) => void;
   readonly output: (output: object) => void;
 }) => {
+  readonly hello?: Partial<Omit<DriverHello, "inputs">>;
   readonly inputs: Readonly<Record<string, (argument: never) => unknown>>;
   readonly deliver: (message: never, from: number) => unknown;
   readonly view: () => object;
@@ -31,15 +52,34 @@ export interface NodeStep<Node extends Id, View, Output> {
   readonly outputs: readonly Output[];
 }
 
-export interface ImplementationOptions<Node extends Id, View, Output> {
-  /** A shell command, which runs in the spec's directory, or a driver that runs inside dscheck. */
+export interface DriverOptions {
+  /** A shell command, or a driver that runs inside dscheck. */
   readonly driver: string | InProcessDriver;
+  /** Where the command runs: in the spec's directory (default), or in the current one. */
+  readonly directory?: "spec" | "current";
+  /** How long dscheck waits for one answer of a driver process; 30 unless given. */
+  readonly answerSeconds?: number;
+}
+
+export interface ImplementationOptions<Node extends Id, View, Output> extends DriverOptions {
   /** Carries the library's messages. The action `Deliver` is declared for it. */
   readonly network: Network<LibraryMessage<Node>>;
   /** Called after each input and delivery, for example to record outputs in a history. */
   readonly observe?: (state: State, step: NodeStep<Node, View, Output>) => State;
-  /** How long dscheck waits for one answer of a driver process; 30 unless given. */
-  readonly answerSeconds?: number;
+  /** A message stays in flight while this returns false. */
+  readonly accepts?: (state: StateView, message: LibraryMessage<Node>) => boolean;
+  /** Sent with each `reset`. By default all nodes are voters. */
+  readonly members?: FirstMembers;
+}
+
+/** A mutable copy of the nodes and their messages. Its steps change no state, and `observe` does not see them. */
+export interface Trial<Node extends Id, View> {
+  input(node: Node, name: string, argument?: unknown): void;
+  /** Delivers the oldest message, and returns its type; null if no message is in flight. */
+  deliver(): string | null;
+  view(node: Node): View;
+  /** Returns the text of the library's crash, or null. After a crash, the trial takes no more steps. */
+  crashed(): string | null;
 }
 
 export interface Implementation<Node extends Id, View> {
@@ -47,6 +87,8 @@ export interface Implementation<Node extends Id, View> {
   input(state: State, node: Node, name: string, argument?: unknown): State;
   /** Returns the driver's view of a node. */
   view(state: StateView, node: Node): View;
+  /** Lets an action try out what the library would do from this state. */
+  trial(state: StateView): Trial<Node, View>;
 }
 
 /** The nodes of a library during random walks. */

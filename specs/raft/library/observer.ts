@@ -1,0 +1,131 @@
+/** Records what the nodes do: elections, commits, and answers to the clients of one register. */
+import {
+  type History,
+  type IdSet,
+  type Model,
+  type NodeStep,
+  type Operations,
+  type PerNode,
+  type RegisterOperation,
+  register,
+  type State,
+  value,
+} from "dscheck";
+import { is, type List, Map, Set } from "immutable";
+import type { Plan } from "./plan.ts";
+import {
+  committedIn,
+  type Entry,
+  hasRestarted,
+  leads,
+  type Node,
+  type Output,
+  type RaftView,
+} from "./view.ts";
+
+export type Committed = { readonly index: number; readonly entry: Entry };
+type Step = NodeStep<Node, RaftView, Output>;
+type Result = number | null | "ok";
+
+export interface Observer {
+  /** The clients that wait at each node. Writes are numbered first, then reads. A restart leaves them without an answer. */
+  readonly waiting: PerNode<Node, Set<number>>;
+  readonly leaders: History<Map<number, Set<Node>>, { term: number; node: Node }>;
+  /** Each entry that a node has committed, with the lowest term in which one did. */
+  readonly committed: History<Map<Committed, number>, { term: number; log: List<Entry> }>;
+  /** Null if Linearizable is left out. */
+  readonly clients: Operations<RegisterOperation<number | null>, Result> | null;
+  readonly seesRestarts: boolean;
+  readonly hasRead: History<boolean, null>;
+  /** Null in a basic check, like the next field. */
+  readonly hasInstalled: History<boolean, null> | null;
+  /** The writes whose success a node reported before it had committed them. */
+  readonly reportedEarly: History<Set<number>, number> | null;
+}
+
+export function declareObserver(m: Model, nodes: IdSet<Node>, plan: Plan): Observer {
+  const waiting = m.perNode("waiting", nodes, Set<number>());
+  const leaders = m.history(
+    "leaders",
+    Map<number, Set<Node>>(),
+    (all, { term, node }: { term: number; node: Node }) =>
+      all.set(term, all.get(term, Set<Node>()).add(node)),
+  );
+  const committed = m.history(
+    "committed",
+    Map<Committed, number>(),
+    (all, { term, log }: { term: number; log: List<Entry> }) =>
+      log.reduce((next, entry, at) => {
+        const key = value({ index: at + 1, entry });
+        return next.set(key, Math.min(term, next.get(key, term)));
+      }, all),
+  );
+  return {
+    waiting,
+    leaders,
+    committed,
+    clients: plan.checks("Linearizable")
+      ? m.linearizable("Linearizable", register<number | null>(null))
+      : null,
+    seesRestarts: plan.isFull,
+    hasRead: m.history("hasRead", false, () => true),
+    hasInstalled: plan.isFull ? m.history("hasInstalled", false, () => true) : null,
+    reportedEarly: plan.isFull
+      ? m.history("reportedEarly", Set<number>(), (all, write: number) => all.add(write))
+      : null,
+  };
+}
+
+export function observed(s: State, observer: Observer, step: Step): State {
+  const { node, before, after, outputs } = step;
+  let next = s;
+  // A reset and a built-in restart are not observed, so record the view before this step too.
+  const views = !observer.seesRestarts || hasNews(step) ? [before, after] : [];
+  for (const view of views) {
+    if (leads(view)) next = next.record(observer.leaders, { term: view.term, node });
+    if (view.commit > 0) next = next.record(observer.committed, { term: view.term, log: committedIn(view) });
+  }
+  // After a crash inside the step, the view no longer shows the log that the outputs refer to.
+  if (hasRestarted(outputs)) return next.set(observer.waiting, node, Set());
+  for (const entry of committedIn(after))
+    next = answered(next, observer, { node, client: entry.value }, "ok");
+  return outputs.reduce((state, output) => withOutput(state, observer, step, output), next);
+}
+
+/** Most steps elect no leader and commit nothing, and recording a log is slow. */
+function hasNews({ before, after }: Step): boolean {
+  return (
+    before.role !== after.role ||
+    before.term !== after.term ||
+    before.commit !== after.commit ||
+    !is(committedIn(before), committedIn(after))
+  );
+}
+
+function withOutput(s: State, observer: Observer, { node, after }: Step, output: Output): State {
+  const { waiting, hasRead, hasInstalled, reportedEarly } = observer;
+  if ("read" in output && Number.isInteger(output.read) && output.index <= after.commit) {
+    const result = after.log.take(output.index).findLast((entry) => entry.value !== null)?.value ?? null;
+    const next = s.get(waiting, node).has(output.read) ? s.record(hasRead, null) : s;
+    return answered(next, observer, { node, client: output.read }, result);
+  }
+  if ("installed" in output) return hasInstalled === null ? s : s.record(hasInstalled, null);
+  if ("write" in output && Number.isInteger(output.write)) {
+    const isCommitted = committedIn(after).some((entry) => entry.value === output.write);
+    return isCommitted || reportedEarly === null ? s : s.record(reportedEarly, output.write);
+  }
+  throw new Error(
+    "an output must be { read, index }, with an index that is committed, or { write }, { installed } or { restarted }; see DRIVERS.md",
+  );
+}
+
+function answered(
+  s: State,
+  { waiting, clients }: Observer,
+  { node, client }: { node: Node; client: number | null },
+  result: Result,
+): State {
+  if (client === null || !s.get(waiting, node).has(client)) return s;
+  const next = s.update(waiting, node, (all) => all.delete(client));
+  return clients === null ? next : clients.returns(next, client, result);
+}

@@ -1,0 +1,37 @@
+/**
+ * Tests that a write commits on every member once faults stop and all messages arrive. The action StopFaults runs a fair
+ * schedule (recovery.ts) on a copy of the cluster, and stores only a description of a failure.
+ */
+import type { Model, StateView } from "dscheck";
+import { List } from "immutable";
+import { Recovery } from "./recovery.ts";
+import { isClosed, nodesIn, powerOf, type System, spending } from "./system.ts";
+
+export function declareProgress(m: Model, system: System): void {
+  const { plan, nodes } = system;
+  if (plan.progress === 0) return;
+  const budget = m.budget("progress", plan.progress);
+  const stuck = m.cell("stuck", List<string>());
+  m.action(
+    "StopFaults",
+    (s) => {
+      // A crash that is still to come would be a fault.
+      if (nodes.some((i) => powerOf(s, system, i) !== "up")) return;
+      return spending(s, budget, (next) => next.set(stuck, List(failureFrom(s, system))));
+    },
+    { meaning: "on a copy of the cluster, all messages arrive, timers fire in turn, and a client writes" },
+  );
+  m.invariant("Progress", (s) => s.get(stuck).isEmpty(), {
+    meaning: "once faults stop and all messages arrive, a new write commits on every member",
+  });
+}
+
+function failureFrom(s: StateView, system: System): string[] {
+  const { plan, nodes, cluster, leaving } = system;
+  const trial = cluster.trial(s);
+  for (const i of nodes)
+    for (const j of nodes) if (isClosed(s, system, i, j)) trial.input(i, "connect", j.number);
+  const staying = [...nodes].filter((i) => !nodesIn(s, leaving).has(i));
+  const recovery = new Recovery(trial, plan, [...nodes], staying);
+  return recovery.succeeds() ? [] : recovery.report();
+}
