@@ -1,91 +1,166 @@
 //go:build !v31
 
+// A dscheck driver for etcd's Raft library. It runs a RawNode, and takes the place of the application around it.
+// This file turns commands into calls, and handles each Ready.
 package main
 
 import (
+	"flag"
 	"io"
 	"log"
-	"math"
 
 	"go.etcd.io/raft/v3"
 	pb "go.etcd.io/raft/v3/raftpb"
 	"google.golang.org/protobuf/proto"
 )
 
-const modulePath = "go.etcd.io/raft/v3"
+var (
+	preVote      = flag.Bool("pre-vote", false, "set Config.PreVote")
+	checkQuorum  = flag.Bool("check-quorum", false, "set Config.CheckQuorum")
+	stepDown     = flag.Bool("step-down", false, "set Config.StepDownOnRemoval")
+	atomicWrites = flag.Bool("atomic-writes", false, "store the entries and the HardState of a Ready in one write")
+	syncAll      = flag.Bool("sync-all", false, "sync every write, whatever Ready.MustSync says")
+)
+
+// Only a leader gets Tick, so the library's random election timeout has no effect.
+const electionTicks = 1000
 
 var quiet = &raft.DefaultLogger{Logger: log.New(io.Discard, "", 0)}
 
-// A disk names the voters itself, so that the log starts empty.
-type disk struct {
-	*raft.MemoryStorage
-	voters []uint64
-}
-
-func (d disk) InitialState() (*pb.HardState, *pb.ConfState, error) {
-	hard, _, err := d.MemoryStorage.InitialState()
-	return hard, pb.EnsureConfState(&pb.ConfState{Voters: d.voters}), err
+func describe() hello {
+	return hello{
+		Protocol: 1,
+		Library:  versionOf("go.etcd.io/raft/v3"),
+		Inputs: []string{"timeout", "heartbeat", "lease", "propose", "read", "restart", "crashAfter", "snapshot",
+			"add", "addLearner", "remove", "transfer", "disconnect"},
+		Timers:  map[string]string{"lease": "any"},
+		Members: true,
+	}
 }
 
 type node struct {
-	id   uint64
-	disk disk
-	raw  *raft.RawNode
+	id, nodes uint64
+	disk      *disk
+	raw       *raft.RawNode
+	machine   machine
+	// The messages and outputs since the last answer.
+	sent    []message
+	outputs []output
 }
 
-func newNode(id, nodes uint64) *node {
-	n := &node{id: id, disk: disk{MemoryStorage: raft.NewMemoryStorage()}}
-	for i := range nodes {
-		n.disk.voters = append(n.disk.voters, i+1)
-	}
+func newNode(id, nodes uint64, first members) *node {
+	n := &node{id: id, nodes: nodes, disk: newDisk(first)}
 	n.start()
 	return n
 }
 
-// start creates the library's node from the disk alone. One tick is one heartbeat, and no tick starts an election.
+// start creates the library's node and the state machine from the synced part of the disk.
 func (n *node) start() {
-	n.raw = must(raft.NewRawNode(&raft.Config{ID: n.id, Storage: n.disk, ElectionTick: 1 << 30, HeartbeatTick: 1,
-		MaxSizePerMsg: 1, MaxCommittedSizePerReady: 1 << 20, MaxInflightMsgs: 4, Logger: quiet}))
+	n.disk.dropUnsynced()
+	n.machine = machineFrom(must(n.disk.Snapshot()))
+	n.raw = must(raft.NewRawNode(&raft.Config{
+		ID: n.id, Storage: n.disk, Logger: quiet,
+		ElectionTick: electionTicks, HeartbeatTick: 1,
+		MaxSizePerMsg: 1, MaxCommittedSizePerReady: 1 << 20, MaxInflightMsgs: 4,
+		PreVote: *preVote, CheckQuorum: *checkQuorum, StepDownOnRemoval: *stepDown,
+	}))
+	n.finishWork()
 }
 
-func (n *node) deliver(wire []byte) {
-	m := &pb.Message{}
-	must(0, proto.Unmarshal(wire, m))
-	n.raw.Step(m)
+func (n *node) handle(c command) {
+	defer n.restartAfterPowerFailure()
+	switch c.Do {
+	case "deliver":
+		m := &pb.Message{}
+		check(proto.Unmarshal(c.Message.Wire, m))
+		n.raw.Step(m)
+	case "input":
+		n.input(c.Input, c.Argument)
+	}
+	n.finishWork()
 }
 
-// finishWork writes to the disk and collects messages until the library has nothing left to do.
-func (n *node) finishWork(r *result) {
+func (n *node) restartAfterPowerFailure() {
+	if p := recover(); p == (powerFailure{}) {
+		n.start()
+		n.outputs = append(n.outputs, output{"restarted": true})
+	} else if p != nil {
+		panic(p)
+	}
+}
+
+// input ignores the library's errors: they only say that it refused the request.
+func (n *node) input(name string, argument uint64) {
+	switch name {
+	case "timeout":
+		n.raw.Campaign()
+	case "heartbeat":
+		n.tickLeader()
+	case "lease":
+		// An election timeout passes. A follower may vote again. A leader checks its quorum, and ends a transfer.
+		for range electionTicks {
+			n.raw.TickQuiesced()
+		}
+		n.tickLeader()
+	case "propose":
+		n.raw.Propose(encode(argument))
+	case "read":
+		n.raw.ReadIndex(encode(argument))
+	case "restart":
+		n.start()
+	case "crashAfter":
+		n.disk.writesLeft = argument
+	case "snapshot":
+		n.disk.compact(&n.machine)
+	case "add", "addLearner", "remove":
+		n.raw.ProposeConfChange(&pb.ConfChange{Type: changeTypes[name].Enum(), NodeId: &argument})
+	case "transfer":
+		n.raw.TransferLeader(argument)
+	case "disconnect":
+		n.raw.ReportUnreachable(argument)
+		n.raw.ReportSnapshot(argument, raft.SnapshotFailure)
+	}
+}
+
+func (n *node) tickLeader() {
+	if n.raw.BasicStatus().RaftState != raft.StateLeader {
+		return
+	}
+	// The application must report the end of each snapshot that it sends. Here, sending takes until the next tick.
+	for i := range n.nodes {
+		n.raw.ReportSnapshot(i+1, raft.SnapshotFinish)
+	}
+	n.raw.Tick()
+}
+
+// finishWork stores, sends and applies until the library has nothing left to do.
+func (n *node) finishWork() {
 	for n.raw.HasReady() {
 		ready := n.raw.Ready()
-		must(0, n.disk.Append(ready.Entries))
-		if !raft.IsEmptyHardState(ready.HardState) {
-			n.disk.SetHardState(ready.HardState)
-		}
+		n.disk.save(ready)
 		for _, m := range ready.Messages {
-			r.Sent = append(r.Sent, message{m.GetTo(), m.GetType().String(), m.GetTerm(), m.GetIndex(),
-				entries(m.GetEntries()), m.GetCommit(), m.GetReject(), must(proto.Marshal(m))})
+			n.sent = append(n.sent, shownMessage(m))
+		}
+		if !raft.IsEmptySnap(ready.Snapshot) {
+			n.machine = machineFrom(ready.Snapshot)
+			n.outputs = append(n.outputs, output{"installed": len(n.machine.Applied)})
+		}
+		for _, e := range ready.CommittedEntries {
+			n.machine.apply(e, n.raw)
 		}
 		for _, read := range ready.ReadStates {
-			r.Outputs = append(r.Outputs, output{read.RequestCtx, read.Index})
+			n.outputs = append(n.outputs, output{"read": decode(read.RequestCtx), "index": read.Index})
 		}
 		n.raw.Advance(ready)
 	}
 }
 
-func (n *node) view() view {
-	var stored []*pb.Entry
-	if last := must(n.disk.LastIndex()); last > 0 {
-		stored = must(n.disk.Entries(1, last+1, math.MaxUint64))
+func (n *node) answer(wantsDigest bool) result {
+	r := result{View: n.view(), Sent: n.sent, Outputs: n.outputs}
+	n.sent, n.outputs = nil, nil
+	if wantsDigest {
+		// The RawNode refers to the disk.
+		r.Digest = digest([]any{n.raw, n.machine})
 	}
-	status := n.raw.BasicStatus()
-	return view{status.GetTerm(), roleName(status.RaftState), entries(stored), status.GetCommit()}
-}
-
-func entries(stored []*pb.Entry) []entry {
-	shown := []entry{}
-	for _, e := range stored {
-		shown = append(shown, entry{e.GetTerm(), dataOrNil(e.GetData())})
-	}
-	return shown
+	return r
 }
