@@ -155,6 +155,7 @@ export function isMet(expectation: Expectation, result: SearchResult, warningCou
         result.properties.some((p) => p.verdict === "unreached" && (name === null || p.name === name))
       );
     case "nothing-found":
+      if (result.simulation?.unconfirmed !== undefined) return false;
       // A simulation stops at its depth if it has searched all states that a walk could reach.
       return (
         holds || (result.verdict === "stopped" && ["sample", "depth"].includes(result.stopped?.by ?? ""))

@@ -15,17 +15,23 @@ const REPEATS = 32;
  * The search gave each command to only one history of a digest. This follows every step into the digest with every
  * command that the search gave there.
  */
-export function auditDigests(graph: NodeGraph, claim: () => number, mustStop: () => boolean): boolean {
+export function auditDigests(
+  graph: NodeGraph,
+  claim: (count: number) => number,
+  mustStop: () => boolean,
+): boolean {
   graph.readShared();
   graph.driver.restart();
   const states = [...graph.states.values()];
   const stepsFrom = new Map(states.map((state) => [state, [...state.next.values()]]));
   // Vary the further steps from path to path.
   let turn = 0;
-  for (let state = states[claim()]; state !== undefined; state = states[claim()])
+  for (let state = states[claim(states.length)]; state !== undefined; state = states[claim(states.length)])
     for (const into of state.reachedBy) {
       if (mustStop()) return false;
       const history = [...historyOf(into.from), into];
+      // Without digests only determinism is in doubt, and the longest histories contain all others.
+      if (!graph.hasDigests && state.next.size > 0) continue;
       const paths = stepsFrom.get(state)!.flatMap((next) => {
         const path: Step[] = [...history, ...Array<Step>(next === into ? REPEATS : 1).fill(next)];
         for (let more = 0; more < FURTHER_STEPS; more++) {

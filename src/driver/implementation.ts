@@ -24,6 +24,7 @@ import { State } from "../spec/state/state.ts";
 import { type Id, type IdSet, membersOf } from "../spec/values/ids.ts";
 import { HIDDEN, value } from "../spec/values/value.ts";
 import { cached } from "../util/maps.ts";
+import { declareNoCrash } from "./crashes.ts";
 import { auditDigests, expectSameLibrary, expectSteps } from "./digest-audit.ts";
 import { connectInProcess } from "./in-process.ts";
 import { LiveNodes } from "./live/live-nodes.ts";
@@ -164,13 +165,17 @@ function declare(m: Model, name: string, nodes: IdSet, options: Options): Implem
       `got a message that the library did not send; use another network than ${network.kind.name}`,
     );
   });
-  m.invariant("NoCrash", { i: nodes }, (s, { i }) => !hasCrashed(s.get(variable, i)), {
-    meaning: "the library does not panic or throw",
-  });
-  m.restsOn("a crashed node stops", ["NoCrash"]);
+  const reportedCrashes = declareNoCrash(m, nodes, (s, i) =>
+    hasCrashed(s.get(variable, i)) ? String(s.get(variable, i).crashed) : null,
+  );
 
   m.driverHooks = {
-    about: { library: driver.library, isCacheable: typeof options.driver !== "string" },
+    about: {
+      library: driver.library,
+      isCacheable: typeof options.driver !== "string",
+      ...(!graph.hasDigests && { lacksDigests: true }),
+    },
+    reportedCrashes,
     beginSearch(checkpoint, isFirst) {
       const shared = checkpoint ? join(checkpoint.directory, DRIVER_STEPS) : `${file}.${DRIVER_STEPS}`;
       if (isFirst) prepareShared(shared, checkpoint?.resume === false);
@@ -190,11 +195,11 @@ function declare(m: Model, name: string, nodes: IdSet, options: Options): Implem
       return [...driver.assumed].sort();
     },
     audit: (claim, mustStop) => auditDigests(graph, claim, mustStop),
-    expectTrace: (operations) =>
-      expectSteps(
-        graph,
-        operations.flatMap(({ operand }) => stepOf.get(operand as object) ?? []),
-      ),
+    expectTrace(operations, evaluateLast) {
+      const taken = operations.flatMap(({ operand }) => stepOf.get(operand as object) ?? []);
+      const further = graph.stepsDuring(evaluateLast).filter((step) => !taken.includes(step));
+      expectSteps(graph, [...taken, ...further]);
+    },
   };
   return {
     input: (s, node, input, argument) => take(s, node, driver.input(input, argument)),

@@ -69,6 +69,8 @@ export function connectInProcess(create: InProcessDriver, nodes: number): Connec
   return {
     errors: () => "",
     restart() {},
+    // A driver function with a digest may rely on being the only node in its module.
+    another: () => (library.digest === undefined ? connectInProcess(create, nodes) : null),
     ask: (commands) => work.watching(() => outsideEvaluation(() => commands.map(guarded))),
   };
 }

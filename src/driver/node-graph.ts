@@ -59,6 +59,9 @@ export class NodeGraph {
   /** The step that creates each node. */
   readonly resets: readonly Step[];
   readonly driver: Driver;
+  #hasDigests = true;
+  /** Collects the steps during `stepsDuring`. */
+  #recorded: Step[] | null = null;
   readonly #kinds = new Map<string, number>();
   #shared: { readonly file: string; descriptor: number | null; read: number } | null = null;
 
@@ -70,6 +73,22 @@ export class NodeGraph {
     });
   }
 
+  /** False if the driver's first answer has no digest. Only its history then identifies a state. */
+  get hasDigests(): boolean {
+    return this.#hasDigests;
+  }
+
+  /** Returns the steps that `run` takes, including known ones. */
+  stepsDuring(run: () => void): Step[] {
+    this.#recorded = [];
+    try {
+      run();
+      return this.#recorded;
+    } finally {
+      this.#recorded = null;
+    }
+  }
+
   /** Shares the steps in `file`. Call it before any step is taken. */
   share(file: string): void {
     this.#shared ??= { file, descriptor: null, read: 0 };
@@ -77,6 +96,12 @@ export class NodeGraph {
 
   /** Returns the step that a command takes from a state. Asks the driver only if no worker has asked before. */
   step(id: string, command: string): Step {
+    const step = this.#knownOrAsked(id, command);
+    this.#recorded?.push(step);
+    return step;
+  }
+
+  #knownOrAsked(id: string, command: string): Step {
     const known = (): Step | undefined => this.states.get(id)?.next.get(command);
     if (known() === undefined) this.readShared();
     const from = this.#stateOf(id);
@@ -135,8 +160,8 @@ export class NodeGraph {
     const result = this.driver.result(command, line);
     if (from === null && result.crashed !== null)
       throw new RuleError(`the library crashed at reset: ${result.crashed}`);
-    // Without a digest, the history identifies the state.
-    const identity = result.digest ?? [from?.id, command];
+    if (this.states.size === 0) this.#hasDigests = result.digest !== null;
+    const identity = this.#hasDigests && result.digest !== null ? result.digest : [from?.id, command];
     const hash = createHash("sha256").update(canonical([node, result.view, identity]));
     const id = (result.crashed === null ? "" : CRASHED) + hash.digest("base64url").slice(0, 22);
     const to: NodeState = this.states.get(id) ?? { id, node, reachedBy: [], next: new Map() };

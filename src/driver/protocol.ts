@@ -29,8 +29,8 @@ export interface Connection {
   errors(): string;
   /** Replaces the driver's process, if it has one. */
   restart(): void;
-  /** Starts another process of the driver, for a live node. Absent if the driver runs inside dscheck. */
-  another?(): Connection;
+  /** Starts another instance of the driver, for a live node. Returns null if there can be only one. */
+  another?(): Connection | null;
 }
 
 export class DriverEnded extends RuleError {

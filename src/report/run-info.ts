@@ -110,7 +110,11 @@ export interface RunInfo {
   readonly assumed?: readonly string[];
   readonly trustsSymmetry?: true;
   /** The real library of `m.implementation`. */
-  readonly implementation?: { readonly library: string; readonly isCacheable: boolean };
+  readonly implementation?: {
+    readonly library: string;
+    readonly isCacheable: boolean;
+    readonly lacksDigests?: true;
+  };
   /** Set if `m.initial` or `m.startAfter` made the first state, so that its nodes may not be fresh. */
   readonly isPrepared?: true;
   /** The steps that lead to the search's first state; absent if it began at the initial states. */

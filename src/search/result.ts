@@ -52,6 +52,8 @@ export interface SearchOptions {
   readonly secondsGiven?: number | null;
   /** With `sample`: expand only the states of this path; see walks/guide.ts. */
   readonly guide?: string;
+  /** With `guide`: the failures that the simulation has reported; see walks/failure-names.ts. */
+  readonly known?: readonly string[];
   /** The workers take random walks instead of searching, and report to `SearchHooks.onWalks`. */
   readonly walkRound?: WalkRound;
   /** Set with `walkRound` and `guide`: whether written `m.ignore` tests are off. Learned tests are then always off. */
@@ -256,6 +258,8 @@ export interface SearchResult {
     readonly spent?: Readonly<Record<string, number>>;
     /** Set if `--repeat` was given, but led to no violation. */
     readonly isNotRepeated?: true;
+    /** A failure of a walk, if the run ended before a search had confirmed it. */
+    readonly unconfirmed?: string;
   };
 }
 
@@ -281,6 +285,8 @@ export interface Progress extends Omit<StateCounts, "boundTerminal"> {
   readonly memoryBytes: number;
   /** All states are known, and temporal properties are being decided. */
   readonly isDeciding?: boolean;
+  /** Set while the states of a library's nodes are audited. */
+  readonly audited?: { readonly done: number; readonly count: number };
   /** Set while `--simulate` takes random walks, which store no states. */
   readonly walks?: WalkCoverage;
   /** Names the variables that keep growing in a long search; empty if there are none or the search is short. */

@@ -8,6 +8,7 @@
 
 import { STOP } from "../engine/stop.ts";
 import { CONTROL, type SharedMemory, STATS, total } from "../engine/store/memory.ts";
+import { AUDIT } from "./audit/control.ts";
 import { DISK } from "./disk/control.ts";
 import { PHASE } from "./phase.ts";
 import type { SearchHooks, SearchOptions } from "./result.ts";
@@ -235,6 +236,7 @@ export class Watch {
     // A worker writes the width of a level before it publishes the new depth.
     for (let at = this.#levels.length; at <= depth && memory.levels[2 * at + 1] > 0; at++)
       this.#levels.push(memory.levels[2 * at + 1]);
+    const count = this.#isAuditing ? control[AUDIT.digestCount] : 0;
     onProgress({
       depth,
       levels: this.#levels.slice(0, depth + 1),
@@ -246,6 +248,7 @@ export class Watch {
       ...(control[CONTROL.explored] === 0 && DECIDING.has(control[CONTROL.phase])
         ? { isDeciding: true }
         : {}),
+      ...(count > 0 && { audited: { done: Math.min(control[AUDIT.digests], count), count } }),
       growing: this.growing,
     });
   }

@@ -10,6 +10,7 @@
  */
 import type { RunInfo } from "../../report/run-info.ts";
 import { EXIT_BOUND, type SearchHooks, type SearchOptions, type SearchResult } from "../../search/result.ts";
+import { failureName } from "../../search/walks/failure-names.ts";
 import type { Candidate, ParameterValues, WalkReport } from "../../search/walks/round.ts";
 import type { Violation } from "../../walk/trace.ts";
 import type { GivenParameter } from "../options/option-table.ts";
@@ -71,6 +72,8 @@ export class Simulation<Found extends Searched> {
   readonly #violations: Violation[] = [];
   readonly #keys: Key[] = [];
   #isNotRepeated = false;
+  /** The failure of a walk, until a search has confirmed or refuted it. */
+  #unconfirmed: string | null = null;
 
   constructor(options: CheckedOptions, seed: number, hooks: SearchHooks, search: Search<Found>) {
     this.#options = options;
@@ -165,6 +168,7 @@ export class Simulation<Found extends Searched> {
     const onWalks = (report: WalkReport): void => {
       this.#totals.add(report, this.#seconds);
       this.#nextWalk += report.walks;
+      this.#unconfirmed = report.shrinking ?? this.#unconfirmed;
       if (report.candidate !== undefined) candidates.push(report.candidate);
     };
     const walkRound = {
@@ -173,7 +177,7 @@ export class Simulation<Found extends Searched> {
       stepsMax: this.#stepsLeft,
       endsIfStale,
       varies: this.#options.varies === true,
-      known: this.#violations.map(({ property }) => property),
+      known: this.#violations.map(failureName),
       seen: this.#seen,
     };
     const keepsIgnored = this.#ignoreOff !== undefined;
@@ -193,7 +197,10 @@ export class Simulation<Found extends Searched> {
     const keepsIgnored = this.#ignoreOff !== undefined;
     this.#options = withParameters(given, parameters);
     const round = await this.#searchBy({ guide, keepsIgnored }, this.#secondsMax);
-    if (this.#last !== null || this.#violations.length > knownCount) return;
+    const isConfirmed = this.#violations.length > knownCount;
+    const isCutShort = round.found.stopped !== null && round.found.stopped.by !== "sample";
+    this.#unconfirmed = isCutShort && !isConfirmed ? failure : null;
+    if (this.#last !== null || isConfirmed) return;
     this.#options = given;
     // The failure was due to dropped messages, so later walks keep them.
     if (!keepsIgnored && round.found.ignoreOff !== undefined) this.#ignoreOff = round.found.ignoreOff;
@@ -209,13 +216,13 @@ export class Simulation<Found extends Searched> {
     const round = await ("width" in key
       ? this.#searchWith({ sample: { width: key.width, seed: this.#seed }, ...more }, until)
       : this.#searchWith(
-          { ...key, symmetry: false, workers: 1, statesMax: null },
+          { ...key, symmetry: false, workers: 1, statesMax: null, known: this.#violations.map(failureName) },
           Math.max(until, this.#seconds + GUIDED_SECONDS_MIN),
           // An interrupt ends the shrinking of a failure, but must not lose the failure.
           this.#hooks.signal?.aborted === true ? { signal: new AbortController().signal } : {},
         ));
     const isNew = (one: Violation): boolean =>
-      this.#violations.every(({ property }) => property !== one.property);
+      this.#violations.every((known) => failureName(known) !== failureName(one));
     const added = round.found.violations.filter(isNew);
     this.#violations.push(...added);
     for (const { name, verdict } of round.found.properties)
@@ -274,8 +281,8 @@ export class Simulation<Found extends Searched> {
     };
     const hasSkipped = this.#totals.sum.walks > 0 || timed.sampled !== undefined;
     // Walks ignore a VIEW, so they can find a violation that even an exhaustive search misses.
-    const hasAllViolations = this.#violations.every(({ property }) =>
-      timed.violations.some((one) => one.property === property),
+    const hasAllViolations = this.#violations.every((known) =>
+      timed.violations.some((one) => failureName(one) === failureName(known)),
     );
     if (this.#last !== null && hasAllViolations && (isExhaustive(timed) || !hasSkipped))
       return { ...round, found: timed, repeating: this.#options };
@@ -291,6 +298,7 @@ export class Simulation<Found extends Searched> {
       simulation: {
         ...this.#totals.coverage(result),
         ...(repeat !== "" && { repeat, spent: spentBudgets(result) }),
+        ...(this.#unconfirmed !== null && { unconfirmed: this.#unconfirmed }),
         ...(this.#isNotRepeated && { isNotRepeated: true }),
       },
     };

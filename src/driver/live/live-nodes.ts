@@ -24,7 +24,6 @@ export class LiveNodes implements LiveLibrary {
   #isDry = false;
 
   constructor({ driver, resets }: NodeGraph) {
-    // A driver inside dscheck may keep its node in module variables, so it runs only one node at a time.
     const connections = resets.map(() => driver.connection.another?.());
     this.#drivers = connections.map((one) =>
       one ? new Driver(one, resets.length, { digest: false }) : driver,

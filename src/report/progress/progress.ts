@@ -140,6 +140,10 @@ export function progressText(progress: Progress, perSecond: number): string {
     const counts = `${short(walks)} walks  ${short(steps)} steps  ${short(perSecond)}/s`;
     return `${counts}  last new value at ${clock(lastNew?.seconds ?? 0)}  ${bytes(memoryBytes)}  ${clock(seconds)}`;
   }
+  if (progress.audited !== undefined) {
+    const { done, count } = progress.audited;
+    return `auditing the driver: ${short(done)} of ${short(count)} node states  ${bytes(memoryBytes)}  ${clock(seconds)}`;
+  }
   const stored = `${short(distinct)} distinct`;
   const middle =
     isDeciding === true

@@ -7,10 +7,12 @@ import { duration, grouped, plural } from "../layout.ts";
 export function walksInWords({ simulation, violations, properties, inOrder }: SearchResult): string[] {
   if (simulation === undefined) return [];
   if (inOrder !== undefined) return [`none, because ${inOrder} depends on the order of the search`];
-  const { walks, steps, varied = {}, isNotRepeated } = simulation;
+  const { walks, steps, varied = {}, isNotRepeated, unconfirmed } = simulation;
   const texts = isNotRepeated ? ["--repeat gave no violation, so a new simulation followed"] : [];
   if (walks === 0) return texts;
   texts.push(`${plural(walks, "walk")} with ${plural(steps, "step")}`);
+  if (unconfirmed !== undefined)
+    texts.push(`${unconfirmed} FAILED in a walk, but the run ended before a search confirmed that`);
   const values = Object.entries(varied).map(([name, all]) => `${name}=${all.join("/")}`);
   if (values.length > 0) texts.push(`tried ${values.join(", ")}`);
   if (violations.length > 0) return texts;

@@ -21,7 +21,9 @@ export function verdictInWords(run: RunInfo, result: SearchResult): string {
     : "They were NOT AUDITED, because of --no-audit.";
   const digests =
     run.implementation &&
-    `This verdict on ${run.implementation.library} rests on the driver's digests. ${audit}`;
+    (run.implementation.lacksDigests
+      ? `The driver of ${run.implementation.library} gives no digests, so each history of a node counted as a state of its own.`
+      : `This verdict on ${run.implementation.library} rests on the driver's digests. ${audit}`);
   return [outcome, digests, assumptionsText(run, result), uncovered].filter(Boolean).join(" ");
 }
 

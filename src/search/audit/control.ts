@@ -9,4 +9,6 @@ export const AUDIT = controlRange(5, {
   digests: 2,
   /** One bit for each network whose messages the spec has asked for by sender; see senders.ts. */
   askedBySender: 3,
+  /** The number of digests to audit; 0 before that audit. */
+  digestCount: 4,
 });

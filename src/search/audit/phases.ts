@@ -24,8 +24,11 @@ function auditDigests(context: WorkerContext): void {
   const { control, engine, options } = context;
   if (options.audit === false || options.guide !== undefined || control[CONTROL.stoppedBy] !== STOP.none)
     return;
-  // The counter only hands out numbers; no other memory access pairs with it.
-  const claim = (): number => Atomics.add(control, AUDIT.digests, 1);
+  const claim = (count: number): number => {
+    control[AUDIT.digestCount] = count;
+    // The counter only hands out numbers; no other memory access pairs with it.
+    return Atomics.add(control, AUDIT.digests, 1);
+  };
   if (engine.model.driverHooks?.audit(claim, () => context.mustStop) === false) control[AUDIT.unshown] = 1;
 }
 

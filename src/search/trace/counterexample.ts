@@ -30,6 +30,7 @@ import { type Parts, Stepper, type Successor } from "../../walk/stepper.ts";
 import type { TraceStep, Violation } from "../../walk/trace.ts";
 import { traceStep, withRelevance } from "../../walk/trace-step.ts";
 import { withAllMessages } from "./all-messages.ts";
+import { expectSameOnFreshNodes } from "./fresh-nodes.ts";
 import { shortened } from "./shorten.ts";
 
 export interface TraceContext
@@ -286,7 +287,13 @@ function endsSo({ kind, action }: Finding, { transitions, checks }: TraceContext
 function describe(finding: Finding, context: TraceContext, { start, steps }: Path): Explained {
   const states = [start, ...steps.map((step) => step.to)];
   const stepper = new Stepper(context.transitions.values.declared);
-  const { trace, values } = traceOf(context, stepper, states, steps);
+  const { trace, values } = traceOf(
+    context,
+    stepper,
+    states,
+    steps,
+    finding.kind === "action-error" ? finding.action : null,
+  );
   const { read, by, instance, error, failure } = why(finding, context, stepper, { start, steps });
   const reads = readValues(stepper, values, read, by);
   const declared = finding.check?.question.of ?? context.model.actions[finding.action];
@@ -316,12 +323,13 @@ function describe(finding: Finding, context: TraceContext, { start, steps }: Pat
   return { violation, path: failure === null ? null : { states: values, steps: taken, failure } };
 }
 
-/** Replays each step, and returns the printable trace and the states as values. */
+/** Replays each step, and returns the printable trace and the states as values. `failedAction` throws at the end. */
 export function traceOf(
   context: TraceContext,
   stepper: Stepper,
   states: readonly Int32Array[],
   steps: readonly Step[],
+  failedAction: number | null = null,
 ): { readonly trace: readonly TraceStep[]; readonly values: readonly Parts[] } {
   const values = states.map((ids) => context.transitions.values.all(ids));
   const made = steps.map((step, at) => {
@@ -329,7 +337,7 @@ export function traceOf(
     const instance = stepper.instances[step.instance.declared];
     return madeAgain(stepper, values[at], { ...step, instance }, values[at + 1]);
   });
-  stepper.model.driverHooks?.expectTrace(made.flatMap(({ operations }) => operations));
+  expectSameOnFreshNodes(stepper, made, values.at(-1)!, failedAction);
   const aliases = stepper.model.frontEnd?.run.aliases(values) ?? [];
   const trace = values.map((value, at) => ({
     ...traceStep(stepper, at, at === 0 ? null : made[at - 1], value),

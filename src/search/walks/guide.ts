@@ -52,9 +52,10 @@ export function statesOf<State>(system: System<State>, guide: string): State[] {
 /** Returns the hashes of the states that a guided search expands. Makes the model keep the same messages as the walk. */
 export function guidedStates(
   model: Model,
-  { guide, sample, memoryBytesMax, keepsIgnored }: SearchOptions,
+  { guide, sample, memoryBytesMax, keepsIgnored, known = [] }: SearchOptions,
 ): Set<number> {
   keepMessages(model, keepsIgnored);
+  for (const name of known) model.driverHooks?.reportedCrashes.add(name);
   const memory = reserve(Math.min(memoryBytesMax, ENGINE_BYTES_MAX), 1, memoryNeeds(model));
   const system = new ModelSystem(model, memory, { properties: [], deadlock: false, known: [] });
   return new Set(statesOf(system, guide!).map((ids) => hashOfState(system.engine.parts, ids, sample!.seed)));

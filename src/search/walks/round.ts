@@ -30,6 +30,8 @@ export interface WalkReport {
   readonly reached: Set<string>;
   /** The parameters that were varied, with the values that they had. */
   readonly varied: Map<string, ParameterValue[]>;
+  /** The name of a failure that the worker is about to shrink. */
+  shrinking?: string;
   candidate?: Candidate;
 }
 

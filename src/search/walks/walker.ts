@@ -50,8 +50,11 @@ class Walker<State> {
       const path = this.#walk(system, random);
       statsOf(this.#setup.memory, this.#setup.worker)[STATS.generated] += path.steps.length + 1;
       this.#coverage.note(system, path);
-      if (path.failure !== null && this.#isFirstFailure(claimed))
+      if (path.failure !== null && this.#isFirstFailure(claimed)) {
+        this.#coverage.report.shrinking = path.failure;
+        this.#coverage.post();
         this.#coverage.report.candidate = this.#candidate(path, claimed, random);
+      }
     }
     this.#coverage.post();
   }

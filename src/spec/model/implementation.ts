@@ -104,7 +104,9 @@ export interface LiveLibrary {
 /** The connection between a search and the driver of its model. */
 export interface DriverHooks {
   /** The library's name and version. `isCacheable` is false if the library could change without dscheck noticing. */
-  readonly about: { readonly library: string; readonly isCacheable: boolean };
+  readonly about: { readonly library: string; readonly isCacheable: boolean; readonly lacksDigests?: true };
+  /** The names of the crashes that NoCrash accepts. Only a search that cannot say "holds" may add any. */
+  readonly reportedCrashes: Set<string>;
   /** Lets the workers share the library's steps. The first worker must call this before any other does. */
   beginSearch(
     checkpoint: { readonly directory: string; readonly resume: boolean } | undefined,
@@ -115,10 +117,13 @@ export interface DriverHooks {
   endWalks(): void;
   /** Returns the assumptions that the driver has named in the steps of any worker, such as a stopped clock. */
   assumed(): readonly string[];
-  /** Audits the digests whose numbers `claim` returns. Returns false if `mustStop` ended the audit. */
-  audit(claim: () => number, mustStop: () => boolean): boolean;
-  /** Repeats the operations of a trace on fresh nodes. Throws a RuleError if the library then behaves differently. */
-  expectTrace(operations: readonly Operation[]): void;
+  /** Audits the digests whose numbers `claim` returns, given their count. Returns false if `mustStop` ended the audit. */
+  audit(claim: (count: number) => number, mustStop: () => boolean): boolean;
+  /**
+   * Repeats the operations of a trace on fresh nodes, and then the commands that `evaluateLast` gives, which may have
+   * left no operation. Throws a RuleError if the library then behaves differently.
+   */
+  expectTrace(operations: readonly Operation[], evaluateLast: () => void): void;
 }
 
 type Declare = (...given: never[]) => unknown;

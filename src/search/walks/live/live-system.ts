@@ -10,6 +10,7 @@ import type { LiveLibrary } from "../../../spec/model/implementation.ts";
 import type { Model } from "../../../spec/model/model.ts";
 import { HIDDEN } from "../../../spec/values/value.ts";
 import type { Parts } from "../../../walk/stepper.ts";
+import { failureName, NO_CRASH } from "../failure-names.ts";
 import { DEADLOCK, type ModelSystemOptions } from "../model-system.ts";
 import type { Checked, Step, WalkedSystem } from "../system.ts";
 import { isOfLibrary, type LiveState } from "./live-state.ts";
@@ -45,6 +46,7 @@ export class LiveSystem extends LiveSteps implements WalkedSystem<LiveState> {
     const failure =
       this.#failure(before, to.shown, action) &&
       this.#failure(this.#normalizedParts(before), this.#normalizedParts(to.shown), action);
+    if (failure === NO_CRASH) return this.#crashIn(to.shown);
     if (failure !== null) return { failure };
     return this.stepper.isInside(to.shown) ? "inside" : "outside";
   }
@@ -64,6 +66,16 @@ export class LiveSystem extends LiveSteps implements WalkedSystem<LiveState> {
     return views.map((view) =>
       Object.keys(view).reduce((sum, name) => (name === HIDDEN ? sum : avalanche(sum + hash(view[name]))), 0),
     );
+  }
+
+  /** A walk avoids a reported crash, because the stopped node would cause further failures. */
+  #crashIn(parts: Parts): Checked {
+    const { explain } = this.stepper.model.properties.find(({ name }) => name === NO_CRASH)!;
+    const failure = failureName({
+      property: NO_CRASH,
+      message: this.stepper.look(parts, (s) => explain!(s, s)),
+    });
+    return this.#options.known.includes(failure) ? "outside" : { failure };
   }
 
   #normalizedParts(parts: Parts): Parts {
