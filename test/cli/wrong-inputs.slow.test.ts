@@ -392,7 +392,7 @@ fullDescribe("spec files", () => {
     [
       "a parameter that is none",
       '({ name: "x", parameters: { size: 3 }, model() {} })',
-      "parameter size must be created with integer(), faultBudget(), flag() or choice()",
+      "parameter size must be created with integer(), faultBudget(), flag(), choice() or text()",
     ],
   ])("a definition with %s", (_, definition, line) =>
     written(

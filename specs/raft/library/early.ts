@@ -3,7 +3,7 @@ import type { Model, StateView } from "dscheck";
 import { is, List } from "immutable";
 import type { PropertyName } from "./plan.ts";
 import { isDown, nodesIn, type System } from "./system.ts";
-import { committedIn, leads, type RaftView, votersIn } from "./view.ts";
+import { committedIn, leads, type RaftView, votersIn, writesIn } from "./view.ts";
 
 export function declareEarlyProperties(m: Model, system: System): void {
   declareNodeRules(m, system);
@@ -90,9 +90,7 @@ function declareWriteRules(m: Model, { plan, nodes, cluster, observer: { reporte
       "CommitsWritesOnce",
       { i: nodes },
       (s, { i }) => {
-        const writes = committedIn(cluster.view(s, i))
-          .map((entry) => entry.value)
-          .filter((write) => write !== null);
+        const writes = writesIn(committedIn(cluster.view(s, i)));
         return writes.toSet().size === writes.size;
       },
       { meaning: "a write that was proposed once is committed at most once" },

@@ -63,9 +63,7 @@ function declareClient(m: Model, system: System, input: "propose" | "read"): voi
     if (!leads(cluster.view(s, i)) || isDown(s, system, i)) return;
     const client = lastClient - s.left(budget) + 1;
     return spending(s, budget, (next) => {
-      const called =
-        observer.clients?.call(next, client, isRead ? { type: "read" } : { type: "write", value: client }) ??
-        next;
+      const called = observer.clients?.call(next, { client, isRead }) ?? next;
       const waits = called.update(observer.waiting, i, (all) => all.add(client));
       return cluster.input(waits, i, input, client);
     });

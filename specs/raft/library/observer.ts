@@ -4,14 +4,12 @@ import {
   type IdSet,
   type Model,
   type NodeStep,
-  type Operations,
   type PerNode,
-  type RegisterOperation,
-  register,
   type State,
   value,
 } from "dscheck";
 import { is, type List, Map, Set } from "immutable";
+import { type Call, type Clients, clientsInAnyOrder, clientsInLogOrder } from "./clients.ts";
 import type { Plan } from "./plan.ts";
 import {
   committedIn,
@@ -21,11 +19,11 @@ import {
   type Node,
   type Output,
   type RaftView,
+  writesIn,
 } from "./view.ts";
 
 export type Committed = { readonly index: number; readonly entry: Entry };
 type Step = NodeStep<Node, RaftView, Output>;
-type Result = number | null | "ok";
 
 export interface Observer {
   /** The clients that wait at each node. Writes are numbered first, then reads. A restart leaves them without an answer. */
@@ -34,7 +32,7 @@ export interface Observer {
   /** Each entry that a node has committed, with the lowest term in which one did. */
   readonly committed: History<Map<Committed, number>, { term: number; log: List<Entry> }>;
   /** Null if Linearizable is left out. */
-  readonly clients: Operations<RegisterOperation<number | null>, Result> | null;
+  readonly clients: Clients | null;
   readonly seesRestarts: boolean;
   readonly hasRead: History<boolean, null>;
   /** Null in a basic check, like the next field. */
@@ -60,13 +58,12 @@ export function declareObserver(m: Model, nodes: IdSet<Node>, plan: Plan): Obser
         return next.set(key, Math.min(term, next.get(key, term)));
       }, all),
   );
+  const declareClients = plan.isFull ? clientsInLogOrder : clientsInAnyOrder;
   return {
     waiting,
     leaders,
     committed,
-    clients: plan.checks("Linearizable")
-      ? m.linearizable("Linearizable", register<number | null>(null))
-      : null,
+    clients: plan.checks("Linearizable") ? declareClients(m) : null,
     seesRestarts: plan.isFull,
     hasRead: m.history("hasRead", false, () => true),
     hasInstalled: plan.isFull ? m.history("hasInstalled", false, () => true) : null,
@@ -87,8 +84,9 @@ export function observed(s: State, observer: Observer, step: Step): State {
   }
   // After a crash inside the step, the view no longer shows the log that the outputs refer to.
   if (hasRestarted(outputs)) return next.set(observer.waiting, node, Set());
-  for (const entry of committedIn(after))
-    next = answered(next, observer, { node, client: entry.value }, "ok");
+  if (views.length > 0)
+    for (const [at, { value: client }] of committedIn(after).entries())
+      if (client !== null) next = answered(next, observer, step, { client, isRead: false, index: at + 1 });
   return outputs.reduce((state, output) => withOutput(state, observer, step, output), next);
 }
 
@@ -102,12 +100,12 @@ function hasNews({ before, after }: Step): boolean {
   );
 }
 
-function withOutput(s: State, observer: Observer, { node, after }: Step, output: Output): State {
+function withOutput(s: State, observer: Observer, step: Step, output: Output): State {
+  const { node, after } = step;
   const { waiting, hasRead, hasInstalled, reportedEarly } = observer;
   if ("read" in output && Number.isInteger(output.read) && output.index <= after.commit) {
-    const result = after.log.take(output.index).findLast((entry) => entry.value !== null)?.value ?? null;
     const next = s.get(waiting, node).has(output.read) ? s.record(hasRead, null) : s;
-    return answered(next, observer, { node, client: output.read }, result);
+    return answered(next, observer, step, { client: output.read, isRead: true, index: output.index });
   }
   if ("installed" in output) return hasInstalled === null ? s : s.record(hasInstalled, null);
   if ("write" in output && Number.isInteger(output.write)) {
@@ -119,13 +117,14 @@ function withOutput(s: State, observer: Observer, { node, after }: Step, output:
   );
 }
 
+/** Ends a call, if its client waits at the node. The operation takes effect after `index` entries. */
 function answered(
   s: State,
   { waiting, clients }: Observer,
-  { node, client }: { node: Node; client: number | null },
-  result: Result,
+  { node, after }: Step,
+  { index, ...call }: Call & { index: number },
 ): State {
-  if (client === null || !s.get(waiting, node).has(client)) return s;
-  const next = s.update(waiting, node, (all) => all.delete(client));
-  return clients === null ? next : clients.returns(next, client, result);
+  if (!s.get(waiting, node).has(call.client)) return s;
+  const next = s.update(waiting, node, (all) => all.delete(call.client));
+  return clients?.returns(next, call, writesIn(after.log.take(index))) ?? next;
 }

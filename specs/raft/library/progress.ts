@@ -11,27 +11,32 @@ export function declareProgress(m: Model, system: System): void {
   const { plan, nodes } = system;
   if (plan.progress === 0) return;
   const budget = m.budget("progress", plan.progress);
-  const stuck = m.cell("stuck", List<string>());
+  const stuck = m.cell<string | null>("stuck", null);
+  const attempt = m.cell("attempt", List<string>());
   m.action(
     "StopFaults",
     (s) => {
       // A crash that is still to come would be a fault.
       if (nodes.some((i) => powerOf(s, system, i) !== "up")) return;
-      return spending(s, budget, (next) => next.set(stuck, List(failureFrom(s, system))));
+      return spending(s, budget, (next) => {
+        const recovery = recoveryFrom(s, system);
+        return recovery.succeeds()
+          ? next
+          : next.set(stuck, recovery.symptom()).set(attempt, List(recovery.report()));
+      });
     },
     { meaning: "on a copy of the cluster, all messages arrive, timers fire in turn, and a client writes" },
   );
-  m.invariant("Progress", (s) => s.get(stuck).isEmpty(), {
+  m.invariant("Progress", (s) => s.get(stuck) === null, {
     meaning: "once faults stop and all messages arrive, a new write commits on every member",
   });
 }
 
-function failureFrom(s: StateView, system: System): string[] {
+function recoveryFrom(s: StateView, system: System): Recovery {
   const { plan, nodes, cluster, leaving } = system;
   const trial = cluster.trial(s);
   for (const i of nodes)
     for (const j of nodes) if (isClosed(s, system, i, j)) trial.input(i, "connect", j.number);
   const staying = [...nodes].filter((i) => !nodesIn(s, leaving).has(i));
-  const recovery = new Recovery(trial, plan, [...nodes], staying);
-  return recovery.succeeds() ? [] : recovery.report();
+  return new Recovery(trial, plan, [...nodes], staying);
 }

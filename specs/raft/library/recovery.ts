@@ -39,11 +39,10 @@ export class Recovery {
     return (this.run() || this.needsRemovedNode()) && this.trial.crashed() === null;
   }
 
-  /** Returns lines that say which nodes are stuck, and what was tried. */
+  /** Returns lines that say how each node ended, and what was tried. */
   report(): string[] {
     const inputs = this.given.map(({ input }) => input).filter((input, at, all) => all.indexOf(input) === at);
     return [
-      this.symptom(),
       ...this.nodes.map((i) => {
         const { role, term, commit, log } = this.trial.view(i);
         return `${i.name} ends as ${role} in term ${term}, with ${commit} of ${log.size} entries committed`;
@@ -56,7 +55,7 @@ export class Recovery {
     ];
   }
 
-  private symptom(): string {
+  symptom(): string {
     const [leader, crash] = [this.leader(), this.trial.crashed()];
     if (crash !== null) return crash;
     if (leader === undefined) return "no leader is elected";

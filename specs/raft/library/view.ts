@@ -41,6 +41,8 @@ export type Output =
 
 export const leads = ({ role }: RaftView): boolean => role === "leader";
 export const committedIn = ({ log, commit }: RaftView): List<Entry> => log.take(commit);
+export const writesIn = (log: List<Entry>): List<number> =>
+  log.map((entry) => entry.value).filter((write) => write !== null);
 export const hasRestarted = (outputs: readonly Output[]): boolean =>
   outputs.some((one) => "restarted" in one);
 
