@@ -3,9 +3,11 @@
 import { ask } from "../engine/evaluation/evaluate-spec.ts";
 import { productOf } from "../engine/evaluation/instances.ts";
 import { fieldOf, isFielded, type PartAt, type Read, Recorder, SHAPE } from "../engine/evaluation/observe.ts";
+import { labelOf } from "../engine/evaluation/step-label.ts";
 import type { Codec } from "../engine/parts/codec.ts";
 import { EvaluationError } from "../spec/errors.ts";
 import type { PropertyDefinition } from "../spec/model/definitions.ts";
+import { withStep } from "../spec/model/sees.ts";
 import { boundText } from "../walk/step-text.ts";
 import type { Parts } from "../walk/stepper.ts";
 import { isSame } from "./equality.ts";
@@ -40,7 +42,11 @@ export function failureFinder(properties: readonly PropertyDefinition[], steps: 
         kind.role === "budget" ? from[slot] !== to[slot] : !isSame(codec, before(slot), after(slot)),
       ) ?? true;
     if (!isChange) return null;
-    for (const question of questions) {
+    const label = step && labelOf(codec, step.instance.action, step.argument);
+    for (const unlabelled of questions) {
+      const bound = withStep(unlabelled.property, unlabelled.bound, label);
+      // An answer for one label says nothing about other steps, so it neither uses nor updates `held`.
+      const question = bound === unlabelled.bound ? unlabelled : { ...unlabelled, bound, held: null };
       const { kind, except } = question.property;
       if (kind === "step" && (step === null || except.includes(step.instance.action.name))) continue;
       const first = kind === "step" ? before : after;

@@ -20,6 +20,7 @@ import { StateSpace } from "./state-space.ts";
 import { CONTROL, type SharedMemory } from "./store/memory.ts";
 import { ScalarsetMembers } from "./symmetry/permutation.ts";
 import { EntryTable } from "./transitions/entry-table.ts";
+import { StepLabels } from "./transitions/step-labels.ts";
 import { Transitions } from "./transitions/transitions.ts";
 
 export interface EngineOptions {
@@ -85,7 +86,7 @@ export class Engine {
     this.values = this.transitions.values;
     this.findingsAt = tables + Transitions.tableWords(model);
     this.spareTables = Engine.tableWords(model);
-    this.findings = new Findings(model, this.checks, memory, this.findingsAt);
+    this.findings = new Findings(this, this.checks, new StepLabels(this.transitions), this.findingsAt);
     this.wholeReads = this.#countWholeReads(this.findingsAt + Findings.tableWords(model));
     this.space = new StateSpace(this, this.transitions, this.checks, this.ignored);
   }

@@ -15,7 +15,7 @@ import { noInitialState } from "../spec/model/wording.ts";
 import type { StateView } from "../spec/state/state.ts";
 import { BreadthFirst } from "../util/breadth-first.ts";
 import { cached, firstByKey } from "../util/maps.ts";
-import { differentInitialStates, stepChoice } from "../walk/choice.ts";
+import { differentInitialStates, outcomeKey, stepChoice } from "../walk/choice.ts";
 import { failedProperties, reachedAt } from "../walk/evaluate.ts";
 import { findingsAt } from "../walk/scenario.ts";
 import { argumentsOf } from "../walk/step-text.ts";
@@ -112,7 +112,8 @@ export class Session {
         offers: this.#initial.map((parts, at) => this.#initialOffer(parts, at)),
       };
     const actions = made.map(({ instance }) => instance.action.name);
-    const failures = findingsAt(this.#stepper, { states, actions }).map(
+    const label = made.length === 0 ? null : this.#stepper.labelOf(made.at(-1)!);
+    const failures = findingsAt(this.#stepper, { states, actions, label }).map(
       ({ kind, name, instance, message, reads, location }): FailureNow => ({
         kind,
         property: name,
@@ -132,7 +133,7 @@ export class Session {
       title: this.#title(failures[0] ?? null, followed),
       failures,
       relevant: [...relevant].filter((step) => step > 0).sort((a, b) => a - b),
-      reached: reachedAt(this.#stepper, { states, actions }),
+      reached: reachedAt(this.#stepper, { states }),
       end:
         successors.length > 0 || errors.length > 0
           ? null
@@ -201,9 +202,12 @@ export class Session {
     let choices: readonly (Successor | { readonly text: null; readonly parts: Parts })[] = this.#initial.map(
       (parts) => ({ text: null, parts }),
     );
-    for (const { step, action, state, operations } of trace) {
+    for (const { step, action, state, operations, arguments: given } of trace) {
       const wanted = JSON.stringify([state, operations]);
       const at = choices.findIndex((one) => {
+        const isSeen = one.text !== null && one.instance.action.seenArguments !== undefined;
+        if (isSeen && JSON.stringify(argumentsOf(one.instance, one.argument)) !== JSON.stringify(given))
+          return false;
         const marked = one.text && operationsOf(this.#stepper, one).operations;
         return one.text === action && JSON.stringify([this.#stateOf(one.parts), marked]) === wanted;
       });
@@ -289,7 +293,7 @@ export class Session {
   /** Returns the successors of a state, without duplicates that have the same text and the same next state. */
   #choicesAt(parts: Parts): readonly Successor[] {
     const { successors } = this.#stepper.expand(parts);
-    const keyOf = ({ text, parts }: Successor): string => `${text}\n${this.#stepper.keyOf(parts)}`;
+    const keyOf = (step: Successor): string => `${step.text}\n${outcomeKey(this.#stepper, step)}`;
     return cached(this.#choices, successors, () => firstByKey(successors, keyOf));
   }
 
@@ -322,28 +326,30 @@ export class Session {
       detail: "",
       // Initial states differ little, so show only the differences from the first one.
       changes: changesOf(first, this.#stateOf(parts)),
-      violates: this.#violatedIn([parts], []),
+      violates: this.#violatedIn([parts], null),
       repeats: null,
     };
   }
 
   #offer(made: Successor): Offer {
     return cached(this.#offers, made, () => {
-      const { instance, from, parts, text } = made;
+      const { from, parts, text } = made;
       const step = actionStep(this.#stepper, made);
       return {
         ...step,
         action: text,
         detail: detailOf(stepChoice(this.#stepper, made)),
         changes: changesBesideMessages(this.#stateOf(from), this.#stateOf(parts), this.#networks, step),
-        violates: this.#violatedIn([from, parts], [instance.action.name]),
+        violates: this.#violatedIn([from, parts], made),
         repeats: null,
       };
     });
   }
 
-  #violatedIn(states: readonly Parts[], actions: readonly string[]): string[] {
-    return failedProperties(this.#stepper, { states, actions }).map(({ name }) => name);
+  #violatedIn(states: readonly Parts[], step: Successor | null): string[] {
+    const actions = step === null ? [] : [step.instance.action.name];
+    const label = step && this.#stepper.labelOf(step);
+    return failedProperties(this.#stepper, { states, actions, label }).map(({ name }) => name);
   }
 }
 

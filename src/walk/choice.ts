@@ -1,6 +1,7 @@
 /**
  * Distinguishes steps that have the same text, such as two messages between the same nodes or two outcomes of one
- * action, so that a trace can be written to a file and replayed. Steps that lead to the same state count as one.
+ * action, so that a trace can be written to a file and replayed. Steps that lead to the same state count as one,
+ * unless a step property sees an argument in which they differ.
  */
 import { firstByKey } from "../util/maps.ts";
 import { isFields, matches } from "./pattern.ts";
@@ -8,9 +9,17 @@ import { argumentsOf } from "./step-text.ts";
 import type { Parts, Stepper, Successor } from "./stepper.ts";
 import type { Itf, StepChoice } from "./trace.ts";
 
-/** Returns the first successor for each distinct next state. */
+/** Returns a key that is equal for two steps with the same text if they count as one. */
+export function outcomeKey(
+  stepper: Stepper,
+  step: Pick<Successor, "instance" | "argument" | "parts">,
+): string {
+  return `${stepper.keyOf(step.parts)}\u0100${stepper.labelOf(step)?.key ?? ""}`;
+}
+
+/** Returns the first successor for each distinct next state and label. */
 export function differentStates(stepper: Stepper, successors: readonly Successor[]): Successor[] {
-  return firstByKey(successors, ({ parts }) => stepper.keyOf(parts));
+  return firstByKey(successors, (step) => outcomeKey(stepper, step));
 }
 
 /** Returns the distinct initial states, in the spec's order. */
@@ -20,7 +29,9 @@ export function differentInitialStates(stepper: Stepper): Parts[] {
 
 export function initialChoice(stepper: Stepper, parts: Parts): StepChoice | null {
   const keys = differentInitialStates(stepper).map((state) => stepper.keyOf(state));
-  return keys.length <= 1 ? null : { of: keys.length, arguments: null, place: placeIn(keys, stepper, parts) };
+  return keys.length <= 1
+    ? null
+    : { of: keys.length, arguments: null, place: placeIn(keys, stepper.keyOf(parts)) };
 }
 
 /** Returns how to select `made` among the steps with the same text; null if they all lead to the same state. */
@@ -31,11 +42,11 @@ export function stepChoice(
   const all = stepper.expand(made.from).successors.filter(({ text }) => text === made.text);
   const of = differentStates(stepper, all).length;
   if (of === 1) return null;
-  const key = stepper.keyOf(made.parts);
+  const key = outcomeKey(stepper, made);
   const pattern = distinguishingPattern(
     argumentsOf(made.instance, made.argument),
     all
-      .filter(({ parts }) => stepper.keyOf(parts) !== key)
+      .filter((step) => outcomeKey(stepper, step) !== key)
       .map(({ instance, argument }) => argumentsOf(instance, argument)),
   );
   const left = differentStates(
@@ -43,12 +54,12 @@ export function stepChoice(
     all.filter(
       ({ instance, argument }) => pattern === null || matches(pattern, argumentsOf(instance, argument)),
     ),
-  ).map(({ parts }) => stepper.keyOf(parts));
-  return { of, arguments: pattern, place: left.length === 1 ? null : placeIn(left, stepper, made.parts) };
+  ).map((step) => outcomeKey(stepper, step));
+  return { of, arguments: pattern, place: left.length === 1 ? null : placeIn(left, key) };
 }
 
-function placeIn(keys: readonly string[], stepper: Stepper, parts: Parts): number {
-  const at = keys.indexOf(stepper.keyOf(parts));
+function placeIn(keys: readonly string[], key: string): number {
+  const at = keys.indexOf(key);
   if (at < 0) throw new Error("cannot reproduce a step of the trace: no enabled step matches it");
   return at + 1;
 }

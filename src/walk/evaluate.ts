@@ -7,6 +7,7 @@ import { wholeReads } from "../engine/evaluation/plain-evaluations.ts";
 import { toItf } from "../engine/itf.ts";
 import { callSite } from "../spec/call-site.ts";
 import { AssertionFailure } from "../spec/errors.ts";
+import { type SeenStep, withStep } from "../spec/model/sees.ts";
 import { HIDDEN } from "../spec/values/value.ts";
 import { attemptedStep, boundText, callText } from "./step-text.ts";
 import { type Parts, readerOf, type Stepper } from "./stepper.ts";
@@ -24,6 +25,8 @@ export interface Failure
 export interface Path {
   readonly states: readonly Parts[];
   readonly actions: readonly string[];
+  /** The label of the last step (see `Stepper.labelOf`), or null. */
+  readonly label: SeenStep | null;
 }
 
 /**
@@ -61,12 +64,13 @@ export function failedProperties(stepper: Stepper, path: Path): Failure[] {
     const [before, after] = [path.states.at(kind === "step" ? -2 : -1)!, path.states.at(-1)!].map(readerOf);
     const asked = bindings.map((bound) => {
       const recorder = new Recorder();
-      return { bound, answer: ask(question, bound, before, after, recorder), reads: recorder.reads };
+      const given = question.kind === "step" ? withStep(question.of, bound, path.label) : bound;
+      return { bound, answer: ask(question, given, before, after, recorder), reads: recorder.reads };
     });
     const wrong = [
       ...(kind === "other" ? [] : asked.filter(({ answer }) => answer === false).slice(0, 1)),
-      // A goal or premise needs only one true binding. If it has one, errors for its other bindings are ignored.
-      ...(kind === "other" && asked.some(({ answer }) => answer === true)
+      // A premise needs only one true binding. If it has one, errors for its other bindings are ignored.
+      ...(kind === "other" && question.kind !== "reachable" && asked.some(({ answer }) => answer === true)
         ? []
         : asked.filter(({ answer }) => answer instanceof Error).slice(0, 1)),
     ];
@@ -86,9 +90,9 @@ export function failedProperties(stepper: Stepper, path: Path): Failure[] {
 }
 
 /** Returns the names of the reachability properties that are true at the end of a path. */
-export function reachedAt(stepper: Stepper, path: Path): string[] {
+export function reachedAt(stepper: Stepper, path: Pick<Path, "states">): string[] {
   const reached = stepper.reachedIn(path.states.at(-1)!).filter(({ error }) => error === null);
-  return reached.map(({ property }) => property.name);
+  return [...new Set(reached.map(({ property }) => property.name))];
 }
 
 /** Returns the first failure of each action that throws at the end of a path. */

@@ -8,12 +8,14 @@ import {
   offForAction,
   offForQuestion,
   offForQueues,
+  offForSeen,
   offForStep,
   offForTemporal,
   reducedNetworks,
 } from "../engine/ignore/ignore-off.ts";
 import type { PropertyDefinition } from "../spec/model/definitions.ts";
 import type { Model } from "../spec/model/model.ts";
+import { type SeenStep, withStep } from "../spec/model/sees.ts";
 import type { IgnoreOff } from "../spec/state/ignoring.ts";
 import { BreadthFirst } from "../util/breadth-first.ts";
 import { type Parts, readerOf, Stepper, type Successor } from "./stepper.ts";
@@ -58,6 +60,7 @@ function* reasonsIn(
 ): Generator<IgnoreOff> {
   const { model } = stepper;
   yield* actionReasons(stepper, parts);
+  yield* seenReasons(stepper, properties, parts);
   for (const of of model.constraints) yield* asked(model, { kind: "constraint", of }, parts);
   if (successors.length === 0)
     for (const of of model.finals) yield* asked(model, { kind: "final", of }, parts);
@@ -67,7 +70,8 @@ function* reasonsIn(
     const holds = yield* asked(model, { kind: of.kind, of }, parts);
     if (of.kind !== "step") continue;
     const steps = successors.filter(({ instance }) => !of.except.includes(instance.action.name));
-    for (const step of steps) yield* asked(model, { kind: "step", of }, parts, step.parts);
+    for (const step of steps)
+      yield* asked(model, { kind: "step", of }, parts, { after: step.parts, label: stepper.labelOf(step) });
     if (holds) continue;
     for (const network of reducedNetworks(model)) {
       const action =
@@ -89,16 +93,40 @@ function* actionReasons({ model, instances }: Stepper, parts: Parts): Generator<
   }
 }
 
+function* seenReasons(
+  { model, instances }: Stepper,
+  properties: readonly PropertyDefinition[],
+  parts: Parts,
+): Generator<IgnoreOff> {
+  const partAt = readerOf(parts);
+  for (const instance of instances.filter(({ action }) => action.seenArguments !== undefined)) {
+    const recorder = new Recorder();
+    const written = messagesFor(instance, partAt)
+      .flatMap((message) => evaluateAction(instance, message, partAt, recorder).outcomes)
+      .flatMap(({ operations }) => operations);
+    yield* offForSeen(model, properties, instance.action, [...recorder.reads, ...written]);
+  }
+}
+
 /** Evaluates a predicate and yields any reasons to switch `m.ignore` off. Returns whether it holds for all bindings. */
 function* asked(
   model: Model,
   question: Question,
   before: Parts,
-  after = before,
+  { after, label }: { readonly after: Parts; readonly label: SeenStep | null } = {
+    after: before,
+    label: null,
+  },
 ): Generator<IgnoreOff, boolean> {
   const recorder = new Recorder();
   const answers = productOf("bindings" in question.of ? question.of.bindings : []).map((bound) =>
-    ask(question, bound, readerOf(before), readerOf(after), recorder),
+    ask(
+      question,
+      question.kind === "step" ? withStep(question.of, bound, label) : bound,
+      readerOf(before),
+      readerOf(after),
+      recorder,
+    ),
   );
   yield* offForQuestion(model, question, recorder.reads, recorder.listed);
   return answers.every((answer) => answer === true);

@@ -121,15 +121,15 @@ export function runScenario(stepper: Stepper, scenario: Scenario): ScenarioRun {
   const actions: string[] = [];
   const findings: Failure[] = [];
   const outside: { step: number; constraint: string }[] = [];
-  const look = (): void => {
-    const path = { states, actions };
+  const look = (label: Path["label"]): void => {
+    const path = { states, actions, label };
     const failed = failedProperties(stepper, path);
     expectSameFindings(stepper, path, failed);
     findings.push(...findingsAt(stepper, path, failed));
     for (const constraint of stepper.constraintsBroken(parts))
       outside.push({ step: states.length - 1, constraint });
   };
-  look();
+  look(null);
   const trace: TraceStep[] = [traceStep(stepper, 0, null, parts)];
   for (const [at, wanted] of scenario.steps.entries()) {
     const made = successorFor(stepper, parts, wanted, at + 1, recording);
@@ -137,13 +137,13 @@ export function runScenario(stepper: Stepper, scenario: Scenario): ScenarioRun {
     parts = made.parts;
     states.push(parts);
     actions.push(made.instance.action.name);
-    look();
+    look(stepper.labelOf(made));
     trace.push(traceStep(stepper, at + 1, made, parts));
   }
   return {
     trace: withRelevance(trace, findings.find(({ step }) => step === trace.length - 1)?.reads ?? []),
     findings,
-    reached: reachedAt(stepper, { states, actions }),
+    reached: reachedAt(stepper, { states }),
     outside,
     differences: recording.differences,
   };

@@ -19,6 +19,7 @@ import {
 } from "../engine/evaluation/evaluate-spec.ts";
 import { type Instance, instancesOf, messagesFor, productOf } from "../engine/evaluation/instances.ts";
 import { partsOf as observedParts, type PartAt, Recorder } from "../engine/evaluation/observe.ts";
+import { labelOf, type StepLabel } from "../engine/evaluation/step-label.ts";
 import { droppedFrom, type IgnoringLink, ignoringLinks } from "../engine/ignore/ignored.ts";
 import { Codec } from "../engine/parts/codec.ts";
 import { refuseMistakes } from "../engine/parts/equal-messages.ts";
@@ -27,6 +28,7 @@ import { SpecError } from "../spec/errors.ts";
 import type { FaultKind } from "../spec/faults/kinds.ts";
 import type { PropertyDefinition, PropertyKind } from "../spec/model/definitions.ts";
 import type { Model } from "../spec/model/model.ts";
+import { withStep } from "../spec/model/sees.ts";
 import { initializerName } from "../spec/model/wording.ts";
 import type { Operation, StateView } from "../spec/state/state.ts";
 import { Disabled, SENDING, type StateVariable } from "../spec/state/state-variable.ts";
@@ -240,9 +242,14 @@ export class Stepper {
   }
 
   /** Returns the step properties that are false, or throw, for a step. A stuttering step violates none. */
-  violatedSteps(before: Parts, { instance, parts }: Successor, isAsked = ALL): PropertyInstance[] {
-    if (before.every((part, slot) => this.isEqual(part, parts[slot]))) return [];
-    return this.#answering("step", false, isAsked, before, parts, instance.action.name);
+  violatedSteps(before: Parts, step: Successor, isAsked = ALL): PropertyInstance[] {
+    if (before.every((part, slot) => this.isEqual(part, step.parts[slot]))) return [];
+    return this.#answering("step", false, isAsked, before, step);
+  }
+
+  /** Returns the action and the arguments that step properties see of a step; null if none sees its action. */
+  labelOf({ instance, argument }: Pick<Successor, "instance" | "argument">): StepLabel | null {
+    return labelOf(this.codec, instance.action, argument);
   }
 
   /** Evaluates a user's query on the same read-only state that properties get. */
@@ -250,15 +257,17 @@ export class Stepper {
     return look(readerOf(parts), question);
   }
 
-  /** Whether a property is true in a state for all values of its parameters. Rethrows the property's error. */
+  /** Whether a property is true in a state for all values of its parameters; a goal, for some. Rethrows its error. */
   isTrue(property: PropertyDefinition, parts: Parts): boolean {
-    return productOf(property.bindings).every((bound) => {
+    const holds = (bound: Record<string, unknown>): boolean => {
       const answer = withNames(false, () =>
         ask({ kind: property.kind, of: property }, bound, readerOf(parts)),
       );
       if (answer instanceof Error) throw answer;
       return answer;
-    });
+    };
+    const all = productOf(property.bindings);
+    return property.kind === "reachable" ? all.some(holds) : all.every(holds);
   }
 
   #answering(
@@ -266,15 +275,22 @@ export class Stepper {
     wanted: boolean,
     isAsked: (property: PropertyDefinition) => boolean,
     before: Parts,
-    after = before,
-    action: string | null = null,
+    step: Successor | null = null,
   ): PropertyInstance[] {
+    const after = step?.parts ?? before;
+    const action = step?.instance.action.name ?? null;
+    const label = step && this.labelOf(step);
     const found: PropertyInstance[] = [];
     for (const property of this.model.properties) {
       if (property.kind !== kind || (action !== null && property.except.includes(action))) continue;
       if (!isAsked(property) || property.isInitial === true) continue;
       for (const bound of cached(this.#bound, property, () => productOf(property.bindings))) {
-        const answer = ask({ kind, of: property }, bound, readerOf(before), readerOf(after));
+        const answer = ask(
+          { kind, of: property },
+          withStep(property, bound, label),
+          readerOf(before),
+          readerOf(after),
+        );
         if (answer === !wanted) continue;
         const error = answer instanceof Error ? answer.message : null;
         found.push({ property, instance: boundText(bound, property), error });

@@ -13,6 +13,7 @@ import { ObservedSource } from "../../src/engine/evaluation/observe.ts";
 import { AssertionFailure, takeSpecError } from "../../src/spec/errors.ts";
 import { isTemporal, type PropertyDefinition } from "../../src/spec/model/definitions.ts";
 import type { Model } from "../../src/spec/model/model.ts";
+import { withStep } from "../../src/spec/model/sees.ts";
 import { type Operation, State } from "../../src/spec/state/state.ts";
 import {
   type Channel,
@@ -144,10 +145,11 @@ export class Oracle {
       for (const node of level) {
         node.expansion = this.expand(node.parts);
         node.isFinal = model.finals.some((final) => final.test(this.#view(node.parts)));
-        for (const { action, parts, fault } of node.expansion.next) {
+        for (const step of node.expansion.next) {
+          const { parts, fault } = step;
           const faults = node.faults + (fault ? 1 : 0);
           const key = this.#keyOf(parts);
-          if (key !== node.key) this.#checkStep(node.parts, parts, action, depth + 1, faults);
+          if (key !== node.key) this.#checkStep(node.parts, step, depth + 1, faults);
           enter(key, parts, depth + 1, faults, next);
         }
       }
@@ -267,14 +269,22 @@ export class Oracle {
     return inside;
   }
 
-  #checkStep(before: Parts, after: Parts, action: string, depth: number, faults: number): void {
+  #checkStep(
+    before: Parts,
+    { parts: after, action, argument }: Successor,
+    depth: number,
+    faults: number,
+  ): void {
+    const step = { action, values: argument as Record<string, unknown> };
     for (const property of this.properties) {
       const { name, kind, except } = property;
       if (kind !== "step" || except.includes(action)) continue;
       const decided = this.#false.get(name);
       if (decided !== undefined && decided.depth < depth) continue;
       for (const bound of productOf(property.bindings)) {
-        const answer = answerOf(() => property.step(this.#view(before), this.#view(after), bound));
+        const answer = answerOf(() =>
+          property.step(this.#view(before), this.#view(after), withStep(property, bound, step)),
+        );
         if (answer === true) continue;
         first(answer === "throws" ? this.#throws : this.#false, property.name, depth, faults);
       }

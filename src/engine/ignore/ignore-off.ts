@@ -6,8 +6,9 @@
  */
 
 import { RuleError } from "../../spec/errors.ts";
-import { type ActionDefinition, isTemporal } from "../../spec/model/definitions.ts";
+import { type ActionDefinition, isTemporal, type PropertyDefinition } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
+import { seesAction } from "../../spec/model/sees.ts";
 import type { IgnoreOff } from "../../spec/state/ignoring.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 import { inWords } from "../evaluation/call-frame.ts";
@@ -79,7 +80,10 @@ export function offForQuestion(
   }));
 }
 
-export function isRead({ firstSlot, slotCount }: StateVariable, reads: readonly Read[]): boolean {
+export function isRead(
+  { firstSlot, slotCount }: StateVariable,
+  reads: readonly Pick<Read, "slot">[],
+): boolean {
   return reads.some(({ slot }) => slot >= firstSlot && slot < firstSlot + slotCount);
 }
 
@@ -133,6 +137,25 @@ export function offForStep(network: StateVariable, property: string, action: str
   return off(
     [network],
     `step property ${property} may fail on a step of ${action} that only concerns ignored messages`,
+  );
+}
+
+/**
+ * Switches `m.ignore` off if a property sees an action that handles, reads or changes a network's messages. The reduced
+ * search lacks some steps of such an action, and the property might fail for their arguments. `used` has the slots that
+ * an evaluation of the action read or wrote.
+ */
+export function offForSeen(
+  model: Model,
+  properties: readonly PropertyDefinition[],
+  action: ActionDefinition,
+  used: readonly Pick<Read, "slot">[],
+): IgnoreOff[] {
+  const seeing = properties.find((property) => seesAction(property, action.name));
+  if (seeing === undefined) return [];
+  return off(
+    reducedNetworks(model).filter((network) => handlesMessages(action, network) || isRead(network, used)),
+    `step property ${seeing.name} sees the action ${action.name}, which uses the network`,
   );
 }
 

@@ -20,6 +20,7 @@ import {
   offForAction,
   offForQuestion,
   offForQueues,
+  offForSeen,
   offForStep,
   offForTemporal,
   reducedNetworks,
@@ -45,10 +46,16 @@ export function watchIgnored(engine: Watched, specErrors: SpecErrors, selected: 
     want(off([...model.learnedNetworks], "a search on a cluster cannot learn the test"));
   want(offForTemporal(model, selected), RESTART_PLACE - 1);
   want(offForQueues(model));
+  const checked = model.checkedProperties(selected);
+  for (const action of model.actions) want(offForSeen(model, checked, action, []));
   checks.onReads = ({ question }, reads, listed) => want(offForQuestion(model, question, reads, listed));
   transitions.onReads = (action, evaluation) => {
     want(offForAction(model, model.actions[action], evaluation.reads));
     noteLinks(action, evaluation);
+    if (model.actions[action].seenArguments !== undefined) {
+      const used = [...evaluation.reads, ...evaluation.outcomes.flatMap(writesOf)];
+      want(offForSeen(model, checked, model.actions[action], used));
+    }
     for (const network of model.learnedNetworks) {
       const does = dependence(network, model.actions[action], evaluation);
       if (does !== null) want(off([network], `action ${model.actions[action].name} ${does}`));

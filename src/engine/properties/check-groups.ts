@@ -40,7 +40,7 @@ export interface CheckGroup extends Memoized {
   readonly checks: readonly GroupedCheck[];
   /** The union of the `bit` masks of all `checks`. */
   readonly bits: number;
-  /** The ordinals of the actions to which the group's step properties do not apply; null if there are none. */
+  /** The ordinals of the actions for whose steps the group is not looked up (see `leftOut`); null if there are none. */
   readonly except: ReadonlySet<number> | null;
   /** The serial number of the last successor for which this group was looked up. Prevents a second look-up. */
   seen: number;
@@ -98,7 +98,7 @@ export class CheckGroups {
       );
     const byReads = new Map<string, typeof members>();
     for (const member of members) {
-      const except = this.#isOfSteps ? [...member.check.except].join() : "";
+      const except = this.#isOfSteps ? leftOut(member.check).join() : "";
       const key = `${except}:${member.reads.join()}`;
       const others = byReads.get(key);
       if (others === undefined) byReads.set(key, [member]);
@@ -131,7 +131,7 @@ export class CheckGroups {
         memoized: saves ? this.#memoizedFor(own, old) : null,
       };
     });
-    const { except } = members[0].check;
+    const except = new Set(leftOut(members[0].check));
     const bits = checks.reduce((bits, { check }) => bits | check.bit, 0);
     return {
       isClosed,
@@ -163,6 +163,11 @@ export class CheckGroups {
   }
 }
 
+/** Returns the actions whose steps no group checks: exempt ones, and seen ones, whose label is not in a group's key. */
+function leftOut({ except, seen }: Check): number[] {
+  return [...except, ...seen];
+}
+
 function addReader(all: Readers[], projection: Projection, group: CheckGroup): void {
   const readers = all.find((one) => one.projection === projection);
   if (readers === undefined) all.push({ projection, bits: group.bits, groups: [group] });
@@ -181,7 +186,7 @@ function joinSmaller(groups: { readonly check: Check; readonly reads: readonly n
         other.length > 0 &&
         other[0].reads.length === reads.length + 1 &&
         reads.every((slot) => other[0].reads.includes(slot)) &&
-        [...other[0].check.except].join() === [...check.except].join(),
+        leftOut(other[0].check).join() === leftOut(check).join(),
     );
     if (larger !== undefined && reads.length > 0) for (const member of group.splice(0)) larger.push(member);
   }

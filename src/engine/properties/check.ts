@@ -1,6 +1,9 @@
 /** A "check" is any predicate of the spec that the search evaluates, such as a property or a constraint. */
+
 import type { PropertyDefinition } from "../../spec/model/definitions.ts";
+import { withStep } from "../../spec/model/sees.ts";
 import type { Question } from "../evaluation/evaluate-spec.ts";
+import type { StepLabel } from "../evaluation/step-label.ts";
 import type { RenamedInstances } from "../symmetry/renamings.ts";
 
 export type CheckKind = Question["kind"];
@@ -11,6 +14,8 @@ export interface CheckInstance {
   /** Offset in `memory.tables` of the bitmap of the slots that the instance has read. */
   readonly slotsAt: number;
   readonly root: number;
+  /** Set on the copy of an instance that is evaluated on a step of a seen action; see `instanceOn`. */
+  readonly label?: StepLabel;
 }
 
 export interface Check {
@@ -25,8 +30,16 @@ export interface Check {
   readonly renamed: RenamedInstances<CheckInstance>;
   /** The ordinals of the actions to whose steps this step property does not apply. */
   readonly except: ReadonlySet<number>;
+  /** The ordinals of the actions whose arguments this step property sees. Their steps are never skipped. */
+  readonly seen: ReadonlySet<number>;
   /** False once the search need not evaluate it: it was violated or, for a goal or premise, seen to be true. */
   active: boolean;
+}
+
+/** Returns the instance to evaluate on a step that has this label. */
+export function instanceOn(check: Check, instance: CheckInstance, label: StepLabel | null): CheckInstance {
+  if (label === null || !check.seen.has(label.ordinal)) return instance;
+  return { ...instance, label, bound: withStep(check.property!, instance.bound, label) };
 }
 
 export interface CheckMember {

@@ -9,12 +9,13 @@ import { ask, finalThrew, type Question } from "../evaluation/evaluate-spec.ts";
 import { productOf } from "../evaluation/instances.ts";
 import { type Read, Recorder } from "../evaluation/observe.ts";
 import { type PlainEvaluation, PlainEvaluations } from "../evaluation/plain-evaluations.ts";
+import type { StepLabel } from "../evaluation/step-label.ts";
 import { mapped } from "../mapped.ts";
 import type { PartStore } from "../parts/part-store.ts";
 import { StateValues } from "../parts/state-values.ts";
 import type { SharedMemory } from "../store/memory.ts";
 import { RenamedInstances } from "../symmetry/renamings.ts";
-import type { Check, CheckInstance, CheckKind } from "./check.ts";
+import { type Check, type CheckInstance, type CheckKind, instanceOn } from "./check.ts";
 import { type NodeRead, ReadSets, slotWordsOf } from "./read-sets.ts";
 
 /** Number of bits in a mask of checks. If there are more checks, several share a bit. */
@@ -24,6 +25,10 @@ export type CheckAnswer = true | false | Error;
 
 /** The result bits of `evaluate`. */
 export const FOUND = { false: 1, error: 2 } as const;
+
+function bitsOfAnswer(answer: CheckAnswer): number {
+  return answer === true ? 0 : answer === false ? FOUND.false : FOUND.error;
+}
 
 const ANSWER = { true: -1, false: -2, error: -3 } as const;
 
@@ -117,6 +122,7 @@ export class Checks {
         instances,
         renamed: new RenamedInstances(of.name, instances, parts),
         except: new Set(property?.except.map((action) => actionOrdinal.get(action)!)),
+        seen: new Set(Object.keys(property?.sees ?? {}).flatMap((action) => actionOrdinal.get(action) ?? [])),
         active: kind === "reachable" ? property!.expected : property?.isInitial !== true,
       });
     };
@@ -170,9 +176,20 @@ export class Checks {
     return found;
   }
 
+  /** Like `evaluate`, for a step of an action that the step property sees. */
+  evaluateLabelled(check: Check, label: StepLabel, before: Int32Array, after: Int32Array): number {
+    let found = 0;
+    for (const instance of check.instances) {
+      const known = this.#known(this.#rootForLabel(instance.root, label), before, after);
+      found |= bitsOfAnswer(
+        known ?? this.#evaluateMiss(check, instanceOn(check, instance, label), before, after),
+      );
+    }
+    return found;
+  }
+
   evaluateInstance(check: Check, instance: CheckInstance, before: Int32Array, after: Int32Array): number {
-    const answer = this.#answer(check, instance, before, after);
-    return answer === true ? 0 : answer === false ? FOUND.false : FOUND.error;
+    return bitsOfAnswer(this.#answer(check, instance, before, after));
   }
 
   /** Returns true if any instance holds. Otherwise returns an error if an instance threw, else false. */
@@ -197,15 +214,21 @@ export class Checks {
   }
 
   #answer(check: Check, instance: CheckInstance, before: Int32Array, after: Int32Array): CheckAnswer {
+    const known = this.#known(this.#rootOf(check, instance, before, after), before, after);
+    return known ?? this.#evaluateMiss(check, instance, before, after);
+  }
+
+  /** Returns the memoized answer in the tree at `root`, or null. */
+  #known(root: number, before: Int32Array, after: Int32Array): CheckAnswer | null {
     const tree = this.#tree;
-    let node = this.#rootOf(check, instance, before, after);
+    let node = root;
     while (node !== 0) {
       const what = tree.at(node);
       if (what === 0) break;
       if (what < 0) return what === ANSWER.error ? THREW : what === ANSWER.true;
       node = tree.next(node, this.#found(this.#readOf(what), before, after));
     }
-    return this.#evaluateMiss(check, instance, before, after);
+    return null;
   }
 
   /**
@@ -220,7 +243,9 @@ export class Checks {
    * Returns the root of an instance's decision tree, or 0 if memory is full.
    * If `#knowsChanges` is true for the check, there is a separate root for each set of changed slots.
    */
-  #rootOf(check: Check, { root }: CheckInstance, before: Int32Array, after: Int32Array): number {
+  #rootOf(check: Check, { root, label }: CheckInstance, before: Int32Array, after: Int32Array): number {
+    if (check.seen.size > 0)
+      return label === undefined ? this.#tree.grow(root, 0) : this.#rootForLabel(root, label);
     if (!this.#knowsChanges(check)) return root;
     let node = root;
     for (let first = 0; first < before.length && node !== 0; first += 30) {
@@ -229,6 +254,23 @@ export class Checks {
         changed = 2 * changed + Number(before[at] !== after[at]);
       node = this.#tree.grow(node, changed);
     }
+    return node;
+  }
+
+  /**
+   * Returns the separate root for the steps with one label, or 0 if memory is full. The path to it spells the action,
+   * the key's length and the key. The edge 0 is left for the steps of unseen actions.
+   */
+  #rootForLabel(root: number, { ordinal, key }: StepLabel): number {
+    const tree = this.#tree;
+    let node = tree.grow(root, ordinal + 1);
+    if (node !== 0) node = tree.grow(node, key.length);
+    // Beyond the end of the key, charCodeAt returns NaN, which the shifts turn into 0.
+    for (let at = 0; at < key.length && node !== 0; at += 3)
+      node = tree.grow(
+        node,
+        key.charCodeAt(at) | (key.charCodeAt(at + 1) << 8) | (key.charCodeAt(at + 2) << 16),
+      );
     return node;
   }
 

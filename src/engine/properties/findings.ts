@@ -8,6 +8,8 @@
 
 import { isTemporal } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
+import type { Basis } from "../basis.ts";
+import type { StepLabel } from "../evaluation/step-label.ts";
 import { equalWords } from "../parts/words.ts";
 import { FULL, type Full, STOP } from "../stop.ts";
 import { CONTROL, type SharedMemory } from "../store/memory.ts";
@@ -31,7 +33,13 @@ export interface Finding {
   readonly length: number;
 }
 
+/** Returns the label of each step of an action between two states; see transitions/step-labels.ts. */
+export interface LabelSource {
+  between(action: number, from: Int32Array, to: Int32Array): readonly StepLabel[];
+}
+
 export class Findings {
+  readonly #labels: LabelSource;
   readonly #model: Model;
   readonly #checks: Checks;
   readonly #memory: SharedMemory;
@@ -49,7 +57,8 @@ export class Findings {
     return 4 * Checks.count(model) + model.actions.length + 1 + (model.frontEnd?.slips.count ?? 0);
   }
 
-  constructor(model: Model, checks: Checks, memory: SharedMemory, tablesAt: number) {
+  constructor({ model, memory }: Basis, checks: Checks, labels: LabelSource, tablesAt: number) {
+    this.#labels = labels;
     const checkCount = Checks.count(model);
     this.#model = model;
     this.#checks = checks;
@@ -122,7 +131,8 @@ export class Findings {
       // The liveness search evaluates this check later. It is also evaluated now, so that an error ends the search.
       const found = this.#checks.evaluate(check, ids, ids, changed);
       if ((found & FOUND.error) !== 0) this.#note(this.#errorAt + check.ordinal);
-    } else if (check.kind === "reachable" || check.kind === "premise") {
+    } else if (check.kind === "reachable") this.checkInstances(check, check.instances, ids, ids);
+    else if (check.kind === "premise") {
       const answer = this.#checks.some(check, ids);
       if (answer !== false) this.#note((answer === true ? this.#decidedAt : this.#errorAt) + check.ordinal);
     }
@@ -170,26 +180,36 @@ export class Findings {
     return inside;
   }
 
-  /** Evaluates a step property on a non-stuttering step. If `changed` is null, no instance is skipped. */
-  checkStep(
-    check: Check,
-    action: number,
-    before: Int32Array,
-    after: Int32Array,
-    changed: Int32Array | null,
-  ): void {
-    if (check.except.has(action) || (changed === null && equalWords(before, 0, after, after.length))) return;
-    this.noteFound(check, this.#checks.evaluate(check, before, after, changed));
+  /** Evaluates all instances of a step property on a step, and records the result. */
+  checkStep(check: Check, action: number, before: Int32Array, after: Int32Array): void {
+    this.noteFound(check, this.evaluateStep(check, action, before, after));
+  }
+
+  /** Returns the FOUND bits of a step property for all steps of an action between two states; 0 if they are exempt. */
+  evaluateStep(check: Check, action: number, before: Int32Array, after: Int32Array): number {
+    if (check.except.has(action) || equalWords(before, 0, after, after.length)) return 0;
+    if (!check.seen.has(action)) return this.#checks.evaluate(check, before, after, null);
+    let found = 0;
+    for (const label of this.#labels.between(action, before, after))
+      found |= this.#checks.evaluateLabelled(check, label, before, after);
+    return found;
+  }
+
+  /** Given that `violates` is true for an action and two states, returns whether the step with this label is to blame. */
+  blames(finding: Finding, label: StepLabel | null, before: Int32Array, after: Int32Array): boolean {
+    const check = finding.check!;
+    if (label === null || !check.seen.has(label.ordinal)) return true;
+    return (this.#checks.evaluateLabelled(check, label, before, after) & bitOf(finding)) !== 0;
   }
 
   /** Whether a step, or the state after it, is a violation of the kind that `finding` describes. */
   violates(finding: Finding, action: number, before: Int32Array, after: Int32Array): boolean {
     const check = finding.check!;
-    const isExempt = check.except.has(action) || equalWords(before, 0, after, after.length);
-    if (check.kind === "step" && isExempt) return false;
-    const from = check.kind === "step" ? before : after;
-    const found = this.#checks.evaluate(check, from, after, null);
-    return (found & (finding.kind === "property-error" ? FOUND.error : FOUND.false)) !== 0;
+    const found =
+      check.kind === "step"
+        ? this.evaluateStep(check, action, before, after)
+        : this.#checks.evaluate(check, after, after, null);
+    return (found & bitOf(finding)) !== 0;
   }
 
   /** Returns the depth at which a reachability property or a premise was first seen to be true, or null. */
@@ -246,6 +266,10 @@ export class Findings {
       add(this.#actionErrorAt + ordinal, "action-error", name, null, ordinal);
     return found.sort((a, b) => order(a.length, b.length) || order(a.kind, b.kind) || order(a.name, b.name));
   }
+}
+
+function bitOf({ kind }: Finding): number {
+  return kind === "property-error" ? FOUND.error : FOUND.false;
 }
 
 function order<T extends number | string>(a: T, b: T): number {

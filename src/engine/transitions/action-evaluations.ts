@@ -19,6 +19,7 @@ import {
 } from "../evaluation/observe.ts";
 import { type PlainEvaluation, PlainEvaluations, wholeReads } from "../evaluation/plain-evaluations.ts";
 import { RefusedActions } from "../evaluation/refused-actions.ts";
+import { labelOf, type StepLabel } from "../evaluation/step-label.ts";
 import { mapped } from "../mapped.ts";
 import { PartCache } from "../parts/part-cache.ts";
 import type { PartStore } from "../parts/part-store.ts";
@@ -43,6 +44,8 @@ export interface CompiledOutcome {
   readonly fault: FaultKind | null;
   /** The argument of the action: its bindings by name, or the message. */
   readonly argument: unknown;
+  /** Null if no step property sees the action. */
+  readonly label: StepLabel | null;
 }
 
 /** Lists the writes of an outcome; see `CompiledOutcome.steps`. It allocates, so it is not for hot loops. */
@@ -381,7 +384,15 @@ export class ActionEvaluations {
         },
       );
     });
-    return { steps, wrote: all.length > 0, fault, argument: this.values.withoutProxies(action, argument) };
+    // An argument may be the proxy of a record. Encoding it here adds the record's fields to the evaluation's reads.
+    const label = labelOf(this.parts.codec, action, argument);
+    return {
+      steps,
+      wrote: all.length > 0,
+      fault,
+      label,
+      argument: this.values.withoutProxies(action, argument),
+    };
   }
 }
 

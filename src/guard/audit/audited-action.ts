@@ -2,6 +2,7 @@
 
 import { boundValue, type Instance } from "../../engine/evaluation/instances.ts";
 import type { Read } from "../../engine/evaluation/observe.ts";
+import type { StepLabel } from "../../engine/evaluation/step-label.ts";
 import { mapped } from "../../engine/mapped.ts";
 import { avalanche } from "../../engine/parts/words.ts";
 import { KEY_OF_ENTRY } from "../../engine/split/key-reads.ts";
@@ -181,6 +182,11 @@ export class AuditedAction implements AuditedEvaluation<ActionEvaluation> {
     return this.#context.parts.encodeRenamed(boundValue(given), renaming).join();
   }
 
+  /** Describes the arguments that step properties see. They must be symmetric too, not only the successors. */
+  #labelUnder(label: StepLabel | null, renaming: Renaming | null): string {
+    return label === null ? "" : `(${this.#context.parts.encodeRenamed(label.values, renaming).join()})`;
+  }
+
   #outcomesUnder(
     evaluations: readonly ActionEvaluation[],
     ids: Int32Array,
@@ -189,8 +195,8 @@ export class AuditedAction implements AuditedEvaluation<ActionEvaluation> {
     const texts = evaluations.flatMap(({ outcomes, readsOrder }) =>
       mapped(
         outcomes,
-        ({ steps, fault, argument }) =>
-          `${fault} ${this.#processUnder(argument, renaming)} ${this.#stepsUnder(steps, readsOrder, ids, renaming)}`,
+        ({ steps, fault, argument, label }) =>
+          `${fault} ${this.#processUnder(argument, renaming)}${this.#labelUnder(label, renaming)} ${this.#stepsUnder(steps, readsOrder, ids, renaming)}`,
       ),
     );
     return texts.sort().join(";");

@@ -1,6 +1,8 @@
 /** The audit's adapter for an evaluation of a property, a premise, a constraint or a final-state test. */
 
+import { decodedLabel, type StepLabel } from "../../engine/evaluation/step-label.ts";
 import { avalanche } from "../../engine/parts/words.ts";
+import { instanceOn } from "../../engine/properties/check.ts";
 import type { CheckAnswer, CheckEvaluation } from "../../engine/properties/checks.ts";
 import type { Renaming } from "../../engine/symmetry/renamings.ts";
 import { IMPURITY } from "../../spec/errors.ts";
@@ -26,6 +28,7 @@ export function auditedAnswer(
   const pattern = new NamePattern(parts);
   const places = placesOf(parts, reads, [before, after], pattern);
   pattern.addBound(instance.bound);
+  if (instance.label !== undefined) pattern.addBound(instance.label.values);
   return {
     of: model.actions.length + check.ordinal,
     name: check.kind === "final" ? `final ${check.name}` : check.name,
@@ -33,7 +36,7 @@ export function auditedAnswer(
     impurity: IMPURITY.property,
     reads,
     made: answer,
-    places: avalanche(places ^ textOf(answer).length),
+    places: avalanche(places ^ textOf(answer).length ^ (((instance.label?.ordinal ?? -1) + 1) << 8)),
     content: pattern.hash,
     save() {
       const saved = before.slice();
@@ -49,6 +52,7 @@ export function auditedAnswer(
 
   function under(renaming: Renaming): RenamedEvaluation<CheckAnswer> {
     const renamed = check.renamed.of(instance, renaming);
+    const label = labelUnder(renaming);
     const states = (): readonly [Int32Array, Int32Array] => {
       const from = renamedState(before, renaming);
       return [from, before === after ? from : canonicalizer.permute(after, renaming)];
@@ -56,30 +60,50 @@ export function auditedAnswer(
     return {
       input: () => {
         inputHash ??= inputHashOf(parts, reads, [before, after]);
-        return inputHash(renaming, avalanche((renamed?.ordinal ?? -1) + 1));
+        return inputHash(renaming, avalanche((renamed?.ordinal ?? -1) + 1) ^ hashOf(label));
       },
       make: () => {
         if (renamed === null) return null;
-        const again = checks.observe(check, renamed.bound, ...states());
+        const again = checks.observe(check, instanceOn(check, renamed, label).bound, ...states());
         return { made: again.answer, reads: again.reads };
       },
       describe: textOf,
       // A temporal property tracks each instance separately, so each instance must be symmetric by itself.
-      whole: () => (isTemporal(check.property?.kind ?? "") ? null : wholeIn(states())),
+      whole: () => (isTemporal(check.property?.kind ?? "") ? null : wholeIn(states(), label)),
     };
   }
 
+  function labelUnder(renaming: Renaming): StepLabel | null {
+    const { label } = instance;
+    return label === undefined
+      ? null
+      : decodedLabel(parts.codec, label, parts.encodeRenamed(label.values, renaming));
+  }
+
   /** Describes the combined result of all instances. For a reachable, premise or final check, one true is enough. */
-  function wholeIn(states: readonly [Int32Array, Int32Array]): Whole {
-    const evaluations = check.instances.map(({ bound }) => checks.observe(check, bound, ...states));
+  function wholeIn(states: readonly [Int32Array, Int32Array], label: StepLabel | null): Whole {
+    const evaluations = check.instances.map((one) =>
+      checks.observe(check, instanceOn(check, one, label).bound, ...states),
+    );
     const answers = new Set(evaluations.map((one) => textOf(one.answer)));
-    const isOneEnough = check.kind === "reachable" || check.kind === "premise" || check.kind === "final";
+    const isOneEnough =
+      (check.kind === "reachable" && !answers.has("error")) ||
+      check.kind === "premise" ||
+      check.kind === "final";
     const text =
       isOneEnough && answers.has("true")
         ? "true"
         : ["false", "error"].filter((one) => answers.has(one)).join();
     return { text, reads: evaluations.flatMap((one) => one.reads) };
   }
+}
+
+function hashOf(label: StepLabel | null): number {
+  if (label === null) return 0;
+  return [...label.key].reduce(
+    (hash, byte) => avalanche(hash + byte.charCodeAt(0) + 1),
+    avalanche(label.ordinal + 1),
+  );
 }
 
 function textOf(answer: CheckAnswer): string {

@@ -30,6 +30,8 @@ export class BatchChecks {
   /** The premises and temporal properties, which belong to no group. */
   #otherBits = 0;
   #stepBits = 0;
+  /** The step properties that see the arguments of some action. */
+  readonly #seeing: readonly Check[];
   /** The indexes of the successors that `#checkStates` must check. */
   #listed = new Int32Array(0);
   /** The queued cache look-ups. The next two arrays hold the group and the successor of each look-up. */
@@ -47,6 +49,7 @@ export class BatchChecks {
     this.#space = space;
     this.#checks = checks;
     this.#findings = findings;
+    this.#seeing = checks.all.filter(({ seen }) => seen.size > 0);
     this.#stateGroups = new CheckGroups(checks, ["invariant", "step", "reachable"]);
     this.#stepGroups = new CheckGroups(checks, ["step"], true);
     this.#recent = new RecentAnswers(space);
@@ -73,6 +76,7 @@ export class BatchChecks {
     if (this.#stepBits === 0) return;
     this.#checkSteps();
     this.#askWaiting(this.#stepGroups);
+    if (this.#seeing.length > 0) this.#checkSeenSteps();
   }
 
   #checkStates(): void {
@@ -114,7 +118,19 @@ export class BatchChecks {
       const { from, to } = this.#load(k);
       for (const check of this.#checks.all)
         if (check.kind === "step" && check.active && (check.bit & always) !== 0)
-          this.#findings.checkStep(check, action, from, to, null);
+          this.#findings.checkStep(check, action, from, to);
+    }
+  }
+
+  /** The skip rule does not cover these steps: a property may fail for an argument although no value that it reads changes. */
+  #checkSeenSteps(): void {
+    for (let k = 0; k < this.#space.batch.count; k++) {
+      const action = this.#space.actionOf(k);
+      for (const check of this.#seeing) {
+        if (!check.active || !check.seen.has(action)) continue;
+        const { from, to } = this.#load(k);
+        this.#findings.checkStep(check, action, from, to);
+      }
     }
   }
 

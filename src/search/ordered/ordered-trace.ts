@@ -52,7 +52,8 @@ function retraced(
   });
   const actions = steps.slice(1).map(({ actionName }) => actionName!);
   const reads =
-    supposing(() => failedProperties(stepper, { states, actions }))?.find(({ name }) => name === property)
-      ?.reads ?? [];
+    supposing(() => failedProperties(stepper, { states, actions, label: null }))?.find(
+      ({ name }) => name === property,
+    )?.reads ?? [];
   return { trace: withRelevance(trace, reads), reads };
 }

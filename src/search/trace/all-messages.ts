@@ -57,7 +57,10 @@ export function withAllMessages(
   };
   for (const { instance, outcome, to } of reduced) {
     const isSame = (step: ReplayedStep): boolean =>
-      step.instance === instance && step.outcome.fault === outcome.fault && reducesTo(step.to, to);
+      step.instance === instance &&
+      step.outcome.fault === outcome.fault &&
+      step.outcome.label?.key === outcome.label?.key &&
+      reducesTo(step.to, to);
     // A step waits for the queue that it receives from, or for an unordered link on which it calls `sendOnce`.
     const isInTheWay = ({ instance: { slot, action } }: ReplayedStep): boolean =>
       action.receive?.network.role === "channel"

@@ -14,7 +14,7 @@ import { ask, evaluateAction } from "../../engine/evaluation/evaluate-spec.ts";
 import { boundValue, type Instance, messagesFor } from "../../engine/evaluation/instances.ts";
 import { type PartAt, partsOf, type Read, Recorder } from "../../engine/evaluation/observe.ts";
 import { compareBytes } from "../../engine/parts/codec.ts";
-import type { Check } from "../../engine/properties/check.ts";
+import { type Check, instanceOn } from "../../engine/properties/check.ts";
 import type { Checks } from "../../engine/properties/checks.ts";
 import type { Finding } from "../../engine/properties/findings.ts";
 import type { ActionEvaluation, CompiledOutcome } from "../../engine/transitions/action-evaluations.ts";
@@ -128,7 +128,7 @@ function nextStep(finding: Finding, context: TraceContext, ids: Int32Array, befo
     const fault = step.outcome.fault ? 1 : 0;
     let cost: number;
     if (last) {
-      if (!context.findings.violates(finding, step.instance.action.ordinal, ids, step.to)) continue;
+      if (!violates(finding, context, ids, step)) continue;
       cost = fault;
     } else {
       const mark = context.markOf(step.to, depth + 1);
@@ -146,6 +146,13 @@ function nextStep(finding: Finding, context: TraceContext, ids: Int32Array, befo
   if (best === null)
     throw lost(context, `the trace to ${finding.name} breaks off at step ${depth} of ${finding.length}`);
   return best;
+}
+
+function violates(finding: Finding, { findings }: TraceContext, ids: Int32Array, step: Step): boolean {
+  return (
+    findings.violates(finding, step.instance.action.ordinal, ids, step.to) &&
+    findings.blames(finding, step.outcome.label, ids, step.to)
+  );
 }
 
 /** The steps of a trace so far, and the nodes that took them. */
@@ -240,8 +247,7 @@ function followed(finding: Finding, context: TraceContext, { start, steps }: Pat
     const next = sameStep(context, ids, step);
     if (next === null) return null;
     made.push(next);
-    const action = next.instance.action.ordinal;
-    if (finding.check !== null && context.findings.violates(finding, action, ids, next.to)) return made;
+    if (finding.check !== null && violates(finding, context, ids, next)) return made;
     if (!isInside(context.checks, next.to)) return null;
     ids = next.to;
   }
@@ -424,7 +430,8 @@ function why(finding: Finding, context: TraceContext, stepper: Stepper, { start,
   const stepped = check.kind === "step" && lastStep > 0;
   const before = stepped ? states[lastStep - 1] : after;
   const skipped = stepped && check.except.has(steps[lastStep - 1].instance.action.ordinal);
-  for (const asked of skipped ? [] : check.instances) {
+  for (const instance of skipped ? [] : check.instances) {
+    const asked = instanceOn(check, instance, steps.at(-1)?.outcome.label ?? null);
     const { bound } = asked;
     const { answer, reads } = context.checks.observe(check, bound, before, after);
     if (answer === true || answer instanceof Error !== (finding.kind === "property-error")) continue;

@@ -51,7 +51,8 @@ export class Marking implements Pass {
     const target = this.target!;
     const { check } = target;
     if (check === null) return;
-    const always = check.kind === "step" ? checks.irreflexiveBits : 0;
+    const irreflexive = check.kind === "step" ? checks.irreflexiveBits : 0;
+    const always = check.seen.size > 0 ? check.bit : irreflexive;
     for (let k = 0; k < space.batch.count; k++) {
       if (((space.batch.concerned[k] | always) & check.bit) === 0) continue;
       space.loadStep(k);

@@ -68,7 +68,7 @@ export class ModelSystem extends ModelSteps implements WalkedSystem<Ids> {
   }
 
   check(from: Ids, { to, offer, threw }: Step<Ids>): Checked {
-    const { model, checks } = this.engine;
+    const { model, checks, findings } = this.engine;
     const action = offer.move.kind;
     if (threw) {
       const { name } = model.actions[action];
@@ -81,7 +81,7 @@ export class ModelSystem extends ModelSteps implements WalkedSystem<Ids> {
     for (const check of this.#checks) {
       const fails =
         check.kind === "step"
-          ? !check.except.has(action) && checks.evaluate(check, from, to, null) !== 0
+          ? findings.evaluateStep(check, action, from, to) !== 0
           : this.#fails(check, to, changed);
       if (fails) return { failure: check.name };
     }
@@ -121,8 +121,11 @@ export class ModelSystem extends ModelSteps implements WalkedSystem<Ids> {
       );
     if (kind !== "reachable" || this.reached.has(name)) return false;
     const answer = checks.some(check, state);
-    if (answer === true) this.reached.add(name);
-    return answer instanceof Error;
+    if (answer !== true) return answer instanceof Error;
+    // The goal is true for one combination of its ranges, but may throw for another.
+    const throws = (checks.evaluate(check, state, state, null) & FOUND.error) !== 0;
+    if (!throws) this.reached.add(name);
+    return throws;
   }
 
   makeRoom(): void {

@@ -74,6 +74,8 @@ export interface ActionDefinition {
   readonly isStandardFault?: boolean;
   /** The parameters whose nodes take the step together. Absent if the spec does not give the option `by`. */
   readonly by?: readonly string[];
+  /** The parameters or message fields that step properties see. Absent if no property sees the action (sees.ts). */
+  readonly seenArguments?: readonly string[];
   /** The action's function. `argument` is an object of its parameters or, for a delivery, the message. */
   readonly run: (state: State, argument: unknown) => Outcome;
   /** `run` without the test whether a fault disables the action. Absent if no fault can disable it. */
@@ -112,6 +114,9 @@ export interface FairnessDefinition {
   readonly location: SourceLocation | null;
 }
 
+/** By action: the names of the parameters, or of the message's fields, that a step property sees. */
+export type Sees = Readonly<Record<string, readonly string[]>>;
+
 /** One TLA+ formula may become several definitions of different kinds, with the same name. */
 export interface PropertyDefinition {
   readonly name: string;
@@ -132,6 +137,8 @@ export interface PropertyDefinition {
   readonly exceptFaults?: readonly FaultKind[];
   /** The only actions that a step property applies to; null for all that are not in `except`. */
   readonly only: readonly string[] | null;
+  /** If set, the `bound` of `step` must come from `withStep` (sees.ts). */
+  readonly sees?: Sees;
   /** The name of the `m.feature()` that declared the property, or null. */
   readonly feature: string | null;
   /** For reachability: false if the parameters are too small to reach the goal. The property is then not checked. */

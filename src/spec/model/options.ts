@@ -4,6 +4,7 @@ import type { NetworkKind } from "../networks/index.ts";
 import type { StateView } from "../state/state.ts";
 import type { Budget } from "../state/variables.ts";
 import type { Id, IdSet } from "../values/ids.ts";
+import type { Sees } from "./definitions.ts";
 import type { OneOfEach, Ranges } from "./ranges.ts";
 
 type Fields<T> = T extends ImmutableRecord<infer F extends object> ? keyof F & string : keyof T & string;
@@ -58,19 +59,24 @@ export interface PremiseOptions<R extends Ranges> extends InvariantOptions {
   readonly premise?: (state: StateView, bound: OneOfEach<R>) => boolean;
 }
 
-export interface StepOptions extends InvariantOptions {
+export interface StepOptions<S extends Sees = Sees> extends InvariantOptions {
   /** The names of actions whose steps are exempt from the property. */
   readonly except?: readonly string[];
   /** Also exempts every action of these kinds of fault, whatever its name. */
   readonly exceptFaults?: readonly FaultKind[];
   /** The names of the only actions whose steps the property applies to. */
   readonly only?: readonly string[];
+  /**
+   * Lists actions and their arguments, as in `{ Restart: ["i"] }`. Each action becomes a parameter of the test: it holds
+   * these arguments on a step of the action, and null on other steps. A delivery's arguments are its message's fields.
+   */
+  readonly sees?: S;
 }
 
-export interface ReachableOptions extends InvariantOptions {
+export type ReachableOptions = InvariantOptions & {
   /** False if the parameters are too small to reach such a state. The property is then listed as not checked. */
   readonly expected?: boolean;
-}
+};
 
 export interface FairnessOptions {
   /**

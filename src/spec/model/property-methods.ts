@@ -9,9 +9,12 @@ import type { StateView } from "../state/state.ts";
 import { Declarations, expectDeclaring } from "./declarations.ts";
 import { addProperty } from "./declare-properties.ts";
 import { checkDeclaration } from "./declared.ts";
-import type { PropertyDefinition, TemporalKind } from "./definitions.ts";
+import type { PropertyDefinition, Sees, TemporalKind } from "./definitions.ts";
 import type { InvariantOptions, PremiseOptions, ReachableOptions, StepOptions } from "./options.ts";
 import type { OneOfEach, Ranges } from "./ranges.ts";
+import { checkSees, type SeenArguments } from "./sees.ts";
+
+type SeesNothing = Record<never, never>;
 
 export class PropertyMethods extends Declarations {
   /** Declares a test that must hold in every reachable state, for every combination of the ranges, if any. */
@@ -41,34 +44,49 @@ export class PropertyMethods extends Declarations {
   }
 
   /** Declares a test that must hold on every step that changes any part of the state. */
-  stepProperty(
+  stepProperty<const S extends Sees = SeesNothing, Seen extends SeenArguments<S> = SeenArguments<S>>(
     name: string,
-    test: (before: StateView, after: StateView) => boolean,
-    options?: StepOptions,
+    test: (before: StateView, after: StateView, seen: Seen) => boolean,
+    options?: StepOptions<S>,
   ): void;
-  stepProperty<R extends Ranges>(
+  stepProperty<
+    R extends Ranges,
+    const S extends Sees = SeesNothing,
+    Seen extends SeenArguments<S> = SeenArguments<S>,
+  >(
     name: string,
     ranges: R,
-    test: (before: StateView, after: StateView, bound: OneOfEach<R>) => boolean,
-    options?: StepOptions,
+    test: (before: StateView, after: StateView, bound: OneOfEach<R> & Seen) => boolean,
+    options?: StepOptions<S>,
   ): void;
   stepProperty(name: string, ...rest: readonly unknown[]): void {
     const [ranges, step, options] = withRanges<[PropertyDefinition["step"], StepOptions?]>(rest);
-    const known = ["except", "exceptFaults", "only", "meaning"];
+    const known = ["except", "exceptFaults", "only", "sees", "meaning"];
     checkDeclaration({ method: "stepProperty", name, run: step, options, known });
     if (options?.except !== undefined && options.only !== undefined)
       throw new SpecError(`${name}: the option "except" cannot be combined with "only"; remove one`);
     const exceptFaults = [options?.exceptFaults ?? []].flat();
     for (const kind of exceptFaults) checkFaultKind(name, kind);
     const steps = { exceptFaults, except: options?.except ?? [], only: options?.only ?? null };
-    addProperty(this, { name, kind: "step", step, ...steps }, ranges, options);
+    const sees = options?.sees;
+    if (sees !== undefined) checkSees(name, sees, Object.keys(ranges));
+    addProperty(this, { name, kind: "step", step, ...steps, ...(sees && { sees }) }, ranges, options);
   }
 
-  /** Declares a test that must hold in at least one reachable state. */
-  reachable(name: string, test: (state: StateView) => boolean, options?: ReachableOptions): void {
+  /** Declares a test that must hold in at least one reachable state, for at least one combination of any ranges. */
+  reachable<R extends Ranges>(
+    name: string,
+    ranges: R,
+    test: (state: StateView, bound: OneOfEach<R>) => boolean,
+    options?: ReachableOptions,
+  ): void;
+  // This form is last, so that `Parameters<Model["reachable"]>` refers to it.
+  reachable(name: string, test: (state: StateView) => boolean, options?: ReachableOptions): void;
+  reachable(name: string, ...rest: readonly unknown[]): void {
+    const [ranges, test, options] = withRanges<[Test, ReachableOptions?]>(rest);
     checkDeclaration({ method: "reachable", name, run: test, options, known: ["expected", "meaning"] });
     const expected = options?.expected ?? true;
-    addProperty(this, { name, kind: "reachable", test, expected }, {}, options);
+    addProperty(this, { name, kind: "reachable", test, expected }, ranges, options);
   }
 
   /** Declares that `test` becomes true in every fair behaviour (see `fair`), for every combination of any ranges. */

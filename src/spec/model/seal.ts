@@ -1,4 +1,5 @@
 /** Completes a model after the spec's model function has returned, and runs the checks that need all declarations. */
+
 import { isRecord } from "immutable";
 import { didYouMean } from "../did-you-mean.ts";
 import { SpecError } from "../errors.ts";
@@ -11,6 +12,7 @@ import { noteDeclaring } from "../values/unordered.ts";
 import type { Declarations } from "./declarations.ts";
 import { receiverVariables } from "./declare-actions.ts";
 import { isTemporal, type PropertyDefinition } from "./definitions.ts";
+import { applySees } from "./sees.ts";
 
 /** The search stores the ordinal of an action in 16 bits. */
 const ACTIONS_MAX = 65_536;
@@ -48,6 +50,7 @@ export function seal(model: Declarations): void {
   for (const [at, property] of model.properties.entries())
     if (property.only !== null || property.exceptFaults?.length)
       model.properties[at] = { ...property, except: exemptActions(model, property) };
+  applySees(model);
   checkReductions(model);
   checkFairness(model);
   building.isOver = true;

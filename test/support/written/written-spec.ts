@@ -31,6 +31,16 @@ const scopeOf = (names: readonly Name[]): Scope => {
   return { ...NOTHING, own: nodes, nodes, values, clients: named("clients"), held: ["null", ...values] };
 };
 
+/** For some faults: the action, and an argument that is a node. */
+const FAULT_ARGUMENTS: Readonly<Record<string, [string, string]>> = {
+  crash: ["Crash", "i"],
+  restart: ["Restart", "i"],
+  powerLoss: ["LosePower", "i"],
+  isolation: ["Isolate", "i"],
+  pause: ["Pause", "i"],
+  loss: ["Lose", "to"],
+};
+
 class Writer {
   readonly #dice: Dice;
   readonly #design: Design;
@@ -41,6 +51,8 @@ class Writer {
   readonly #isHindered: boolean;
   /** Actions that are no faults. */
   readonly #names: string[] = [];
+  /** Actions, faults included, each with one of its arguments that is a node. */
+  readonly #nodeArguments: [action: string, argument: string][] = [];
 
   constructor(seed: number) {
     const dice = new Dice(seed);
@@ -105,6 +117,8 @@ class Writer {
         ...this.#deliveries(),
         ...this.#properties(),
         ...(this.#dice.chance(1, 2) ? this.#temporal() : []),
+        // Such properties often switch `m.ignore` off.
+        ...(this.#ignores && this.#dice.chance(2, 3) ? [] : [this.#seeing("Sees0"), this.#seeing("Sees1")]),
       ].map((line) => `    ${line}`),
       "  },",
       "});",
@@ -170,6 +184,7 @@ class Writer {
       const computing = computed.length > 0 ? " { k: (s, { i }) => s.get(server, i).seen }," : "";
       const isFault = dice.chance(1, 10);
       const name = `Act${n}`;
+      for (const node of [...scope.nodes, ...computed]) this.#nodeArguments.push([name, node]);
       if (!isFault) this.#names.push(name);
       const options = [...(together ? ['by: ["i", "j"]'] : []), ...(isFault ? ["fault: true"] : [])];
       return [
@@ -200,6 +215,7 @@ class Writer {
     const lines: string[] = [];
     for (const type of dice.chance(1, 4) ? [""] : ["A", "B"]) {
       this.#names.push(`Take${type}`);
+      this.#nodeArguments.push([`Take${type}`, "from"], [`Take${type}`, "to"]);
       lines.push(
         `m.receive("Take${type}", net, ${type === "" ? "" : `"${type}", `}(s, { type, from, to, term, held }) => {`,
         ...(this.#ignores ? ["  if (isOld(s.get(server, to), { type, from, term })) return s;"] : []),
@@ -244,10 +260,28 @@ class Writer {
     }
     const some = (most: number): string =>
       `(s) => nodes.some((i) => ${this.#tests({ ...scopeOf(["i"]), isProperty: true }, most)})`;
-    for (let n = 0; n < 2; n++) lines.push(`m.reachable("Reach${n}", ${some(3)});`);
+    lines.push(`m.reachable("Reach0", ${some(3)});`);
+    const goal = this.#tests({ ...scopeOf(["i"]), isProperty: true }, 3);
+    lines.push(`m.reachable("Reach1", { i: nodes }, (s, { i }) => ${goal});`);
     if (dice.chance(1, 5)) lines.push(`m.constraint("Inside", (s) => !(${some(3)})(s));`);
     if (dice.chance(1, 2)) lines.push(`m.final("Final", ${some(1)});`);
     return lines;
+  }
+
+  /** A step property about a node i, and the node j that is an argument of one of two actions. */
+  #seeing(name: string): string {
+    const dice = this.#dice;
+    const faults = Object.entries(FAULT_ARGUMENTS).filter(([fault]) => this.#budgets.includes(fault));
+    const others = faults.length > 0 ? faults.map(([, seen]) => seen) : this.#nodeArguments;
+    const seen = [...new Map([dice.one(this.#nodeArguments), dice.one(others)])];
+    const sees = listed(seen.map(([action, argument]) => `${action}: ["${argument}"]`));
+    const node = seen.map(([action, argument]) => `${action}?.${argument}`).join(" ?? ");
+    const about = (...names: Name[]): Scope => ({ ...scopeOf(names), isProperty: true });
+    const claim = dice.chance(1, 2)
+      ? `j === i || ((seen) => seen(before) === seen(after))((s) => ${amount(dice, this.#design, about("i"))})`
+      : `j === null || !(((s) => ${this.#test(about("j"))})(before) && ((s) => ${this.#test(about("i", "j"))})(after))`;
+    const given = listed(["i", ...seen.map(([action]) => action)]);
+    return `m.stepProperty("${name}", { i: nodes }, (before, after, ${given}) => ((j) => ${claim})(${node} ?? null), { sees: ${sees} });`;
   }
 
   #temporal(): string[] {
@@ -285,7 +319,8 @@ const IDLE = [
 
 /**
  * A variant of a spec with more deliveries that do nothing: once with `m.ignore(network)` for each network that allows it, and
- * once with no `m.ignore`. Most variants lose their reads of the network, which would switch `m.ignore` off.
+ * once with no `m.ignore`. Most variants lose their reads of the network and their `sees`, which would
+ * switch `m.ignore` off.
  */
 export function withAndWithoutLearning(text: string, seed: number): Record<"learning" | "keeping", string> {
   const added = [
@@ -293,7 +328,7 @@ export function withAndWithoutLearning(text: string, seed: number): Record<"lear
     '  ["A", "B"].map((type) => ({ type, from: i, to, term: 0, held: null })))));',
     'm.action("Advance", { i: nodes }, (s, { i }) => s.get(server, i).phase === 0 && s.update(server, i, (me) => me.set("phase", 1)));',
   ];
-  const varied = text
+  const varied = (seed % 4 === 1 ? text : text.replaceAll(/^.*\{ sees: .*\n/gm, ""))
     .replace(/^ *m\.ignore\(.*\n/m, "")
     .replace(/^ *m\.action\(/m, `${added.map((line) => `    ${line}\n`).join("")}$&`)
     .replace(

@@ -1,0 +1,37 @@
+/** `m.reachable` with ranges. */
+import { expect, test } from "vitest";
+import { reachedAt } from "../../src/walk/evaluate.ts";
+import { Stepper } from "../../src/walk/stepper.ts";
+import { explore, modelOf } from "../support/engine.ts";
+
+function modelWith(range: readonly number[], isGoal = (level: number, n: number): boolean => level === n) {
+  return modelOf((m) => {
+    const nodes = m.scalarset("node", 3);
+    const level = m.perNode("level", nodes, 0);
+    m.action("Raise", { i: nodes }, (s, { i }) => s.set(level, i, Math.min(2, s.get(level, i) + 1)));
+    m.reachable("Goal", { i: nodes, n: range }, (s, { i, n }) => isGoal(s.get(level, i), n));
+  });
+}
+
+test.each([
+  [[7, 2], "reached"],
+  [[7, 8], "unreached"],
+  [[], "unreached"],
+])("a goal over %j is %s", (range, verdict) => {
+  expect(explore(modelWith(range)).properties).toMatchObject([{ name: "Goal", verdict }]);
+});
+
+test.each([0, 1])("an error at depth %i is reported, although another combination is true there", (depth) => {
+  const model = modelWith([1, 2], (level, n) => {
+    if (level === depth && n === 2) throw new Error("wrong");
+    return level === depth;
+  });
+  expect(explore(model).violations).toMatchObject([{ kind: "property-error", message: "wrong" }]);
+});
+
+test("the stepper needs one true combination, and names the goal once", () => {
+  const stepper = new Stepper(modelWith([7, 0]));
+  const states = stepper.initialStates();
+  expect(stepper.isTrue(stepper.model.properties[0], states[0])).toBe(true);
+  expect(reachedAt(stepper, { states })).toEqual(["Goal"]);
+});
