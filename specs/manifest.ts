@@ -8,6 +8,7 @@
  */
 import type { RecordedCheck } from "dscheck";
 import { classicChecks } from "./manifest/classic.ts";
+import { plainChecks } from "./manifest/plain.ts";
 import { protocolChecks } from "./manifest/protocols.ts";
 import { raftChecks } from "./manifest/raft.ts";
 import { moduleChecks } from "./manifest/raft-modules.ts";
@@ -30,6 +31,7 @@ const checks: readonly RecordedCheck[] = [
   ...livenessChecks,
   ...systems,
   ...protocolChecks,
+  ...plainChecks,
 ];
 
 export default checks;

@@ -71,7 +71,7 @@ export const OPTIONS: Readonly<Record<string, Flag>> = {
   pattern: {
     of: ["init"],
     value: "ID",
-    help: "create the project from this example of a fault-tolerance pattern; to list the patterns, run dscheck bugs",
+    help: "create the project from raft, zab, or an example of a fault-tolerance pattern; to list the patterns, run dscheck bugs",
   },
   format: {
     of: COMMANDS.filter((command) => command !== "init" && command !== "repl"),

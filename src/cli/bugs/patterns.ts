@@ -1,6 +1,5 @@
 /** Reads the catalogue of fault-tolerance patterns (specs/patterns), each with a summary and its recorded runs. */
 
-import { wrongOption } from "../../check/errors.ts";
 import { loadDefaultExport } from "../../check/load/load-spec.ts";
 import { inSpecs } from "../../check/packaged.ts";
 import type { BugRun } from "./registry.ts";
@@ -25,12 +24,4 @@ export interface Pattern {
 
 export async function readPatterns(): Promise<readonly Pattern[]> {
   return (await loadDefaultExport(inSpecs("patterns/index.ts"))) as readonly Pattern[];
-}
-
-export async function findPattern(id: string): Promise<Pattern> {
-  const patterns = await readPatterns();
-  const found = patterns.find((pattern) => pattern.id === id.toLowerCase());
-  if (found !== undefined) return found;
-  const ids = patterns.map((pattern) => pattern.id).join(", ");
-  throw wrongOption(`--pattern ${id}: unknown pattern; choose one of ${ids}`);
 }

@@ -48,8 +48,9 @@ export async function initCommand({ spec: given, values }: Arguments): Promise<n
     });
   const steps = installSteps(project, dscheck, written, isAdded);
   const { lockFile, run } = project.manager;
+  const purpose = start.isCorrect === true ? "check the spec" : "find a counterexample";
   if (written.some(({ path }) => path === start.spec))
-    steps.push([`${run} dscheck ${start.firstCheck.map(shellWord).join(" ")}`, "find a counterexample"]);
+    steps.push([`${run} dscheck ${start.firstCheck.map(shellWord).join(" ")}`, purpose]);
   steps.push([`${run} dscheck ci`, "run all checks in dscheck.config.ts"]);
   const wrote = written.map(({ path, what }) => [path, what]);
   const kept = left.map(({ path, lacks }) => [path, lacks ?? "no change needed"]);

@@ -2,11 +2,12 @@
 
 import { readFileSync } from "node:fs";
 import { posix } from "node:path";
+import { wrongOption } from "../../check/errors.ts";
 import { optionWords, parameterWords } from "../../check/options/option-table.ts";
 import { SPECS } from "../../check/packaged.ts";
 import { literal } from "../../report/formats/vitest.ts";
 import type { Itf } from "../../walk/trace.ts";
-import { findPattern, type Pattern, type PatternRun } from "../bugs/patterns.ts";
+import { type Pattern, type PatternRun, readPatterns } from "../bugs/patterns.ts";
 
 export interface Start {
   /** The path of the spec in the project. */
@@ -15,8 +16,10 @@ export interface Start {
   readonly files: readonly { readonly path: string; readonly text: string; readonly what: string }[];
   /** The text of dscheck.config.ts. */
   readonly config: string;
-  /** The arguments of a check that prints a counterexample. */
+  /** The arguments of the check to run first. */
   readonly firstCheck: readonly string[];
+  /** Set if that check holds. Otherwise it prints a counterexample. */
+  readonly isCorrect?: boolean;
 }
 
 const SPEC = "specs/lock-service.ts";
@@ -26,8 +29,34 @@ const STRICT_TYPES = `  // A likely type error, such as a misspelt field, fails 
 
 const packaged = (file: string): string => readFileSync(new URL(file, SPECS), "utf8");
 
+type Example = Pick<Pattern, "id" | "name" | "spec" | "runs">;
+
+const HOLDS = { expect: "holds", steps: null };
+
+/** The protocols in specs/plain. `--pattern` accepts them too, although they show no bug. */
+const PROTOCOLS: readonly Example[] = [
+  {
+    id: "raft",
+    name: "Raft in one file",
+    spec: "plain/raft.ts",
+    runs: [
+      { shows: "three servers, two elections and two requests", parameters: {}, ...HOLDS },
+      { shows: "a server restarts", parameters: { requests: 1, restart: 1 }, ...HOLDS },
+    ],
+  },
+  {
+    id: "zab",
+    name: "Zab in one file",
+    spec: "plain/zab.ts",
+    runs: [
+      { shows: "three servers, one request and one lost connection", parameters: {}, ...HOLDS },
+      { shows: "a server restarts", parameters: { disconnect: 0, restart: 1 }, ...HOLDS },
+    ],
+  },
+];
+
 export async function startOf(patternId: string | undefined): Promise<Start> {
-  if (patternId !== undefined) return fromPattern(await findPattern(patternId));
+  if (patternId !== undefined) return fromPattern(await findExample(patternId));
   const file = {
     path: SPEC,
     text: packaged("first/lock-service.ts"),
@@ -36,7 +65,15 @@ export async function startOf(patternId: string | undefined): Promise<Start> {
   return { spec: SPEC, files: [file], config: CONFIG, firstCheck: [SPEC] };
 }
 
-function fromPattern(pattern: Pattern): Start {
+async function findExample(id: string): Promise<Example> {
+  const examples = [...(await readPatterns()), ...PROTOCOLS];
+  const found = examples.find((example) => example.id === id.toLowerCase());
+  if (found !== undefined) return found;
+  const ids = examples.map((example) => example.id).join(", ");
+  throw wrongOption(`--pattern ${id}: unknown pattern; choose one of ${ids}`);
+}
+
+function fromPattern(pattern: Example): Start {
   const pathOf = (file: string): string =>
     posix.join("specs", posix.relative(posix.dirname(pattern.spec), file));
   const spec = pathOf(pattern.spec);
@@ -55,13 +92,13 @@ ${STRICT_TYPES}
 ${pattern.runs.map((run) => checkText(spec, run)).join("")}  ],
 });
 `;
-  const { parameters, properties } = pattern.runs[0];
+  const { parameters, properties, steps } = pattern.runs[0];
   const firstCheck = [
     spec,
     ...parameterWords(Object.entries(parameters).map(([name, value]) => ({ name, value, by: "set" }))),
     ...(properties === undefined ? [] : optionWords({ properties })),
   ];
-  return { spec, files, config, firstCheck };
+  return { spec, files, config, firstCheck, isCorrect: steps === null };
 }
 
 /** Returns a packaged file and all files that it imports by relative path, transitively. */

@@ -1,0 +1,17 @@
+/** Recorded checks of Raft and Zab in one file. Their counts must equal those of raft.ts and zab.ts. */
+import type { RecordedCheck } from "dscheck";
+
+export const plainChecks: readonly RecordedCheck[] = [
+  {
+    spec: "plain/raft.ts",
+    counts: { distinct: 3449, generated: 9972, depth: 23 },
+    origin: "recorded",
+    source: "the counts of raft.ts",
+  },
+  {
+    spec: "plain/zab.ts",
+    counts: { distinct: 2558, generated: 5532, depth: 27 },
+    origin: "recorded",
+    source: "the counts of zab.ts",
+  },
+];

@@ -1,0 +1,74 @@
+/** The specs in specs/plain have the states of the full specs, their guarantees can fail, and they start a project. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, expect, test } from "vitest";
+import type { CheckReport } from "../../src/report/formats/json.ts";
+import { dscheck, ROOT, Scratch } from "../cli/binary.ts";
+import { fullTest, inFullForm } from "../support/full.ts";
+
+const scratch = new Scratch();
+afterAll(() => scratch.remove());
+
+const textOf = (protocol: string): string => readFileSync(join(ROOT, `specs/plain/${protocol}.ts`), "utf8");
+
+function checked(file: string, options: string): CheckReport {
+  return JSON.parse(dscheck([file, ...options.split(" "), "--workers", "1", "--format", "json"]).stdout);
+}
+
+test.each([
+  ["raft", "--set requests=1 --faults restart=1"],
+  ["zab", "--faults disconnect=0,restart=1"],
+  ...inFullForm([
+    ["raft", "--nodes 4 --set requests=1"],
+    ["raft", "--set maxElections=3"],
+    ["raft", "--nodes 2 --faults crash=1,restart=1,duplication=1"],
+    ["raft", "--set requests=1 --faults loss=1,partition=1"],
+    ["zab", "--nodes 4"],
+    ["zab", "--set requests=2 --faults disconnect=2"],
+    ["zab", "--nodes 2 --faults crash=1,restart=1,partition=1"],
+  ]),
+])("plain %s has the counts of the full spec with %s", (protocol, options) => {
+  const plain = checked(`specs/plain/${protocol}.ts`, options);
+  const full = checked(`specs/${protocol}.ts`, `${options} --no-properties`);
+  expect([plain.error, plain.verdict, plain.warnings]).toEqual([null, "holds-within", []]);
+  expect(plain.levels).toEqual(full.levels);
+  expect(plain.states.generated).toBe(full.states.generated);
+});
+
+test.each(["raft", "zab"])("plain %s imports only dscheck and immutable", (protocol) => {
+  expect(textOf(protocol).match(/(?<= from ")[^"]+/g)).toEqual(["dscheck", "immutable"]);
+});
+
+fullTest.each([
+  ["raft", "ElectionSafety", "votesGranted.size < nodes.majority", "votesGranted.size < 1"],
+  ["raft", "LeaderAppendOnly", "me.log.push(me.currentTerm)", "List([me.currentTerm])"],
+  [
+    "raft",
+    "LogMatching",
+    "if (termAt(me.log, prevLogIndex) !== prevLogTerm)",
+    "if (me.log.size < prevLogIndex)",
+  ],
+  ["raft", "LeaderCompleteness", " || !isUpToDate", ""],
+  ["raft", "StateMachineSafety", " || !isUpToDate", ""],
+  ["zab", "OneLeaderPerEpoch", "highestEpoch + 1", "1"],
+  ["zab", "PrimaryIntegrity", "history: bestOffer.history, ", ""],
+  ["zab", "TotalOrderAndAgreement", "history: bestOffer.history, ", ""],
+])("a mistake in plain %s violates %s", (protocol, property, right, wrong) => {
+  const file = scratch.write("mistake.ts", textOf(protocol).replace(right, wrong));
+  const bounds = protocol === "raft" ? "--set requests=3" : "--set requests=2";
+  expect(checked(file, `${bounds} --property ${property}`).violations[0]?.property).toBe(property);
+});
+
+test.each(["raft", ...inFullForm(["zab"])])("init copies plain %s", (protocol) => {
+  const { stdout } = dscheck(["init", protocol, "--pattern", protocol], scratch.directory);
+  expect(stdout).toMatch(new RegExp(`npx dscheck specs/${protocol}.ts +check the spec`));
+  expect(readFileSync(join(scratch.directory, protocol, `specs/${protocol}.ts`), "utf8")).toBe(
+    textOf(protocol),
+  );
+});
+
+fullTest.each(["raft", "zab"])("the checks that init writes for %s pass", (protocol) => {
+  dscheck(["init", protocol, "--pattern", protocol], scratch.directory);
+  const { code, stdout } = dscheck(["ci", "--workers", "1"], join(scratch.directory, protocol));
+  expect(code, stdout).toBe(0);
+});
