@@ -2,11 +2,14 @@
 import "./cause-api.ts";
 import { REDUCTIONS as RAFT_REDUCTIONS } from "../specs/raft/reductions.ts";
 import { REDUCTIONS as ZAB_REDUCTIONS } from "../specs/zab/reductions.ts";
+import { firstDifference, hasSameReductions } from "../src/check/compare/first-difference.ts";
 import { evaluateAction } from "../src/engine/evaluation/evaluate-spec.ts";
 import { messagesFor, productOf } from "../src/engine/evaluation/instances.ts";
+import { comparisonSentences } from "../src/report/difference.ts";
 import type { ReportedViolation } from "../src/report/formats/json.ts";
 import { storyOf } from "../src/report/story.ts";
 import type { Spec } from "../src/spec/define-spec.ts";
+import { SpecError } from "../src/spec/errors.ts";
 import { SENDING } from "../src/spec/state/state-variable.ts";
 import { causesOf, type Failure } from "../src/walk/causes.ts";
 import { withCauses } from "../src/walk/ranking.ts";
@@ -63,6 +66,35 @@ export async function scoreOf(subject: Subject, reported: ReportedViolation): Pr
     named: numbers.filter((step) => new RegExp(`step ${step}\\b`, "i").test(story.join(" "))),
     latest: numbers.slice(made.length - marked.length),
   };
+}
+
+/** Returns the step that the comparison with the repaired spec names, and its sentences; null if it names none. */
+export async function namedDifference(
+  subject: Subject,
+  reported: ReportedViolation,
+): Promise<{ step: number; text: string } | null> {
+  const spec = await specAt(subject.spec);
+  const stepper = new Stepper(spec.instantiate(spec.resolve(subject.parameters)));
+  const made = replayed(stepper, reported);
+  if (made.length === 0) return null;
+  const trace = [null, ...made].map((one, at) => traceStep(stepper, at, one, one?.parts ?? made[0].from));
+  const failing = { reductions: stepper.model.reductions, reductionsOff: [...stepper.model.reductionsOff] };
+  try {
+    const repaired = spec.instantiate(
+      spec.resolve({ ...subject.parameters, ...subject.repair }),
+      failing.reductionsOff,
+    );
+    const found = hasSameReductions(repaired, failing) ? firstDifference(repaired, trace) : null;
+    if (found === null) return null;
+    return {
+      step: found.step,
+      text: comparisonSentences({ version: "the repair", ...found }, trace).join(" "),
+    };
+  } catch (error) {
+    // The repaired spec refuses these parameters, or cannot take the steps of m.startAfter.
+    if (error instanceof SpecError) return null;
+    throw error;
+  }
 }
 
 function replayed(stepper: Stepper, { trace }: ReportedViolation): Successor[] {

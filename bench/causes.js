@@ -1,6 +1,7 @@
 // @ts-check
 /**
- * Measures whether the marked steps of a counterexample include the step that was wrong.
+ * Measures whether the marked steps of a counterexample include the step that was wrong. The table shows the analysis
+ * that needs no repaired spec. The lines below it count the bugs for which the comparison with that spec names a step.
  *
  *   node bench/causes.js                  all bugs that have a repaired spec; needs `npm run build`
  *   node bench/causes.js --only zab       the bugs whose name matches this regular expression
@@ -26,6 +27,7 @@ import { build } from "esbuild";
 /** @typedef {import("./cause-subjects.ts").Subject} Subject */
 /** @typedef {import("./cause-scores.ts").Score} Score */
 /** @typedef {typeof import("./cause-subjects.ts") & typeof import("./cause-scores.ts")} Sources */
+/** @typedef {{ name: string, step: number | undefined, wrong: readonly number[] | null }} Compared */
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
 const SECONDS_MAX = 10;
@@ -127,6 +129,18 @@ ${" ".repeat(30)}bugs${"     hit steps".repeat(4)}`);
   printRow("all", scores);
 }
 
+/** @param {readonly Compared[]} all */
+function printCompared(all) {
+  const unnamed = all.filter(({ step }) => step === undefined);
+  const disputed = all.filter(({ step, wrong }) => step !== undefined && wrong?.includes(step) === false);
+  const names = (/** @type {Compared[]} */ some) =>
+    `(${some.length}): ${some.map(({ name }) => name).join("; ")}`;
+  console.log(`
+The comparison with the repaired spec names a step for ${all.length - unnamed.length} of ${all.length} bugs.
+no step is named ${names(unnamed)}
+the named step is not among the wrong steps ${names(disputed)}`);
+}
+
 /** @param {Subject} subject */
 function isSeeded({ set }) {
   return set !== "held out: published";
@@ -142,15 +156,26 @@ async function main(directory) {
     },
   });
   mkdirSync(given.cache, { recursive: true });
-  const { subjects, scoreOf } = await loadSources(directory);
+  const { subjects, scoreOf, namedDifference } = await loadSources(directory);
   /** @type {(Subject & Score)[]} */
   const scores = [];
   /** @type {Map<string, string[]>} */
   const excluded = new Map();
+  /** @type {Compared[]} */
+  const compared = [];
   for (const subject of await subjects()) {
     if (!new RegExp(given.only).test(`${subject.set} ${subject.name}`)) continue;
     const violation = subject.seconds > SECONDS_MAX ? null : violationOf(subject, given.cache);
     const score = violation === null ? `takes over ${SECONDS_MAX} s` : await scoreOf(subject, violation);
+    if (violation !== null) {
+      const named = await namedDifference(subject, violation);
+      compared.push({
+        name: subject.name,
+        step: named?.step,
+        wrong: typeof score === "string" ? null : score.wrong,
+      });
+      if (given.verbose && named !== null) console.log(`diff ${subject.name}: ${named.text}`);
+    }
     if (typeof score === "string") {
       excluded.set(score, [...(excluded.get(score) ?? []), subject.name]);
       continue;
@@ -165,6 +190,7 @@ async function main(directory) {
     if (given.verbose) console.log(`     ${story.join(" ")}`);
   }
   printTable(scores);
+  printCompared(compared);
   for (const [reason, names] of excluded)
     console.log(`\nexcluded, ${reason} (${names.length}): ${names.join("; ")}`);
   const { hits, share } = rates(scores.filter(isSeeded), "marked");

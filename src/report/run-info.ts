@@ -106,6 +106,8 @@ export interface RunInfo {
   } | null;
   /** The properties that each reduction depends on (`m.restsOn`); absent if the spec has no reductions. */
   readonly reductions?: readonly { readonly name: string; readonly restsOn: readonly string[] }[];
+  /** The reductions for which `m.reduces` returned false; absent if there are none. */
+  readonly reductionsOff?: readonly string[];
   /** The assumptions that are known before the search, such as those of `m.assume`; absent if there are none. */
   readonly assumed?: readonly string[];
   readonly trustsSymmetry?: true;

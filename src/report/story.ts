@@ -1,9 +1,11 @@
 /**
  * Summarizes a counterexample in a few sentences, for readers who do not know the spec. Each sentence states one of
- * the highest-ranked causes (walk/ranking.ts): a step, what it did, and which later step depended on that.
+ * the highest-ranked causes (walk/ranking.ts): a step, what it did, and which later step depended on that. If a
+ * correct version of the spec is known, the summary begins with the first step that differs from it.
  */
 import { type Cause, type Effect, OPERATIONS, type TraceMessage, type Violation } from "../walk/trace.ts";
 import { changesOf, isSetChange } from "./changes.ts";
+import { comparisonSentences } from "./difference.ts";
 import { format, formatMessage, recordFields } from "./itf.ts";
 import { lassoSentences } from "./lasso.ts";
 import { listed } from "./layout.ts";
@@ -18,21 +20,32 @@ const VALUE_LENGTH_MAX = 45;
 
 /** Returns the sentences of the summary; none if the causes are unknown. A lasso is described by lasso.ts. */
 export function storyOf(violation: Violation, run: Partial<RunInfo>): string[] {
+  const { comparison, trace } = violation;
+  if (comparison === undefined) return causeSentences(violation, run, []);
+  const compared = comparisonSentences(comparison, trace);
+  return "failure" in comparison
+    ? [...causeSentences(violation, run, []), ...compared]
+    : [...compared, ...causeSentences(violation, run, compared)];
+}
+
+/** Returns the sentences that follow `opening`. */
+function causeSentences(violation: Violation, run: Partial<RunInfo>, opening: readonly string[]): string[] {
   const { ending, property, instance, trace } = violation;
   if (ending !== undefined) {
     const kind = run.declared?.properties.find(({ name }) => name === property)?.kind;
     return kind === undefined ? [] : lassoSentences(`${property}${instance}`, kind, ending, trace.length - 1);
   }
   if (violation.isCutShort === true) return ["The run ended before the cause was found."];
-  const summary = inNotation(run, () => summaryOf(violation));
+  const summary = inNotation(run, () => summaryOf(violation, opening));
   // The reader may not know a standard fault, so describe the first one that is marked.
-  const fault = summary.length === 0 ? undefined : trace.find((step) => step.fault && step.relevant);
+  const fault =
+    summary.length + opening.length === 0 ? undefined : trace.find((step) => step.fault && step.relevant);
   const meaning = run.declared?.actions.find(({ name }) => name === fault?.actionName)?.meaning;
   return meaning ? [...summary, `Step ${fault!.step} is a fault: ${meaning.replace(/\.$/, "")}.`] : summary;
 }
 
 /** States as many causes as fit, chosen by rank. The first is a cause of the failure itself, and the latest. */
-function summaryOf({ property, trace, reads, causes = [] }: Violation): string[] {
+function summaryOf({ property, trace, reads, causes = [] }: Violation, opening: readonly string[]): string[] {
   const impossible = trace.flatMap(({ step, operations = [] }) =>
     operations
       .filter((event) => event.property === property && event.possible)
@@ -47,13 +60,15 @@ function summaryOf({ property, trace, reads, causes = [] }: Violation): string[]
     .filter(({ rank, what }) => rank && what !== OPERATIONS)
     .sort((a, b) => a.rank! - b.rank!);
   const told = (some: readonly Cause[]) => [...impossible, ...sentencesOf(trace, some, causes), ...written];
+  const fits = (some: readonly Cause[]) => [...opening, ...told(some)].join(" ").length <= STORY_LENGTH_MAX;
   let chosen = ranked.slice(0, 1);
+  if (opening.length > 0 && !fits(chosen)) return impossible;
   for (const cause of ranked.slice(1)) {
     // That a message was delivered says little, unless the summary already mentions its receiver.
     const isMentioned = chosen.some(({ step, by }) => step === cause.by || by === cause.by);
     if (cause.message !== undefined && !isMentioned) continue;
     const more = [...chosen, cause].sort((a, b) => b.step - a.step);
-    if (told(more).join(" ").length <= STORY_LENGTH_MAX) chosen = more;
+    if (fits(more)) chosen = more;
   }
   return told(chosen);
 }

@@ -120,10 +120,15 @@ export class Spec<P extends Parameters = Parameters, Variables = unknown> {
     });
   }
 
-  /** Declares the model for parameter values as `resolve` returns them. */
-  instantiate(values: Readonly<Record<string, ParameterValue>>): Model {
+  /** Declares the model for parameter values as `resolve` returns them. `m.reduces` is false for `reductionsOff`. */
+  instantiate(
+    values: Readonly<Record<string, ParameterValue>>,
+    reductionsOff: readonly string[] = [],
+  ): Model {
     const guesses: Answers = (question, name) => question === "hasProperty" || Number(values[name]) > 0;
-    const sealed = declareWithLookahead(guesses, (answers) => this.#declare(values, answers)).seal();
+    const sealed = declareWithLookahead(guesses, (answers) =>
+      this.#declare(values, answers, reductionsOff),
+    ).seal();
     this.#amend?.(sealed, values);
     return sealed;
   }
@@ -135,9 +140,14 @@ export class Spec<P extends Parameters = Parameters, Variables = unknown> {
     return copy;
   }
 
-  #declare(values: Readonly<Record<string, ParameterValue>>, lookahead: Answers): Model {
+  #declare(
+    values: Readonly<Record<string, ParameterValue>>,
+    lookahead: Answers,
+    reductionsOff: readonly string[],
+  ): Model {
     const model = new Model();
     model.lookahead = lookahead;
+    for (const name of reductionsOff) model.reductionsOff.add(name);
     const own = Object.fromEntries(Object.keys(this.parameters).map((name) => [name, values[name]]));
     // Let the spec read the budgets from --faults, so that it can switch off a reduction that those faults break.
     // The added properties are not enumerable. Otherwise a spec that passes all its parameters to `m.faults()` would

@@ -136,6 +136,25 @@ export interface Cause {
 /** An effect of a step: a message that it sent, or the new value of a variable or field. */
 export type Effect = { readonly message: TraceMessage } | { readonly what: string; readonly value: Itf };
 
+/** An effect of a step that differs in a correct version of the spec. `undefined` stands for a missing map entry. */
+export type EffectDifference =
+  | {
+      readonly path: string;
+      readonly before: Itf | undefined;
+      readonly actual: Itf | undefined;
+      readonly correct: Itf | undefined;
+    }
+  | { readonly sent: TraceMessage | null; readonly sentByCorrect: TraceMessage | null };
+
+/** The first step of a trace that differs in a correct version. Without `effects`, that version cannot take the step. */
+export interface FirstDifference {
+  readonly step: number;
+  readonly effects: readonly EffectDifference[];
+}
+
+/** The result of replaying a trace on a correct `version`, such as "the spec with bug=none", or why the replay failed. */
+export type Comparison = (FirstDifference & { readonly version: string }) | { readonly failure: string };
+
 /** The loop of a lasso. The steps after `loopTo` repeat forever; if there are none, the behaviour stutters. */
 export interface Ending {
   /** The step whose state equals the last state of the trace. */
@@ -206,6 +225,8 @@ export interface Violation {
   readonly ending?: Ending;
   /** The earlier changes that led to the failure. Absent if they are unknown, as for a deadlock. */
   readonly causes?: readonly Cause[];
+  /** Absent if no correct version is known, if it cannot be compared, or if it takes the same steps. */
+  readonly comparison?: Comparison;
   /** Set if a limit or an interrupt ended the search for `causes` early. */
   readonly isCutShort?: true;
 }

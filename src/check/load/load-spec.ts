@@ -24,7 +24,7 @@ export interface LoadedFile {
   /** Checks parameter values and fills in the defaults. */
   resolve(given: Readonly<Record<string, ParameterValue>>): Record<string, ParameterValue>;
   /** Builds the model from parameter values that `resolve` returned. */
-  instantiate(values: Readonly<Record<string, ParameterValue>>): Model;
+  instantiate(values: Readonly<Record<string, ParameterValue>>, reductionsOff?: readonly string[]): Model;
   dispose(): void;
 }
 
@@ -55,10 +55,10 @@ export async function openSpec(file: string, bundled: Bundle): Promise<LoadedFil
         throw failure(file, bundled, error, "an assumption of the spec threw an error");
       }
     },
-    instantiate(values) {
+    instantiate(values, reductionsOff) {
       try {
         return asSpecCall(declarationName(spec), () =>
-          withoutNondeterminismNow(bundled, () => spec.instantiate(values)),
+          withoutNondeterminismNow(bundled, () => spec.instantiate(values, reductionsOff)),
         );
       } catch (error) {
         // The user asked for a fault that the model cannot have.

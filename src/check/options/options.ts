@@ -7,6 +7,7 @@ import type { TlaFiles } from "../../report/run-info.ts";
 import { TYPES_MODES, type TypesMode } from "../../report/type-check.ts";
 import type { CheckpointOptions, SearchOptions } from "../../search/result.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
+import type { ParameterValue } from "../../spec/parameters.ts";
 import { wrongOption } from "../errors.ts";
 import type { Expectation } from "../exit-code.ts";
 import { processorCount } from "../system/processors.ts";
@@ -38,6 +39,8 @@ export interface CheckedOptions {
   readonly repeat?: readonly Key[];
   /** The command that repeats the run, if it cannot be derived from the options. */
   readonly command?: string;
+  /** The parameters of runs in which the spec holds (compare/repair.ts). Null prevents any comparison with a repair. */
+  readonly holding?: readonly Readonly<Record<string, ParameterValue>>[] | null;
 }
 
 type By = GivenParameter["by"];

@@ -17,6 +17,7 @@ import type {
 } from "../../search/result.ts";
 import { NeverLoaded, RefusedSpec, search } from "../../search/search.ts";
 import type { Violation } from "../../walk/trace.ts";
+import { switchesOn } from "../compare/repair.ts";
 import { type ErrorData, thrownFrom } from "../error-data.ts";
 import { errorOf, expectedExitCode, isMet } from "../exit-code.ts";
 import { type Bundle, bundleData } from "../load/bundle.ts";
@@ -96,7 +97,8 @@ export async function checkHere(
     const command = commandFor(file, repeating, found.stopped !== null);
     const next = nextCommands(info, found, options, bundled.readers.length > 0);
     const run = { ...info, ...remarks, command, ...(next && { next }) };
-    const result = await withRewrittenLine(withSourcePlaces(found, run, bundled, options.search.properties));
+    const placed = await withRewrittenLine(withSourcePlaces(found, run, bundled, options.search.properties));
+    const result = await comparedWithRepair({ run, result: placed }, bundled, options, hooks);
     const { expect } = options;
     const warningCount = warningsOf(run, result).length;
     const expected =
@@ -120,6 +122,19 @@ export async function checkHere(
     if (bundled !== null) hooks.onRead?.(variablesRead(bundled));
     bundled?.dispose();
   }
+}
+
+/** Replays the counterexamples on the repaired spec, if other parameter values are known to repair it. */
+async function comparedWithRepair(
+  { run, result }: Pick<FinishedRun, "run" | "result">,
+  bundled: Bundle,
+  { holding = [] }: CheckedOptions,
+  { signal }: CheckHooks,
+): Promise<SearchResult> {
+  if (result.violations.length === 0 || holding === null) return result;
+  if (holding.length === 0 && switchesOn(run.parameters).length === 0) return result;
+  const { withComparison } = await import("../compare/compare.ts");
+  return withComparison(run, result, { bundle: bundleData(bundled), holding }, signal);
 }
 
 interface SpecToCheck {

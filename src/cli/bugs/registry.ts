@@ -88,6 +88,13 @@ export function mainRuns(runs: readonly BugRun[]): readonly BugRun[] {
     : runs.filter((run, at) => at === 0 || run === failing || run === repair);
 }
 
+/** Returns the parameters of the runs in which the spec of `run` holds. Prefers the runs that are marked as repairs. */
+export function repairsOf(run: BugRun, runs: readonly BugRun[]): BugRun["parameters"][] {
+  const holding = runs.filter(({ spec, expect }) => spec === run.spec && expect.startsWith("holds"));
+  const marked = holding.filter(({ shows }) => shows.startsWith("repaired"));
+  return (marked.length > 0 ? marked : holding).map(({ parameters }) => parameters);
+}
+
 /** `dscheck suite` without --all includes the runs that take at most this long. */
 const SMALL_SECONDS_MAX = 5;
 /** The same limit for runs that find no violation. It is lower, because they cannot reveal that dscheck misses one. */

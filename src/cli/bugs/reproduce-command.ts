@@ -17,7 +17,7 @@ import { commandOf, differencesOf, runRecorded } from "../suite/suite.ts";
 import { documentText, paint, print, printOn, width } from "../terminal.ts";
 import { bugStory, patternStory, runHeading, runResult } from "./bug-text.ts";
 import { readPatterns } from "./patterns.ts";
-import { findBug, mainRuns, recordedCheck } from "./registry.ts";
+import { findBug, mainRuns, recordedCheck, repairsOf } from "./registry.ts";
 
 export async function reproduceCommand(given: Arguments, json: boolean): Promise<number> {
   if (given.flags.has("real")) return (await import("./real-command.ts")).realCommand(given, json);
@@ -38,7 +38,7 @@ export async function reproduceCommand(given: Arguments, json: boolean): Promise
     const recorded = recordedCheck(subject, run);
     if (interrupted.aborted) return EXIT.interrupted;
     if (!json) await printOn(`\n${runHeading(at + 1, runs.length, shows, colours, columns)}`);
-    const checked = await runRecorded(recorded, resources(given), interrupted);
+    const checked = await runRecorded(recorded, resources(given), interrupted, repairsOf(run, subject.runs));
     if (interrupted.aborted) return EXIT.interrupted;
     const { report } = checked;
     const differences = differencesOf(recorded, report);

@@ -22,6 +22,7 @@ import type { CiCheck } from "../recorded-check.ts";
 import { differencesFrom, optionsOf, wordsOf } from "../recorded-check.ts";
 import type { Base } from "./ci-base.ts";
 import type { CiCheckpoints, SavedSearch } from "./ci-checkpoints.ts";
+import { comparedWithBase } from "./ci-comparison.ts";
 import { NOTHING_FOUND, secondsOf, withoutHolds } from "./ci-simulation.ts";
 import type { CiRow } from "./ci-text.ts";
 import { rowWithTypes, type TypesOf } from "./ci-types.ts";
@@ -79,7 +80,7 @@ export async function lookUp(
 const SECONDS_MIN = 1;
 
 export async function runChecks(checks: readonly LookedUp[], options: CiOptions): Promise<CiRow[]> {
-  const started = performance.now();
+  let started = performance.now();
   const secondsLeft = (): number =>
     (options.secondsMax ?? Number.POSITIVE_INFINITY) - (performance.now() - started) / 1000;
   const rows: CiRow[] = [];
@@ -91,10 +92,14 @@ export async function runChecks(checks: readonly LookedUp[], options: CiOptions)
   };
   for (const looked of checks) {
     const over = isOver();
-    const row =
+    const found =
       over === null
         ? rowWithTypes(await rowOf(looked, options, secondsLeft()), looked.types)
         : notRun(looked.check, over);
+    const comparedAt = performance.now();
+    const row = await comparedWithBase(found, options.base, options.signal);
+    // The comparison must not use the time of later checks, which could fail for lack of it.
+    started += performance.now() - comparedAt;
     rows.push(row);
     options.onRow(row);
   }

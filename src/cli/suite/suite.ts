@@ -7,7 +7,7 @@
 import { errorData } from "../../check/error-data.ts";
 import { traceLengthOf } from "../../check/exit-code.ts";
 import { loadDefaultExport } from "../../check/load/load-spec.ts";
-import { checkOptions } from "../../check/options/options.ts";
+import { type CheckedOptions, checkOptions } from "../../check/options/options.ts";
 import { inSpecs } from "../../check/packaged.ts";
 import { displayPath } from "../../check/paths.ts";
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
@@ -92,13 +92,15 @@ async function reportOf(check: RecordedCheck, { resources, signal }: SuiteOption
   }
 }
 
+/** Without `holding`, a counterexample is not compared with the repaired spec. The suite prints no causes. */
 export function runRecorded(
   check: RecordedCheck,
   resources: Resources,
   signal: AbortSignal,
+  holding: CheckedOptions["holding"] = null,
 ): Promise<FinishedRun> {
   const options = checkOptions({ ...optionsOf(check), ...resources }, "program");
-  return new CheckProcess().check(inSpecs(check.spec), options, { signal });
+  return new CheckProcess().check(inSpecs(check.spec), { ...options, holding }, { signal });
 }
 
 /** Returns the command that runs a check of a packaged spec. */

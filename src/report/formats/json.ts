@@ -66,6 +66,8 @@ export interface ReportedViolation extends Pick<Violation, "kind" | FailureField
   readonly dueAt?: number;
   /** The steps and changes that caused the failure. */
   readonly causes?: Violation["causes"];
+  /** The first step that differs in a correct version of the spec; absent if none is known. */
+  readonly differsAt?: number;
 }
 
 export interface ReportedError {
@@ -201,7 +203,8 @@ export function checkReport(
 }
 
 function reportedViolation(violation: Violation, run: RunInfo, fullStates: boolean): ReportedViolation {
-  const { kind, property, question, instance, message, location, trace, reads, ending } = violation;
+  const { kind, property, question, instance, message, location, trace, reads, ending, comparison } =
+    violation;
   return {
     kind,
     property,
@@ -219,6 +222,7 @@ function reportedViolation(violation: Violation, run: RunInfo, fullStates: boole
     ...(ending?.dueAt === undefined ? {} : { dueAt: ending.dueAt }),
     reads,
     ...(violation.causes === undefined ? {} : { causes: violation.causes }),
+    ...(comparison && "step" in comparison && { differsAt: comparison.step }),
   };
 }
 

@@ -56,6 +56,8 @@ export class Declarations {
   readonly properties: PropertyDefinition[] = [];
   /** @internal */
   readonly reductions: ReductionDefinition[] = [];
+  /** The reductions for which `m.reduces()` returns false. @internal */
+  readonly reductionsOff = new Set<string>();
   /** The claims of `m.assume()`. @internal */
   readonly assumed: string[] = [];
   /** @internal */

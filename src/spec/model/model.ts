@@ -299,6 +299,20 @@ export class Model extends PropertyMethods {
     return this.#ask("hasFaultAction", kind);
   }
 
+  /**
+   * Returns whether to use a reduction that a seeded bug may switch off. In a search, that is `isSound`. When dscheck
+   * replays a counterexample on the correct spec, the reduction is also off if it was off in the failing spec.
+   */
+  reduces(reduction: string, isSound: boolean): boolean {
+    expectDeclaring(this, "a reduction");
+    if (typeof reduction !== "string" || typeof isSound !== "boolean")
+      throw new SpecError(
+        'm.reduces() takes a name and a boolean, such as m.reduces("merged votes", p.bug === "none")',
+      );
+    if (!isSound) this.reductionsOff.add(reduction);
+    return !this.reductionsOff.has(reduction);
+  }
+
   /** States a claim that the model relies on but no property checks. The report prints it when the properties hold. */
   assume(claim: string): void {
     expectDeclaring(this, "an assumption");

@@ -1,0 +1,77 @@
+/**
+ * Adds to each counterexample the first step at which a correct version of the spec differs. This only explains a
+ * verdict, and must never change it. So the correct version runs in its own thread with a time limit, and an internal
+ * error becomes a sentence of the explanation. A warning would not do, because warnings can fail a check.
+ */
+import type { RunInfo } from "../../report/run-info.ts";
+import type { SearchResult } from "../../search/result.ts";
+import type { Comparison, Violation } from "../../walk/trace.ts";
+import { errorData } from "../error-data.ts";
+import { EXIT } from "../errors.ts";
+import { SpecThread } from "../load/spec-thread.ts";
+import { isTla } from "../load/tla-files.ts";
+import type { CorrectVersion } from "./compare-thread.ts";
+
+/** A replay takes a fraction of a second. The limit ends a version that never returns. */
+const SECONDS_MAX = 10;
+
+export async function withComparison(
+  run: RunInfo,
+  result: SearchResult,
+  correct: CorrectVersion,
+  signal?: AbortSignal,
+): Promise<SearchResult> {
+  if (signal?.aborted === true || !isComparable(run, result)) return result;
+  const { violations } = result;
+  const found = await compareInThread(run, violations, correct, signal).catch((error: unknown) =>
+    violations.map(() => failureOf(error)),
+  );
+  return { ...result, violations: violations.map((one, at) => explained(one, found[at] ?? null)) };
+}
+
+/** A replay of TLA+ or of a real library may write files or start programs. A learned `m.ignore` needs a search. */
+function isComparable(run: RunInfo, { violations, ignoreLearned }: SearchResult): boolean {
+  if (isTla(run.file) || run.implementation !== undefined || ignoreLearned !== undefined) return false;
+  return violations.some(({ trace, isCutShort }) => trace.length > 1 && isCutShort !== true);
+}
+
+async function compareInThread(
+  run: RunInfo,
+  violations: readonly Violation[],
+  correct: CorrectVersion,
+  signal?: AbortSignal,
+): Promise<(Comparison | null)[]> {
+  const thread = new SpecThread<typeof import("./compare-thread.ts")>(
+    new URL("./compare-thread.js", import.meta.url),
+  );
+  let timer: NodeJS.Timeout | undefined;
+  const timeUp = new Promise<Comparison[]>((resolve) => {
+    const failures = violations.map(() => ({ failure: `it took more than ${SECONDS_MAX} s` }));
+    timer = setTimeout(resolve, SECONDS_MAX * 1000, failures);
+  });
+  signal?.addEventListener("abort", thread.interrupt);
+  try {
+    const traces = violations.map(({ trace }) => trace);
+    return await Promise.race([thread.call("compare", correct, run, traces), timeUp]);
+  } finally {
+    clearTimeout(timer);
+    signal?.removeEventListener("abort", thread.interrupt);
+    await thread.end();
+  }
+}
+
+/** Returns null after an interrupt, and for a mistake or refusal of the other version: it then cannot be compared. */
+function failureOf(error: unknown): Comparison | null {
+  const { code, message } = errorData(error);
+  if (code === EXIT.internal) return { failure: `${message}. This is a bug in dscheck; please report it` };
+  return code === EXIT.system ? { failure: message } : null;
+}
+
+function explained(violation: Violation, comparison: Comparison | null): Violation {
+  if (comparison === null) return violation;
+  if ("failure" in comparison) return { ...violation, comparison };
+  const trace = violation.trace.map((one) =>
+    one.step === comparison.step ? { ...one, relevant: true } : one,
+  );
+  return { ...violation, comparison, trace };
+}

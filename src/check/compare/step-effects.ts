@@ -1,0 +1,93 @@
+/**
+ * Compares the effects of one step in two versions of a spec. One version may add variables and record fields, as a
+ * variant of Raft does. These are not compared: they matter only once they affect a value that both versions have.
+ */
+import {
+  fieldText,
+  listItems,
+  mapEntries,
+  partPath,
+  recordFields,
+  same,
+  setMembers,
+} from "../../report/itf.ts";
+import type { EffectDifference, Itf, TraceMessage } from "../../walk/trace.ts";
+
+/** Returns whether two values are equal, apart from record fields that one version adds. */
+export function agree(one: Itf, other: Itf): boolean {
+  if (same(one, other)) return true;
+  const fields = sharedFields(one, other);
+  if (fields !== null) return fields.every((name) => agree(fieldOf(one, name)!, fieldOf(other, name)!));
+  const [list, otherList] = [listItems(one), listItems(other)];
+  if (list !== null && otherList !== null)
+    return list.length === otherList.length && list.every((item, at) => agree(item, otherList[at]));
+  const [members, otherMembers] = [one, other].map((value) => setMembers(value) ?? mapEntries(value));
+  if (members === null || otherMembers === null) return false;
+  return members.length === otherMembers.length && unmatched(members, otherMembers, agree).length === 0;
+}
+
+export function agreeAsMessages(one: TraceMessage, other: TraceMessage): boolean {
+  return one.network === other.network && agree(one.message, other.message);
+}
+
+/** Returns the items that have no partner among `others`. Each of the others is the partner of at most one item. */
+export function unmatched<T>(items: readonly T[], others: readonly T[], match: (a: T, b: T) => boolean): T[] {
+  const free = [...others];
+  return items.filter((item) => {
+    const at = free.findIndex((other) => match(item, other));
+    if (at >= 0) free.splice(at, 1);
+    return at < 0;
+  });
+}
+
+/** Returns the innermost fields and map entries that differ after a step. `before` is the value before that step. */
+export function valueDifferences(
+  path: string,
+  before?: Itf,
+  actual?: Itf,
+  correct?: Itf,
+): EffectDifference[] {
+  const whole = [{ path, before, actual, correct }];
+  if (actual === undefined || correct === undefined) return whole;
+  if (agree(actual, correct)) return [];
+  const versions = [before, actual, correct];
+  const fields = sharedFields(actual, correct);
+  if (fields !== null)
+    return fields.flatMap((name) =>
+      valueDifferences(`${path}.${fieldText(name)}`, ...versions.map((value) => fieldOf(value, name))),
+    );
+  const [keys, correctKeys] = [actual, correct].map((value) => mapEntries(value)?.map(([key]) => key));
+  if (keys === undefined || correctKeys === undefined) return whole;
+  return [...keys, ...unmatched(correctKeys, keys, same)].flatMap((key) =>
+    valueDifferences(partPath(path, key), ...versions.map((value) => entryOf(value, key))),
+  );
+}
+
+/** Pairs the messages that only one version sends, by their receivers. */
+export function messageDifferences(
+  onlyActual: readonly TraceMessage[],
+  onlyCorrect: readonly TraceMessage[],
+): EffectDifference[] {
+  const receivers = new Set([...onlyActual, ...onlyCorrect].map(({ to }) => to));
+  return [...receivers].map((receiver) => ({
+    sent: onlyActual.find(({ to }) => to === receiver) ?? null,
+    sentByCorrect: onlyCorrect.find(({ to }) => to === receiver) ?? null,
+  }));
+}
+
+/** Returns the fields of the smaller of two records, if the larger has them all. Otherwise returns null. */
+function sharedFields(one: Itf, other: Itf): string[] | null {
+  const [fields, otherFields] = [recordFields(one), recordFields(other)];
+  if (fields === null || otherFields === null) return null;
+  const shared = Object.keys(fields).filter((name) => Object.hasOwn(otherFields, name));
+  const fewest = Math.min(Object.keys(fields).length, Object.keys(otherFields).length);
+  return shared.length > 0 && shared.length === fewest ? shared : null;
+}
+
+function fieldOf(record: Itf | undefined, name: string): Itf | undefined {
+  return recordFields(record ?? null)?.[name];
+}
+
+function entryOf(map: Itf | undefined, key: Itf): Itf | undefined {
+  return mapEntries(map ?? null)?.find(([other]) => same(key, other))?.[1];
+}

@@ -1,0 +1,103 @@
+/** If a correct version of a spec is known, the cause begins with the first step that differs from that version. */
+import { execFileSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, expect, onTestFinished, test } from "vitest";
+import type { CheckReport } from "../../src/report/formats/json.ts";
+import { fullTest } from "../support/full.ts";
+import { dscheck, Scratch } from "./binary.ts";
+
+const scratch = new Scratch();
+afterAll(() => scratch.remove());
+
+function explained(...words: string[]) {
+  const { code, stdout } = dscheck([...words, "--workers", "1", "--format", "json"]);
+  const { differsAt, story } = (JSON.parse(stdout) as CheckReport).violations[0]!;
+  return { code, differsAt, story: story.join(" ") };
+}
+
+/** `saved` is the value that Save writes. Crash then restores it. */
+const storeText = (saved: string, more = ""): string => `import { choice, defineSpec } from "dscheck";
+export default defineSpec({ name: "store", parameters: { bug: choice(["none", "lost"], { default: "none", meaning: "" }) }, model(m, p) {
+  const [phase, memory, disk] = ["phase", "memory", "disk"].map((name) => m.cell(name, 0));
+  ${more}
+  m.action("Write", {}, (s) => s.get(phase) === 0 && s.set(phase, 1).set(memory, 7));
+  m.action("Save", {}, (s) => s.get(phase) === 1 && s.set(phase, 2).set(disk, ${saved}));
+  m.action("Crash", {}, (s) => s.get(phase) === 2 && s.set(phase, 3).set(memory, s.get(disk)));
+  m.final("Done", (s) => s.get(phase) === 3);
+  m.invariant("Kept", (s) => s.get(phase) === 0 || s.get(memory) === 7);
+} });
+`;
+
+const seeded = (more = "") =>
+  explained(scratch.write("store.ts", storeText('p.bug === "none" ? 7 : 0', more)), "--set", "bug=lost");
+
+const USUAL = {
+  code: 12,
+  differsAt: undefined,
+  story: expect.stringMatching(/^It failed because step 3, Crash/),
+};
+
+test("a seeded bug is compared with bug=none", () => {
+  const { code, differsAt, story } = seeded();
+  expect([code, differsAt]).toEqual([12, 2]);
+  expect(story).toContain(
+    "Step 2, Save, is the first that differs from the spec with bug=none. That version sets disk to 7; this one keeps it at 0.",
+  );
+});
+
+test("the usual cause stays if the correct version cannot be declared", () => {
+  const found = seeded('if (p.bug === "none") throw new Error("no model");');
+  expect(found).toEqual(USUAL);
+  expect(found.story).not.toContain("comparison");
+});
+
+fullTest("a correct version that never returns does not keep the verdict back", () => {
+  const found = seeded('while (p.bug === "none");');
+  expect(found).toEqual(USUAL);
+  expect(found.story).toContain("The comparison with the correct version failed: it took more than 10 s.");
+});
+
+test("a reduction that Raft's bug switches off is not taken for the difference", () => {
+  const { story } = explained("specs/raft.ts", "--set", "bug=log-not-persisted", "--set", "restart=1");
+  expect(story).toMatch(
+    /^Step 5, Restart\(n\d\), is the first .* keeps server\[n\d\]\.log at .* this one removes/,
+  );
+});
+
+fullTest("a variant is compared with changed=false", () => {
+  expect(explained("specs/raft/reports/et-7331.ts").story).toContain(
+    "differs from the spec with changed=false.",
+  );
+});
+
+test("reproduce compares with the recorded repair", () => {
+  const { code, stdout } = dscheck(["reproduce", "lease", "--workers", "1"]);
+  expect(stdout.replaceAll(/\s+/g, " ")).toMatch(
+    /Cause Step \d+, \S+ is the first that differs from the spec with /,
+  );
+  expect(code).toBe(0);
+});
+
+test("ci --base compares with the base, and keeps the comparison out of the cache", () => {
+  const project = new Scratch();
+  onTestFinished(() => project.remove());
+  const git = (...words: string[]) =>
+    execFileSync("git", ["-c", "user.name=test", "-c", "user.email=test@example.com", ...words], {
+      cwd: project.directory,
+    });
+  project.write("store.ts", storeText("7"));
+  project.write("dscheck.config.ts", 'export default { checks: [{ spec: "store.ts" }] };');
+  git("init", "--quiet");
+  git("add", ".");
+  git("commit", "--quiet", "--message", "correct");
+  project.write("store.ts", storeText("0"));
+  const summary = (...words: string[]): string => {
+    expect(dscheck(["ci", "--workers", "1", ...words], project.directory).code).toBe(1);
+    return readFileSync(join(project.directory, "dscheck-report/summary.md"), "utf8");
+  };
+  expect(summary("--base", "HEAD")).toContain(
+    "Step 2, Save, is the first that differs from the spec in HEAD.",
+  );
+  expect(summary()).not.toContain("differs");
+});
