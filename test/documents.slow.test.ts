@@ -1,6 +1,6 @@
 /**
  * What the documents show is what happens. Their commands are run with the real binary, and the output takes the place of what the
- * page prints; their tables of specs are made from specs/manifest.ts; their files are type-checked, and their tests run. If a page
+ * page prints; their tables are made from specs/patterns and specs/bugs; their files are type-checked, and their tests run. If a page
  * differs from the result, its test fails; `npx vitest run test/documents.slow.test.ts -u` writes the page anew, and the change is
  * reviewed as prose. docs/REFERENCE.md and docs/RECIPES.md have a test of their own, and so have the samples of `repl` and `explore`.
  */
@@ -13,7 +13,7 @@ import { checkReport } from "../src/report/formats/json.ts";
 import { ROOT } from "./cli/binary.ts";
 import { DocumentProject } from "./document-project.ts";
 import { result, run } from "./report/results.ts";
-import { bugTimeTable, patternTable, publishedTable, specTable } from "./spec-tables.ts";
+import { bugTimeTable, patternTable, publishedTable } from "./spec-tables.ts";
 
 const pages = [
   "README.md",
@@ -117,10 +117,9 @@ function headingsOf(file: string): string[] {
   );
 }
 
-/** Tables that are made from specs/manifest.ts and specs/bugs, by the mark around them. */
+/** Tables that are made from specs/patterns and specs/bugs, by the mark around them. */
 const TABLES = {
   patterns: patternTable,
-  specs: specTable,
   published: publishedTable,
   "bug-times": bugTimeTable,
 };

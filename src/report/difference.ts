@@ -12,6 +12,9 @@ export function comparisonSentences(comparison: Comparison, trace: readonly Trac
     return [`The comparison with the correct version failed: ${comparison.failure}.`];
   const { version, step, effects } = comparison;
   const opening = `Step ${step}, ${trace[step].action}, is the first that differs from ${version}.`;
+  // A fault that would change nothing does not happen.
+  if (effects.length === 0 && trace[step].fault)
+    return [opening, "In that version, this fault changes nothing or cannot happen."];
   if (effects.length === 0) return [opening, "That version cannot take this step."];
   const all = effects.map(effectSentence);
   const stated = all.filter(

@@ -87,7 +87,10 @@ test("ci --base compares with the base, and keeps the comparison out of the cach
       cwd: project.directory,
     });
   project.write("store.ts", storeText("7"));
-  project.write("dscheck.config.ts", 'export default { checks: [{ spec: "store.ts" }] };');
+  project.write(
+    "dscheck.config.ts",
+    'import { defineConfig } from "dscheck"; export default defineConfig({ checks: [{ spec: "store.ts" }] });',
+  );
   git("init", "--quiet");
   git("add", ".");
   git("commit", "--quiet", "--message", "correct");
