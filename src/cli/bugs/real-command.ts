@@ -1,9 +1,7 @@
 /** `dscheck reproduce --real`: builds a bug's driver for each version of the library, and drives the counterexample. */
-import { spawnSync } from "node:child_process";
-import { cpSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { EXIT, UserError, wrongOption } from "../../check/errors.ts";
-import { inSpecs } from "../../check/packaged.ts";
+import { EXIT, wrongOption } from "../../check/errors.ts";
 import { interrupted, interruptible } from "../../check/system/interrupt.ts";
 import { temporaryDirectory } from "../../check/system/temporary-directory.ts";
 import { scriptFile } from "../../report/formats/script.ts";
@@ -15,6 +13,7 @@ import { resources } from "../raw-options.ts";
 import { runRecorded } from "../suite/suite.ts";
 import { documentText, paint, print, printOn, width } from "../terminal.ts";
 import { bugStory } from "./bug-text.ts";
+import { buildRecipe, inDrivers } from "./driver-build.ts";
 import { readBugs, recordedCheck } from "./registry.ts";
 
 export async function realCommand(given: Arguments, json: boolean): Promise<number> {
@@ -29,24 +28,15 @@ export async function realCommand(given: Arguments, json: boolean): Promise<numb
       `--real has no driver for ${given.spec}; it has drivers for ${listed(bugs.map(({ id }) => id))}`,
     );
   const { directory, map, needs, program = "driver", versions } = bug.real;
-  const example = (path: string): string => inSpecs(`../examples/drivers/${path}`);
   const scratch = temporaryDirectory("dscheck");
   if (!json) await printOn(bugStory(bug, paint(), width(), given.flags.has("verbose")));
-  const built = versions.map(({ build }, at) => {
-    const cwd = join(scratch, `${at}`);
-    cpSync(example(directory), cwd, { recursive: true });
-    process.stderr.write(`dscheck: building the driver: ${build.join(" ")}\n`);
-    const { error, status, signal, stderr } = spawnSync(build[0], build.slice(1), { cwd, encoding: "utf8" });
-    if (status === 0) return cwd;
-    const lines = stderr?.trim().split("\n") ?? [];
-    const why = error
-      ? `${build[0]} was not found`
-      : `the build failed with: ${lines.find((line) => /error/.test(line)) ?? lines.at(-1)}`;
-    throw new UserError(
-      signal === "SIGINT" ? EXIT.interrupted : EXIT.system,
-      `${bug.id} --real needs ${needs}; ${why}`,
-    );
-  });
+  const built = versions.map(({ build }) =>
+    buildRecipe(
+      directory,
+      { needs, build: [build], run: `"{directory}/${program}"` },
+      { subject: `${bug.id} --real` },
+    ),
+  );
   interruptible();
   const { run, result } = await runRecorded(recordedCheck(bug, bug.runs[0]), resources(given), interrupted);
   if (result.violations.length === 0) return interrupted.aborted ? EXIT.interrupted : EXIT.stopped;
@@ -57,9 +47,9 @@ export async function realCommand(given: Arguments, json: boolean): Promise<numb
     const driven = await driveInThread({
       trace,
       violation: null,
-      map: example(map),
-      driver: `"${join(built[at], program)}"`,
-      directory: built[at],
+      map: inDrivers(map),
+      driver: built[at].command,
+      directory: built[at].directory,
     });
     real.push({ ...driven, isRepaired });
     if (!json)

@@ -1,0 +1,128 @@
+/**
+ * Builds a driver of examples/drivers for a pinned version of its library. `reproduce --real`, the tests, the benchmark
+ * and examples/drivers/build.js all use this module. A build runs in a copy of the driver's folder, and the copy is
+ * reused until a source file or a build command changes.
+ */
+import { spawnSync } from "node:child_process";
+import { createHash } from "node:crypto";
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  statSync,
+} from "node:fs";
+import { join, resolve } from "node:path";
+import { EXIT, UserError, wrongOption } from "../../check/errors.ts";
+import { inSpecs } from "../../check/packaged.ts";
+import { removeDirectory, temporaryDirectory } from "../../check/system/temporary-directory.ts";
+import { listed } from "../../report/layout.ts";
+
+export interface DriverRecipe {
+  /** The programs and packages that the build needs, for an error message. */
+  readonly needs: string;
+  /** Commands that run in order, without a shell. Their results must work after the directory is renamed. */
+  readonly build: readonly (readonly string[])[];
+  /** The shell command that starts the driver. `{directory}` stands for the built copy. */
+  readonly run: string;
+}
+
+/** A folder's builds.json. A version may override fields of the recipe, and `{version}` stands for its name. */
+interface Builds extends DriverRecipe {
+  readonly versions: Readonly<Record<string, Partial<DriverRecipe>>>;
+}
+
+export interface BuiltDriver {
+  readonly directory: string;
+  /** A shell command that works in any directory. Flags of the driver may be appended. */
+  readonly command: string;
+}
+
+export interface BuildOptions {
+  /** Where builds are kept, unless DSCHECK_DRIVER_CACHE is set. Without either, the build ends with this process. */
+  readonly cache?: string;
+  /** What needs the toolchain, for an error message. */
+  readonly subject?: string;
+}
+
+export const inDrivers = (path: string): string => inSpecs(`../examples/drivers/${path}`);
+
+/** Builds a version that the folder's builds.json lists. Throws a UserError of one line if that fails. */
+export function buildDriver(folder: string, version: string, options: BuildOptions = {}): BuiltDriver {
+  return buildRecipe(folder, recipeOf(folder, version), options);
+}
+
+export function recipeOf(folder: string, version: string): DriverRecipe {
+  const folders = readdirSync(inDrivers("")).filter((name) => existsSync(inDrivers(`${name}/builds.json`)));
+  if (!folders.includes(folder))
+    throw wrongOption(`there is no driver ${folder}; the drivers are ${listed(folders)}`);
+  const { versions, ...common }: Builds = JSON.parse(
+    readFileSync(inDrivers(`${folder}/builds.json`), "utf8"),
+  );
+  if (!Object.hasOwn(versions, version))
+    throw wrongOption(
+      `the driver ${folder} has no version ${version}; it has ${listed(Object.keys(versions))}`,
+    );
+  const { needs, build, run } = { ...common, ...versions[version] };
+  const filled = (text: string): string => text.replaceAll("{version}", version);
+  return { needs, build: build.map((words) => words.map(filled)), run: filled(run) };
+}
+
+export function buildRecipe(folder: string, recipe: DriverRecipe, options: BuildOptions): BuiltDriver {
+  const cache = resolve(process.env.DSCHECK_DRIVER_CACHE || (options.cache ?? temporaryDirectory("dscheck")));
+  const directory = join(cache, `${folder}-${hashOf(inDrivers(folder), recipe)}`);
+  if (!existsSync(directory)) {
+    const copy = copyInto(cache, folder);
+    try {
+      for (const words of recipe.build)
+        runBuild(words, copy, `${options.subject ?? `the driver ${folder}`} needs ${recipe.needs}`);
+      // Only a complete build gets the final name. Another process may have finished the same build meanwhile.
+      if (!existsSync(directory)) renameSync(copy, directory);
+    } finally {
+      removeDirectory(copy);
+    }
+  }
+  return { directory, command: recipe.run.replaceAll("{directory}", () => directory) };
+}
+
+function hashOf(source: string, { build }: DriverRecipe): string {
+  const hash = createHash("sha256").update(JSON.stringify(build));
+  for (const name of readdirSync(source, { recursive: true, encoding: "utf8" }).sort()) {
+    const file = join(source, name);
+    if (statSync(file).isFile()) hash.update(`\0${name}\0`).update(readFileSync(file));
+  }
+  return hash.digest("hex").slice(0, 12);
+}
+
+function copyInto(cache: string, folder: string): string {
+  try {
+    mkdirSync(cache, { recursive: true });
+    const copy = mkdtempSync(join(cache, "building-"));
+    cpSync(inDrivers(folder), copy, { recursive: true });
+    return copy;
+  } catch (error) {
+    throw new UserError(
+      EXIT.system,
+      `cannot build a driver in ${cache}: ${(error as Error).message}; set DSCHECK_DRIVER_CACHE to a writable directory`,
+    );
+  }
+}
+
+function runBuild([program, ...words]: readonly string[], cwd: string, needs: string): void {
+  process.stderr.write(`dscheck: building the driver: ${[program, ...words].join(" ")}\n`);
+  const { error, status, signal, stdout, stderr } = spawnSync(program, words, {
+    cwd,
+    encoding: "utf8",
+    maxBuffer: Infinity,
+  });
+  if (status === 0) return;
+  // Maven prints its errors on standard output.
+  const lines = `${stdout}\n${stderr}`.trim().split("\n");
+  const why = error
+    ? `${program} was not found`
+    : `the build failed with: ${lines.find((line) => /\berror\b/i.test(line)) ?? lines.at(-1)}`;
+  throw new UserError(signal === "SIGINT" ? EXIT.interrupted : EXIT.system, `${needs}; ${why}`);
+}
