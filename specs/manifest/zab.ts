@@ -1,5 +1,6 @@
 /** Recorded checks of Zab and ZooKeeper. */
 import type { RecordedCheck } from "dscheck";
+import { zabBugChecks } from "./zab-bugs.ts";
 
 export const zabChecks: readonly RecordedCheck[] = [
   {
@@ -166,6 +167,35 @@ export const zabChecks: readonly RecordedCheck[] = [
   },
   {
     spec: "zab.ts",
+    parameters: { nodes: 3, unreduced: "all" },
+    counts: { distinct: 4259, generated: 10553, depth: 30 },
+    origin: "recorded",
+    source: "dscheck 0.4.0",
+  },
+  {
+    spec: "zab.ts",
+    parameters: { nodes: 2, restart: 1, unreduced: "all" },
+    counts: { distinct: 2662, generated: 4896, depth: 31 },
+    origin: "recorded",
+    source: "dscheck 0.4.0",
+  },
+  {
+    spec: "zab.ts",
+    parameters: { nodes: 2 },
+    counts: { distinct: 143, generated: 180, depth: 20 },
+    origin: "recorded",
+    source: "dscheck 0.4.0",
+  },
+  {
+    spec: "zab.ts",
+    parameters: { nodes: 3, split: true },
+    expect: "violated:NoSurprise",
+    counts: { traceLength: 16 },
+    origin: "recorded",
+    source: "dscheck 0.4.0",
+  },
+  {
+    spec: "zab.ts",
     parameters: { nodes: 3, requests: 2, disconnect: 0, restart: 2 },
     counts: { distinct: 200158, generated: 474493, depth: 45 },
     origin: "recorded",
@@ -290,4 +320,5 @@ export const zabChecks: readonly RecordedCheck[] = [
     source: "dscheck 0.1.0; cross-checked on smaller models by a simple search without caches",
     small: false,
   },
+  ...zabBugChecks,
 ];

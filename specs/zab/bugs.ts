@@ -1,4 +1,4 @@
-/** Zab: seeded bugs. Each bug replaces rules of the protocol; specs/zab.ts lists the bounds that show it. */
+/** Zab: seeded bugs. Each bug replaces rules of the protocol; manifest/zab-bugs.ts lists the bounds that show it. */
 import type { Rules } from "./protocol.ts";
 import { lastZxid } from "./server.ts";
 

@@ -30,6 +30,7 @@ import {
 } from "./protocol.ts";
 import {
   declareGrounds,
+  isOn,
   lookingAgain,
   REDUCTIONS,
   type Reductions,
@@ -82,6 +83,17 @@ export interface EnsembleOptions {
   readonly reductions?: Reductions;
 }
 
+/** The additions of a variant to each server; see change.ts. */
+export interface Extension {
+  readonly initial: ServerRecord;
+  readonly afterMessage?: (me: ServerRecord, before: ServerRecord, message: Message) => ServerRecord;
+}
+
+export interface DeclaredEnsemble extends Variables {
+  /** Makes follower j leave its leader. If the leader notices and has no quorum left, the leader resigns. */
+  readonly leave: (s: State, j: Node) => State;
+}
+
 /** Returns whether a restart that turns `me` into `next` changes nothing. */
 function isUnchanged(me: ServerRecord, next: ServerRecord, reductions: Reductions): boolean {
   if (!reductions.has("forgetting")) return next.equals(me);
@@ -112,12 +124,17 @@ function reductionsOf(
     : majority;
   const paper = { ...PAPER, isQuorum, mayCommit: isQuorum };
   return {
-    asked: new globalThis.Set(REDUCTIONS.filter((name) => name !== unreduced)),
+    asked: new globalThis.Set(REDUCTIONS.filter((name) => isOn(unreduced, name))),
     allowed: supportedIn(m, reductionsFor(rules, paper, { unreduced, ghosts })),
   };
 }
 
-export function declareEnsemble(m: Model, nodes: IdSet<Node>, options: EnsembleOptions): Variables {
+export function declareEnsemble(
+  m: Model,
+  nodes: IdSet<Node>,
+  options: EnsembleOptions,
+  extension: Extension | null = null,
+): DeclaredEnsemble {
   const { rules } = options;
   // A spec may ask for a reduction that its rules or properties do not allow. The spec's properties still expect states
   // in the form that the reduction gives them. So the model keeps that form, and drops only the unsound part:
@@ -127,7 +144,7 @@ export function declareEnsemble(m: Model, nodes: IdSet<Node>, options: EnsembleO
   declareGrounds(m, reductions);
   const usedZxids =
     asked.has("payload") && !reductions.has("payload") ? m.cell("usedZxids", Set<Zxid>()) : null;
-  const server = m.perNode("server", nodes, Server());
+  const server = m.perNode("server", nodes, extension?.initial ?? Server());
   const net = m.network<Message>("network", nodes, { kind: "fifo" });
   const found = declareElection(m, options.election, nodes, server, rules.isQuorum, reductions);
   const election = options.calm ? calmed(found, options.calm) : found;
@@ -261,6 +278,12 @@ export function declareEnsemble(m: Model, nodes: IdSet<Node>, options: EnsembleO
   // A server may close a connection while its peer is down or cut off. That also changes the peer's end of it.
   const byReceiver = { by: "to" };
 
+  /** Applies the result of a handler to the receiver of `message`. */
+  const handled = (s: State, message: Message, before: ServerRecord, turn: Turn): State => {
+    const after = turn.surprise === undefined ? extension?.afterMessage : undefined;
+    return take(s, message.to, before, after ? { ...turn, me: after(turn.me, before, message) } : turn);
+  };
+
   const receive = <Type extends Message["type"]>(
     type: Type,
     from: "leader" | "follower",
@@ -275,7 +298,7 @@ export function declareEnsemble(m: Model, nodes: IdSet<Node>, options: EnsembleO
         const isKnown = from === "leader" ? me.leader === message.from : me.followers.has(message.from);
         if (!isKnown) return s.record(surprises, "sender");
         const turn = handle(me, message as MessageOf<Type>);
-        return turn === null ? leave(s, message.to) : take(s, message.to, me, turn);
+        return turn === null ? leave(s, message.to) : handled(s, message, me, turn);
       },
       byReceiver,
     );
@@ -294,7 +317,7 @@ export function declareEnsemble(m: Model, nodes: IdSet<Node>, options: EnsembleO
       const turn = onCEPOCH(me, message as MessageOf<"CEPOCH">, rules);
       const { acceptedEpoch } = turn.me;
       if (acceptedEpoch > me.acceptedEpoch && !s.within(maxEpoch, acceptedEpoch)) return;
-      return take(s, message.to, me, turn);
+      return handled(s, message, me, turn);
     },
     byReceiver,
   );
@@ -311,7 +334,7 @@ export function declareEnsemble(m: Model, nodes: IdSet<Node>, options: EnsembleO
       if (me.leader !== message.from) return s.discard(net, message).record(surprises, "sender");
       const turn = onNEWLEADER(me, message as MessageOf<"NEWLEADER">, rules);
       if (turn === null) return leave(s, message.to);
-      return take(turn.isDone ? s.discard(net, message) : s, message.to, me, turn);
+      return handled(turn.isDone ? s.discard(net, message) : s, message, me, turn);
     },
     { ...byReceiver, keep: true },
   );
@@ -351,6 +374,7 @@ export function declareEnsemble(m: Model, nodes: IdSet<Node>, options: EnsembleO
   // Server i crashes and restarts from stable storage. If it takes no more steps, this models a permanent crash.
   if (options.restart > 0) {
     const environment = m.faults(nodes);
+    const omitsIdle = election.forget === null && extension === null && options.unreduced !== "all";
     m.action(
       "Restart",
       { i: nodes },
@@ -358,7 +382,7 @@ export function declareEnsemble(m: Model, nodes: IdSet<Node>, options: EnsembleO
         const me = s.get(server, i);
         const next = rules.restarted(me);
         const isStopped = environment.isDown(s, i) || environment.isPaused(s, i);
-        if (!isStopped && election.forget === null && isUnchanged(me, next, reductions)) return;
+        if (omitsIdle && !isStopped && isUnchanged(me, next, reductions)) return;
         const alone = me.role === "leading" ? resign(s, i) : me.leader === null ? s : leave(s, i);
         const back = alone.spend(restarts).set(server, i, next);
         return election.forget === null ? back : election.forget(back, i);
@@ -380,5 +404,15 @@ export function declareEnsemble(m: Model, nodes: IdSet<Node>, options: EnsembleO
     }),
   );
 
-  return { nodes, server, net, requests, surprises, histories, resign, forgets: asked.has("forgetting") };
+  return {
+    nodes,
+    server,
+    net,
+    requests,
+    surprises,
+    histories,
+    leave,
+    resign,
+    forgets: asked.has("forgetting"),
+  };
 }

@@ -5,8 +5,8 @@
  * delivers, and over whole behaviours. The lemmas are facts that their proof uses; a lemma fails sooner after a mistake
  * than a guarantee does.
  *
- * Weaker or wrong versions of several of these properties have been published. test/specs/zab-properties.test.ts shows
- * what is wrong with each of those versions.
+ * Weaker or wrong versions of several of these properties have been published. test/specs/zab-properties.slow.test.ts
+ * shows what is wrong with each of those versions.
  */
 import type { Model, StateView } from "dscheck";
 import { is, Set } from "immutable";

@@ -79,6 +79,7 @@ export interface Rules {
   readonly restarted: (me: ServerRecord) => ServerRecord;
 }
 
+/** The paper's rules, except for `equalEpoch`, which is ZooKeeper's. */
 export const PAPER: Required<Omit<Rules, "isQuorum" | "mayCommit">> = {
   newEpoch: (heard) => heard + 1,
   promised: (me, epoch) => me.set("acceptedEpoch", epoch),

@@ -5,8 +5,8 @@
  * from the paper, as with a seeded bug, or if the spec does not declare one of its properties. Every run checks these
  * properties, even if the user selects others (m.restsOn), because injected faults may violate them too.
  *
- * `--set unreduced=NAME` runs the model without the named reduction. The manifest has such a run for each one, with the
- * same verdict.
+ * `--set unreduced=NAME` runs the model without the named reduction, and `unreduced=all` without any. The manifest has
+ * such a run for each value, with the same verdict.
  *
  * specs/classic/zab-protocol.ts has none of these reductions. It also lacks the compact leader state of server.ts:
  * - one acknowledged position per follower, instead of a set of servers per transaction;
@@ -14,7 +14,8 @@
  * - only the highest epoch and the most recent history that followers reported, instead of all their replies.
  *
  * forgetting     A server that stops leading clears its data about followers, which nothing reads again. The model also
- *                omits the restart of a looking server that has no state to lose.
+ *                omits the restart of a looking server that has no state to lose. Only `unreduced=all` and variants
+ *                keep that step.
  * joining        A looking server becomes a follower and connects to its leader in one step. Between two separate steps
  *                the server could do only two things: wait, or give up on that leader and look again.
  * payload        A transaction is represented by its zxid. Two leaders of one epoch could propose different
@@ -55,7 +56,7 @@ const GROUNDS = {
 } as const satisfies { readonly [Name in Reduction]: Ground };
 
 /** The reduction that the user has switched off. */
-export type Unreduced = "nothing" | Reduction;
+export type Unreduced = "nothing" | Reduction | "all";
 /** The reductions that are on. */
 export type Reductions = ReadonlySet<Reduction>;
 
@@ -69,12 +70,27 @@ export function reductionsFor(
     name === "countsEqualEpoch" ? equalEpochOf(all) === "counted" : all[name];
   const isGrounded = ({ rules: needed, needsHistories = false }: Ground): boolean =>
     (ghosts || !needsHistories) && needed.every((name) => ruleOf(rules, name) === ruleOf(paper, name));
-  return new Set(REDUCTIONS.filter((name) => name !== unreduced && isGrounded(GROUNDS[name])));
+  return new Set(REDUCTIONS.filter((name) => isOn(unreduced, name) && isGrounded(GROUNDS[name])));
 }
 
-/** Returns whether a reduction is on. If `reductions` is a name, every reduction except that one is on. */
+/**
+ * Returns the reductions for a variant, whose own actions the arguments above do not cover. `payload` is off.
+ * `forgetting` only clears fields, which belongs to the server that the variant extends. The others become assumptions.
+ */
+export function reductionsOfVariant(
+  m: Model,
+  { unreduced, election }: { readonly unreduced: Unreduced; readonly election: string },
+): Reductions {
+  const reductions = new Set(REDUCTIONS.filter((name) => name !== "payload" && isOn(unreduced, name)));
+  if (reductions.has("joining")) m.assume("the change keeps the reduction joining sound");
+  if (reductions.has("notifications") && election === "fast")
+    m.assume("the change keeps the reduction notifications sound");
+  return reductions;
+}
+
+/** Returns whether a reduction is on. If `reductions` is a name, it says which reductions are off. */
 export function isOn(reductions: Reductions | Unreduced, name: Reduction): boolean {
-  return typeof reductions === "string" ? reductions !== name : reductions.has(name);
+  return typeof reductions === "string" ? reductions !== name && reductions !== "all" : reductions.has(name);
 }
 
 /** Filters `reductions`: keeps a reduction only if the spec declares all the properties that it depends on. */

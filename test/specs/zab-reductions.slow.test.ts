@@ -34,7 +34,7 @@ const reachable = (parameters: Parameters): string[] =>
 
 const reduced = reachable({});
 
-fullTest.each(REDUCTIONS.filter((name) => name !== "notifications"))(
+fullTest.each([...REDUCTIONS.filter((name) => name !== "notifications"), "all"])(
   "without the reduction of %s the same is reachable",
   (unreduced) => {
     expect(reachable({ unreduced })).toEqual(reduced);
@@ -71,6 +71,11 @@ describe("a reduction is off where its ground is gone", () => {
   test("with a version of the protocol in which an epoch can have two leaders", () => {
     expect(offWith({ ...paper, countsEqualEpoch: true })).toEqual(["payload"]);
     expect(offWith({ ...paper, followsEqualEpoch: false })).toEqual([]);
+  });
+
+  test("with unreduced=all, which is refused where joining must stay on", () => {
+    expect(reductionsFor(paper, paper, { unreduced: "all", ghosts: true }).size).toBe(0);
+    expect(() => zab.resolve({ unreduced: "all", election: "fast" })).toThrow("need the reduction joining");
   });
 
   test("without the histories by which its property is checked", () => {

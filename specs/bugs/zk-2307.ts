@@ -1,0 +1,36 @@
+/** ZooKeeper: a failed write leaves the stored acceptedEpoch below currentEpoch. */
+import type { PublishedBug } from "dscheck";
+
+const spec = "zab/reports/zk-2307.ts";
+
+export default {
+  id: "zk-2307",
+  system: "ZooKeeper",
+  symptom: "A server refuses to start, because its accepted epoch is less than its current epoch",
+  cause:
+    "A follower changes acceptedEpoch in memory before it writes the file. After a failed write it joins again, finds the epoch already accepted, and writes only currentEpoch.",
+  repair: "Write the file first, and change the value in memory only if the write succeeds.",
+  happened:
+    "A server did not start, because its stored acceptedEpoch was less than its stored currentEpoch. The repair writes each epoch to its file before it changes the value in memory. The repair's test makes one server's writes of acceptedEpoch fail.",
+  inference:
+    "The order of events is inferred from the repair and its test. The trace ends when the two files disagree, and does not show the failed start. In the model, only a follower's write of acceptedEpoch can fail, although the repair also covers currentEpoch.",
+  sources: ["https://github.com/apache/zookeeper/pull/1145"],
+  runs: [
+    {
+      shows: "a follower stores a current epoch that its acceptedEpoch file lacks",
+      spec,
+      parameters: {},
+      expect: "violated:CouldStart",
+      steps: 13,
+      seconds: 2,
+    },
+    {
+      shows: "repaired: a failed write leaves the value in memory unchanged",
+      spec,
+      parameters: { fixed: true, restart: 1 },
+      expect: "holds",
+      steps: null,
+      seconds: 3,
+    },
+  ],
+} satisfies PublishedBug;
