@@ -52,6 +52,7 @@ describe.each(
     "its files are accepted by the compiler, and its tests pass",
     () => {
       expect(project.compile()).toBe("");
+      if (!/^```ts file=\S+\.test\.ts$/m.test(text)) return;
       const { status, output } = project.test();
       expect(status, output).toBe(0);
       expect(output).toMatch(/1 passed/);

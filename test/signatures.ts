@@ -35,7 +35,8 @@ const SHORTER: readonly (readonly [RegExp, string])[] = [
   [/\branges: R\b/g, "ranges: { i: Range, ... }"],
   [/\bcomputed: C\b/g, "computed: { j: (s: State, { i, ... }) => Range, ... }"],
   [/\bbound: OneOfEach<R> & OneOfEachComputed<C>/g, "{ i, j, ... }"],
-  [/\bbound: OneOfEach<R>/g, "{ i, ... }"],
+  [/\bbound: OneOfEach<R>(?: & Seen)?/g, "{ i, ... }"],
+  [/\bseen: Seen\b/g, "{ ... }"],
   [/\bReadonly<Partial<Record<StandardFaultName, number>>>/g, "{ restart?: number, ... }"],
   [/\bstate: /g, "s: "],
   [/; \}/g, " }"],
@@ -129,13 +130,17 @@ function shortened(text: string, typed: boolean): string {
 
 /** `{ kind, from?, loss? }`. */
 function optionsOf(name: string): string {
-  const inherited = new RegExp(`interface ${name}(?:<[^{]*>)? extends (\\w+)`).exec(declarations)?.[1];
+  const inherited = new RegExp(`(?:interface|type) ${name}(?:<[^{]*>)? (?:extends|=) (\\w+)`).exec(
+    declarations,
+  )?.[1];
   const names = fieldsOf(name);
   return `{ ${[...names, ...(inherited === undefined ? [] : fieldsOf(inherited))].join(", ")} }`;
 }
 
 function fieldsOf(name: string): string[] {
-  const body = new RegExp(`interface ${name}\\b[^\\n]*\\{\\n([\\s\\S]*?)^\\}`, "m").exec(declarations)?.[1];
+  const body = new RegExp(`(?:interface|type) ${name}\\b[^\\n]*\\{\\n([\\s\\S]*?)^\\}`, "m").exec(
+    declarations,
+  )?.[1];
   if (body === undefined) throw new Error(`no declaration of ${name} in dist; build it`);
   return [...body.matchAll(/^ {4}readonly (\w+\??):/gm)].map(([, field]) => field!);
 }

@@ -57,6 +57,7 @@ import zabWedge from "./zab-wedge.ts";
 import zk1419 from "./zk-1419.ts";
 import zk2162 from "./zk-2162.ts";
 import zk2247 from "./zk-2247.ts";
+import zk2307 from "./zk-2307.ts";
 import zk2845 from "./zk-2845.ts";
 import zk3023 from "./zk-3023.ts";
 import zk3104 from "./zk-3104.ts";
@@ -132,6 +133,7 @@ const bugs: readonly PublishedBug[] = [
   zk1419,
   zk2162,
   zk2247,
+  zk2307,
   zk4203,
   zabWedge,
   zabEqualEpoch,
