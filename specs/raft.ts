@@ -1,19 +1,22 @@
 /**
  * Raft: leader election and log replication among a fixed set of servers.
  *
+ * Read plain/raft.ts first: it is the same protocol in one file. This spec adds lemmas, seeded bugs and liveness.
+ *
  * Source: Ongaro, Ousterhout, "In search of an understandable consensus algorithm (extended version)", 2014, figure 2
  * and sections 5.1 to 5.5. Figure and section numbers below refer to this paper.
  *
- * raft/server.ts defines the server state and the messages, raft/protocol.ts the handlers, and raft/properties.ts the
- * invariants and reachability goals. raft-modules.ts adds membership changes, snapshots, sessions and reads. The model
- * has no clocks: any server that is not a leader may time out at any time.
+ * raft/server.ts defines the server state and the messages, raft/protocol.ts the rules, raft/sending.ts what a leader
+ * sends, raft/handlers.ts the actions, and raft/properties.ts the invariants and reachability goals. raft-modules.ts
+ * adds membership changes, snapshots, sessions and reads. The model has no clocks: any server that is not a leader may
+ * time out at any time.
  *
  * Network: a bag. Messages arrive in any order, late, or never. A message may stay in flight forever, so loss alone
  * adds no new behaviour; the `loss` budget is meant to be combined with `retry`.
  *
  * Reductions omit or merge steps without hiding a violation. raft/reductions.ts gives the argument for each, and the
- * parameter `unreduced` switches one off. A reduction also switches off automatically if a seeded bug (raft/bugs.ts) or
- * a fault invalidates its argument.
+ * parameter `unreduced` switches one or all off. A reduction also switches off automatically if a seeded bug
+ * (raft/bugs.ts) or a fault invalidates its argument.
  *
  * Abstractions that omit behaviours:
  * - An AppendEntries carries at most one entry, and the leader waits for a follower's response before it sends that
@@ -30,40 +33,8 @@
  * commit is visible only while some server knows of it, so a restart may hide the loss of a committed entry. The
  * parameter `ghosts` enables the history variables. It is on by default, and adds 5 to 35 % more states.
  *
- * States with symmetry (generated, distinct, depth in steps):
- *   nodes=3 (default)            9,972       3,449  23    nodes=3 requests=1              1,542        578  16
- *   nodes=4                    129,465      31,983  33    nodes=4 requests=1             10,336      2,811  25
- *   nodes=5                  5,455,540     883,455  41    nodes=5 requests=1            192,516     33,738  31
- *   nodes=3 maxElections=3     116,580      33,804  30    nodes=3 duplication=1         124,138     33,791  24
- *   nodes=3 restart=1           67,503      19,394  24    nodes=3 stepDown=1             34,668     10,938  24
- *
- * Seeded bugs. Each row gives the bounds that show the bug (the defaults unless named), the first property to fail, and
- * a property that shows the harm. Each number is the length of a shortest trace. The first property sometimes detects
- * only the mistake itself; select the second property alone to see the consequence. Where the bounds name `restart`, a
- * power loss shows the bug as well.
- *   vote-not-persisted         restart=1                         VotePersistence 2, ElectionSafety 7
- *   term-not-persisted         restart=1                         MessageTermBound 2, ElectionSafety 7
- *   log-not-persisted          restart=1                         PermittedLogChange 5, StateMachineSafety 12
- *   entries-not-synced         powerLoss=1                       PermittedLogChange 6, LeaderCompleteness 10
- *   last-entry-not-persisted   restart=1                         PermittedLogChange 5, LeaderCompleteness 10
- *   compaction-resets-vote     restart=1                         VotePersistence 2, ElectionSafety 7
- *   vote-granted-twice                                           VotePersistence 4, ElectionSafety 6
- *   vote-forgotten-on-append   maxElections=3                    LeaderHasVotes 5, ElectionSafety 13
- *   log-not-checked-on-vote                                      LeaderCompleteness 9, StateMachineSafety 11
- *   log-length-alone-on-vote   maxElections=3                    LeaderCompleteness 14, StateMachineSafety 18
- *   stale-vote-counted         maxElections=3                    LeaderHasVotes 4, ElectionSafety 7
- *   quorum-off-by-one                                            LeaderHasVotes 1, ElectionSafety 2
- *   stale-append-accepted                                        CommittedOnMajority 11, StateMachineSafety 11
- *   prev-not-checked                                             MatchSound 10, StateMachineSafety 11
- *   no-truncation-on-conflict  requests=3                        TermsOrdered 10
- *   truncate-when-longer       nodes=2 maxElections=1            PermittedLogChange 7, CommittedOnMajority 8
- *   acknowledge-whole-log      requests=3                        IndexSanity 11, CommittedOnMajority 12
- *   match-index-not-monotone   nodes=2 maxElections=1
- *                              duplication=1 (or retry=1)        MatchMonotonic 11 (12)
- *   commit-old-term            requests=1                        LeaderCommitsOwnTerm 10
- *   commit-old-term            maxElections=4 (figure 8)         StateMachineSafety 24
- *   commit-beyond-match                                          CommittedStable 11, StateMachineSafety 11
- *   commit-index-not-monotone  requests=1                        CommitMonotonic 9
+ * manifest/raft.ts records the numbers of states. manifest/raft-bugs.ts lists the seeded bugs, each with the bounds
+ * that show it, the properties that fail and the lengths of the shortest traces.
  */
 import { choice, defineSpec, faultBudget, flag, integer, type State } from "dscheck";
 import { BUG_NAMES, withBug } from "./raft/bugs.ts";
@@ -108,7 +79,7 @@ export default defineSpec({
     retry: faultBudget({ default: 0, meaning: "times that a leader resends an AppendEntries" }),
     loss: faultBudget({ default: 0, meaning: "messages that are lost" }),
     duplication: faultBudget({ default: 0, meaning: "messages that are delivered twice" }),
-    unreduced: choice(["nothing", ...REDUCTIONS], {
+    unreduced: choice(["nothing", ...REDUCTIONS, "all"], {
       default: "nothing",
       meaning: "which state-space reduction to switch off, to compare results; see raft/reductions.ts",
     }),
@@ -118,7 +89,7 @@ export default defineSpec({
       default: false,
       meaning: "assume that faults eventually stop, and check liveness; see raft/liveness.ts",
     }),
-    bug: choice(BUG_NAMES, { default: "none", meaning: "a seeded bug; see the header of specs/raft.ts" }),
+    bug: choice(BUG_NAMES, { default: "none", meaning: "a seeded bug; see specs/manifest/raft-bugs.ts" }),
   },
   removed: { sending: "at-once", refusals: false },
   replaced: { "sending=later": { unreduced: "sending" }, "refusals=true": { unreduced: "refusals" } },

@@ -1,4 +1,4 @@
-/** Raft: seeded bugs. Each bug replaces rules of the protocol; specs/raft.ts lists the bounds that show it. */
+/** Raft: seeded bugs. Each bug replaces rules of the protocol; manifest/raft-bugs.ts lists the bounds that show it. */
 import type { IdSet } from "dscheck";
 import type { Rules } from "./protocol.ts";
 import { lastTerm, type Node } from "./server.ts";

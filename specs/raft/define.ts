@@ -35,7 +35,7 @@ const PARAMETERS = {
   powerLoss: faultBudget({ default: 0, meaning: "power losses: restarts that lose unsynced data" }),
   stepDown: faultBudget({ default: 0, meaning: "times that a candidate or leader steps down" }),
   retry: faultBudget({ default: 0, meaning: "times that a leader resends an AppendEntries" }),
-  unreduced: choice(["nothing", ...REDUCTIONS], {
+  unreduced: choice(["nothing", ...REDUCTIONS, "all"], {
     default: "nothing",
     meaning: "which state-space reduction to switch off, to compare results; see raft/reductions.ts",
   }),

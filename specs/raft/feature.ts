@@ -149,7 +149,7 @@ export const restingOn = <const Name extends string>(...rules: Name[]) => ({
   sending: [],
 });
 
-interface Combined extends Pick<Cluster, "rules" | "settled" | "marked"> {
+export interface Combined extends Pick<Cluster, "rules" | "settled" | "marked"> {
   /** The initial state of a server. */
   readonly blank: ServerRecord | ((i: Node) => ServerRecord);
   /** Rules that were replaced by a feature without `keeps`. */

@@ -3,7 +3,7 @@
  * and its comment quotes the corresponding lines of the figure.
  *
  * Every decision that a seeded bug (bugs.ts) or a feature may replace goes through `rules`, including the quorum test.
- * reductions.ts decides when a leader sends, how much it sends at once, and which responses are omitted.
+ * sending.ts defines what a leader sends, and handlers.ts turns the functions into actions.
  */
 import type { IdSet, Unordered } from "dscheck";
 import { Set } from "immutable";

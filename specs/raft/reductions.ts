@@ -6,6 +6,9 @@
  * combinations of logs, commit indexes and leaders. The other runs nightly, and compares the properties that fail for
  * each seeded bug.
  *
+ * `--set unreduced=all` switches all six off. A voter then also sends the refusals that carry no later term, and
+ * modules/pre-vote.ts omits and merges nothing.
+ *
  * ignored     The network drops a message if its receiver would ignore it now and forever. Terms only grow, and a vote
  *             is fixed within its term. So these messages can never have an effect: a message with a stale term, a
  *             RequestVote to a server that voted for another candidate, and a response to a server that no longer waits
@@ -46,19 +49,19 @@
  * other reductions are off. No search can check that list, so the verdict reports it as an assumption.
  */
 import type { Model, Network, PerNode } from "dscheck";
-import { appendEntries, isOfPaper, type Rules } from "./protocol.ts";
+import { isOfPaper, type Rules } from "./protocol.ts";
 import {
   type AppendEntries,
   type AppendEntriesResponse,
-  type Heartbeat,
   isOfCore,
   type Message,
   type Node,
   type RequestVote,
   type RequestVoteResponse,
   type ServerRecord,
-  termAt,
 } from "./server.ts";
+
+export { heartbeat, nextMessage } from "./sending.ts";
 
 export const REDUCTIONS = ["ignored", "refusals", "sending", "heartbeats", "steps", "entries"] as const;
 export type Reduction = (typeof REDUCTIONS)[number];
@@ -109,8 +112,8 @@ const GROUNDS = {
   },
 } as const satisfies { readonly [Name in Reduction]: Ground };
 
-/** The reduction that the user has switched off. */
-export type Unreduced = "nothing" | Reduction;
+/** The reduction that the user has switched off, or all of them. */
+export type Unreduced = "nothing" | "all" | Reduction;
 
 /** Says which rules of a cluster are the paper's, and therefore which reductions are on. */
 export interface Grounds {
@@ -130,7 +133,10 @@ export function groundsOf(
   return {
     isPapers,
     reduces: (reduction) =>
-      reduction !== unreduced && !undone.includes(reduction) && isPapers(...GROUNDS[reduction].rules),
+      unreduced !== "all" &&
+      reduction !== unreduced &&
+      !undone.includes(reduction) &&
+      isPapers(...GROUNDS[reduction].rules),
   };
 }
 
@@ -182,45 +188,10 @@ export function isWorthSending(
   request: RequestVote | AppendEntries,
   grounds: Grounds | Unreduced,
 ): boolean {
+  if (grounds === "all") return true;
   if (answer.type === "AppendEntriesResponse" ? answer.success : answer.granted) return true;
   if (answer.term <= request.term) return answer.type === "AppendEntriesResponse";
   return typeof grounds === "string" ? grounds === "refusals" : !grounds.reduces("refusals");
-}
-
-// --- heartbeats ----------------------------------------------------------------------------------------
-
-/** Returns leader i's next message to server j and its state after the send, or null if it has nothing new for j. */
-export function nextMessage(
-  me: ServerRecord,
-  i: Node,
-  j: Node,
-  entriesMax: number,
-  rules: Rules,
-): { readonly me: ServerRecord; readonly message: AppendEntries | Heartbeat } | null {
-  const next = me.nextIndex.get(j)!;
-  const isUnsure = me.matchIndex.get(j)! < next - 1;
-  if (rules.maySend(me, j) && (next <= me.log.size || isUnsure)) {
-    const message = appendEntries(me, i, j, entriesMax, rules);
-    return { me: rules.sent(me, message).setIn(["commitSent", j], message.leaderCommit), message };
-  }
-  const message = heartbeat(me, i, j, rules);
-  return message.leaderCommit > me.commitSent.get(j)!
-    ? { me: me.setIn(["commitSent", j], message.leaderCommit), message }
-    : null;
-}
-
-/** Returns an empty AppendEntries that refers only to entries which server j is known to have. */
-export function heartbeat<Me extends ServerRecord>(
-  me: Me,
-  i: Node,
-  j: Node,
-  rules: Pick<Rules<Me>, "commitFor">,
-): Heartbeat {
-  const match = me.matchIndex.get(j)!;
-  const leaderCommit = rules.commitFor(me, match);
-  const prevIndex = Math.min(match, leaderCommit);
-  const prevTerm = termAt(me.log, prevIndex)!;
-  return { type: "Heartbeat", from: i, to: j, term: me.currentTerm, prevIndex, prevTerm, leaderCommit };
 }
 
 // --- ignored -------------------------------------------------------------------------------------------

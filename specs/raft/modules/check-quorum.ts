@@ -8,7 +8,7 @@
 import { Set } from "immutable";
 import { allReductions, feature, type ServerWith } from "../feature.ts";
 import { refusal } from "../protocol.ts";
-import { heartbeat } from "../reductions.ts";
+import { heartbeat } from "../sending.ts";
 import { asFollower, type Node, type ServerRecord, withTerm } from "../server.ts";
 
 export interface CheckQuorum {

@@ -89,6 +89,7 @@ export function declareModules(
   p: ParameterValues<typeof SWITCHES & typeof BOUNDS> & {
     readonly maxElections: number;
     readonly linearizable?: boolean;
+    readonly unreduced?: string;
   },
 ): AnyFeature[] {
   const plain = hasAny(p, READING) && declareReaders(m, p.reads);
@@ -108,7 +109,7 @@ export function declareModules(
     propose && p.singleChanges && singleChanges(propose),
     propose && p.joint && joint(propose),
     propose && p.learners && learners(propose),
-    p.preVote && preVote(p.maxElections + p.extraPolls),
+    p.preVote && preVote(p.maxElections + p.extraPolls, p.unreduced !== "all"),
     p.checkQuorum && checkQuorum,
     p.transfer && transfer(p.transfers),
     readers !== false && readers.feature,

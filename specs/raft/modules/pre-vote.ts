@@ -4,7 +4,8 @@
  *
  * Requesting or granting a pre-vote changes no term and no vote. A refusal carries the term of the refusing server;
  * otherwise the server with the most up-to-date log might never learn which term to ask for. A refusal is sent only if
- * it carries a later term.
+ * it carries a later term, and the deciding pre-vote starts the election in the same step. `unreduced=all` switches
+ * these two reductions off.
  */
 import { Set } from "immutable";
 import { type AnyFeature, feature, type RulesWith, restingOn, type ServerWith } from "../feature.ts";
@@ -43,9 +44,12 @@ function requestOf({ id: from, currentTerm: term, log }: Me, to: Node): Request 
 function answerTo(me: Me, request: Request, rules: RulesWith<PreVote>): Response | null {
   if (!rules.takes(me, request)) return null;
   const grantedFor = rules.grantsPreVote(me, request) ? request.term : null;
-  if (grantedFor === null && me.currentTerm <= request.term) return null;
   return { type: "PreVoteResponse", from: request.to, to: request.from, term: me.currentTerm, grantedFor };
 }
+
+/** Returns whether an answer is a refusal without a later term, which tells the asking server nothing. */
+const isUseless = (answer: Response, request: Request): boolean =>
+  answer.grantedFor === null && answer.term <= request.term;
 
 function onAnswer(me: Me, answer: Response, rules: RulesWith<PreVote>): Me {
   if (!rules.takes(me, answer)) return me;
@@ -58,7 +62,7 @@ function onAnswer(me: Me, answer: Response, rules: RulesWith<PreVote>): Me {
 const hasPreVotes = (me: Me, rules: RulesWith<PreVote>): boolean =>
   rules.isQuorum(me, (j) => me.preVotes.has(j));
 
-export const preVote = (count: number): AnyFeature =>
+export const preVote = (count: number, isReduced = true): AnyFeature =>
   feature<PreVote>({
     name: "pre-vote",
     fields: { preVotes: Set() },
@@ -75,7 +79,8 @@ export const preVote = (count: number): AnyFeature =>
         const answered = (asking: Me, other: Me): Me => {
           const request = marked(asking, requestOf(asking, other.id));
           const answer = answerTo(other, request, rules);
-          return answer === null ? asking : onAnswer(asking, marked(other, answer, request), rules);
+          if (answer === null || isUseless(answer, request)) return asking;
+          return onAnswer(asking, marked(other, answer, request), rules);
         };
         const passes = (before: Me): boolean => {
           const asking = rules.polling(before);
@@ -111,7 +116,7 @@ export const preVote = (count: number): AnyFeature =>
         if (before.role === "leader" || !rules.mayStand(before, i)) return;
         const me = rules.polling(before);
         const next = become(s.spend(polls), i, me);
-        return hasPreVotes(me, rules)
+        return isReduced && hasPreVotes(me, rules)
           ? stand(next, i)
           : next.send(
               net,
@@ -121,7 +126,8 @@ export const preVote = (count: number): AnyFeature =>
 
       m.receive("HandlePreVote", net, "PreVote", (s, request) => {
         const answer = answerTo(s.get(server, request.to), request, rules);
-        return answer === null ? s : s.send(net, marked(s.get(server, request.to), answer, request));
+        if (answer === null || (isReduced && isUseless(answer, request))) return s;
+        return s.send(net, marked(s.get(server, request.to), answer, request));
       });
 
       // A server counts a pre-vote, and starts an election once it has a quorum.
@@ -129,9 +135,15 @@ export const preVote = (count: number): AnyFeature =>
         const before = s.get(server, answer.to);
         const me = onAnswer(before, answer, rules);
         if (me === before) return s;
-        const stands = answer.grantedFor !== null && hasPreVotes(me, rules);
+        const stands = isReduced && answer.grantedFor !== null && hasPreVotes(me, rules);
         return stands ? stand(s, answer.to, answer) : become(s, answer.to, me, answer);
       });
+
+      if (!isReduced)
+        m.action("StartElection", { i: nodes }, (s, { i }) => {
+          const me = s.get(server, i);
+          return !me.preVotes.isEmpty() && hasPreVotes(me, rules) && stand(s, i);
+        });
 
       m.invariant(
         "PreVoteIsEarned",
