@@ -13,7 +13,7 @@ if (version === undefined || more.length > 0) {
 try {
   console.log(buildDriver(folder, version, { cache: "node_modules/.cache/dscheck-drivers" }).command);
 } catch (error) {
-  if (error.exitCode === undefined) throw error;
+  if (!Number.isInteger(error.code)) throw error;
   console.error(`dscheck: ${error.message}`);
-  process.exitCode = error.exitCode;
+  process.exitCode = error.code;
 }
