@@ -111,6 +111,7 @@ func (n *node) stop() {
 	}
 	n.disk.crash()
 	n.raft.Shutdown()
+	settle() // The main loop must end first, or a leadership transfer retries its failing call forever.
 	n.transport.stop()
 	settle()
 }
