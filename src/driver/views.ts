@@ -12,16 +12,24 @@ export type NodeValue = { readonly [HIDDEN]: string; readonly [field: string]: u
 /** The views that an evaluation on copies has seen: by node, and then by the node's value. */
 const seenViews = new WeakMap<Copies, Map<Id, Map<NodeValue, object>>>();
 
+const converted = new WeakMap<object, object>();
+const visible = new WeakMap<NodeValue, object>();
+
 /** Converts JSON to a state value. */
 export function stateValue(json: unknown): unknown {
-  if (Array.isArray(json)) return List(json.map(stateValue));
+  if (Array.isArray(json)) return cached(converted, json, () => List(json.map(stateValue)));
   if (!isFields(json)) return json;
-  return value(Object.fromEntries(Object.entries(json).map(([name, one]) => [name, stateValue(one)])));
+  return cached(converted, json, () =>
+    value(Object.fromEntries(Object.entries(json).map(([name, one]) => [name, stateValue(one)]))),
+  );
 }
 
+/** The cache hides no read from the engine, because each evaluation gets proxies of its own. */
 export function visibleFieldsOf(stored: NodeValue): object {
-  const names = Object.keys(stored).filter((name) => name !== HIDDEN);
-  return value(Object.fromEntries(names.map((name) => [name, stored[name]])));
+  return cached(visible, stored, () => {
+    const names = Object.keys(stored).filter((name) => name !== HIDDEN);
+    return value(Object.fromEntries(names.map((name) => [name, stored[name]])));
+  });
 }
 
 /** If a step leaves a view or one of its fields unchanged, a spec gets the same object before and after the step. */

@@ -13,6 +13,7 @@ import {
   type Step,
 } from "../node-graph.ts";
 import { Driver, differenceOf } from "../protocol.ts";
+import { sharedJson } from "./shared-json.ts";
 
 export class LiveNodes implements LiveLibrary {
   /** By node, from 0. Nodes may share a driver, which then rebuilds a node whenever another one has acted. */
@@ -64,7 +65,8 @@ export class LiveNodes implements LiveLibrary {
     const driver = this.#drivers[from.node - 1];
     if (this.#current.get(driver) !== from) this.#rebuild(driver, from);
     const [line] = driver.connection.ask([command]);
-    const result = driver.result(command, line);
+    const answer = driver.result(command, line);
+    const result = { ...answer, view: sharedJson(from.reachedBy[0].result.view, answer.view) };
     const id = (result.crashed === null ? "" : CRASHED) + this.#states.size;
     const step = this.#add({ from, command, line, result }, id, from.node);
     this.#current.set(driver, step.to);
