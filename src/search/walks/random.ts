@@ -33,6 +33,15 @@ export class Random {
     return items[this.below(items.length)];
   }
 
+  shuffled<T>(items: readonly T[]): T[] {
+    const made = [...items];
+    for (let at = made.length - 1; at > 0; at--) {
+      const other = this.below(at + 1);
+      [made[at], made[other]] = [made[other], made[at]];
+    }
+    return made;
+  }
+
   /** Draws an index with a probability in proportion to its weight. Returns -1 if all weights are 0. */
   index(weights: readonly number[]): number {
     let total = 0;

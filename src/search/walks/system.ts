@@ -56,6 +56,8 @@ export interface System<State> {
   offers(state: State): Offer[];
   /** Returns the non-stuttering steps of an offer; none if it is disabled. */
   steps(state: State, offer: Offer): readonly Step<State>[];
+  /** Estimates, without a step, the limit of the budget that an offer spends: Infinity for none, null if disabled. */
+  budgetOf?(state: State, offer: Offer): number | null;
   check(from: State, step: Step<State>): Checked;
   /** Checks a state in which a walk ends. Returns the name of a failure, such as a deadlock, or null. */
   checkEnd(state: State): string | null;

@@ -2,7 +2,13 @@
  * The moves and steps of a model whose library runs on live nodes. Evaluating an offer advances a real node, and a step
  * that the walk then does not take costs a rebuild of that node.
  */
-import { applied, evaluateAction, storing, supposing } from "../../../engine/evaluation/evaluate-spec.ts";
+import {
+  type ActionResult,
+  applied,
+  evaluateAction,
+  storing,
+  supposing,
+} from "../../../engine/evaluation/evaluate-spec.ts";
 import { messagesFor } from "../../../engine/evaluation/instances.ts";
 import { droppedFrom } from "../../../engine/ignore/ignored.ts";
 import { hashOfText } from "../../../engine/parts/words.ts";
@@ -86,6 +92,12 @@ export class LiveSteps {
     return steps;
   }
 
+  budgetOf(state: LiveState, offer: Offer): number | null {
+    const outcome = this.#dryOutcomes(state, offer).at(0);
+    if (outcome === undefined) return null;
+    return outcome.operations.find(({ code }) => code === "spend")?.kind.limit ?? Number.POSITIVE_INFINITY;
+  }
+
   /** Returns a part as a search would decode it, because a spec may depend on the order of a Set or Map. */
   normalized(part: unknown, slot: number): unknown {
     if (typeof part !== "object" || part === null || isOfLibrary(part)) return part;
@@ -96,18 +108,22 @@ export class LiveSteps {
     );
   }
 
-  #evaluate({ parts }: LiveState, offer: Offer) {
+  #evaluate({ parts }: LiveState, offer: Offer): ActionResult {
     const instance = this.stepper.instances[offer.move.ordinal];
     return evaluateAction(instance, (offer as LiveOffer).received, (slot) =>
       this.normalized(parts[slot], slot),
     );
   }
 
+  #dryOutcomes(state: LiveState, offer: Offer): ActionResult["outcomes"] {
+    return this.#library.dryRun(() => supposing(() => this.#evaluate(state, offer).outcomes)) ?? [];
+  }
+
   /** An empty budget disables a step only after the action has run, so this runs the action without the library. */
   #lacksBudget(state: LiveState, offer: Offer): boolean {
     const budget = this.#budgets[offer.move.kind];
     if (budget === undefined || state.parts[budget] !== 0) return false;
-    const outcomes = this.#library.dryRun(() => supposing(() => this.#evaluate(state, offer).outcomes)) ?? [];
+    const outcomes = this.#dryOutcomes(state, offer);
     const spends = ({ slot, operand }: Operation): boolean => slot === budget && operand !== 0;
     return outcomes.length > 0 && outcomes.every(({ operations }) => operations.some(spends));
   }

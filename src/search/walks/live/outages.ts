@@ -1,116 +1,144 @@
 /**
- * Chooses the steps of one walk on live nodes. A real library takes a few thousand steps a second, so each walk aims at
- * the pattern of most consensus bugs: a node is cut off in the middle of its work, the others make progress without it,
- * and then its old messages arrive. Like every hold, an outage only orders steps.
- *
- * An event is a step that is no delivery. This schedule takes the first enabled offer that it evaluates.
+ * Chooses the steps of one walk on live nodes. A real library takes few steps a second, so each walk aims at the pattern
+ * of most consensus bugs: a node is cut off in the middle of its work, the others make progress without it, and then its
+ * old messages arrive. Like every hold, an outage only orders steps.
  */
-import { groups } from "../../../util/maps.ts";
 import { drawHold, type Hold } from "../holds.ts";
 import { drawnFor, type Random } from "../random.ts";
-import { type Move, NO_NODE, type Offer, type Step, type System } from "../system.ts";
+import { NO_NODE, type Offer, type Step, type System } from "../system.ts";
 import type { Schedule } from "../walk.ts";
+import { Events, firstStep } from "./events.ts";
 
-const NO_HOLD: Hold = () => false;
+/** A part of a walk with one hold. It ends after its events and then its deliveries, or when no message is left. */
+export interface Stretch {
+  readonly hold: Hold;
+  events: number;
+  deliveries: number;
+}
 
-/** The weight of a kind that a walk leaves out. It is taken if little else is enabled. */
-const LEFT_OUT = 0.01;
+/** Enough deliveries for a system to become quiet. Nodes that answer each other forever must not prolong a stretch. */
+const ALL = 30;
 
-/** Draws a hold that cuts off `node`, alone or with fewer than half of the other nodes. */
-export function drawOutage(random: Random, node: number, nodeCount: number): Hold {
+function drawCalm(random: Random, eventsMin: number): Stretch {
+  return {
+    hold: () => false,
+    events: eventsMin + random.below(4),
+    deliveries: random.chance(0.4) ? ALL : random.below(6),
+  };
+}
+
+/**
+ * Draws an outage of `node`, alone or as one of at most half of the nodes. At first the node may still be heard, so that
+ * the answers to its requests are among the held messages.
+ */
+export function drawOutage(random: Random, node: number, nodeCount: number): Stretch[] {
   const cutOff = new Set([node]);
   const size = 1 + random.below(Math.floor(nodeCount / 2));
   while (cutOff.size < size) cutOff.add(random.below(nodeCount));
-  return ({ move }) => cutOff.has(move.from) !== cutOff.has(move.to);
+  const inward: Hold = ({ move }) => cutOff.has(move.to) && !cutOff.has(move.from);
+  const across: Hold = ({ move }) => cutOff.has(move.to) !== cutOff.has(move.from);
+  const outage = {
+    hold: across,
+    events: random.pick([2, 10, 16, 20]) + random.below(12),
+    deliveries: random.below(10),
+  };
+  return random.chance(0.6) ? [{ hold: inward, events: random.below(4), deliveries: ALL }, outage] : [outage];
 }
 
 export class OutageSchedule implements Schedule {
   readonly #random: Random;
-  readonly #salt: number;
+  readonly #events: Events;
   /** The probability of an event while a message could be delivered. */
   readonly #haste: number;
-  /** The share of kinds of event that the walk leaves out, and of messages that wait until the next change of hold. */
-  readonly #leftOut: number;
+  /** The share of messages that wait until their stretch ends. */
   readonly #late: number;
-  readonly #weights: number[] = [];
-  #hold = NO_HOLD;
-  #holdCount = 0;
-  /** The hold changes after this many events and then this many deliveries, or when no message is left. */
-  #eventsLeft: number;
-  #deliveriesLeft: number;
+  /** The probability that a delivery takes the oldest message. Newer ones would often make the receiver ignore it. */
+  readonly #seniority: number;
+  /** By link and content: the order in which the waiting messages were first offered. */
+  readonly #arrivals = new Map<number, number>();
+  #arrivalCount = 0;
+  /** The current stretch, and those that are drawn to follow it. */
+  #stretches: Stretch[];
+  #salt: number;
+  /** By node: how many messages it has received, with most weight on the last ones. A leader receives most. */
+  #activity: number[] = [];
   #lastActor = NO_NODE;
 
   constructor(random: Random) {
     this.#random = random;
+    this.#events = new Events(random);
+    this.#haste = random.pick([0.01, 0.01, 0.05, 0.2]);
+    this.#late = random.pick([0, 0, 0, 0.05]);
+    this.#seniority = random.pick([0, 0.9, 0.9]);
+    this.#stretches = [drawCalm(random, 2)];
     this.#salt = random.salt();
-    this.#haste = random.pick([0.01, 0.05, 0.2]);
-    this.#leftOut = random.pick([0, 0.2, 0.4]);
-    this.#late = random.pick([0, 0, 0.05]);
-    this.#eventsLeft = 1 + random.below(6);
-    this.#deliveriesLeft = random.below(5);
   }
 
   next<State>(system: System<State>, state: State): Step<State> | null {
     const offers = system.offers(state);
     const messages = offers.filter(({ move }) => move.role === "delivery");
-    if (this.#eventsLeft <= 0 && (this.#deliveriesLeft-- <= 0 || messages.every((one) => this.#isHeld(one))))
-      this.#changeHold(system.nodes.length);
+    for (const key of messages.map(keyOf))
+      if (!this.#arrivals.has(key)) this.#arrivals.set(key, this.#arrivalCount++);
+    if (this.#isOver(messages)) this.#advance(system.nodes.length);
     const free = messages.filter((offer) => !this.#isHeld(offer));
     return (
-      (this.#random.chance(this.#haste) ? null : this.#anyStep(system, state, free)) ??
+      (this.#random.chance(this.#haste) ? null : this.#delivery(system, state, free)) ??
       this.#event(system, state, offers) ??
-      this.#anyStep(system, state, messages)
+      this.#delivery(system, state, messages)
     );
   }
 
   #isHeld(offer: Offer): boolean {
-    return this.#hold(offer) || drawnFor(this.#salt + this.#holdCount, offer.content) < this.#late;
+    return this.#stretches[0].hold(offer) || drawnFor(this.#salt, offer.content) < this.#late;
   }
 
-  #changeHold(nodeCount: number): void {
-    const random = this.#random;
-    const heals = this.#hold !== NO_HOLD && random.chance(0.7);
-    if (heals) this.#hold = NO_HOLD;
-    else if (this.#lastActor === NO_NODE || random.chance(0.15)) this.#hold = drawHold(random);
-    else this.#hold = drawOutage(random, this.#lastActor, nodeCount);
-    this.#holdCount++;
-    this.#eventsLeft = heals ? 1 + random.below(4) : 2 + random.below(random.pick([6, 20]));
-    this.#deliveriesLeft = random.below(5);
-  }
-
-  /** Draws the kind first, so that an input for the leader is as likely as an input for any node. */
-  #event<State>(system: System<State>, state: State, offers: readonly Offer[]): Step<State> | null {
-    const kinds = groups(
-      offers.filter(({ move }) => move.role !== "delivery"),
-      ({ move }) => move.kind,
+  #isOver(messages: readonly Offer[]): boolean {
+    const [stretch] = this.#stretches;
+    return (
+      stretch.events <= 0 && (stretch.deliveries-- <= 0 || messages.every((offer) => this.#isHeld(offer)))
     );
-    const weights = kinds.map(([{ move }]) => this.#weightOf(move));
-    for (let at = this.#random.index(weights); at >= 0; at = this.#random.index(weights)) {
-      weights[at] = 0;
-      const step = this.#anyStep(system, state, kinds[at]);
-      if (step === null) continue;
-      this.#eventsLeft--;
-      this.#lastActor = step.node;
-      return step;
-    }
-    return null;
   }
 
-  #weightOf({ kind, role }: Move): number {
+  #advance(nodeCount: number): void {
     const random = this.#random;
-    this.#weights[kind] ??= random.chance(role === "fault" ? 0.6 : this.#leftOut)
-      ? LEFT_OUT
-      : 2 ** (2 * random.fraction() - (role === "fault" ? 2 : 1));
-    return this.#weights[kind];
+    this.#salt = random.salt();
+    this.#stretches.shift();
+    if (this.#stretches.length > 0) return;
+    const busiest = this.#activity.indexOf(Math.max(...this.#activity));
+    const node = random.chance(0.6) ? busiest : this.#lastActor;
+    this.#stretches =
+      node === NO_NODE || random.chance(0.1)
+        ? [{ ...drawCalm(random, 2), hold: drawHold(random) }]
+        : drawOutage(random, node, nodeCount);
+    if (random.chance(0.8)) this.#stretches.push(drawCalm(random, 1));
   }
 
-  /** Removes the offers that it evaluates. */
-  #anyStep<State>(system: System<State>, state: State, offers: Offer[]): Step<State> | null {
-    while (offers.length > 0) {
-      const [offer] = offers.splice(this.#random.below(offers.length), 1);
-      const steps = system.steps(state, offer);
-      if (steps.length > 0) return this.#random.pick(steps);
-    }
-    return null;
+  #delivery<State>(system: System<State>, state: State, offers: readonly Offer[]): Step<State> | null {
+    const ordered = this.#random.shuffled(offers);
+    const arrival = (offer: Offer): number => this.#arrivals.get(keyOf(offer))!;
+    if (this.#random.chance(this.#seniority)) ordered.sort((a, b) => arrival(a) - arrival(b));
+    const step = firstStep(system, state, ordered, this.#random);
+    if (step === null) return null;
+    this.#arrivals.delete(keyOf(step.offer));
+    this.#activity = system.nodes.map(
+      (_, node) => 0.85 * (this.#activity[node] ?? 0) + Number(node === step.node),
+    );
+    return step;
   }
+
+  #event<State>(system: System<State>, state: State, offers: readonly Offer[]): Step<State> | null {
+    const step = this.#events.next(
+      system,
+      state,
+      offers.filter(({ move }) => move.role !== "delivery"),
+    );
+    if (step === null) return null;
+    this.#stretches[0].events--;
+    this.#lastActor = step.node;
+    return step;
+  }
+}
+
+function keyOf({ move, content }: Offer): number {
+  return content + move.ordinal;
 }
