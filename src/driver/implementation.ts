@@ -24,6 +24,7 @@ import { State } from "../spec/state/state.ts";
 import { type Id, type IdSet, membersOf } from "../spec/values/ids.ts";
 import { HIDDEN, value } from "../spec/values/value.ts";
 import { cached } from "../util/maps.ts";
+import { Confinement } from "./confinement.ts";
 import { declareNoCrash } from "./crashes.ts";
 import { auditDigests, expectSameLibrary, expectSteps } from "./digest-audit.ts";
 import { connectInProcess } from "./in-process.ts";
@@ -188,6 +189,9 @@ function declare(m: Model, name: string, nodes: IdSet, options: Options): Implem
     },
     endWalks() {
       steps = graph;
+    },
+    confineTo(follow) {
+      graph.confinement = follow && new Confinement(graph.stepsDuring(follow), m.actions);
     },
     assumed() {
       // If a shared answer is invalid, the worker that got it reports that.

@@ -47,6 +47,14 @@ export const CRASHED = "!";
 /** For the first few commands of each kind, wait before testing that the node has finished its work. */
 const PAUSES_PER_KIND = 2;
 
+/** A node with a history this long gets a process of its own, so that a long run of commands needs only one rebuild. */
+const LONG_HISTORY = 40;
+
+interface OwnProcess {
+  readonly driver: Driver;
+  last: { readonly from: NodeState; readonly command: string } | null;
+}
+
 export function historyOf(state: NodeState | null): Step[] {
   const steps: Step[] = [];
   for (let at = state; at !== null; at = at.reachedBy[0].from) steps.push(at.reachedBy[0]);
@@ -62,6 +70,9 @@ export class NodeGraph {
   #hasDigests = true;
   /** Collects the steps during `stepsDuring`. */
   #recorded: Step[] | null = null;
+  /** Set while a guided search runs. */
+  confinement: { expect(id: string, command: string): void } | null = null;
+  readonly #own = new Map<number, OwnProcess>();
   readonly #kinds = new Map<string, number>();
   #shared: { readonly file: string; descriptor: number | null; read: number } | null = null;
 
@@ -96,6 +107,7 @@ export class NodeGraph {
 
   /** Returns the step that a command takes from a state. Asks the driver only if no worker has asked before. */
   step(id: string, command: string): Step {
+    this.confinement?.expect(id, command);
     const step = this.#knownOrAsked(id, command);
     this.#recorded?.push(step);
     return step;
@@ -136,8 +148,8 @@ export class NodeGraph {
   }
 
   /** Repeats paths, each starting with a reset, and then sends `more`. Returns the answers to `more`. */
-  play(steps: readonly Step[], more: readonly string[] = []): readonly string[] {
-    const lines = this.driver.connection.ask([...steps.map(({ command }) => command), ...more]);
+  play(steps: readonly Step[], more: readonly string[] = [], driver = this.driver): readonly string[] {
+    const lines = driver.connection.ask([...steps.map(({ command }) => command), ...more]);
     for (const [at, step] of steps.entries()) {
       if (lines[at] === step.line) continue;
       const difference = differenceOf(step.result, this.driver.result(step.command, lines[at]));
@@ -151,9 +163,20 @@ export class NodeGraph {
     const kind = commandName(command);
     const count = this.#kinds.get(kind) ?? 0;
     this.#kinds.set(kind, count + 1);
-    const [line] = this.play(historyOf(from), [command]);
-    this.driver.expectFinished(command, this.driver.result(command, line), count < PAUSES_PER_KIND);
+    const history = historyOf(from);
+    const own = history.length < LONG_HISTORY ? null : this.#ownProcess(from.node);
+    const driver = own?.driver ?? this.driver;
+    const isThere = own?.last?.from.next.get(own.last.command)?.to === from;
+    const [line] = this.play(isThere ? [] : history, [command], driver);
+    if (own !== null) own.last = { from, command };
+    driver.expectFinished(command, driver.result(command, line), count < PAUSES_PER_KIND);
     return line;
+  }
+
+  #ownProcess(node: number): OwnProcess | null {
+    const connection = this.#own.has(node) ? null : this.driver.connection.another?.();
+    if (connection) this.#own.set(node, { driver: new Driver(connection, this.resets.length), last: null });
+    return this.#own.get(node) ?? null;
   }
 
   #add(from: NodeState | null, command: string, line: string, node = from!.node): Step {

@@ -39,6 +39,8 @@ const DECIDING: ReadonlySet<number> = new Set([PHASE.count, PHASE.trim, PHASE.fo
 const END_MS = 500;
 /** The time after which a spec's function counts as stuck. */
 const CALL_GRACE_MS = 1000;
+/** The same after a walk has failed. One action may give a library many commands, and giving up loses the failure. */
+const SHRINKING_GRACE_MS = 30_000;
 
 /** The time after which the engine counts as stuck, e.g. on a state with very many permutations to try. */
 const ENGINE_GRACE_MS = 2000;
@@ -199,7 +201,8 @@ export class Watch {
   #giveUpIfStuck(now: number, askedAt: number): void {
     const { control, giveUp } = this.#watched;
     if (now - askedAt < END_MS) return;
-    const unended = this.#calls.unended(now, CALL_GRACE_MS);
+    const isShrinking = this.#options.walkRound !== undefined && control[CONTROL.explored] !== 0;
+    const unended = this.#calls.unended(now, isShrinking ? SHRINKING_GRACE_MS : CALL_GRACE_MS);
     if (unended !== null) {
       // Record the limit, so that the result names it as the reason for stopping.
       if (this.explaining === null) control[CONTROL.interrupt] ||= this.#limit;

@@ -189,6 +189,7 @@ async function searchStates(memory: SharedMemory): Promise<void> {
   if (options.plans !== undefined) refuseEqualDefaults(() => true);
   program.run();
   post({ type: "reported", worker, changes: outerChanges() });
+  model!.driverHooks?.confineTo(null);
   program.reportCauses();
 }
 

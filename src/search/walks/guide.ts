@@ -5,6 +5,7 @@
  * The text has the index of the initial state, and then each step as `move-offer-outcome`, all joined by dots. Numbers
  * are in base 36, and a step's trailing zeros are omitted.
  */
+import { ignoringLinks } from "../../engine/ignore/ignored.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { hashOfState } from "../bfs/breadth-first.ts";
 import { reserve } from "../reserve.ts";
@@ -57,6 +58,21 @@ export function guidedStates(
   keepMessages(model, keepsIgnored);
   for (const name of known) model.driverHooks?.reportedCrashes.add(name);
   const memory = reserve(Math.min(memoryBytesMax, ENGINE_BYTES_MAX), 1, memoryNeeds(model));
-  const system = new ModelSystem(model, memory, { properties: [], deadlock: false, known: [] });
-  return new Set(statesOf(system, guide!).map((ids) => hashOfState(system.engine.parts, ids, sample!.seed)));
+  const hashes = new Set<number>();
+  // The audit of `m.ignore` needs the deliveries that the path omits.
+  const confining = ignoringLinks(model).length === 0 ? model.driverHooks : null;
+  const follow = (): void => {
+    const system = new ModelSystem(model, memory, {
+      properties: [],
+      deadlock: confining !== null,
+      known: [],
+    });
+    const states = statesOf(system, guide!);
+    for (const ids of states) hashes.add(hashOfState(system.engine.parts, ids, sample!.seed));
+    // This finds a step from the last state, if there is one, so that confinement causes no deadlock.
+    if (states.length > 0) system.checkEnd(states.at(-1)!);
+  };
+  if (confining === null) follow();
+  else confining.confineTo(follow);
+  return hashes;
 }

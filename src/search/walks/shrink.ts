@@ -56,6 +56,7 @@ export class Shrinker<State> {
     let best = path;
     for (const groupOf of [(step: Step<State>) => step.offer.move.kind, (step: Step<State>) => step.node])
       for (const group of new Set(best.steps.map(groupOf))) {
+        if (this.#mustStop()) return best;
         const tried = this.#follower.follow(
           best,
           0,

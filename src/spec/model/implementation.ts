@@ -115,6 +115,8 @@ export interface DriverHooks {
   /** Runs the model's steps on live nodes until `endWalks`. Their states are valid only during that time. */
   beginWalks(): LiveLibrary;
   endWalks(): void;
+  /** Disables the steps that give the library any command that `follow` does not give. Null enables them again. */
+  confineTo(follow: (() => void) | null): void;
   /** Returns the assumptions that the driver has named in the steps of any worker, such as a stopped clock. */
   assumed(): readonly string[];
   /** Audits the digests whose numbers `claim` returns, given their count. Returns false if `mustStop` ended the audit. */

@@ -21,7 +21,7 @@ const MIXED_SHARE = 0.1;
 const STATES_MAX = 5_000;
 
 /** The shrinker's limit. A step of a library takes far longer than a memoized step. */
-const SHRINK_WORK_MAX = 25_000;
+const SHRINK_WORK_MAX = 15_000;
 
 /** Walks that stay fresh for this many steps are not on a small model, so they continue until the time limit. */
 const STALE_STEPS_MAX = 30_000;
