@@ -22,11 +22,12 @@ type server struct {
 
 type cluster map[uint64]*server
 
+// newCluster starts five servers. Those that are not voters wait to be added.
 func newCluster(config raft.Config, voters ...uint64) cluster {
 	config.ElectionTick, config.HeartbeatTick, config.MaxSizePerMsg, config.MaxInflightMsgs = 10, 1, 1<<20, 16
 	config.Logger = &raft.DefaultLogger{Logger: log.New(io.Discard, "", 0)}
 	c := cluster{}
-	for _, id := range voters {
+	for id := uint64(1); id <= 5; id++ {
 		storage := raft.NewMemoryStorage()
 		first := &pb.SnapshotMetadata{Index: new(uint64(1)), Term: new(uint64(1)), ConfState: &pb.ConfState{Voters: voters}}
 		check(storage.ApplySnapshot(&pb.Snapshot{Metadata: first}))
@@ -44,8 +45,8 @@ func (s *server) start() {
 	s.RawNode, s.value = raw, ""
 }
 
-func (s *server) remove(id uint64) {
-	check(s.ProposeConfChange(&pb.ConfChange{Type: pb.ConfChangeRemoveNode.Enum(), NodeId: &id}))
+func (s *server) change(kind pb.ConfChangeType, id uint64) {
+	check(s.ProposeConfChange(&pb.ConfChange{Type: &kind, NodeId: &id}))
 }
 
 // work handles one Ready, and returns its messages.
