@@ -15,23 +15,21 @@ import (
 )
 
 type disk struct {
-	values      map[string][]byte
-	numbers     map[string]uint64
-	logs        map[uint64]raft.Log
-	snapshots   []*snapshotFile
-	isMonotonic bool
+	values    map[string][]byte
+	numbers   map[string]uint64
+	logs      map[uint64]raft.Log
+	snapshots []*snapshotFile
 	// If positive, the node crashes after this number of writes.
 	writesLeft int
 	// The content at the moment of the crash, or nil. The library runs on, but its later work is discarded.
 	atCrash *disk
 }
 
-func newDisk(isMonotonic bool) *disk {
+func newDisk() *disk {
 	return &disk{
-		values:      map[string][]byte{},
-		numbers:     map[string]uint64{},
-		logs:        map[uint64]raft.Log{},
-		isMonotonic: isMonotonic,
+		values:  map[string][]byte{},
+		numbers: map[string]uint64{},
+		logs:    map[uint64]raft.Log{},
 	}
 }
 
@@ -40,11 +38,10 @@ func (d *disk) crash() {
 		return
 	}
 	d.atCrash = &disk{
-		values:      maps.Clone(d.values),
-		numbers:     maps.Clone(d.numbers),
-		logs:        maps.Clone(d.logs),
-		snapshots:   slices.Clone(d.snapshots),
-		isMonotonic: d.isMonotonic,
+		values:    maps.Clone(d.values),
+		numbers:   maps.Clone(d.numbers),
+		logs:      maps.Clone(d.logs),
+		snapshots: slices.Clone(d.snapshots),
 	}
 }
 
@@ -73,8 +70,6 @@ func (d *disk) SetUint64(key []byte, value uint64) error {
 }
 
 // raft.LogStore
-
-func (d *disk) IsMonotonic() bool { return d.isMonotonic }
 
 func (d *disk) FirstIndex() (first uint64, _ error) {
 	for index := range d.logs {

@@ -24,13 +24,19 @@ var inputs = map[string]func(n *node, argument int){
 	// All open calls fail, but their requests may still arrive.
 	"callTimeout": func(n *node, _ int) { n.transport.failCalls(everyPeer) },
 
-	"propose":    func(n *node, value int) { go n.propose(value) },
-	"read":       func(n *node, number int) { go n.read(number) },
-	"snapshot":   func(n *node, _ int) { go n.raft.Snapshot() },
-	"add":        func(n *node, peer int) { go n.raft.AddVoter(idOf(peer), addressOf(peer), 0, 0) },
-	"addLearner": func(n *node, peer int) { go n.raft.AddNonvoter(idOf(peer), addressOf(peer), 0, 0) },
-	"remove":     func(n *node, peer int) { go n.raft.RemoveServer(idOf(peer), 0, 0) },
-	"transfer":   func(n *node, peer int) { go n.raft.LeadershipTransferToServer(idOf(peer), addressOf(peer)) },
+	"propose":  func(n *node, value int) { go n.propose(value) },
+	"read":     func(n *node, number int) { go n.read(number) },
+	"snapshot": func(n *node, _ int) { go n.raft.Snapshot() },
+	"add": func(n *node, peer int) {
+		n.changeMembers(func() { n.raft.AddVoter(idOf(peer), addressOf(peer), 0, time.Second) })
+	},
+	"addLearner": func(n *node, peer int) {
+		n.changeMembers(func() { n.raft.AddNonvoter(idOf(peer), addressOf(peer), 0, time.Second) })
+	},
+	"remove": func(n *node, peer int) {
+		n.changeMembers(func() { n.raft.RemoveServer(idOf(peer), 0, time.Second) })
+	},
+	"transfer": func(n *node, peer int) { go n.raft.LeadershipTransferToServer(idOf(peer), addressOf(peer)) },
 
 	"disconnect": func(n *node, peer int) { n.transport.failCalls(peer) },
 	"restart":    func(n *node, _ int) { n.restart() },
@@ -44,6 +50,14 @@ func (n *node) input(name string, argument int) error {
 	}
 	handle(n, argument)
 	return nil
+}
+
+// changeMembers lets the request time out unless the leader accepts it at once. Queued requests could take effect
+// together in one step, and dscheck would not see the configurations between them.
+func (n *node) changeMembers(request func()) {
+	go request()
+	settle()
+	n.timers.fire("requestConfigChange")
 }
 
 func (n *node) propose(value int) {

@@ -16,7 +16,6 @@ import (
 type options struct {
 	noPreVote    bool
 	freshReads   bool
-	monotonic    bool
 	trailingLogs uint64
 }
 
@@ -25,7 +24,6 @@ func main() {
 	flags := flag.NewFlagSet("driver", flag.ExitOnError)
 	flags.BoolVar(&o.noPreVote, "no-prevote", false, "set Config.PreVoteDisabled")
 	flags.BoolVar(&o.freshReads, "fresh-reads", false, "hide from a read the answers to calls that began before it")
-	flags.BoolVar(&o.monotonic, "monotonic", false, "declare the log a MonotonicLogStore")
 	flags.Uint64Var(&o.trailingLogs, "trailing-logs", 1, "the number of entries that compaction leaves in the log")
 	flags.Parse(os.Args[1:])
 	if flags.NArg() > 0 {

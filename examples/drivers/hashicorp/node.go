@@ -72,7 +72,7 @@ func (n *node) reset(c command) error {
 		"the transport has no pipeline and no fast path for heartbeats",
 	}}
 
-	d := newDisk(n.options.monotonic)
+	d := newDisk()
 	servers := firstMembers(c)
 	if slices.ContainsFunc(servers, func(s raft.Server) bool { return s.ID == n.config.LocalID }) {
 		if err := raft.BootstrapCluster(n.config, d, d, d, nil, raft.Configuration{Servers: servers}); err != nil {
