@@ -116,7 +116,10 @@ function reductionsOf(
 ): Record<"asked" | "allowed", Reductions> {
   const { rules, ghosts, unreduced = "nothing", reductions } = options;
   // Check the type: specs pass all their parameters as options, and a parameter might be named `reductions`.
-  if (typeof reductions === "object") return { asked: reductions, allowed: supportedIn(m, reductions) };
+  if (typeof reductions === "object") {
+    const asked = new globalThis.Set(REDUCTIONS.filter((name) => m.reduces(name, reductions.has(name))));
+    return { asked, allowed: supportedIn(m, asked) };
+  }
   const majority = (count: number): boolean => count >= nodes.majority;
   const counts = Array.from({ length: nodes.size + 1 }, (_, count) => count);
   const isQuorum = counts.every((count) => rules.isQuorum(count) === majority(count))

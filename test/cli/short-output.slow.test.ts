@@ -54,7 +54,7 @@ describe("a failure", () => {
     const { stdout } = dscheck([...dqlite.split(" "), "--faults", "restart=0,writeError=1"]);
     expect(linesOf(stdout).length, stdout).toBeLessThanOrEqual(60);
     expect(labelsOf(stdout)).toEqual(["States", "Command", "Cause", "Verdict"]);
-    expect(stdout.match(/It failed because/g)).toHaveLength(1);
+    expect(stdout.replaceAll(/\s+/g, " ").match(/is the first that differs/g)).toHaveLength(1);
     for (let step = 1; step <= 13; step++)
       expect(stdout).toMatch(new RegExp(`^[* ][! ] +${step}  [A-Z]`, "m"));
     // A failed assertion shows the values that the action read, and not the other servers.

@@ -24,7 +24,8 @@ test.each([
     ["raft", "--nodes 2 --faults crash=1,restart=1,duplication=1"],
     ["raft", "--set requests=1 --faults loss=1,partition=1"],
     ["zab", "--nodes 4"],
-    ["zab", "--set requests=2 --faults disconnect=2"],
+    ["zab", "--set requests=2"],
+    ["zab", "--faults disconnect=2"],
     ["zab", "--nodes 2 --faults crash=1,restart=1,partition=1"],
   ]),
 ])("plain %s has the counts of the full spec with %s", (protocol, options) => {

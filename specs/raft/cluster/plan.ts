@@ -60,7 +60,8 @@ export function planOf(m: Model, options: ClusterOptions): Plan {
       ...unsupported,
       ...(features.length > 0 && restartsOddly ? ["heartbeats" as const] : []),
     ]);
-  const grounds = groundsWithout(unsupportedIn(m));
+  const off = REDUCTIONS.filter((name) => !m.reduces(name, groundsWithout([]).reduces(name)));
+  const grounds = groundsWithout([...off, ...unsupportedIn(m)]);
   const { reduces } = grounds;
   const sendsHeartbeats = heartbeats && !reduces("heartbeats");
   const wholeCommit: Partial<Rules> =
@@ -77,7 +78,7 @@ export function planOf(m: Model, options: ClusterOptions): Plan {
     sendsAtOnce: reduces("sending"),
     sendsHeartbeats,
     // True if `entries` is off only because a property is missing, or if the spec passes neither faults nor features.
-    mayReadTerms: groundsWithout([]).reduces("entries") || (faults === undefined && features.length === 0),
+    mayReadTerms: !off.includes("entries") || (faults === undefined && features.length === 0),
     restarts:
       options.restarts === true || losesData || has("restart", "powerLoss") || m.hasFaultAction("restart"),
     isPapers: [changed, broken, features, hooksIn(options)].every(({ length }) => length === 0),
