@@ -1,0 +1,152 @@
+/** The spec raft-library, and `raftLibrary` with `full: true`, on a Raft with every input and with planted bugs. */
+import { join } from "node:path";
+import { afterAll, describe, expect, test } from "vitest";
+import { dscheck, ROOT, Scratch } from "../cli/binary.ts";
+import { fullTest, sampleOf } from "../support/full.ts";
+
+const scratch = new Scratch();
+afterAll(() => scratch.remove());
+
+const FIXTURES = join(ROOT, "test/driver/fixtures");
+
+interface Case {
+  readonly bug: string;
+  /** Parameters, separated by spaces. There are two nodes unless they say otherwise. */
+  readonly set: string;
+  readonly after?: readonly string[];
+  readonly links?: string;
+}
+
+function run(words: readonly string[], set: string): { code: number | null; text: string; stderr: string } {
+  const values = [...(set.includes("nodes=") ? [] : ["nodes=2"]), ...set.split(" ").filter(Boolean)];
+  const { code, stdout, stderr } = dscheck(
+    [...words, "--workers", "1", ...values.flatMap((one) => ["--set", one])],
+    FIXTURES,
+  );
+  return { code, stderr, text: (stdout + stderr).replace(/\s+/g, " ") };
+}
+
+/** The spec is outside any npm project, so this also tests the import from `dscheck/specs`. */
+function search({ bug, set, after = [], links = "ordered" }: Case, ...words: string[]) {
+  const spec = scratch.write(
+    "raft.ts",
+    `import { defineSpec } from "dscheck";
+    import { fullRaftParameters, raftLibrary } from "dscheck/specs/raft/library.ts";
+    import { fullRaft } from ${JSON.stringify(join(FIXTURES, "full-raft.mjs"))};
+    export default defineSpec({ name: "full", parameters: fullRaftParameters, model(m, p) {
+      raftLibrary(m, p, { driver: fullRaft("${bug}", { links: "${links}" }), full: true });
+      m.startAfter(${JSON.stringify(after)});
+    } });`,
+  );
+  return run([spec, "--no-audit", ...words], set);
+}
+
+const command = (driverWords: string, set: string, ...words: string[]) =>
+  run(["raft-library", "--set", `driver=node full-raft-driver.mjs ${driverWords}`, ...words], set);
+
+const exchanges = (count: number, i: number, j: number): string[] =>
+  Array.from({ length: count }, () => [`Deliver(n${i}->n${j})`, `Deliver(n${j}->n${i})`]).flat();
+
+/** Node 1 sends a message at its start. It then wins a pre-vote and a vote, and commits its first entry. */
+const ELECTED = ["Deliver(n1->n2)", "Timeout(n1)", ...exchanges(2, 1, 2)];
+const SETTLED = [...ELECTED, ...exchanges(1, 1, 2)];
+const DEPOSED = [...SETTLED, "Timeout(n2)", ...exchanges(3, 2, 3), "Write(n2)", ...exchanges(1, 2, 3)];
+
+describe("a planted bug", () => {
+  test.each(
+    sampleOf<[string, Case]>(4, [
+      ["CommittedOnMajority", { bug: "rewrites-log", set: "crashAfter=1", after: SETTLED }],
+      ["CommittedOnMajority", { bug: "counts-learners", set: "nodes=3 learners=1 writes=0", after: ELECTED }],
+      [
+        "CommittedOnMajority",
+        { bug: "counts-learners", set: "spares=1 additions=1 writes=0", after: SETTLED },
+      ],
+      ["TermGrows", { bug: "takes-old-term", set: "", links: "unordered" }],
+      ["Linearizable", { bug: "reads-locally", set: "nodes=3 elections=2 reads=1", after: DEPOSED }],
+      ["CommitGrows", { bug: "lowers-commit", set: "heartbeats=1", links: "unordered" }],
+      ["MatchGrows", { bug: "lowers-match", set: "", links: "unordered" }],
+      ["NextAboveMatch", { bug: "keeps-next", set: "" }],
+      ["CommitsWritesOnce", { bug: "appends-twice", set: "" }],
+      ["CommitsOwnTerm", { bug: "commits-old-term", set: "transfers=1 heartbeats=1", after: ELECTED }],
+      ["ReportsCommittedWrites", { bug: "reports-early", set: "" }],
+      ["NoCrash", { bug: "throws-at-transfer", set: "transfers=1" }],
+      [
+        "Progress",
+        { bug: "ignores-snapshots", set: "nodes=3 snapshots=1 disconnect=1 progress=1", after: SETTLED },
+      ],
+      [
+        "LeaderCompleteness",
+        { bug: "overlaps-changes", set: "nodes=3 elections=2 removals=2", after: DEPOSED },
+      ],
+    ]),
+  )("violates %s: %j", (property, given) => {
+    const { code, text } = search(given, "--property", property, "--expect", `violated:${property}`);
+    expect(code, text).toBe(0);
+  });
+
+  fullTest.each<Case>([
+    { bug: "lowers-match", set: "", links: "ordered" },
+    { bug: "lowers-match", set: "without=MatchGrows", links: "unordered" },
+    { bug: "appends-twice", set: "without=propose" },
+  ])("is out of reach with %j", (given) => {
+    const { code, text } = search(given);
+    expect(code, text).toBe(0);
+  });
+});
+
+describe("a correct library", () => {
+  test.each(
+    sampleOf<[string]>(3, [
+      ["removals=1 restart=1 writes=0"],
+      ["crashAfter=1 reads=1"],
+      ["spares=1 additions=2 writes=0"],
+    ]),
+  )("raises no alarm with %s", (set) => {
+    const { code, text } = search({ bug: "none", set: `${set} progress=1`, after: SETTLED });
+    expect(code, text).toBe(0);
+  });
+
+  fullTest.each(["ordered", "unordered"])(
+    "gets every input in a simulation with %s links",
+    (links) => {
+      const { text } = search({ bug: "none", set: "nodes=3", links }, "--simulate", "--max-states", "20000");
+      expect(text).toContain("NOTHING FOUND");
+      expect(text).toContain("every action was taken");
+    },
+    300_000,
+  );
+
+  test("is reported if it elects no second leader and installs no snapshot", () => {
+    const { text } = search({ bug: "none", set: "elections=2 snapshots=1 writes=0", after: SETTLED });
+    expect(text).toMatch(/Verdict .*SecondLeader.*SnapshotInstalled/);
+  });
+});
+
+describe("the command", () => {
+  test("runs the driver in the current directory, and says which node is stuck and what was tried", () => {
+    const { code, text } = command("never-reconnects", "nodes=3 restart=1 progress=1");
+    expect(code, text).toBe(12);
+    expect(text).toContain("no new write commits on n1, although n2 leads");
+    expect(text).toMatch(/tried \d+ x timeout at n1, n2, n3/);
+  });
+
+  test.each(
+    sampleOf(3, [
+      [`none '{"links":"fifo"}'`, "", '"links" must be "ordered" or "unordered", not "fifo"'],
+      [`none '{"timers":{"tick":"any"}}'`, "", '"timers" names tick, which "inputs" does not list'],
+      [`none '{"members":false}'`, "learners=1", 'its hello needs "members":true'],
+      ["none", "without=reads", 'parameter without: cannot leave out "reads"; choose from'],
+      [
+        `none '{"inputs":["timeout","forget"]}'`,
+        "reads=1",
+        "1 has no effect without the driver's input read",
+      ],
+      ["none", "amnesia=1", "the fault amnesia cannot"],
+    ]),
+  )("refuses %s %s in one line", (driverWords, set, message) => {
+    const { code, stderr } = command(driverWords, set);
+    expect(code).not.toBe(0);
+    expect(stderr.trim().split("\n")).toEqual([expect.stringContaining(message)]);
+    expect(stderr).not.toContain("threw");
+  });
+});
