@@ -8,10 +8,10 @@
  * A basic check has elections, heartbeats, writes and reads, and the properties of the paper. A full check adds all other
  * inputs of the driver, the properties that fail early, and a test of progress.
  */
-import { driverHello, type InProcessDriver, type Model } from "dscheck";
+import { type DriverOptions, driverHello, type Model } from "dscheck";
 import { declareEarlyProperties } from "./library/early.ts";
 import { declareFaults } from "./library/faults.ts";
-import { declareGoals } from "./library/goals.ts";
+import { declareGoals, noteUnusedInputs } from "./library/goals.ts";
 import { declareInputs } from "./library/inputs.ts";
 import type { BasicValues } from "./library/parameters.ts";
 import { basicPlan, fullPlan } from "./library/plan.ts";
@@ -22,10 +22,7 @@ import { declareSystem } from "./library/system.ts";
 export { fullRaftParameters, raftParameters } from "./library/parameters.ts";
 export type { Entry, RaftView, ReadOutput } from "./library/view.ts";
 
-export interface RaftDriver {
-  readonly driver: string | InProcessDriver;
-  readonly answerSeconds?: number;
-  readonly directory?: "spec" | "current";
+export interface RaftDriver extends DriverOptions {
   /** Makes a full check. The spec must then have `fullRaftParameters`. */
   readonly full?: boolean;
 }
@@ -42,6 +39,7 @@ export function raftLibrary(m: Model, p: BasicValues, driver: RaftDriver) {
   if (full) declareEarlyProperties(m, system);
   declareProgress(m, system);
   declareGoals(m, system);
+  if (full) noteUnusedInputs(m, system);
   const { nodes, network, cluster } = system;
   return { nodes, network, cluster };
 }

@@ -17,6 +17,7 @@ export {
 export type { Clock } from "./model/clock.ts";
 export type {
   DriverHello,
+  DriverOptions,
   Implementation,
   InProcessDriver,
   LibraryMessage,

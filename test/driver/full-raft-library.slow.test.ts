@@ -79,7 +79,7 @@ describe("a planted bug", () => {
         { bug: "overlaps-changes", set: "nodes=3 elections=2 removals=2", after: DEPOSED },
       ],
     ]),
-  )("violates %s: %j", (property, given) => {
+  )("violates %s (case %#)", (property, given) => {
     const { code, text } = search(given, "--property", property, "--expect", `violated:${property}`);
     expect(code, text).toBe(0);
   });
@@ -120,14 +120,27 @@ describe("a correct library", () => {
     const { text } = search({ bug: "none", set: "elections=2 snapshots=1 writes=0", after: SETTLED });
     expect(text).toMatch(/Verdict .*SecondLeader.*SnapshotInstalled/);
   });
+
+  fullTest("gets a verdict that names the unused inputs", () => {
+    expect(search({ bug: "none", set: "" }).text).toContain(
+      "the inputs without a budget do not matter (heartbeat,",
+    );
+  });
 });
 
 describe("the command", () => {
+  fullTest("reports each failed property with --continue", () => {
+    const { text } = command("appends-twice,reports-early", "", "--continue", "--no-audit");
+    expect(text).toContain("CommitsWritesOnce is violated");
+    expect(text).toContain("ReportsCommittedWrites is violated");
+  });
+
   test("runs the driver in the current directory, and says which node is stuck and what was tried", () => {
-    const { code, text } = command("never-reconnects", "nodes=3 restart=1 progress=1");
+    const { code, text } = command("never-reconnects", "restart=1 progress=1", "--no-audit");
     expect(code, text).toBe(12);
-    expect(text).toContain("no new write commits on n1, although n2 leads");
-    expect(text).toMatch(/tried \d+ x timeout at n1, n2, n3/);
+    expect(text).toContain("no leader is elected");
+    expect(text).toContain("n1 ends as pre-candidate in term 0");
+    expect(text).toMatch(/tried \d+ x timeout at n1, n2/);
   });
 
   test.each(

@@ -1,7 +1,13 @@
 /** States that a check should reach. If it does not, the properties have held for too little, and the report says so. */
 import type { Model, StateView } from "dscheck";
-import type { PropertyName } from "./plan.ts";
+import { FOLLOWING, type PropertyName } from "./plan.ts";
 import type { System } from "./system.ts";
+
+/** Makes a verdict name the driver's inputs that had no budget. */
+export function noteUnusedInputs(m: Model, { plan }: System): void {
+  const unused = plan.hello.inputs.filter((input) => plan.limit(input) === 0 && !FOLLOWING.includes(input));
+  if (unused.length > 0) m.assume(`the inputs without a budget do not matter (${unused.join(", ")})`);
+}
 
 export function declareGoals(m: Model, { plan, observer }: System): void {
   const { leaders, committed, hasRead, hasInstalled } = observer;

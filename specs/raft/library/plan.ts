@@ -45,7 +45,7 @@ const LIMITS: Readonly<Record<string, Limit>> = {
 };
 
 /** The inputs that only follow other events, and so have no budget. */
-const FOLLOWING = ["start", "connect"];
+export const FOLLOWING = ["start", "connect"];
 
 export interface Plan {
   readonly isFull: boolean;

@@ -70,10 +70,7 @@ export class Recovery {
         if (this.delivered.length > DELIVERIES_MAX * this.nodes.length) return false;
         this.fireTimers();
         if (this.commitsWrite()) return true;
-        // The heartbeats have renewed the followers' trust in their leader. Some libraries end it only at a timeout.
-        this.fireTimers();
-        if (turn > 0) for (const i of this.staying) if (i !== candidate) this.timeOut(i);
-        this.elect(candidate);
+        this.holdElection(candidate, turn);
         if (this.commitsWrite()) return true;
       }
     return false;
@@ -96,7 +93,15 @@ export class Recovery {
       for (const i of this.nodes) if (hasTimer(this.trial.view(i), this.plan, input)) this.give(i, input);
   }
 
-  private elect(candidate: Node): void {
+  /** A node that a working leader serves does not time out. A needless change of leader would hide a stuck follower. */
+  private holdElection(candidate: Node, turn: number): void {
+    const [leader, lastWrite] = [this.leader(), this.firstWrite + this.writes - 1];
+    const works = leader !== undefined && this.writes > 0 && this.hasCommitted(leader, lastWrite);
+    const unserved = works ? this.behind(leader) : this.staying;
+    if (!unserved.includes(candidate)) return;
+    // The heartbeats have renewed the followers' trust in their leader. Some libraries end it only at a timeout.
+    if (!works) this.fireTimers();
+    if (turn > 0) for (const i of unserved) if (i !== candidate) this.timeOut(i);
     const gap = Math.max(...this.nodes.map((i) => this.trial.view(i).term)) - this.trial.view(candidate).term;
     for (let count = 0; count < gap + RETRIES; count++) this.timeOut(candidate);
   }
@@ -135,7 +140,12 @@ export class Recovery {
     const members = membersIn(this.trial.view(leader), this.plan);
     return this.nodes
       .filter((i) => i === leader || (this.staying.includes(i) && members.includes(i.number)))
-      .filter((i) => !committedIn(this.trial.view(i)).some((entry) => (entry.value ?? 0) >= this.firstWrite));
+      .filter((i) => !this.hasCommitted(i, this.firstWrite));
+  }
+
+  /** Whether a node has committed this write or a later one. */
+  private hasCommitted(i: Node, write: number): boolean {
+    return committedIn(this.trial.view(i)).some((entry) => (entry.value ?? 0) >= write);
   }
 
   /** A removed node may stop at once. So no progress is promised while a node's configuration has no majority without it. */

@@ -2,6 +2,7 @@
 import type {
   Budget,
   Cell,
+  DriverOptions,
   Implementation,
   LibraryMessage,
   Model,
@@ -12,7 +13,6 @@ import type {
   StateView,
 } from "dscheck";
 import { Set } from "immutable";
-import type { RaftDriver } from "../library.ts";
 import { declareObserver, type Observer, observed } from "./observer.ts";
 import type { Plan } from "./plan.ts";
 import {
@@ -42,7 +42,7 @@ export interface System {
   readonly leaving: Cell<Set<Node>> | null;
 }
 
-export function declareSystem(m: Model, plan: Plan, driver: Omit<RaftDriver, "full">): System {
+export function declareSystem(m: Model, plan: Plan, driver: DriverOptions): System {
   const { limit, voters, learners } = plan;
   const nodes = m.orderedIds("node", plan.size);
   const network = m.network<LibraryMessage<Node>>("net", nodes, {
