@@ -15,9 +15,9 @@ const ASSUMED: Readonly<Record<FixedSource, string>> = {
     "the values of Math.random() do not matter (the library got the same ones in each command of a node)",
 };
 
-export function connectInProcess(create: InProcessDriver, nodes: number): Connection {
+export function connectInProcess(create: InProcessDriver<false>, nodes: number): Connection {
   let [node, sent, outputs] = [1, [] as unknown[], [] as unknown[]];
-  let library: ReturnType<InProcessDriver>;
+  let library: ReturnType<InProcessDriver<false>>;
   const work = new DeferredWork();
   /** What the current command's answer rests on. */
   const claims = new Set<string>();

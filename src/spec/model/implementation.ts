@@ -28,8 +28,15 @@ export interface FirstMembers {
   readonly learners: readonly number[];
 }
 
-/** Creates one fresh node of a synchronous JavaScript library. Nodes are numbered from 1. */
-export type InProcessDriver = (host: {
+/**
+ * Creates one fresh node of a synchronous JavaScript library. Nodes are numbered from 1. An `InProcessDriver<false>` may
+ * omit `digest`; several of its nodes then exist at once, so they must share no state.
+ */
+export type InProcessDriver<HasDigest extends boolean = true> = HasDigest extends true
+  ? (host: Parameters<NodeMaker>[0]) => ReturnType<NodeMaker> & { readonly digest: () => string }
+  : NodeMaker;
+
+type NodeMaker = (host: {
   readonly node: number;
   readonly nodes: number;
   readonly voters?: readonly number[];
@@ -54,7 +61,7 @@ export interface NodeStep<Node extends Id, View, Output> {
 
 export interface DriverOptions {
   /** A shell command, or a driver that runs inside dscheck. */
-  readonly driver: string | InProcessDriver;
+  readonly driver: string | InProcessDriver<false>;
   /** Where the command runs: in the spec's directory (default), or in the current one. */
   readonly directory?: "spec" | "current";
   /** How long dscheck waits for one answer of a driver process; 30 unless given. */

@@ -67,7 +67,7 @@ export class LiveSteps {
   }
 
   steps(state: LiveState, offer: Offer): readonly Step<LiveState>[] {
-    if (this.#lacksBudget(state, offer)) return [];
+    if (this.lacksBudget(state, offer)) return [];
     const { role, from, to, kind } = offer.move;
     const node = role === "delivery" ? to : from;
     const { outcomes, error } = this.#evaluate(state, offer);
@@ -120,7 +120,7 @@ export class LiveSteps {
   }
 
   /** An empty budget disables a step only after the action has run, so this runs the action without the library. */
-  #lacksBudget(state: LiveState, offer: Offer): boolean {
+  lacksBudget(state: LiveState, offer: Offer): boolean {
     const budget = this.#budgets[offer.move.kind];
     if (budget === undefined || state.parts[budget] !== 0) return false;
     const outcomes = this.#dryOutcomes(state, offer);

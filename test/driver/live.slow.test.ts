@@ -1,0 +1,69 @@
+/** `--simulate` on live nodes, and drivers without digests. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, expect, test } from "vitest";
+import { dscheck, ROOT, Scratch } from "../cli/binary.ts";
+import { fullTest } from "../support/full.ts";
+
+const scratch = new Scratch();
+afterAll(() => scratch.remove());
+
+const CHECK = ["test/driver/fixtures/counters.ts", "--workers", "1"];
+const check = (flaw: string, words: string[], environment = {}) =>
+  JSON.parse(
+    dscheck([...CHECK, "--set", `flaw=${flaw}`, ...words, "--format", "json"], ROOT, environment).stdout,
+  );
+
+test("a step of a walk costs about one command, even after a budget is spent", () => {
+  const LOG = scratch.write("commands", "");
+  const { simulation } = check("none", ["--simulate", "--max-states", "500"], { LOG });
+  const commands = readFileSync(LOG, "utf8").trim().split("\n");
+  expect(simulation.steps).toBeGreaterThan(400);
+  expect(commands.length / simulation.steps).toBeGreaterThan(0.8);
+  expect(commands.length / simulation.steps).toBeLessThan(1.2);
+});
+
+test("a failing walk is shrunk, and its scenario fails until the library is repaired", () => {
+  const scenario = join(scratch.directory, "overflow.yaml");
+  const { violations } = check("overflows", ["--simulate", "--report", `scenario=${scenario}`]);
+  expect(violations).toMatchObject([{ kind: "assertion", property: "Tick", steps: 24 }]);
+  expect(dscheck(["replay", scenario]).code).toBe(0);
+  expect(dscheck(["replay", scenario, "--set", "flaw=none"]).code).toBe(1);
+});
+
+test("--continue reports each different crash once", () => {
+  const { violations } = check("panics", ["--simulate", "--continue", "--max-states", "1000"]);
+  expect(violations).toMatchObject([
+    { property: "NoCrash", steps: 2, message: "the library crashed: poked at 1" },
+    { property: "NoCrash", steps: 25, message: "the library crashed: too many ticks" },
+  ]);
+});
+
+test("a search without digests has a state for each history", () => {
+  const { stdout } = dscheck([...CHECK, "--set", "ticks=1", "--set", "pokes=1"]);
+  // No input; one of four; both at different nodes (two ways), or at one node in either order (four ways).
+  expect(stdout).toContain(" 11 distinct");
+  expect(stdout.replace(/\s+/g, " ")).toMatch(/HOLDS WITHIN BOUNDS.*gives no digests/);
+});
+
+test("a last step that fails an assertion is repeated in a fresh process", () => {
+  const { exitCode, error } = check("leaks", ["--set", "ticks=2", "--set", "pokes=0", "--no-audit"]);
+  expect([exitCode, error.message]).toEqual([78, expect.stringContaining("not deterministic")]);
+});
+
+for (const form of ["module", "closure"])
+  fullTest(`walks work on a driver function that keeps its node in a ${form}`, () => {
+    const { violations, simulation } = check(form, ["--simulate"]);
+    expect(violations).toMatchObject([{ property: "Tick", steps: 24 }]);
+    expect(simulation.walks).toBeGreaterThan(0);
+  });
+
+for (const [flaw, message] of [
+  ["ends", /ended with exit code 3.*out of ticks/],
+  ["hangs", /gave no answer for 4 s/],
+  ["live", /Tick failed in a random walk, but step 25, Tick, differed in another driver process/],
+] as const)
+  fullTest(`walks refuse a driver with the flaw "${flaw}"`, () => {
+    const { exitCode, error } = check(flaw, ["--simulate"]);
+    expect([exitCode, error.message]).toEqual([78, expect.stringMatching(message)]);
+  });
