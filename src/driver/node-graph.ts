@@ -20,7 +20,7 @@ import {
 import { dirname } from "node:path";
 import { RuleError } from "../spec/errors.ts";
 import type { FirstMembers } from "../spec/model/implementation.ts";
-import { canonical, commandName, type Driver, differenceOf, type Result } from "./protocol.ts";
+import { canonical, commandName, Driver, differenceOf, type Result } from "./protocol.ts";
 
 export interface Step {
   /** Null for the `reset` that creates a node. */
