@@ -8,7 +8,7 @@ export default {
   system: "ZooKeeper",
   symptom: "A server refuses to start, because its accepted epoch is less than its current epoch",
   cause:
-    "A follower changes acceptedEpoch in memory before it writes the file. After a failed write it joins again, finds the epoch already accepted, and writes only currentEpoch.",
+    "A follower changes acceptedEpoch in memory before it writes the file, so it does not repeat a failed write when it joins again and stores currentEpoch.",
   repair: "Write the file first, and change the value in memory only if the write succeeds.",
   happened:
     "A server did not start, because its stored acceptedEpoch was less than its stored currentEpoch. The repair writes each epoch to its file before it changes the value in memory. The repair's test makes one server's writes of acceptedEpoch fail.",

@@ -21,8 +21,18 @@ test("a report and a scenario replay the step with the violating argument", () =
   expect(dscheck(["replay", scratch.write("harmless.yaml", harmless)]).code).toBe(0);
 });
 
-test("random walks find the violation", () => {
-  const { stdout, code } = dscheck([SPEC, "--simulate", "--seed", "1", "--workers", "1", "--format=json"]);
+test("random walks find a violation that is too deep for the first search", () => {
+  const deep = ["--nodes", "6", "--set", "late=50"];
+  const { stdout, code } = dscheck([
+    SPEC,
+    ...deep,
+    "--simulate",
+    "--seed",
+    "1",
+    "--workers",
+    "1",
+    "--format=json",
+  ]);
   expect(code).toBe(EXIT.step);
   expect(JSON.parse(stdout).simulation.walks).toBeGreaterThan(0);
 });

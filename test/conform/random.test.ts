@@ -71,6 +71,7 @@ function randomModel(dice: Dice): Model {
     const [sum, jump] = [1 + dice(8), 1 + dice(8)];
     m.invariant("Sum", (s) => nodes.reduce((all, i) => all + s.get(own, i).n, 0) !== sum);
     m.stepProperty("Jump", { i: nodes }, (s, t, { i }) => s.get(own, i).n - t.get(own, i).n !== jump);
+    m.stepProperty("Taken", (_, __, { Take }) => Take?.content !== jump - 5, { sees: { Take: ["content"] } });
   };
   return defineSpec({ name: "random", parameters: {}, model }).instantiate({});
 }

@@ -6,6 +6,7 @@ import type { Path } from "../../src/explore/api.ts";
 import { Session } from "../../src/explore/session.ts";
 import { membersOf } from "../../src/spec/values/ids.ts";
 import ping from "../fixtures/ping.ts";
+import seenSteps from "../fixtures/seen-steps.ts";
 
 const OPTIONS = { placeOf: () => null, rewrite: (text: string) => text };
 
@@ -32,6 +33,18 @@ function pathBy(session: Session, actions: readonly string[]): Path {
 }
 
 const SOLUTION = ["FillBig", "BigToSmall", "EmptySmall", "BigToSmall", "FillBig", "BigToSmall"];
+
+test("steps with the same successor are separate offers if a property sees their arguments", () => {
+  const session = new Session(seenSteps.instantiate({}), OPTIONS);
+  const sent = pathBy(session, ["Send(n1)"]);
+  const take = actionsOf(session, sent).indexOf("Take(n1)");
+  const path = [...sent, take, take, take];
+  expect(session.describe(path).offers.slice(take)).toMatchObject([
+    { violates: [] },
+    { violates: ["NoLateSecondTerm"] },
+  ]);
+  expect(session.failing([...path, take + 1])).toEqual(["NoLateSecondTerm"]);
+});
 
 describe("a path", () => {
   test("begins at the only initial state without being told", () => {
