@@ -1,8 +1,9 @@
 /** The driver of examples/drivers/raft-rs on three versions of the library. It needs cargo, and compiles for minutes. */
-import { readFileSync } from "node:fs";
+import { cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { dscheck, ROOT, Scratch } from "../cli/binary.ts";
+import { buildDriver } from "./drivers.ts";
 import { output } from "./programs.ts";
 
 const EXAMPLE = join(ROOT, "examples/drivers/raft-rs");
@@ -18,7 +19,9 @@ beforeAll(() => {
   );
   for (const version of ["0.4.3", "0.6.0", "0.7.0"]) {
     const root = join(scratch.write(`${version}/spec.ts`, spec), "..");
-    output("cargo", ["install", "--quiet", "--locked", "--root", root, "--path", `v${version}`], EXAMPLE);
+    cpSync(join(buildDriver("raft-rs", `v${version}`).directory, "bin"), join(root, "bin"), {
+      recursive: true,
+    });
   }
 });
 
@@ -55,4 +58,33 @@ test.each([
   ["0.7.0", ["--nodes", "2", "--set", "elections=2", "--set", "reads=1", "--set", "heartbeats=1"], 291_728],
 ])("%s holds with %j", (version, words, distinct) => {
   expect(search(version, words)).toEqual({ verdict: "holds-within", distinct, violated: [] });
+});
+
+function simulate(version: string, flags = "") {
+  const { stdout } = dscheck([
+    ...["raft-library", "--set", `driver=${buildDriver("raft-rs", version).command} ${flags}`, "--simulate"],
+    ...["--set", "without=remove,NextAboveMatch", "--max-states", "15000", "--max-seconds", "240"],
+    ...["--format", "json"],
+  ]);
+  return JSON.parse(stdout);
+}
+
+test("walks find the missing sync of 0.4.3", () => {
+  expect(simulate("v0.4.3").violations).toMatchObject([
+    { property: expect.stringMatching(/^(CommittedOnMajority|LeaderCompleteness|NoCrash|Progress)/) },
+  ]);
+});
+
+test.each([
+  ["v0.6.0", ""],
+  ["v0.7.0", "--prevote --check-quorum"],
+])("walks find nothing in %s %s", (version, flags) => {
+  const { violations, simulation } = simulate(version, flags);
+  expect(violations).toEqual([]);
+  expect(simulation.steps).toBeGreaterThan(10_000);
+});
+
+test("0.7.0 shows each finding without dscheck", () => {
+  const words = ["test", "--quiet", "--release", "--locked", "--test", "confirm"];
+  expect(output("cargo", words, join(EXAMPLE, "v0.7.0"))).toContain("3 passed");
 });

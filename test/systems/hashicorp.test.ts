@@ -1,0 +1,70 @@
+/** The driver of examples/drivers/hashicorp. It needs Go 1.26, and its first build compiles Go's standard library. */
+import { execSync } from "node:child_process";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { dscheck, ROOT } from "../cli/binary.ts";
+import { buildDriver } from "./drivers.ts";
+import { output } from "./programs.ts";
+
+const driver = (flags: string): string => `${buildDriver("hashicorp", "v1.8.0").command} ${flags}`;
+
+function simulateReads(flags: string, words: readonly string[]) {
+  const { stdout } = dscheck([
+    ...["raft-library", "--set", `driver=${driver(flags)}`, "--simulate", "--max-seconds", "240"],
+    ...["--set", "without=addLearner,remove,snapshot,crashAfter", ...words, "--format", "json"],
+  ]);
+  return JSON.parse(stdout);
+}
+
+function answers(commands: readonly object[]): unknown[] {
+  const input = commands.map((command) => `${JSON.stringify(command)}\n`).join("");
+  const lines = execSync(driver("--no-prevote"), { input, encoding: "utf8" }).trim().split("\n");
+  return lines.map((line) => JSON.parse(line));
+}
+
+const RESET = { do: "reset", node: 1, nodes: 3 };
+
+test("walks find the stale read after the answer to an earlier call", () => {
+  expect(simulateReads("", []).violations).toMatchObject([{ property: "Linearizable" }]);
+});
+
+test("walks find the stale read after the answer of a non-voter", () => {
+  const learner = ["--nodes", "4", "--set", "learners=1", "--set", "spares=0"];
+  expect(simulateReads("--fresh-reads", learner).violations).toMatchObject([{ property: "Linearizable" }]);
+});
+
+test("walks find nothing if only fresh answers of voters count", () => {
+  const { violations, simulation } = simulateReads("--fresh-reads", ["--max-states", "30000"]);
+  expect(violations).toEqual([]);
+  expect(simulation.steps).toBeGreaterThan(20_000);
+});
+
+test("the driver keeps the write before a crash, and drops the messages after it", () => {
+  const [, , crashed] = answers([
+    RESET,
+    { do: "input", input: "crashAfter", argument: 1 },
+    { do: "input", input: "timeout" },
+  ]);
+  expect(crashed).toEqual({
+    view: expect.objectContaining({ term: 2, role: "follower" }),
+    outputs: [{ restarted: true }],
+  });
+});
+
+test("the driver reports a panic in a goroutine of the library, and works after a reset", () => {
+  const Entries = [{ Index: 2, Term: 2, Type: 99 }];
+  const wire = JSON.stringify({ ProtocolVersion: 3, Term: 2, Entries, LeaderCommitIndex: 2 });
+  const append = { do: "deliver", from: 2, message: { type: "AppendEntriesRequest", call: 1, wire } };
+  const [first, crashed, again] = answers([RESET, append, RESET]);
+  expect(crashed).toEqual({ crashed: expect.stringContaining("unrecognized log type") });
+  expect(again).toEqual(first);
+});
+
+test("the library shows each bug without dscheck", () => {
+  const text = output(
+    "go",
+    ["test", "-vet=off", "-v", "./confirm"],
+    join(ROOT, "examples/drivers/hashicorp"),
+  );
+  expect(text.match(/^--- PASS/gm)).toHaveLength(8);
+});
