@@ -137,11 +137,10 @@ export default defineSpec({
     declareGivingUp(m, cluster, { stepDown, retry }, isCalm);
 
     const once = p.retry + p.duplication === 0;
-    declareProperties(
-      m,
-      { ...p, once, isPapers: p.bug === "none" },
-      { ...cluster, isQuorum: paper.isQuorum },
-    );
+    // Without any reduction, a leader may announce a commit index that a periodic heartbeat already carries. That
+    // repeats a message, so SaidOnce does not apply.
+    const isPapers = p.bug === "none" && p.unreduced !== "all";
+    declareProperties(m, { ...p, once, isPapers }, { ...cluster, isQuorum: paper.isQuorum });
     if (calm !== null) declareLiveness(m, cluster, calm, p.loss > 0);
   },
 });

@@ -3,6 +3,7 @@ import type { PublishedBug } from "dscheck";
 import bookkeeper2614 from "./bookkeeper-2614.ts";
 import camunda5356 from "./camunda-5356.ts";
 import camunda5360 from "./camunda-5360.ts";
+import camunda10180 from "./camunda-10180.ts";
 import cassandra12126 from "./cassandra-12126.ts";
 import celo253 from "./celo-253.ts";
 import copycat265 from "./copycat-265.ts";
@@ -20,6 +21,7 @@ import et5468 from "./et-5468.ts";
 import et7331 from "./et-7331.ts";
 import et8243 from "./et-8243.ts";
 import et10998 from "./et-10998.ts";
+import hashicorp661 from "./hashicorp-661.ts";
 import hr308 from "./hr-308.ts";
 import hr398 from "./hr-398.ts";
 import hr483 from "./hr-483.ts";
@@ -34,15 +36,18 @@ import microraft6 from "./microraft-6.ts";
 import nats5689 from "./nats-5689.ts";
 import nats7600 from "./nats-7600.ts";
 import nats7698 from "./nats-7698.ts";
+import or559 from "./or-559.ts";
 import or753 from "./or-753.ts";
 import or1749 from "./or-1749.ts";
 import or1796 from "./or-1796.ts";
 import or1808 from "./or-1808.ts";
 import or2091 from "./or-2091.ts";
+import pysyncobjChunk from "./pysyncobj-chunk.ts";
 import raftDisruption from "./raft-disruption.ts";
 import raftRs128 from "./raft-rs-128.ts";
 import rd9688 from "./rd-9688.ts";
 import rd13018 from "./rd-13018.ts";
+import redislabs49 from "./redislabs-49.ts";
 import rr14 from "./rr-14.ts";
 import rr17 from "./rr-17.ts";
 import rr52 from "./rr-52.ts";
@@ -108,6 +113,11 @@ const bugs: readonly PublishedBug[] = [
   hr308,
   hr398,
   hr483,
+  hashicorp661,
+  redislabs49,
+  camunda10180,
+  or559,
+  pysyncobjChunk,
   raftDisruption,
   rd9688,
   rd13018,

@@ -502,4 +502,29 @@ export const moduleChecks: readonly RecordedCheck[] = [
     counts: { traceLength: 15 },
     ...MEASURED,
   },
+  // Snapshots and disks. Compaction alone has the counts of `snapshots`.
+  {
+    spec: "raft-modules.ts",
+    parameters: { snapshots: true, compaction: true },
+    counts: { distinct: 4528, generated: 15797, depth: 22 },
+    origin: "recorded",
+    source: "dscheck 0.4.0",
+    small: false,
+  },
+  {
+    spec: "raft-modules.ts",
+    parameters: { snapshots: true, compaction: true, chunks: 2, requests: 2 },
+    counts: { distinct: 83086, generated: 322709, depth: 37 },
+    origin: "recorded",
+    source: "dscheck 0.4.0",
+    small: false,
+  },
+  {
+    spec: "raft-modules.ts",
+    parameters: { snapshots: true, chunks: 2, catchUp: true, retry: 1, maxElections: 1 },
+    counts: { distinct: 4881, generated: 15273, depth: 26 },
+    origin: "recorded",
+    source: "dscheck 0.4.0",
+    small: false,
+  },
 ];

@@ -15,10 +15,13 @@ import { declareCluster } from "./cluster.ts";
 import { type AnyFeature, combined, expectKnown, type Feature, feature } from "./feature.ts";
 import { declareGivingUp } from "./giving-up.ts";
 import { MODULE_BUGS } from "./modules/bugs.ts";
+import { declareCatchUp } from "./modules/catch-up.ts";
+import { withHiddenEntries } from "./modules/hiding.ts";
 import { BOUNDS, CHANGING, declareModules, hasAny, READING, SWITCHES, USERS } from "./modules/index.ts";
+import { STORAGE, STORAGE_ASSUMPTIONS, snapshotActions, storageModules } from "./modules/storage.ts";
 import { declareProgress } from "./progress.ts";
 import { declareProperties } from "./properties.ts";
-import { paperRules } from "./protocol.ts";
+import { isOfPaper, paperRules } from "./protocol.ts";
 import { REDUCTIONS } from "./reductions.ts";
 
 const namesOf = <All extends object>(all: All) => Object.keys(all) as (keyof All & string)[];
@@ -30,6 +33,7 @@ const PARAMETERS = {
   requests: integer({ default: 1, max: 20, meaning: "client requests; each appends one log entry" }),
   ...SWITCHES,
   ...BOUNDS,
+  ...STORAGE,
   crash: faultBudget({ default: 0, meaning: "number of crashes that leave a server down" }),
   restart: faultBudget({ default: 0, meaning: "crashes, each followed by a restart from disk" }),
   powerLoss: faultBudget({ default: 0, meaning: "power losses: restarts that lose unsynced data" }),
@@ -73,6 +77,7 @@ const ASSUMPTIONS: readonly { readonly holds: (p: Values) => boolean; readonly m
     holds: (p) => !p.linearizable || hasAny(p, [...READING, "sessions"]),
     meaning: `linearizable=true has no effect without clients that get results; set ${either([...READING, "sessions"])}`,
   },
+  ...STORAGE_ASSUMPTIONS,
   { holds: (p) => p.outsiders < p.nodes, meaning: "the parameter outsiders must be less than nodes" },
 ];
 
@@ -134,8 +139,9 @@ export function defineRaft<A = unknown, P extends Parameters = NoParameters>(
 function declareRaft(m: Model, p: Values, own: readonly AnyFeature[], changes: readonly AnyFeature[]): void {
   const nodes = m.scalarset("node", p.nodes);
   const paper = paperRules(nodes);
-  const modules = [...declareModules(m, p), ...own];
-  const features = [...modules, ...(isOfModule(p.bug) ? [MODULE_BUGS[p.bug].feature] : []), ...changes];
+  const modules = [...declareModules(m, p, p.chunks > 0), ...storageModules(p), ...own];
+  const all = [...modules, ...(isOfModule(p.bug) ? [MODULE_BUGS[p.bug].feature] : []), ...changes];
+  const features = p.compaction ? withHiddenEntries(all) : all;
   const rules = isOfModule(p.bug) ? paper : withBug(paper, p.bug, nodes);
   const cluster = declareCluster(m, nodes, { ...p, rules, features, faults: p, clients: !p.sessions });
   const environment = m.faults(nodes, { crash: p.crash, restart: p.restart, powerLoss: p.powerLoss });
@@ -149,6 +155,15 @@ function declareRaft(m: Model, p: Values, own: readonly AnyFeature[], changes: r
   const { isQuorum } = correct;
   declareProperties(m, { ...p, maxTerm: p.maxElections, goals: false }, { ...cluster, isQuorum });
   declareAvailability(m, cluster, environment, correct);
+  if (p.catchUp) {
+    // Pipelining drops stale responses, and a replaced rule `takes` may drop any message.
+    const drops = p.pipelining || !isOfPaper(combined(rules, all).rules, "takes");
+    declareCatchUp(m, cluster, environment, {
+      snapshotActions: snapshotActions(p),
+      others: correct.others,
+      losesMessages: drops || m.hasFault("loss") || m.hasFaultAction("loss"),
+    });
+  }
   if (p.lemmas) declareProgress(m, cluster, isQuorum);
   m.reachable("EntryCommitted", (s) => nodes.some((i) => s.get(cluster.server, i).commitIndex > 0), {
     expected: p.maxElections > 0 && (p.noOp || p.requests > 0),

@@ -7,6 +7,7 @@
  */
 import type { IdSet, Unordered } from "dscheck";
 import { Set } from "immutable";
+import { revealed } from "./compacted.ts";
 import {
   type AppendEntries,
   type AppendEntriesResponse,
@@ -90,6 +91,8 @@ export interface Rules<Me = ServerRecord, Received = Message> extends StatedRule
   readonly ownMatch: (me: Me) => number;
   /** Returns the number of entries that the server has discarded from the start of its log. */
   readonly offset: (me: Me) => number;
+  /** Returns the log for the rules that get no server. Only modules/hiding.ts defines it, to hide compacted entries. */
+  readonly readableLog?: (me: ServerRecord) => Log;
   /** Returns whether a leader may send server j an AppendEntries now. */
   readonly maySend: (me: Me, j: Node) => boolean;
   /** Returns the leader's state after it has sent this message. */
@@ -207,7 +210,7 @@ export function onRequestVote(
   const granted =
     term === me.currentTerm &&
     rules.mayVoteFor(me, from) &&
-    rules.isUpToDate(lastLogTerm, lastLogIndex, me.log);
+    rules.isUpToDate(lastLogTerm, lastLogIndex, rules.readableLog?.(me) ?? me.log);
   return {
     me: granted ? me.set("votedFor", from) : me,
     answer: { type: "RequestVoteResponse", from: to, to: from, term: me.currentTerm, granted },
@@ -301,7 +304,11 @@ export function onAppendEntries(
   if (rules.isOutdated(me, message.term)) return { me, answer: refusal(me, message) };
   const after = followed(me, message, entries, rules);
   if (after === null) return answered(rules.recognizing(me), false, 0);
-  return answered(after, true, rules.stored(after.log, prevIndex + entries.size));
+  return answered(
+    after,
+    true,
+    rules.stored(rules.readableLog?.(after) ?? after.log, prevIndex + entries.size),
+  );
 }
 
 /** Returns a server's rejection of a message with a stale term. The rejection carries only the server's term. */
@@ -321,11 +328,12 @@ export function followed(
     prevTerm: message.prevTerm,
     entries: sent,
   });
-  if (!rules.hasPrevious(me.log, prevIndex, prevTerm)) return null;
-  const log = rules.appended(me.log, prevIndex, entries);
+  const old = rules.readableLog?.(me) ?? me.log;
+  if (!rules.hasPrevious(old, prevIndex, prevTerm)) return null;
+  const log = rules.appended(old, prevIndex, entries);
   const received = rules.newCommit(message.leaderCommit, prevIndex + entries.size, log);
   const commitIndex = rules.laterCommit(me.commitIndex, received);
-  return rules.following(rules.recognizing(me).merge({ log, commitIndex }));
+  return rules.following(rules.recognizing(me).merge({ log: revealed(log), commitIndex }));
 }
 
 /**

@@ -105,16 +105,25 @@ export function termOf(entry: Entry): number {
   return typeof entry === "number" ? entry : entry.term;
 }
 
+/** The key that marks the placeholder of a compacted entry. */
+export const COMPACTED = "compacted entry";
+
+/** Like `termOf`, but also knows the term of a snapshot's last entry after that entry is gone (compacted.ts). */
+function knownTerm(entry: number | { readonly term: number; readonly lastIncludedTerm?: number }): number {
+  if (typeof entry === "number") return entry;
+  return COMPACTED in entry ? entry.lastIncludedTerm! : entry.term;
+}
+
 /** Returns the term of entry `index`: 0 for index 0, and null beyond the end of the log. */
 export function termAt(log: Log, index: number): number | null {
   if (index === 0) return 0;
   const entry = log.get(index - 1);
-  return entry === undefined ? null : termOf(entry);
+  return entry === undefined ? null : knownTerm(entry);
 }
 
 export function lastTerm(log: Log): number {
   const entry = log.last();
-  return entry === undefined ? 0 : termOf(entry);
+  return entry === undefined ? 0 : knownTerm(entry);
 }
 
 /** Returns whether a log whose last entry has this term and index is at least as up to date as `other` (5.4.1). */

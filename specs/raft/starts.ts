@@ -20,3 +20,21 @@ export const FIRST_COMMIT = [
   "HandleHeartbeat(n1->n2)",
   "HandleHeartbeat(n1->n3)",
 ];
+
+/**
+ * For three servers: n1 leads term 1 and has an entry that it has sent to no server. n2 wins term 2 without n1's vote,
+ * and commits another entry at the same index. Unlike the prefixes above, this one needs `sending` to be off, as it is
+ * with snapshots.
+ */
+export const CONFLICT = [
+  ...ELECTION,
+  "HandleRequestVote(n1->n3)",
+  "ClientRequest(n1)",
+  "Timeout(n2)",
+  "HandleRequestVote(n2->n3)",
+  "HandleRequestVoteResponse(n3->n2)",
+  "ClientRequest(n2)",
+  "SendAppendEntries(n2, n3)",
+  "HandleAppendEntries(n2->n3)",
+  "HandleAppendEntriesResponse(n3->n2)",
+];

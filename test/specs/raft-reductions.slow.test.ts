@@ -1,10 +1,12 @@
 /** What specs/raft.ts leaves out or merges, held against runs with all of it: the same servers are reachable together. */
 import { isDeepStrictEqual } from "node:util";
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
+import raftStandard from "../../specs/classic/raft-standard.ts";
 import manifest from "../../specs/manifest.ts";
 import { REDUCTIONS } from "../../specs/raft/reductions.ts";
 import { type ServerRecord, termOf } from "../../specs/raft/server.ts";
 import raft from "../../specs/raft.ts";
+import { fullTest } from "../support/full.ts";
 import { reachableTexts } from "../support/reachable.ts";
 
 /** Logs, commit indexes and leaders (with their terms) that servers have at the same time, whichever they are. */
@@ -31,4 +33,26 @@ test.each(REDUCTIONS)("the manifest compares with and without the reduction of %
       isDeepStrictEqual(parameters ?? {}, others) && symmetry === without.symmetry,
   );
   expect(row?.expect).toBe(without.expect);
+});
+
+test("without any reduction the same is reachable", () => {
+  expect(reachable({ nodes: 2, unreduced: "all" })).toEqual(reachable({ nodes: 2 }));
+});
+
+describe("the port of Vanlightly's Raft.tla reaches the same logs, commit indexes and leaders", () => {
+  function compare(nodes: number, maxElections: number, requests: number, restart = 0): void {
+    const published = reachableTexts<ServerRecord>(
+      raftStandard,
+      { nodes, maxElections, values: requests, maxRestarts: restart },
+      // Its terms start at 1, and ours at 0.
+      ({ log, commitIndex, role, currentTerm }) =>
+        `${log.map((entry) => termOf(entry) - 1).join()} ${commitIndex} ${role === "leader" ? currentTerm - 1 : "-"}`,
+    );
+    expect(reachable({ nodes, maxElections, requests, restart })).toEqual(published);
+  }
+
+  test("with two elections", () => compare(2, 2, 1));
+  test("with two entries", () => compare(2, 1, 2));
+  test("with a restart", () => compare(2, 1, 1, 1));
+  fullTest("with three servers", () => compare(3, 1, 1));
 });

@@ -33,7 +33,12 @@ export const isDisruptive = (
   (message.type === "PreVote" || (message.type === "RequestVote" && message.isTransfer !== true)) &&
   message.term >= me.currentTerm;
 
-const ANSWERS: readonly string[] = ["AppendEntriesResponse", "ConfirmResponse", "RenewResponse"];
+const ANSWERS: readonly string[] = [
+  "AppendEntriesResponse",
+  "ConfirmResponse",
+  "RenewResponse",
+  "ChunkResponse",
+];
 
 export const checkQuorum = feature<CheckQuorum>({
   name: "check-quorum",

@@ -8,6 +8,7 @@
  */
 import { type Model, type State, type Value, value } from "dscheck";
 import { Set } from "immutable";
+import { revealed } from "../compacted.ts";
 import {
   type AnyFeature,
   type AnyServer,
@@ -43,12 +44,14 @@ type Me = AnyServer & Configurations["fields"];
 const hasConfiguration = (entry: Entry): entry is Value<{ term: number; configuration: Configuration }> =>
   typeof entry === "object" && "configuration" in entry;
 
+// A snapshot includes its configuration and that configuration's index, so the next two functions may use `revealed`.
+
 /** Returns the index of the latest configuration in the log, or 0 if the initial configuration still applies. */
-export const configurationIndex = (me: Me): number => me.log.findLastIndex(hasConfiguration) + 1;
+export const configurationIndex = (me: Me): number => revealed(me.log).findLastIndex(hasConfiguration) + 1;
 
 /** Returns the configuration in force at an index, or at the end of the log. */
 export function configurationAt(me: Me, index = me.log.size): Configuration {
-  const { log } = me;
+  const log = revealed(me.log);
   for (let at = Math.min(index, log.size) - 1; at >= 0; at--) {
     const entry = log.get(at)!;
     if (hasConfiguration(entry)) return entry.configuration;

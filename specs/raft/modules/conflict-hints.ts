@@ -5,6 +5,7 @@
  * log. The leader continues after its own last entry that could match the reported entry.
  */
 import { type Value, value } from "dscheck";
+import { isCompacted } from "../compacted.ts";
 import { allReductions, feature, type ServerWith } from "../feature.ts";
 import { type AppendEntries, type Log, type Node, termAt, termOf } from "../server.ts";
 
@@ -21,9 +22,9 @@ interface OwnRules<Me> {
   readonly nextAfterHint: (me: Me, j: Node, hint: Hint) => number;
 }
 
-/** Returns the last index, up to `index`, whose entry has a term of at most `term`; 0 if there is none. */
+/** Returns the last index, up to `index`, whose entry is compacted or has a term of at most `term`; or else 0. */
 const lastUpTo = (log: Log, index: number, term: number): number =>
-  log.take(index).findLastIndex((entry) => termOf(entry) <= term) + 1;
+  log.take(index).findLastIndex((entry) => isCompacted(entry) || termOf(entry) <= term) + 1;
 
 export const conflictHints = feature<ConflictHints>({
   name: "conflict hints",

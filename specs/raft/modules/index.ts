@@ -91,6 +91,7 @@ export function declareModules(
     readonly linearizable?: boolean;
     readonly unreduced?: string;
   },
+  isChunked = false,
 ): AnyFeature[] {
   const plain = hasAny(p, READING) && declareReaders(m, p.reads);
   const readers = plain && p.linearizable ? withLinearizableReads(m, plain) : plain;
@@ -103,7 +104,11 @@ export function declareModules(
     p.pipelining && pipelining,
     p.conflictHints && conflictHints,
     p.snapshots &&
-      snapshots(p.maxSnapshots, hasFault(p, "restart", "powerLoss") || m.hasFaultAction("restart")),
+      snapshots(
+        p.maxSnapshots,
+        hasFault(p, "restart", "powerLoss") || m.hasFaultAction("restart"),
+        isChunked,
+      ),
     p.leaderWrites && leaderWrites(p.writeError),
     propose && configurations(p.outsiders, p.learners),
     propose && p.singleChanges && singleChanges(propose),

@@ -9,6 +9,7 @@
  */
 import { type Model, type ModelValue, type State, type Value, value } from "dscheck";
 import { List, Map, Record } from "immutable";
+import { revealed } from "../compacted.ts";
 import { COUNTER } from "../counter.ts";
 import { type AnyFeature, allReductions, feature, type RulesWith } from "../feature.ts";
 import { withEntry } from "../protocol.ts";
@@ -81,8 +82,10 @@ export function declareSessions(
       restored: (machine) => machine,
     }),
     settles: (me, { rules }) => {
+      // A snapshot holds the state machine. The model rebuilds it from the compacted entries.
+      const log = revealed(me.log);
       const upTo = (index: number, from: MachineRecord): MachineRecord =>
-        me.log.slice(from.lastApplied, index).reduce((made, entry) => applied(made, entry, rules), from);
+        log.slice(from.lastApplied, index).reduce((made, entry) => applied(made, entry, rules), from);
       const offset = rules.offset(me);
       const start = me.machine.lastApplied < offset ? rules.restored(upTo(offset, Machine())) : me.machine;
       return me.set("machine", upTo(me.commitIndex, start));

@@ -6,9 +6,11 @@
  * compares them. It uses only the index and term of the last compacted entry. Heartbeats are the one exception: their
  * prevIndex may name an earlier compacted entry, if the follower has acknowledged that entry.
  *
- * A snapshot travels in one message, and a follower installs it in one step.
+ * A snapshot travels in one message, and a follower installs it in one step. compaction.ts, chunks.ts and
+ * torn-writes.ts remove these simplifications.
  */
-import { type AnyFeature, feature, restingOn, type ServerWith } from "../feature.ts";
+import type { Model } from "dscheck";
+import { type AnyFeature, type ClusterWith, feature, restingOn, type ServerWith } from "../feature.ts";
 import { type Header, type Log, lastTerm, termAt } from "../server.ts";
 
 interface InstallSnapshot extends Header {
@@ -32,7 +34,7 @@ interface OwnRules<Me> {
   readonly installed: (me: Me, snapshot: Log) => Me;
 }
 
-export const snapshots = (count: number, restarts: boolean): AnyFeature =>
+export const snapshots = (count: number, restarts: boolean, isChunked = false): AnyFeature =>
   feature<Snapshots>({
     name: "snapshots",
     fields: { snapshotIndex: 0 },
@@ -70,7 +72,8 @@ export const snapshots = (count: number, restarts: boolean): AnyFeature =>
     },
     // This lemma allows one new entry per step, but installing a snapshot adds several.
     waives: ["PermittedLogChange"],
-    declare(m, { nodes, server, net, rules, become, say, marked, fromLeader }) {
+    declare(m, cluster) {
+      const { nodes, server, net, become } = cluster;
       const budget = m.budget("snapshots", count);
 
       // Server i replaces its entries up to a committed index by a snapshot.
@@ -86,32 +89,7 @@ export const snapshots = (count: number, restarts: boolean): AnyFeature =>
         (s, { i, index }) => become(s.spend(budget), i, s.get(server, i).set("snapshotIndex", index)),
       );
 
-      // Leader i sends its snapshot, because it has discarded the entry that server j needs next.
-      m.action("SendSnapshot", { i: nodes, j: nodes }, (s, { i, j }) => {
-        const me = s.get(server, i);
-        if (me.role !== "leader" || !rules.others(me, i).has(j) || me.awaiting.has(j)) return;
-        if (!rules.needsSnapshot(me, me.nextIndex.get(j)!)) return;
-        const snapshot = me.log.take(me.snapshotIndex);
-        return s
-          .set(server, i, me.set("awaiting", me.awaiting.add(j)))
-          .send(net, marked(me, { type: "InstallSnapshot", from: i, to: j, term: me.currentTerm, snapshot }));
-      });
-
-      // A follower installs a snapshot, and responds as if it had received the entries in an AppendEntries.
-      m.receive("HandleInstallSnapshot", net, "InstallSnapshot", (s, request) =>
-        fromLeader(s, request, (before) => {
-          const { from, to: i, snapshot } = request;
-          const me = rules.installs(before, snapshot) ? rules.installed(before, snapshot) : before;
-          const answer = {
-            from: i,
-            to: from,
-            term: me.currentTerm,
-            success: true,
-            matchIndex: snapshot.size,
-          };
-          return say(s, i, me, { type: "AppendEntriesResponse", ...answer }, request);
-        }),
-      );
+      if (!isChunked) declareTransfer(m, cluster);
 
       m.invariant(
         "SnapshotIsCommitted",
@@ -144,3 +122,35 @@ export const snapshots = (count: number, restarts: boolean): AnyFeature =>
       );
     },
   });
+
+function declareTransfer(
+  m: Model,
+  { nodes, server, net, rules, say, marked, fromLeader }: ClusterWith<Snapshots>,
+): void {
+  // Leader i sends its snapshot, because it has discarded the entry that server j needs next.
+  m.action("SendSnapshot", { i: nodes, j: nodes }, (s, { i, j }) => {
+    const me = s.get(server, i);
+    if (me.role !== "leader" || !rules.others(me, i).has(j) || me.awaiting.has(j)) return;
+    if (!rules.needsSnapshot(me, me.nextIndex.get(j)!)) return;
+    const snapshot = me.log.take(me.snapshotIndex);
+    return s
+      .set(server, i, me.set("awaiting", me.awaiting.add(j)))
+      .send(net, marked(me, { type: "InstallSnapshot", from: i, to: j, term: me.currentTerm, snapshot }));
+  });
+
+  // A follower installs a snapshot, and responds as if it had received the entries in an AppendEntries.
+  m.receive("HandleInstallSnapshot", net, "InstallSnapshot", (s, request) =>
+    fromLeader(s, request, (before) => {
+      const { from, to: i, snapshot } = request;
+      const me = rules.installs(before, snapshot) ? rules.installed(before, snapshot) : before;
+      const answer = {
+        from: i,
+        to: from,
+        term: me.currentTerm,
+        success: true,
+        matchIndex: snapshot.size,
+      };
+      return say(s, i, me, { type: "AppendEntriesResponse", ...answer }, request);
+    }),
+  );
+}
