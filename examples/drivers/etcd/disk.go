@@ -5,6 +5,7 @@ package main
 import (
 	"encoding/json"
 	"math"
+	"slices"
 
 	"go.etcd.io/raft/v3"
 	pb "go.etcd.io/raft/v3/raftpb"
@@ -68,6 +69,13 @@ func (d *disk) compact(m *machine) {
 		check(d.Compact(applied))
 		d.endWrite(true)
 	}
+}
+
+func (d *disk) snapshotLacksMember(now *pb.ConfState) bool {
+	old := d.synced.snapshot.GetMetadata().GetConfState()
+	return d.compacted() > 0 && slices.ContainsFunc(slices.Concat(now.GetVoters(), now.GetLearners()), func(id uint64) bool {
+		return !slices.Contains(old.GetVoters(), id) && !slices.Contains(old.GetLearners(), id)
+	})
 }
 
 func (d *disk) endWrite(mustSync bool) {

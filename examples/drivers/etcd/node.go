@@ -152,6 +152,10 @@ func (n *node) finishWork() {
 			n.outputs = append(n.outputs, output{"read": decode(read.RequestCtx), "index": read.Index})
 		}
 		n.raw.Advance(ready)
+		// A node refuses a snapshot that does not list it, so a new member needs a new snapshot.
+		if len(ready.CommittedEntries) > 0 && n.disk.snapshotLacksMember(n.machine.configuration) {
+			n.disk.compact(&n.machine)
+		}
 	}
 }
 

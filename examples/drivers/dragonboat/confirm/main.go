@@ -16,7 +16,9 @@ func voterAndObserver(n *network) (voter, observer *server) {
 	retry(func(ctx context.Context) error { return voter.SyncRequestAddObserver(ctx, clusterID, 2, address(2), 0) })
 	observer = newServer(n, config.Config{NodeID: 2, CheckQuorum: true, IsObserver: true})
 	voter.write("first")
+	// The read passes through the leader, behind the observer's acknowledgement.
 	awaitApplied(observer, "[first]")
+	observer.read()
 	return voter, observer
 }
 
@@ -75,7 +77,37 @@ func missedPromotion() {
 	observer.Stop()
 }
 
+// lateRejection delays a rejection until the leader, after a second loss, tries the same index again.
+func lateRejection() {
+	n := &network{}
+	voter, observer := voterAndObserver(n)
+	never := func(pb.Message) bool { return false }
+	hasEntries := func(m pb.Message) bool { return len(m.Entries) > 0 }
+	isRejection := func(m pb.Message) bool { return m.Reject }
+	isEither := func(m pb.Message) bool { return hasEntries(m) || isRejection(m) }
+
+	n.lose(isEither)
+	voter.write("second")
+	held := n.awaitMessage(isRejection, isEither)
+	n.awaitMessage(func(m pb.Message) bool { return m.Type == pb.Heartbeat && m.Commit == held.LogIndex }, never)
+
+	n.lose(hasEntries)
+	voter.write("third")
+	for range 3 {
+		n.awaitMessage(hasEntries, hasEntries)
+	}
+	n.deliverLate(held)
+	repeated := n.awaitMessage(func(m pb.Message) bool { return hasEntries(m) && m.LogIndex < held.LogIndex }, hasEntries)
+
+	n.heal()
+	fmt.Println("late rejection: the leader repeats", held.LogIndex-repeated.LogIndex, "acknowledged entry;",
+		"then the observer reads", observer.read())
+	voter.Stop()
+	observer.Stop()
+}
+
 func main() {
 	lostWrite()
 	missedPromotion()
+	lateRejection()
 }

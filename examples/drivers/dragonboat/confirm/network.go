@@ -12,7 +12,7 @@ import (
 	pb "github.com/lni/dragonboat/v3/raftpb"
 )
 
-// A network is a transport in memory. It keeps the order of messages, and can lose them.
+// A network is a transport in memory. It can lose messages, and deliver one late.
 type network struct {
 	handlers sync.Map
 	isLost   atomic.Pointer[func(pb.Message) bool]
@@ -20,6 +20,26 @@ type network struct {
 
 func (n *network) lose(isLost func(pb.Message) bool) { n.isLost.Store(&isLost) }
 func (n *network) heal()                             { n.isLost.Store(nil) }
+
+// awaitMessage returns the next message that fits. From now on, the network loses the messages that isLost selects.
+func (n *network) awaitMessage(fits, isLost func(pb.Message) bool) pb.Message {
+	var found atomic.Pointer[pb.Message]
+	n.lose(func(m pb.Message) bool {
+		if fits(m) {
+			found.CompareAndSwap(nil, &m)
+		}
+		return isLost(m)
+	})
+	await(func() bool { return found.Load() != nil })
+	return *found.Load()
+}
+
+// deliverLate delivers a message that was held back.
+func (n *network) deliverLate(m pb.Message) {
+	handler, _ := n.handlers.Load(address(m.To))
+	batch := pb.MessageBatch{Requests: []pb.Message{m}, DeploymentId: 1, BinVer: raftio.TransportBinVersion}
+	handler.(raftio.MessageHandler)(batch)
+}
 
 func (n *network) Create(host config.NodeHostConfig, handler raftio.MessageHandler, _ raftio.ChunkHandler) raftio.ITransport {
 	n.handlers.Store(host.RaftAddress, handler)
