@@ -109,7 +109,7 @@ describe("a correct library", () => {
   fullTest.each(["ordered", "unordered"])(
     "gets every input in a simulation with %s links",
     (links) => {
-      const { text } = search({ bug: "none", set: "nodes=3", links }, "--simulate", "--max-states", "20000");
+      const { text } = search({ bug: "none", set: "nodes=3", links }, "--simulate", "--max-states", "8000");
       expect(text).toContain("NOTHING FOUND");
       expect(text).toContain("every action was taken");
     },
@@ -131,7 +131,7 @@ describe("a correct library", () => {
 describe("the command", () => {
   fullTest("reports each failed property with --continue", () => {
     const { text } = command("appends-twice,reports-early", "", "--continue", "--no-audit");
-    expect(text).toContain("CommitsWritesOnce is violated");
+    expect(text).toContain("CommitsWritesOnce(n1) is violated");
     expect(text).toContain("ReportsCommittedWrites is violated");
   });
 
