@@ -34,7 +34,12 @@ export function bugTable(bugs: readonly PublishedBug[], paint: Paint, width: num
 }
 
 /** Introduces a bug by its symptom, cause and repair. The verbose form adds the published account. */
-export function bugStory(bug: PublishedBug, paint: Paint, width: number, verbose: boolean): string {
+export function bugStory(
+  bug: Omit<PublishedBug, "runs">,
+  paint: Paint,
+  width: number,
+  verbose: boolean,
+): string {
   const rows = [
     ["Symptom", `${bug.symptom}.`],
     ["Cause", bug.cause],

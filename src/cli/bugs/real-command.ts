@@ -2,6 +2,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { EXIT, wrongOption } from "../../check/errors.ts";
+import { SpecThread } from "../../check/load/spec-thread.ts";
 import { interrupted, interruptible } from "../../check/system/interrupt.ts";
 import { temporaryDirectory } from "../../check/system/temporary-directory.ts";
 import { scriptFile } from "../../report/formats/script.ts";
@@ -13,44 +14,28 @@ import { resources } from "../raw-options.ts";
 import { runRecorded } from "../suite/suite.ts";
 import { documentText, paint, print, printOn, width } from "../terminal.ts";
 import { bugStory } from "./bug-text.ts";
-import { buildRecipe, inDrivers } from "./driver-build.ts";
-import { readBugs, recordedCheck } from "./registry.ts";
+import { buildDriver, buildRecipe, inDrivers } from "./driver-build.ts";
+import { LIBRARY_BUGS, type LibraryBug } from "./library-bugs.ts";
+import { type PublishedBug, readBugs, recordedCheck } from "./registry.ts";
+
+/** A built version of the library, which is ready to take the counterexample. */
+interface Version {
+  readonly isRepaired: boolean;
+  readonly drive: () => Promise<Driven>;
+}
 
 export async function realCommand(given: Arguments, json: boolean): Promise<number> {
   const unused = ["all", "report", "full-states"].find(
     (name) => given.flags.has(name) || given.values.has(name),
   );
   if (unused !== undefined) throw wrongOption(`--${unused} has no effect with --real; remove one of them`);
-  const bugs = (await readBugs()).filter(({ real }) => real !== undefined);
-  const bug = bugs.find(({ id }) => id === given.spec!.toLowerCase());
-  if (bug?.real === undefined)
-    throw wrongOption(
-      `--real has no driver for ${given.spec}; it has drivers for ${listed(bugs.map(({ id }) => id))}`,
-    );
-  const { directory, map, needs, program = "driver", versions } = bug.real;
-  const scratch = temporaryDirectory("dscheck");
+  const bug = await bugWithDriver(given.spec!);
   if (!json) await printOn(bugStory(bug, paint(), width(), given.flags.has("verbose")));
-  const built = versions.map(({ build }) =>
-    buildRecipe(
-      directory,
-      { needs, build: [build], run: `"{directory}/${program}"` },
-      { subject: `${bug.id} --real` },
-    ),
-  );
-  interruptible();
-  const { run, result } = await runRecorded(recordedCheck(bug, bug.runs[0]), resources(given), interrupted);
-  if (result.violations.length === 0) return interrupted.aborted ? EXIT.interrupted : EXIT.stopped;
-  const trace = join(scratch, "trace.jsonl");
-  writeFileSync(trace, scriptFile(run, result.violations[0]));
+  const versions = "driver" in bug ? versionsForScenario(bug) : await versionsForModel(bug, given);
+  if (versions === null) return interrupted.aborted ? EXIT.interrupted : EXIT.stopped;
   const real: (Driven & { readonly isRepaired: boolean })[] = [];
-  for (const [at, { isRepaired }] of versions.entries()) {
-    const driven = await driveInThread({
-      trace,
-      violation: null,
-      map: inDrivers(map),
-      driver: built[at].command,
-      directory: built[at].directory,
-    });
+  for (const [at, { isRepaired, drive }] of versions.entries()) {
+    const driven = await drive();
     real.push({ ...driven, isRepaired });
     if (!json)
       await printOn(`\n${isRepaired ? "Repaired" : "With the bug"}: ${drivenText(driven, at === 0)}`);
@@ -63,4 +48,50 @@ export async function realCommand(given: Arguments, json: boolean): Promise<numb
   const conclusion = `\n${isAsRecorded ? "As recorded." : "This differs from the recorded result."}${missing}\n`;
   await print(json ? documentText({ bug, real, exitCode }) : conclusion);
   return exitCode;
+}
+
+async function bugWithDriver(name: string): Promise<PublishedBug | LibraryBug> {
+  const bugs = [...(await readBugs()).filter(({ real }) => real !== undefined), ...LIBRARY_BUGS];
+  const bug = bugs.find(({ id }) => id === name.toLowerCase());
+  if (bug !== undefined) return bug;
+  throw wrongOption(
+    `--real has no driver for ${name}; it has drivers for ${listed(bugs.map(({ id }) => id))}`,
+  );
+}
+
+/** Returns null if the search of the model stops before it has a counterexample. */
+async function versionsForModel(bug: PublishedBug, given: Arguments): Promise<Version[] | null> {
+  const { directory: folder, map, needs, program = "driver", versions } = bug.real!;
+  const built = versions.map(({ build, isRepaired }) => {
+    const recipe = { needs, build: [build], run: `"{directory}/${program}"` };
+    return { isRepaired, ...buildRecipe(folder, recipe, { subject: `${bug.id} --real` }) };
+  });
+  interruptible();
+  const { run, result } = await runRecorded(recordedCheck(bug, bug.runs[0]), resources(given), interrupted);
+  if (result.violations.length === 0) return null;
+  const trace = join(temporaryDirectory("dscheck"), "trace.jsonl");
+  writeFileSync(trace, scriptFile(run, result.violations[0]));
+  return built.map(({ isRepaired, command, directory }) => ({
+    isRepaired,
+    drive: () => driveInThread({ trace, violation: null, map: inDrivers(map), driver: command, directory }),
+  }));
+}
+
+function versionsForScenario({ id, system, driver: { folder, faulty, repaired } }: LibraryBug): Version[] {
+  const versions = [faulty, repaired].map((version) => {
+    const { command } = buildDriver(folder, version, { subject: `${id} --real` });
+    return {
+      isRepaired: version === repaired,
+      drive: () => replayInThread(inDrivers(`scenarios/${id}.yaml`), command, `${system} ${version}`),
+    };
+  });
+  interruptible();
+  return versions;
+}
+
+function replayInThread(file: string, driver: string, library: string): Promise<Driven> {
+  const thread = new SpecThread<typeof import("./library-replay.ts")>(
+    new URL("./library-replay.js", import.meta.url),
+  );
+  return thread.callOnce("replayOnLibrary", file, driver, library);
 }

@@ -4,7 +4,7 @@
  * always has all checks, because programs find them by position.
  */
 
-import { EXIT } from "../../check/errors.ts";
+import { EXIT, wrongOption } from "../../check/errors.ts";
 import { interrupted, interruptible } from "../../check/system/interrupt.ts";
 import { textOfRun } from "../../report/formats/kinds.ts";
 import { plural } from "../../report/layout.ts";
@@ -16,6 +16,7 @@ import { resources } from "../raw-options.ts";
 import { commandOf, differencesOf, runRecorded } from "../suite/suite.ts";
 import { documentText, paint, print, printOn, width } from "../terminal.ts";
 import { bugStory, patternStory, runHeading, runResult } from "./bug-text.ts";
+import { LIBRARY_BUGS } from "./library-bugs.ts";
 import { readPatterns } from "./patterns.ts";
 import { findBug, mainRuns, recordedCheck, repairsOf } from "./registry.ts";
 
@@ -64,6 +65,8 @@ export async function reproduceCommand(given: Arguments, json: boolean): Promise
 
 /** Finds the published bug or pattern to reproduce. `json` is merged into the JSON document. */
 async function subjectOf(id: string) {
+  if (LIBRARY_BUGS.some((bug) => bug.id === id.toLowerCase()))
+    throw wrongOption(`${id} has no model; add --real to reproduce it on the library itself`);
   const patterns = await readPatterns();
   const pattern = patterns.find((one) => one.id === id.toLowerCase());
   if (pattern !== undefined)
