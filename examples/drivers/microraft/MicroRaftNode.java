@@ -19,6 +19,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -38,6 +39,7 @@ final class MicroRaftNode implements Protocol.Node, Transport, StateMachine {
   private static final RaftConfig CONFIG =
       RaftConfig.newBuilder().setCommitCountToTakeSnapshot(SNAPSHOT_INTERVAL).setMaxPendingLogEntryCount(100).build();
 
+  private final List<String> flags;
   private final int nodeCount;
   private final Disk disk = new Disk();
   private RaftNodeImpl raft;
@@ -47,7 +49,8 @@ final class MicroRaftNode implements Protocol.Node, Transport, StateMachine {
   private transient JsonArray sent = new JsonArray();
   private transient JsonArray outputs = new JsonArray();
 
-  MicroRaftNode(JsonObject reset) {
+  MicroRaftNode(JsonObject reset, List<String> flags) {
+    this.flags = flags;
     nodeCount = reset.get("nodes").getAsInt();
     List<RaftEndpoint> voters = ids(reset.getAsJsonArray("voters"));
     if (!reset.has("voters")) {
@@ -95,7 +98,7 @@ final class MicroRaftNode implements Protocol.Node, Transport, StateMachine {
       case "snapshot" -> raft.takeSnapshot();
       case "add" -> changeMembers(argument, MembershipChangeMode.ADD_OR_PROMOTE_TO_FOLLOWER);
       case "addLearner" -> changeMembers(argument, MembershipChangeMode.ADD_LEARNER);
-      case "remove" -> changeMembers(argument, MembershipChangeMode.REMOVE_MEMBER);
+      case "remove" -> remove(argument);
       case "transfer" -> raft.transferLeadership(new Id(argument));
       case "restart" -> restart();
       case "crashAfter" -> disk.crashAfter(argument);
@@ -150,6 +153,12 @@ final class MicroRaftNode implements Protocol.Node, Transport, StateMachine {
         .thenAccept(result -> output("{read:" + number + ",index:" + ((Ordered<?>) result).getResult() + "}"));
   }
 
+  private void remove(int number) {
+    boolean isRisky = raft.getLocalEndpoint().equals(new Id(number)) || raft.state().leadershipTransferState() != null;
+    if (isRisky && flags.contains("--careful-removal")) return;
+    changeMembers(number, MembershipChangeMode.REMOVE_MEMBER);
+  }
+
   private void changeMembers(int number, MembershipChangeMode mode) {
     raft.changeMembership(new Id(number), mode, raft.getCommittedMembers().getLogIndex());
   }
@@ -176,7 +185,8 @@ final class MicroRaftNode implements Protocol.Node, Transport, StateMachine {
 
   @Override
   public void send(RaftEndpoint to, RaftMessage message) {
-    if (disk.hasCrashed()) return;
+    if (disk.hasCrashed() || (to == null && flags.contains("--ignore-null-target"))) return;
+    Objects.requireNonNull(to, "the library sends a message to null");
     JsonArray queue = sentAtStart == null ? sent : sentAtStart;
     queue.add(Wire.encode((Id) to, message));
   }

@@ -13,6 +13,7 @@ from protocol import serve
 parser = argparse.ArgumentParser(description=__doc__)
 parser.add_argument("--one-change", action="store_true", help="change the members only after the last change is applied")
 parser.add_argument("--no-commit-in-chunks", action="store_true", help="ignore the commit index of a partial snapshot")
+parser.add_argument("--skip-old-snapshots", action="store_true", help="ignore a snapshot whose entries the node has")
 parser.add_argument("--drop-old-answers", action="store_true", help="ignore a follower's answer from another term")
 flags = parser.parse_args()
 

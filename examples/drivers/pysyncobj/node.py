@@ -89,6 +89,8 @@ class RaftNode:
         message = marshal.loads(bytes.fromhex(shown["wire"]))
         if self.flags.drop_old_answers and shown.get("sentInTerm") not in (None, self.raft._getTerm()):
             return
+        if self.flags.skip_old_snapshots and shown.get("snapshot") == "end" and self.has_entry(*shown["last"]):
+            return
         if self.flags.no_commit_in_chunks and shown.get("snapshot") == "chunk":
             message["commit_index"] = 0
         old_dump = self.disk.files.get("dump")
@@ -96,6 +98,9 @@ class RaftNode:
         if self.disk.files.get("dump") is not old_dump:
             self.output({"installed": self.raft.raftLastApplied - 1})
         self.finish_step()
+
+    def has_entry(self, index, term):
+        return index <= self.raft.raftLastApplied or any(entry[1:] == (index, term) for entry in self.get("raftLog")[:])
 
     def finish_step(self):
         # A compaction takes two ticks.
@@ -114,6 +119,7 @@ class RaftNode:
         if message.get("serialized"):
             _, _, is_last = message["serialized"]
             shown["snapshot"] = "end" if is_last else "chunk"
+            shown["last"] = self.get("raftLog")[1][1:]  # The index and term of the snapshot's last entry.
         if message["type"] == "next_node_idx":
             shown["sentInTerm"] = self.raft._getTerm()
         self.sent.append({**shown, "to": int(node.id), "wire": marshal.dumps(message, MARSHAL_VERSION).hex()})

@@ -1,0 +1,120 @@
+import io.microraft.MembershipChangeMode;
+import io.microraft.Ordered;
+import io.microraft.QueryPolicy;
+import io.microraft.RaftNode;
+import io.microraft.model.message.AppendEntriesSuccessResponse;
+import io.microraft.model.message.InstallSnapshotResponse;
+import io.microraft.model.message.PreVoteRequest;
+import io.microraft.model.message.RaftMessage;
+import io.microraft.model.message.VoteRequest;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.logging.LogManager;
+
+/**
+ * Shows the findings of docs/FINDINGS.md without dscheck, on MicroRaft 0.7 or later. In the folder above:
+ *   mvn -Dmicroraft.version=0.9 dependency:copy-dependencies
+ *   javac -cp 'lib/*' -d classes confirm/Cluster.java confirm/Confirm.java
+ *   java -cp 'classes:lib/*' Confirm removed-leader
+ */
+public final class Confirm {
+  public static void main(String[] arguments) {
+    LogManager.getLogManager().reset();
+    try {
+      System.out.println(switch (String.join(" ", arguments)) {
+        case "joined-read" -> joinedRead();
+        case "removed-leader" -> removedLeader();
+        case "removed-target" -> removedTarget();
+        case "null-leader" -> nullLeader();
+        default -> throw new IllegalArgumentException("give joined-read, removed-leader, removed-target or null-leader");
+      });
+      System.exit(0); // The nodes' threads would keep running.
+    } catch (Exception failure) {
+      System.err.println(failure);
+      System.exit(1);
+    }
+  }
+
+  private static String joinedRead() throws Exception {
+    var cluster = new Cluster(3, 60);
+    cluster.write(1, "old");
+    Queue<RaftMessage> slow = new ConcurrentLinkedQueue<>();
+    cluster.filter = (from, to, message) -> {
+      if (message instanceof AppendEntriesSuccessResponse answer && answer.getQuerySequenceNumber() > 0) {
+        if (from == 2) slow.add(message);
+        return false;
+      }
+      return true;
+    };
+    read(cluster.node(1));
+    Cluster.soon(() -> !slow.isEmpty());
+    cluster.filter = (from, to, message) -> from != 1 && to != 1 && (from == 2 || !(message instanceof PreVoteRequest));
+    cluster.write(2, "new");
+    var second = read(cluster.node(1));
+    slow.forEach(cluster.node(1)::handle);
+    return "a read after the write of new: " + second.completeOnTimeout("no answer", 3, TimeUnit.SECONDS).get();
+  }
+
+  /** All nodes have the entry that removes the leader. Then nodes 3 and 4 elect node 3, and nodes 1 and 2 elect node 1. */
+  private static String removedLeader() throws Exception {
+    var cluster = new Cluster(4, 3);
+    cluster.write(1, "old");
+    long removalIndex = cluster.node(1).getReport().get().getCommitIndex() + 1;
+    cluster.filter = (from, to, message) ->
+        from == 1 || message instanceof AppendEntriesSuccessResponse answer && answer.getLastLogIndex() < removalIndex;
+    remove(cluster, 1);
+    for (int number = 2; number <= 4; number++) {
+      RaftNode node = cluster.node(number);
+      Cluster.soon(() -> node.getEffectiveMembers().getLogIndex() == removalIndex);
+    }
+    cluster.filter = (from, to, message) -> from > 2 && to > 2 && (from == 3 || !(message instanceof PreVoteRequest));
+    Cluster.soon(() -> cluster.leads(3) && !cluster.leads(1) && cluster.node(2).getTerm().getLeaderEndpoint() == null);
+    cluster.filter = (from, to, message) -> (from <= 2) == (to <= 2);
+    boolean hasTwo = Cluster.soon(() -> cluster.leads(1) && cluster.leads(3) && term(cluster, 1) == term(cluster, 3));
+    return "two leaders in one term: " + hasTwo;
+  }
+
+  /** The transfer should time out after five seconds, but its retry throws an exception. */
+  private static String removedTarget() throws Exception {
+    var cluster = new Cluster(3, 5);
+    cluster.write(1, "old");
+    cluster.filter = (from, to, message) -> to != 3 && from != 3;
+    cluster.node(1).transferLeadership(new Cluster.Member(3));
+    remove(cluster, 3).get();
+    Thread.sleep(10_000);
+    return "a write after twice the timeout: "
+        + cluster.node(1).replicate("new").handle((result, error) -> error == null ? "ok" : error.getClass().getSimpleName()).get();
+  }
+
+  /** Node 3 asks its leader for a snapshot. The request arrives during the next election. */
+  private static String nullLeader() throws Exception {
+    var cluster = new Cluster(3, 60);
+    cluster.filter = (from, to, message) -> to != 3 && (from == 1 || !(message instanceof PreVoteRequest));
+    for (int count = 0; count < 10; count++) cluster.write(1, "value");
+    Queue<RaftMessage> slow = new ConcurrentLinkedQueue<>();
+    cluster.filter = (from, to, message) -> {
+      if (to == 1 && message instanceof InstallSnapshotResponse) slow.add(message);
+      return from != 3 && (from != 2 || to != 3 || message instanceof VoteRequest);
+    };
+    Cluster.soon(() -> !slow.isEmpty());
+    cluster.node(1).transferLeadership(new Cluster.Member(2));
+    Cluster.soon(() -> cluster.leads(2) && term(cluster, 3) == term(cluster, 2));
+    slow.forEach(cluster.node(1)::handle);
+    return "the transport got a message for null: " + Cluster.soon(() -> cluster.hasSentToNull);
+  }
+
+  private static CompletableFuture<Object> read(RaftNode node) {
+    return node.query("get", QueryPolicy.LINEARIZABLE, Optional.empty(), Optional.empty()).thenApply(Ordered::getResult);
+  }
+
+  private static CompletableFuture<?> remove(Cluster cluster, int number) {
+    return cluster.node(1).changeMembership(new Cluster.Member(number), MembershipChangeMode.REMOVE_MEMBER, 0);
+  }
+
+  private static int term(Cluster cluster, int number) {
+    return cluster.node(number).getTerm().getTerm();
+  }
+}
