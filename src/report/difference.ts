@@ -1,5 +1,5 @@
 /** Says in sentences how a step of a counterexample differs in a correct version of the spec (check/compare). */
-import type { Comparison, EffectDifference, Itf, TraceMessage, TraceStep } from "../walk/trace.ts";
+import type { Comparison, EffectDifference, Itf, Obstacle, TraceMessage, TraceStep } from "../walk/trace.ts";
 import { format, formatMessage, listItems, recordFields, same, setMembers } from "./itf.ts";
 
 /** A longer value is abbreviated. */
@@ -10,17 +10,23 @@ const EFFECTS_LENGTH_MAX = 240;
 export function comparisonSentences(comparison: Comparison, trace: readonly TraceStep[]): string[] {
   if ("failure" in comparison)
     return [`The comparison with the correct version failed: ${comparison.failure}.`];
-  const { version, step, effects } = comparison;
+  const { version, step, effects, obstacle } = comparison;
   const opening = `Step ${step}, ${trace[step].action}, is the first that differs from ${version}.`;
   // A fault that would change nothing does not happen.
   if (effects.length === 0 && trace[step].fault)
     return [opening, "In that version, this fault changes nothing or cannot happen."];
-  if (effects.length === 0) return [opening, "That version cannot take this step."];
+  if (effects.length === 0) return [opening, `That version cannot take this step${obstacleText(obstacle)}.`];
   const all = effects.map(effectSentence);
   const stated = all.filter(
     (_, at) => at === 0 || all.slice(0, at + 1).join(" ").length <= EFFECTS_LENGTH_MAX,
   );
   return [opening, ...stated];
+}
+
+function obstacleText(obstacle: Obstacle | undefined): string {
+  if (obstacle === undefined) return "";
+  const values = `${format(obstacle.enabling)} instead of ${format(obstacle.value)}`;
+  return values.length > VALUE_LENGTH_MAX ? "" : `, but could if ${obstacle.what} were still ${values}`;
 }
 
 function effectSentence(effect: EffectDifference): string {

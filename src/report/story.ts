@@ -54,7 +54,7 @@ function summaryOf({ property, trace, reads, causes = [] }: Violation, opening: 
   // A marked step may be no cause, and only have written a value that the failure read (see ranking.ts).
   const written = reads
     .filter(({ writtenAt }) => trace[writtenAt].relevant && causes.every(({ step }) => step !== writtenAt))
-    .slice(0, causes.length === 0 ? 0 : 1)
+    .slice(0, causes.length === 0 || opening.length > 0 ? 0 : 1)
     .map(({ what, writtenAt }) => `Step ${writtenAt}, ${trace[writtenAt].action}, last changed ${what}.`);
   const ranked = causes
     .filter(({ rank, what }) => rank && what !== OPERATIONS)

@@ -194,7 +194,7 @@ export function causesOf(stepper: Stepper, { states, steps, failure }: FailedPat
 }
 
 /** Returns a copy of `parts` in which one item has its value from `other`. */
-function withItem(parts: Parts, { slot, field }: Item, other: Parts): Parts {
+export function withItem(parts: Parts, { slot, field }: Item, other: Parts): Parts {
   const made = [...parts];
   made[slot] = field === null ? other[slot] : withField(parts[slot], field, valueAt(other, slot, field));
   return made;

@@ -146,10 +146,16 @@ export type EffectDifference =
     }
   | { readonly sent: TraceMessage | null; readonly sentByCorrect: TraceMessage | null };
 
+/** A value that disables a step. With the value `enabling` in its place, the step would be enabled. */
+export interface Obstacle extends Pick<ReadValue, "what" | "value"> {
+  readonly enabling: Itf;
+}
+
 /** The first step of a trace that differs in a correct version. Without `effects`, that version cannot take the step. */
 export interface FirstDifference {
   readonly step: number;
   readonly effects: readonly EffectDifference[];
+  readonly obstacle?: Obstacle;
 }
 
 /** The result of replaying a trace on a correct `version`, such as "the spec with bug=none", or why the replay failed. */

@@ -17,7 +17,15 @@ vi.mock("../../src/check/load/spec-thread.ts", () => ({
   },
 }));
 
-const USUAL = { start: 0, sends: 1, amount: 1, accepts: true, isSilent: false, hasExtra: false };
+const USUAL = {
+  start: 0,
+  sends: 1,
+  amount: 1,
+  accepts: true,
+  waits: false,
+  isSilent: false,
+  hasExtra: false,
+};
 
 function modelWith(changes: Partial<typeof USUAL>): Model {
   const p = { ...USUAL, ...changes };
@@ -25,14 +33,22 @@ function modelWith(changes: Partial<typeof USUAL>): Model {
     const nodes = m.orderedIds("node", 1);
     const account = (total: number) => value({ total, ...(p.hasExtra && { extra: total }) });
     const held = m.cell("account", account(p.start));
+    const busy = m.cell("busy", false);
     const sends = m.budget("sends", p.sends);
     const net = m.network<{ type: "Add"; to: OrderedId<"node">; amount: number }>("net", nodes, {
       kind: "bag",
     });
     m.action("Send", { to: nodes }, (s, { to }) =>
-      p.isSilent ? s.spend(sends) : s.spend(sends).send(net, { type: "Add", to, amount: p.amount }),
+      p.isSilent
+        ? s.spend(sends).set(busy, true)
+        : s.spend(sends).set(busy, true).send(net, { type: "Add", to, amount: p.amount }),
     );
-    m.receive("Add", net, "Add", (s, { amount }) => p.accepts && s.set(held, account(amount)));
+    m.receive(
+      "Add",
+      net,
+      "Add",
+      (s, { amount }) => p.accepts && !(p.waits && s.get(busy)) && s.set(held, account(amount)),
+    );
   };
   return defineSpec({ name: "account", model }).instantiate({});
 }
@@ -48,6 +64,11 @@ function usualTrace(): TraceStep[] {
 test.each([
   [{ amount: 2 }, 1, "That version sends Add {amount: 2} to n1; this one sends Add {amount: 1} to n1."],
   [{ isSilent: true }, 1, "This version sends Add {amount: 1} to n1; that one does not."],
+  [
+    { waits: true },
+    2,
+    "That version cannot take this step, but could if busy were still false instead of true.",
+  ],
   [{ accepts: false, hasExtra: true, sends: 2 }, 2, "That version cannot take this step."],
 ])("a version with %o differs at step %i", (changes, step, sentence) => {
   const trace = usualTrace();

@@ -21,6 +21,7 @@ import type {
   TraceStep,
 } from "../../walk/trace.ts";
 import { messagesOf } from "../../walk/trace-step.ts";
+import { obstacleOf } from "./obstacle.ts";
 import { agree, agreeAsMessages, messageDifferences, unmatched, valueDifferences } from "./step-effects.ts";
 
 interface Replay {
@@ -65,18 +66,27 @@ export function firstDifference(correct: Model, trace: readonly TraceStep[]): Fi
     .filter((parts) => differencesIn(replay.variables, start, start, stepper.stateOf(parts)).length === 0)
     .map((parts) => withoutIgnored(replay, parts, start).parts);
   if (states.length === 0) return null;
+  const path: Parts[] = [];
   for (const step of trace.slice(1)) {
+    path.push(states[0]);
     const successors = successorsLike(stepper, states, step);
     if (successors === null) return null;
+    if (successors.length === 0) return disabledStep(stepper, path, step);
     const outcomes = successors.map((made) => outcomeOf(replay, made, trace[step.step - 1].state, step));
     const equal = outcomes.filter(({ effects }) => effects.length === 0).map(({ parts }) => parts);
     if (equal.length === 0) {
       const [nearest] = outcomes.sort((a, b) => a.effects.length - b.effects.length);
-      return { step: step.step, effects: nearest?.effects ?? [] };
+      return { step: step.step, effects: nearest.effects };
     }
     states = firstByKey(equal, (parts) => stepper.keyOf(parts));
   }
   return null;
+}
+
+function disabledStep(stepper: Stepper, path: readonly Parts[], step: TraceStep): FirstDifference {
+  const isEnabled = (parts: Parts): boolean => (successorsLike(stepper, [parts], step) ?? []).length > 0;
+  const obstacle = step.fault ? null : obstacleOf(stepper, path, step, isEnabled);
+  return { step: step.step, effects: [], ...(obstacle && { obstacle }) };
 }
 
 function replayOf(stepper: Stepper, shared: readonly string[]): Replay {

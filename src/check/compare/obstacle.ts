@@ -1,0 +1,39 @@
+/** Explains why a correct version cannot take a step, by undoing earlier writes as walk/causes.ts does. */
+import { evaluateAction, supposing } from "../../engine/evaluation/evaluate-spec.ts";
+import { messagesFor } from "../../engine/evaluation/instances.ts";
+import { partsOf, type Read, Recorder, SHAPE } from "../../engine/evaluation/observe.ts";
+import { withItem } from "../../walk/causes.ts";
+import { shownAt, writerOf } from "../../walk/evaluate.ts";
+import { type Parts, readerOf, type Stepper } from "../../walk/stepper.ts";
+import type { Obstacle, TraceStep } from "../../walk/trace.ts";
+
+/** Returns a value at the end of `path` whose previous value would enable the step; null if there is none. */
+export function obstacleOf(
+  stepper: Stepper,
+  path: readonly Parts[],
+  step: TraceStep,
+  isEnabled: (parts: Parts) => boolean,
+): Obstacle | null {
+  const last = path.at(-1)!;
+  // An action returns soon after it has read the value that disables it, so try the latest reads first.
+  for (const read of readsOf(stepper, last, step).reverse()) {
+    const writer = writerOf(stepper, path, path.length - 1, read);
+    if (writer === 0) continue;
+    const earlier = path[writer - 1];
+    if (supposing(() => isEnabled(withItem(last, read, earlier))) !== true) continue;
+    const { what, value } = shownAt(stepper, last, read.slot, read.field);
+    return { what, value, enabling: shownAt(stepper, earlier, read.slot, read.field).value };
+  }
+  return null;
+}
+
+function readsOf(stepper: Stepper, parts: Parts, step: TraceStep): Read[] {
+  const reads: Read[] = [];
+  for (const instance of stepper.instances.filter(({ action }) => action.name === step.actionName))
+    for (const message of messagesFor(instance, readerOf(parts))) {
+      const recorder = new Recorder();
+      evaluateAction(instance, message, partsOf(readerOf(parts)), recorder);
+      reads.push(...recorder.reads);
+    }
+  return reads.filter(({ field, slot }) => field !== SHAPE && slot < stepper.model.slotCount);
+}
