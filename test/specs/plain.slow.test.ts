@@ -31,9 +31,10 @@ test.each([
 ])("plain %s has the counts of the full spec with %s", (protocol, options) => {
   const plain = checked(`specs/plain/${protocol}.ts`, options);
   const full = checked(`specs/${protocol}.ts`, `${options} --no-properties`);
-  expect([plain.error, plain.verdict, plain.warnings]).toEqual([null, "holds-within", []]);
+  expect([plain.error, plain.verdict]).toEqual([null, "holds-within"]);
   expect(plain.levels).toEqual(full.levels);
   expect(plain.states.generated).toBe(full.states.generated);
+  expect(plain.warnings).toEqual(full.warnings.filter(({ kind }) => kind === "stuck"));
 });
 
 test.each(["raft", "zab"])("plain %s imports only dscheck and immutable", (protocol) => {
@@ -43,12 +44,7 @@ test.each(["raft", "zab"])("plain %s imports only dscheck and immutable", (proto
 fullTest.each([
   ["raft", "ElectionSafety", "votesGranted.size < nodes.majority", "votesGranted.size < 1"],
   ["raft", "LeaderAppendOnly", "me.log.push(me.currentTerm)", "List([me.currentTerm])"],
-  [
-    "raft",
-    "LogMatching",
-    "if (termAt(me.log, prevLogIndex) !== prevLogTerm)",
-    "if (me.log.size < prevLogIndex)",
-  ],
+  ["raft", "LogMatching", "me.log.take(prevLogIndex).concat", "me.log.concat"],
   ["raft", "LeaderCompleteness", " || !isUpToDate", ""],
   ["raft", "StateMachineSafety", " || !isUpToDate", ""],
   ["zab", "OneLeaderPerEpoch", "highestEpoch + 1", "1"],

@@ -87,10 +87,10 @@ ElectionSafety(n3, n3) read these values:
   server[n3].role         leader  (step 7, HandleRequestVoteResponse(n1-&gt;n3))
   wins                    {1 =&gt; 2}  (step 7, HandleRequestVoteResponse(n1-&gt;n3))
   server[n3].currentTerm  1  (step 5, Timeout(n3))
-Cause     It failed because step 7, HandleRequestVoteResponse(n1-&gt;n3), set server[n3].role to
-          leader. Step 7 received the RequestVoteResponse that step 6, HandleRequestVote(n3-&gt;n1),
-          sent. Step 6 sent RequestVoteResponse {granted: true, term: 1} to n3 only because step 4,
-          Restart(n1), set server[n1].votedFor to null.
+Cause     Step 4, Restart(n1), is the first that differs from the spec with bug=none. That version
+          keeps server[n1].votedFor at n1; this one sets it to null. It failed because step 7,
+          HandleRequestVoteResponse(n1-&gt;n3), set server[n3].role to leader. Step 7 received the
+          RequestVoteResponse that step 6, HandleRequestVote(n3-&gt;n1), sent.
 
 To run this again:
 npx dscheck specs/raft.ts --set bug=vote-not-persisted --set restart=1 --property ElectionSafety</failure>
@@ -98,10 +98,10 @@ npx dscheck specs/raft.ts --set bug=vote-not-persisted --set restart=1 --propert
     <testcase name="deadlock" classname="dscheck.raft (nodes=3, maxElections=2, maxTerm=20, requests=2, restart=1, powerLoss=0, stepDown=0, retry=0, loss=0, duplication=0, unreduced=nothing, lemmas=true, ghosts=true, calm=false, bug=vote-not-persisted)" time="0.000" file="specs/raft.ts">
       <skipped message="undecided: the search ended at the first violation; use --continue to check the remaining properties"/>
     </testcase>
-    <system-out>Cause     It failed because step 7, HandleRequestVoteResponse(n1-&gt;n3), set server[n3].role to
-          leader. Step 7 received the RequestVoteResponse that step 6, HandleRequestVote(n3-&gt;n1),
-          sent. Step 6 sent RequestVoteResponse {granted: true, term: 1} to n3 only because step 4,
-          Restart(n1), set server[n1].votedFor to null.
+    <system-out>Cause     Step 4, Restart(n1), is the first that differs from the spec with bug=none. That version
+          keeps server[n1].votedFor at n1; this one sets it to null. It failed because step 7,
+          HandleRequestVoteResponse(n1-&gt;n3), set server[n3].role to leader. Step 7 received the
+          RequestVoteResponse that step 6, HandleRequestVote(n3-&gt;n1), sent.
 Verdict   VIOLATED: invariant ElectionSafety after 7 steps.
 Bounds    reached: elections=2 (budget), requests=2 (budget), restart=1 (faults)
 Coverage  every action was enabled in some state
