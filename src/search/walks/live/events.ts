@@ -7,13 +7,17 @@
  */
 import { groups } from "../../../util/maps.ts";
 import type { Random } from "../random.ts";
-import type { Move, Offer, Step, System } from "../system.ts";
+import { type Move, NO_NODE, type Offer, type Step, type System } from "../system.ts";
 
 /** The weight of a kind that a walk leaves out. It is taken if little else is enabled. */
 const LEFT_OUT = 0.003;
 
 /** The weight of a kind without a budget, such as a repair. */
 const UNLIMITED = 2;
+
+/** The probability that an event of a kind with a small budget is followed by another one, as in two quick removals. */
+const BURST = 0.3;
+const BURST_BUDGET_MAX = 3;
 
 export class Events {
   readonly #random: Random;
@@ -23,18 +27,30 @@ export class Events {
   readonly #weights: number[] = [];
   /** By move: the number of the event that took it last. */
   readonly #takenAt: number[] = [];
+  readonly #burstingKinds = new Set<number>();
+  /** The kind that the next event takes if it can; null for any. */
+  #nextKind: number | null = null;
   #count = 0;
 
   constructor(random: Random) {
     this.#random = random;
-    this.#routineBudget = random.pick([4, 10, 10, 10]);
+    this.#routineBudget = random.pick([3, 10, 10]);
   }
 
   next<State>(system: System<State>, state: State, offers: readonly Offer[]): Step<State> | null {
+    const repeats = offers.filter(({ move }) => move.kind === this.#nextKind);
+    const step = this.#stepOf(system, state, repeats) ?? this.#ofDrawnKind(system, state, offers);
+    if (step === null) return null;
+    const { kind } = step.offer.move;
+    this.#nextKind = this.#burstingKinds.has(kind) && this.#random.chance(BURST) ? kind : null;
+    return step;
+  }
+
+  #ofDrawnKind<State>(system: System<State>, state: State, offers: readonly Offer[]): Step<State> | null {
     const kinds = groups(offers, ({ move }) => move.kind);
     const weights = kinds.map(([{ move }]) => this.#weights[move.kind] ?? 1);
     for (let at = this.#random.index(weights); at >= 0; at = this.#random.index(weights)) {
-      if (this.#weighs(system, state, kinds[at])) return this.next(system, state, offers);
+      if (this.#weighs(system, state, kinds[at])) return this.#ofDrawnKind(system, state, offers);
       const step = this.#stepOf(system, state, kinds[at]);
       if (step !== null) return step;
       weights[at] = 0;
@@ -50,6 +66,7 @@ export class Events {
       const budget = system.budgetOf?.(state, offer) ?? null;
       if (budget === null) continue;
       this.#weights[move.kind] = this.#drawWeight(move, budget);
+      if (budget <= BURST_BUDGET_MAX && move.from !== NO_NODE) this.#burstingKinds.add(move.kind);
       return true;
     }
     return false;
