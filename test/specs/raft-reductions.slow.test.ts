@@ -40,7 +40,7 @@ test("without any reduction the same is reachable", () => {
 });
 
 describe("the port of Vanlightly's Raft.tla reaches the same logs, commit indexes and leaders", () => {
-  function compare(nodes: number, maxElections: number, requests: number, restart = 0): void {
+  function compare({ nodes = 2, maxElections = 1, requests = 1, restart = 0, unreduced = "nothing" }): void {
     const published = reachableTexts<ServerRecord>(
       raftStandard,
       { nodes, maxElections, values: requests, maxRestarts: restart },
@@ -48,11 +48,12 @@ describe("the port of Vanlightly's Raft.tla reaches the same logs, commit indexe
       ({ log, commitIndex, role, currentTerm }) =>
         `${log.map((entry) => termOf(entry) - 1).join()} ${commitIndex} ${role === "leader" ? currentTerm - 1 : "-"}`,
     );
-    expect(reachable({ nodes, maxElections, requests, restart })).toEqual(published);
+    expect(reachable({ nodes, maxElections, requests, restart, unreduced })).toEqual(published);
   }
 
-  test("with two elections", () => compare(2, 2, 1));
-  test("with two entries", () => compare(2, 1, 2));
-  test("with a restart", () => compare(2, 1, 1, 1));
-  fullTest("with three servers", () => compare(3, 1, 1));
+  test("with two elections", () => compare({ maxElections: 2 }));
+  // There a leader may send the second entry before it commits the first. The reduction `steps` commits at once.
+  test("with two entries", () => compare({ requests: 2, unreduced: "steps" }));
+  test("with a restart", () => compare({ restart: 1 }));
+  fullTest("with three servers", () => compare({ nodes: 3 }));
 });

@@ -79,7 +79,10 @@ test("a server must not store a vote before its term", () => {
 
 test("a server must repair its log after a torn installation", () => {
   const change: Change = { rules: () => ({ recovered: (me) => me, tornVote: () => [] }) };
-  expect(violationsOf(change, { ...COMPACTING, tornWrites: true })).toContain("LogMatchesSnapshot");
+  const spec = defineRaft<All>({ name: "mine", change: { ...change, keeps: allReductions() } });
+  expect(firstFailure(spec, { ...COMPACTING, tornWrites: true }, ["LogMatchesSnapshot"])).toBe(
+    "LogMatchesSnapshot",
+  );
 });
 
 test.each([{ compaction: true }, { chunks: 2 }, { tears: 2 }, { snapshots: true, tornWrites: true }])(

@@ -10,7 +10,7 @@
  */
 import type { Model, State } from "dscheck";
 import { type AnyFeature, type ClusterWith, feature, restingOn, type ServerWith } from "../feature.ts";
-import { candidate, onRequestVote } from "../protocol.ts";
+import { candidate, onRequestVote, type Rules } from "../protocol.ts";
 import { isOfCore, withTerm } from "../server.ts";
 import type { Chunks } from "./chunks.ts";
 import type { Compaction } from "./compaction.ts";
@@ -66,6 +66,9 @@ function declareTornVotes(
   { nodes, server, net, rules, settled }: ClusterWith<All>,
   crash: Crash,
 ): void {
+  // The core's functions pass the fields of features through unchanged.
+  const core = rules as unknown as Rules;
+
   // Server i starts an election, and crashes while it stores the term and its own vote.
   m.action(
     "TearElection",
@@ -87,7 +90,7 @@ function declareTornVotes(
       if (!isOfCore(message) || !rules.takes(me, message)) return;
       const after =
         message.type === "RequestVote"
-          ? me.merge(onRequestVote(me, message, rules).me)
+          ? me.merge(onRequestVote(me, message, core).me)
           : withTerm(me, message.term);
       if (after.currentTerm === me.currentTerm && after.votedFor === me.votedFor) return;
       return crash(s, rules.tornVote(me, settled(me, after, message)));
