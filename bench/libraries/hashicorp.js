@@ -4,7 +4,7 @@ import { buildDriver } from "../../dist/cli/bugs/driver-build.js";
 
 /** @param {string} flags */
 const driver = (flags) => () => `${buildDriver("hashicorp", "v1.8.0").command} ${flags}`;
-const ONLY_READ_BUGS = ["--set", "without=addLearner,remove,snapshot,crashAfter"];
+const ONLY_READ_BUGS = ["--set", "without=add,addLearner,remove,transfer,snapshot,crashAfter"];
 
 /** @type {import("./rows.js").Row[]} */
 export const ROWS = [

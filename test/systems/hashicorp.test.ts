@@ -11,7 +11,7 @@ const driver = (flags: string): string => `${buildDriver("hashicorp", "v1.8.0").
 function simulateReads(flags: string, words: readonly string[]) {
   const { stdout } = dscheck([
     ...["raft-library", "--set", `driver=${driver(flags)}`, "--simulate", "--max-seconds", "240"],
-    ...["--set", "without=addLearner,remove,snapshot,crashAfter", ...words, "--format", "json"],
+    ...["--set", "without=add,addLearner,remove,transfer,snapshot,crashAfter", ...words, "--format", "json"],
   ]);
   return JSON.parse(stdout);
 }
