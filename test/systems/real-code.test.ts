@@ -51,8 +51,9 @@ describe("etcd", () => {
 
   test.each([
     ["v3.1.2", TWO_NODES, 8_402],
-    ["v3.7.0", TWO_NODES, 8_034],
-    ["v3.7.0", ["--faults", "restart=1"], 269_425],
+    // The synced commit index is part of a node's state, so it adds states even without restarts.
+    ["v3.7.0", TWO_NODES, 9_608],
+    ["v3.7.0", ["--faults", "restart=1"], 373_990],
   ])("%s holds with %j", (version, words, distinct) => {
     expect(search(version, words)).toEqual({ verdict: "holds-within", distinct, violated: [] });
   });
