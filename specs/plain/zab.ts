@@ -432,6 +432,14 @@ export default defineSpec({
     });
     m.restsOn("payload", ["OneLeaderPerEpoch"]);
 
+    // A state without steps is no deadlock if all servers have delivered the whole history of their leader.
+    m.final("Settled", (s) =>
+      nodes.every((j) => {
+        const { phase, leader, delivered } = s.get(server, j);
+        return phase === "broadcast" && delivered === s.get(server, leader ?? j).history.size;
+      }),
+    );
+
     m.reachable("AllDelivered", (s) => nodes.every((j) => s.get(server, j).delivered === p.requests), {
       meaning: "every server delivers every request, so the guarantees are not vacuous",
     });
