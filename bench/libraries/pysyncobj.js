@@ -14,7 +14,7 @@ export const ROWS = [
     name: "pysyncobj-first-chunk",
     driver: driver("--skip-old-snapshots"),
     words: FIXED_MEMBERS,
-    fails: ["StateMachineSafety", "CommittedOnMajority", "LeaderCompleteness"],
+    fails: ["StateMachineSafety", "Linearizable", "CommittedOnMajority", "LeaderCompleteness"],
   },
   // This row is also the control of the row above.
   { name: "pysyncobj-current", driver: driver(SAFE_SNAPSHOTS), words: FIXED_MEMBERS, fails: [] },
@@ -22,7 +22,7 @@ export const ROWS = [
     name: "pysyncobj-two-removals",
     driver: driver(""),
     words: ONLY_REMOVALS,
-    fails: ["LeaderCompleteness", "StateMachineSafety", "ElectionSafety"],
+    fails: ["LeaderCompleteness", "StateMachineSafety", "ElectionSafety", "Linearizable"],
   },
   { name: "pysyncobj-two-removals-control", driver: driver("--one-change"), words: ONLY_REMOVALS, fails: [] },
 ];

@@ -27,6 +27,20 @@ test.each([
   ]);
 });
 
+test.each([
+  ["an exception that the library only logs is a crash", "null-leader"],
+  ["a leader that has removed itself is elected by its own vote", "removed-leader"],
+])("%s", (_, name) => {
+  const driver = `driver=${buildDriver("microraft", "0.9").command}`;
+  const { stdout, stderr } = dscheck([
+    "replay",
+    `examples/drivers/scenarios/microraft-${name}.yaml`,
+    "--set",
+    driver,
+  ]);
+  expect(stdout, stderr).toMatch(/Claim +violated:\w+: met/);
+});
+
 test("the digests pass the audit", () => {
   const driver = `${buildDriver("microraft", "0.9").command} --ordered`;
   expect(outcome(driver, "--nodes 2")).toEqual(["holds-within"]);

@@ -34,5 +34,5 @@ test("each finding loses an acknowledged write without dscheck", () => {
     encoding: "utf8",
     env: { ...process.env, PYTHONPATH: directory },
   });
-  expect(printed.match(/acknowledged and lost: .*/g)).toEqual(Array(7).fill("acknowledged and lost: ['x']"));
+  expect(printed.match(/acknowledged and lost: .*/g)).toEqual(Array(8).fill("acknowledged and lost: ['x']"));
 });

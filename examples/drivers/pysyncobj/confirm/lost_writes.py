@@ -123,6 +123,24 @@ def restart_after_removals():
     return fail_over(cluster, "b", "c")
 
 
+def repeated_addition():
+    cluster = led_by_a("abc")
+    leader = cluster.nodes["a"]
+    for change in leader.removeNodeFromCluster, leader.addNodeToCluster:
+        change("c")
+        cluster.replicate("a", "b")
+    leader.removeNodeFromCluster("c")
+    leader.doTick()
+    cluster.heartbeat("a")
+    cluster.exchange("a", "b")
+    cluster.nodes["b"].doTick()  # Applies the addition, although the later removal is already in effect.
+    cluster.heartbeat("a")
+    leader.removeNodeFromCluster("b")
+    cluster.write("a", "x")
+    cluster.heartbeat("a")
+    return fail_over(cluster, "b", "c")
+
+
 def two_removals():
     cluster = led_by_a("abc")
     cluster.nodes["a"].removeNodeFromCluster("b")
@@ -132,5 +150,14 @@ def two_removals():
     return fail_over(cluster, "b", "c")
 
 
-for case in first_chunk, second_snapshot, crash_in_compaction, crash_in_append, old_answer, restart_after_removals, two_removals:
+for case in (
+    first_chunk,
+    second_snapshot,
+    crash_in_compaction,
+    crash_in_append,
+    old_answer,
+    restart_after_removals,
+    repeated_addition,
+    two_removals,
+):
     print(f"{case.__name__}: acknowledged and lost: {case()}")
