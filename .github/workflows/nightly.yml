@@ -164,7 +164,7 @@ jobs:
     container: rust:1-bookworm
     timeout-minutes: 45
     steps:
-      - run: apt-get update && apt-get install -y libraft-dev libuv1-dev procps
+      - run: apt-get update && apt-get install -y libraft-dev libuv1-dev procps python3-pip python3-venv maven default-jdk-headless
       - uses: actions/setup-go@v6
         with:
           go-version: "1.26"
