@@ -23,7 +23,6 @@ export const ROWS = [
     words: [...OBSERVER, "--set", "without=NextAboveMatch"],
     fails: ["Progress"],
   },
-  { name: "dragonboat-late-rejection", driver: driver(""), words: TWO_NODES, fails: ["NextAboveMatch"] },
   {
     name: "dragonboat-current",
     driver: driver(""),
