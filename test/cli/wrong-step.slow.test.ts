@@ -44,7 +44,7 @@ test("a step that only enabled the last write is marked and named", () => {
 test.each([
   ["vote-not-persisted", ["--set", "restart=1", "--property", "ElectionSafety"], /Restart\(/],
   ["log-not-checked-on-vote", [], /HandleRequestVote\(/],
-  ["commit-beyond-match", ["--property", "StateMachineSafety"], /HandleAppendEntries\(/],
+  ["commit-beyond-match", ["--property", "StateMachineSafety"], /HandleHeartbeat\(/],
 ])("the seeded bug %s is named in five lines", (bug, words, action) => {
   const { marked, steps, story } = explained(["specs/raft.ts", "--set", `bug=${bug}`, ...words]);
   expect(marked.join()).toMatch(action);

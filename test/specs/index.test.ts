@@ -39,7 +39,7 @@ const GROUPS: readonly (readonly [title: string, paths: RegExp])[] = [
 const groupOf = (file: string): string | undefined => GROUPS.find(([, paths]) => paths.test(file))?.[0];
 
 const files = readdirSync(SPECS, { recursive: true, encoding: "utf8" })
-  .map(slashed)
+  .map((file) => slashed(file))
   .filter((file) => file.endsWith(".ts"))
   .filter((file) => /^export default define(Spec|Raft|Zab)\b/m.test(readFileSync(join(SPECS, file), "utf8")))
   .sort();
