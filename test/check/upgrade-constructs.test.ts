@@ -138,4 +138,13 @@ describe("revisions of packaged specs", () => {
     expect(isAccepted(hashOf("edited"), ENGINE)).toBe(false);
     expect(isAccepted(after, 13)).toBe(false);
   });
+
+  test("cover a new module only if it is unedited", () => {
+    const found = checkpointIn(join(ROOT, "test/compat/stored/fbedefea/installed/raft-kept"));
+    const { file, after } = REVISIONS.find(({ before }) => before === null)!;
+    const filesWith = (hash: string) =>
+      withRevisions(found, { ...found.about, engine: ENGINE, files: [[file, hash]] }).about.files;
+    expect(filesWith(after)).toContainEqual([file, after]);
+    expect(filesWith(hashOf("edited"))).toEqual(found.about.files);
+  });
 });

@@ -31,8 +31,6 @@ type Me = ServerWith<All>;
 /** Returns one successor for each disk, in which the server has restarted from that disk. */
 type Crash = (s: State, disks: readonly Me[]) => State[];
 
-const RESTART = { fault: "restart" } as const;
-
 export const tornWrites = (count: number, hasSnapshots: boolean): AnyFeature =>
   feature<All>({
     name: "torn writes",
@@ -78,7 +76,7 @@ function declareTornVotes(
       if (me.role === "leader" || !rules.mayStand(rules.timedOut(me), i)) return;
       return crash(s, rules.tornVote(me, settled(me, me.merge(candidate(me, i)))));
     },
-    RESTART,
+    { fault: "restart" },
   );
 
   // A server crashes while it stores the term of a message, or its vote for the sender.
@@ -95,7 +93,7 @@ function declareTornVotes(
       if (after.currentTerm === me.currentTerm && after.votedFor === me.votedFor) return;
       return crash(s, rules.tornVote(me, settled(me, after, message)));
     },
-    { ...RESTART, keep: true },
+    { fault: "restart", keep: true },
   );
 }
 
@@ -118,7 +116,7 @@ function declareTornSnapshots(
         crash(s, rules.tornSnapshot(me, settled(me, me.set("snapshotIndex", index)))),
       );
     },
-    RESTART,
+    { fault: "restart" },
   );
 
   // A follower crashes while it installs the leader's snapshot. It has already stored the leader's term.
@@ -138,6 +136,6 @@ function declareTornSnapshots(
       if (!rules.installs(me, message.snapshot)) return;
       return crash(s, rules.tornSnapshot(me, settled(me, rules.installed(me, message.snapshot), message)));
     },
-    { ...RESTART, keep: true },
+    { fault: "restart", keep: true },
   );
 }

@@ -108,7 +108,8 @@ function ownNodeFaults({ search: { model }, module }: Evidence): OwnFault[] {
 
 function ownFaultOf(module: ParsedModule, option: NodeOf<"Property">): OwnFault {
   const [, call] = module.ancestorsOf(option);
-  const isDeclaration = call.type === "CallExpression" && propertyName(call.callee) === "action";
+  const isDeclaration =
+    call.type === "CallExpression" && /^(action|receive)$/.test(propertyName(call.callee) ?? "");
   const action = isDeclaration ? literalOf(call.arguments[0]) : null;
   const kind = literalOf(option.value);
   // A fault without a kind is a restart if it has the name of the built-in one.
