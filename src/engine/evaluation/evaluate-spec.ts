@@ -33,6 +33,7 @@ import { argumentsOf } from "../../spec/values/value.ts";
 import { type Copies, copyOf } from "../identity/copies.ts";
 import { haveSameOutcomes } from "../identity/outcomes.ts";
 import { call, evaluate, evaluateValue, readsOrder, Thrown } from "./call-frame.ts";
+import { detachedArgument } from "./detached.ts";
 import { type ActionOutcome, type Calls, checked, type Made, type Store } from "./error-places.ts";
 import type { Instance } from "./instances.ts";
 import { ObservedSource, type PartAt, type PartSource, type Recorder } from "./observe.ts";
@@ -83,7 +84,7 @@ export interface ActionResult<Stored = ActionOutcome> {
   /** Whether a computed range hit a bound, so that arguments may be missing. */
   readonly isRangeBounded: boolean;
   readonly error: Error | null;
-  /** The argument of the last call of the action. */
+  /** The argument of the last call of the action. Read it only if that call threw: it may hold proxies otherwise. */
   readonly argument: unknown;
   /** Whether the action depended on the order of an unordered collection. */
   readonly readsOrder: boolean;
@@ -119,8 +120,10 @@ export function evaluateAction(
   const attemptWith = (calls: Calls | null) =>
     perform(instance, message, parts, calls === null ? recorder : null, calls);
   const made = attemptWith(null);
-  const { source, error, argument, bounded, isRangeBounded, readsOrder } = made;
+  const { source, error, isRangeBounded, readsOrder } = made;
   const outcomes = error === null ? checked("action", instance.action.name, made, store, attemptWith) : [];
+  const bounded = made.bounded.map((one) => detachedArgument(instance.action, one, source));
+  const argument = error === null ? made.argument : detachedArgument(instance.action, made.argument, source);
   source.close();
   const missesMessage = source.looksForReceived && error === null && needsMessage(instance, message, parts);
   const { boundsHit } = source;

@@ -165,6 +165,11 @@ export class ObservedSource implements Source, FieldReader {
     return proxy;
   }
 
+  /** Returns whether `read` has returned this object. */
+  hasHandedOut(given: object): boolean {
+    return [...this.#proxies.values()].includes(given);
+  }
+
   hitBound(bound: Bound): void {
     this.boundsHit.push(bound);
   }

@@ -116,10 +116,9 @@ export class StateValues {
     );
   }
 
-  /** Copies the argument of an action without its proxies, which cannot be read after the evaluation ends. */
-  withoutProxies({ computed, members, seenArguments }: ActionDefinition, argument: unknown): unknown {
-    if (!this.isSplit && seenArguments === undefined) return argument;
-    if (computed.length === 0 || members !== undefined) return argument;
+  /** Copies the argument of an action without the proxies of split collections; for those of records, see detached.ts. */
+  withoutProxies({ computed, members }: ActionDefinition, argument: unknown): unknown {
+    if (!this.isSplit || computed.length === 0 || members !== undefined) return argument;
     const { codec } = this.#parts;
     const copy = (value: unknown): unknown => {
       if (Array.isArray(value) && !(value instanceof Unordered)) return value.map(copy);

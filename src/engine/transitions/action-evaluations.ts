@@ -6,6 +6,7 @@ import type { Model } from "../../spec/model/model.ts";
 import type { Operation } from "../../spec/state/state.ts";
 import type { Basis } from "../basis.ts";
 import { BEYOND, NotDeterministicError } from "../evaluation/decision-tree.ts";
+import { detachedArgument } from "../evaluation/detached.ts";
 import type { ActionOutcome } from "../evaluation/error-places.ts";
 import { type ActionResult, evaluateAction, storing } from "../evaluation/evaluate-spec.ts";
 import { EvaluationTree } from "../evaluation/evaluation-tree.ts";
@@ -384,15 +385,9 @@ export class ActionEvaluations {
         },
       );
     });
-    // An argument may be the proxy of a record. Encoding it here adds the record's fields to the evaluation's reads.
-    const label = labelOf(this.parts.codec, action, argument);
-    return {
-      steps,
-      wrote: all.length > 0,
-      fault,
-      label,
-      argument: this.values.withoutProxies(action, argument),
-    };
+    const lasting = this.values.withoutProxies(action, detachedArgument(action, argument, source));
+    const label = labelOf(this.parts.codec, action, lasting);
+    return { steps, wrote: all.length > 0, fault, label, argument: lasting };
   }
 }
 
