@@ -31,6 +31,11 @@ test("a failing walk is shrunk, and its scenario fails until the library is repa
   expect(dscheck(["replay", scenario, "--set", "flaw=none"]).code).toBe(1);
 });
 
+test("a step property sees the arguments of a walk's steps", () => {
+  const { violations } = check("none", ["--set", "watched=20", "--simulate", "--max-states", "2000"]);
+  expect(violations).toMatchObject([{ kind: "step", property: "FewTicks", steps: 20 }]);
+});
+
 test("--continue reports each different crash once", () => {
   const { violations } = check("panics", ["--simulate", "--continue", "--max-states", "1000"]);
   expect(violations).toMatchObject([

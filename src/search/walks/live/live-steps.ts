@@ -14,6 +14,7 @@ import { droppedFrom } from "../../../engine/ignore/ignored.ts";
 import { hashOfText } from "../../../engine/parts/words.ts";
 import type { LiveLibrary } from "../../../spec/model/implementation.ts";
 import type { Model } from "../../../spec/model/model.ts";
+import type { SeenStep } from "../../../spec/model/sees.ts";
 import type { Operation } from "../../../spec/state/state.ts";
 import { Disabled } from "../../../spec/state/state-variable.ts";
 import { HIDDEN } from "../../../spec/values/value.ts";
@@ -26,6 +27,11 @@ import { isOfLibrary, type LiveState, nextState } from "./live-state.ts";
 export interface LiveOffer extends Offer {
   /** The message itself; null if the move receives none. */
   readonly received: unknown;
+}
+
+export interface LiveStep extends Step<LiveState> {
+  /** What step properties see of the step, if any of them sees its action. */
+  readonly label?: SeenStep | null;
 }
 
 export class LiveSteps {
@@ -73,8 +79,9 @@ export class LiveSteps {
     const { outcomes, error } = this.#evaluate(state, offer);
     if (error !== null)
       return [{ offer, outcome: 0, to: state, node, isFault: false, spendsBudget: false, threw: true }];
-    const steps: Step<LiveState>[] = [];
-    for (const { operations, fault } of outcomes) {
+    const instance = this.stepper.instances[offer.move.ordinal];
+    const steps: LiveStep[] = [];
+    for (const { operations, fault, argument } of outcomes) {
       const parts = this.#applied(state.parts, operations);
       if (parts === null || parts.every((part, slot) => part === state.parts[slot])) continue;
       const spending = operations.find(({ code }) => code === "spend");
@@ -87,6 +94,7 @@ export class LiveSteps {
         isFault: fault !== null,
         spendsBudget: spending !== undefined,
         threw: false,
+        label: this.stepper.labelOf({ instance, argument }),
       });
     }
     return steps;

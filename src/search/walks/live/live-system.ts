@@ -12,9 +12,9 @@ import { HIDDEN } from "../../../spec/values/value.ts";
 import type { Parts } from "../../../walk/stepper.ts";
 import { failureName, NO_CRASH } from "../failure-names.ts";
 import { DEADLOCK, type ModelSystemOptions } from "../model-system.ts";
-import type { Checked, Step, WalkedSystem } from "../system.ts";
+import type { Checked, WalkedSystem } from "../system.ts";
 import { isOfLibrary, type LiveState } from "./live-state.ts";
-import { LiveSteps } from "./live-steps.ts";
+import { type LiveStep, LiveSteps } from "./live-steps.ts";
 import { RepeatedQuestion } from "./repeated-question.ts";
 
 interface LiveCheck {
@@ -38,14 +38,15 @@ export class LiveSystem extends LiveSteps implements WalkedSystem<LiveState> {
     this.startFailures = starts.map((parts) => this.#failure(parts, parts, null));
   }
 
-  check({ shown: before }: LiveState, { to, offer, threw }: Step<LiveState>): Checked {
+  check({ shown: before }: LiveState, step: LiveStep): Checked {
+    const { to, offer, threw } = step;
     const [action] = offer.move.words;
     if (threw) return this.#options.known.includes(action) ? "outside" : { failure: action };
     // A search with digests may take this for a stuttering step, which violates no step property.
     if (to.shown.every((part, slot) => part === before[slot])) return "inside";
     const failure =
-      this.#failure(before, to.shown, action) &&
-      this.#failure(this.#normalizedParts(before), this.#normalizedParts(to.shown), action);
+      this.#failure(before, to.shown, step) &&
+      this.#failure(this.#normalizedParts(before), this.#normalizedParts(to.shown), step);
     if (failure === NO_CRASH) return this.#crashIn(to.shown);
     if (failure !== null) return { failure };
     return this.stepper.isInside(to.shown) ? "inside" : "outside";
@@ -87,18 +88,18 @@ export class LiveSystem extends LiveSteps implements WalkedSystem<LiveState> {
     return parts.map((part, slot) => this.normalized(part, slot));
   }
 
-  /** Returns the name of the first check that fails. `action` is null in an initial state. */
-  #failure(before: Parts, after: Parts, action: string | null): string | null {
-    return this.#checks.find((check) => this.#fails(check, before, after, action))?.question.of.name ?? null;
+  /** Returns the name of the first check that fails. `step` is null in an initial state. */
+  #failure(before: Parts, after: Parts, step: LiveStep | null): string | null {
+    return this.#checks.find((check) => this.#fails(check, before, after, step))?.question.of.name ?? null;
   }
 
   /** A goal or a constraint fails only by throwing. */
-  #fails({ question, instances }: LiveCheck, before: Parts, after: Parts, action: string | null): boolean {
+  #fails({ question, instances }: LiveCheck, before: Parts, after: Parts, step: LiveStep | null): boolean {
     const { kind, of } = question;
     if (kind === "invariant") return instances.some((one) => one.answer(after, after) !== true);
     if (kind === "step") {
-      const applies = action !== null && !of.except.includes(action);
-      return applies && instances.some((one) => one.answer(before, after) !== true);
+      const applies = step !== null && !of.except.includes(step.offer.move.words[0]);
+      return applies && instances.some((one) => one.answer(before, after, step.label) !== true);
     }
     if (this.reached.has(of.name)) return false;
     const answers = instances.map((one) => one.answer(after, after));

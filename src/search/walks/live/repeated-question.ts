@@ -1,6 +1,7 @@
 /** One instance of a property. It is evaluated again only if a slot that it has read holds another object. */
 import { ask, type Question } from "../../../engine/evaluation/evaluate-spec.ts";
-import type { Parts } from "../../../walk/stepper.ts";
+import { type SeenStep, seesAction, withStep } from "../../../spec/model/sees.ts";
+import { type Parts, readerOf } from "../../../walk/stepper.ts";
 
 interface Read {
   readonly isAfter: boolean;
@@ -19,11 +20,14 @@ export class RepeatedQuestion {
     this.#bound = bound;
   }
 
-  /** Only a step property reads `after`. */
-  answer(before: Parts, after: Parts): boolean | Error {
+  /** Only a step property reads `after`. An answer that depends on the step's `label` is not reused. */
+  answer(before: Parts, after: Parts, label: SeenStep | null = null): boolean | Error {
+    const question = this.#question;
+    if (label !== null && question.kind === "step" && seesAction(question.of, label.action))
+      return ask(question, withStep(question.of, this.#bound, label), readerOf(before), readerOf(after));
     if (this.#answer !== null && this.#readsSame(before, after)) return this.#answer;
     this.#reads = [];
-    this.#answer = ask(this.#question, this.#bound, this.#reader(before, false), this.#reader(after, true));
+    this.#answer = ask(question, this.#bound, this.#reader(before, false), this.#reader(after, true));
     return this.#answer;
   }
 
