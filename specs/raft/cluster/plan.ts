@@ -68,12 +68,13 @@ export function planOf(m: Model, options: ClusterOptions): Plan {
     sendsHeartbeats && isOfPaper(core, "commitFor") ? { commitFor: (me) => me.commitIndex } : {};
   // Combine the rules a second time, so that features build on the `commitFor` that `wholeCommit` has chosen.
   const final = combined({ ...core, ...wholeCommit }, features);
+  const seesVotes = m.isSeen("HandleRequestVote") || m.isSeen("HandleRequestVoteResponse");
   return {
     ...final,
     options,
     features,
     grounds,
-    seesRefusals: final.seesRefusals || unreduced === "all",
+    seesRefusals: final.seesRefusals || unreduced === "all" || seesVotes,
     isStepwise: !reduces("steps"),
     sendsAtOnce: reduces("sending"),
     sendsHeartbeats,
@@ -87,7 +88,7 @@ export function planOf(m: Model, options: ClusterOptions): Plan {
 
 /** Makes the verdict list the reductions that are only assumed to be sound with the features and options. */
 export function declareClaims(m: Model, { options, features, grounds, seesRefusals }: Plan): void {
-  // A voter sends no refusal in the candidate's own term, unless all reductions are off. A feature's
+  // A voter sends no refusal in the candidate's own term, unless `seesRefusals` is true. A feature's
   // `settles` hook might have reacted to such a refusal. The verdict then lists `refusals` as assumed to be sound.
   const hidesRefusals = !seesRefusals && features.some(({ settles }) => settles !== undefined);
   declareAssumed(

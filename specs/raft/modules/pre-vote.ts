@@ -5,7 +5,7 @@
  * Requesting or granting a pre-vote changes no term and no vote. A refusal carries the term of the refusing server;
  * otherwise the server with the most up-to-date log might never learn which term to ask for. A refusal is sent only if
  * it carries a later term, and the deciding pre-vote starts the election in the same step. `unreduced=all` switches
- * these two reductions off.
+ * these two reductions off. All refusals are also sent if a step property sees pre-votes or their responses.
  */
 import { Set } from "immutable";
 import { type AnyFeature, feature, type RulesWith, restingOn, type ServerWith } from "../feature.ts";
@@ -109,6 +109,7 @@ export const preVote = (count: number, isReduced = true): AnyFeature =>
     keeps: restingOn("polling"),
     declare(m, { nodes, server, net, rules, become, marked, stand }) {
       const polls = m.budget("polls", count);
+      const omitsRefusals = isReduced && !m.isSeen("HandlePreVote") && !m.isSeen("HandlePreVoteResponse");
 
       // Server i has not heard from a leader, and asks whether the others would vote for it in the next term.
       m.action("AskPreVotes", { i: nodes }, (s, { i }) => {
@@ -126,7 +127,7 @@ export const preVote = (count: number, isReduced = true): AnyFeature =>
 
       m.receive("HandlePreVote", net, "PreVote", (s, request) => {
         const answer = answerTo(s.get(server, request.to), request, rules);
-        if (answer === null || (isReduced && isUseless(answer, request))) return s;
+        if (answer === null || (omitsRefusals && isUseless(answer, request))) return s;
         return s.send(net, marked(s.get(server, request.to), answer, request));
       });
 

@@ -112,6 +112,8 @@ export class Declarations {
         );
       case "hasFaultAction":
         return this.actions.some((action) => action.transport === null && kindOf(action) === name);
+      case "isSeen":
+        return this.properties.some(({ sees = {} }) => Object.hasOwn(sees, name));
     }
   };
 

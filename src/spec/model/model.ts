@@ -299,6 +299,11 @@ export class Model extends PropertyMethods {
     return this.#ask("hasFaultAction", kind);
   }
 
+  /** Returns whether a step property lists this action in its option `sees`, before or after this call. */
+  isSeen(action: string): boolean {
+    return this.#ask("isSeen", action);
+  }
+
   /**
    * Returns whether to use a reduction that a seeded bug may switch off. In a search, that is `isSound`. When dscheck
    * replays a counterexample on the correct spec, the reduction is also off if it was off in the failing spec.
