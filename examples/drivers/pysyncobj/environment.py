@@ -1,5 +1,6 @@
 """Replaces PySyncObj's clock, random numbers and files. The library's own FileJournal runs on the files in memory."""
 import gzip
+import pickle
 from types import SimpleNamespace
 
 from pysyncobj import journal, serializer, syncobj
@@ -12,6 +13,14 @@ def make_deterministic():
     syncobj.createPoller = lambda kind: SimpleNamespace(poll=lambda seconds: None)
     gzip.time = SimpleNamespace(time=lambda: 0)  # A snapshot has a timestamp.
     Node.__hash__ = lambda node: int(node.id)  # The library iterates over sets of nodes.
+    serializer.pickle.dump = dump_without_sharing
+
+
+def dump_without_sharing(value, file):
+    """Pickle writes a shared object only once, so equal snapshots would have different bytes."""
+    pickler = pickle.Pickler(file, protocol=2)
+    pickler.fast = True
+    pickler.dump(value)
 
 
 class Disk:
