@@ -1,5 +1,5 @@
 // @ts-check
-/** MicroRaft. docs/FINDINGS.md explains the bug, and what the last row leaves out. */
+/** MicroRaft. docs/FINDINGS.md explains the bug, and what the last rows leave out. */
 import { buildDriver } from "../../dist/cli/bugs/driver-build.js";
 
 /** @type {(version: string, flags: string) => () => string} */
@@ -26,7 +26,13 @@ export const ROWS = [
   {
     name: "microraft-current",
     driver: driver("0.9", "--careful-removal --ignore-null-target"),
-    words: ["--set", "without=CommittedOnMajority"],
+    words: ["--set", "without=CommittedOnMajority,crashAfter"],
+    fails: [],
+  },
+  {
+    name: "microraft-current-crashes",
+    driver: driver("0.9", "--careful-removal --ignore-null-target"),
+    words: ["--set", "without=add"],
     fails: [],
   },
 ];

@@ -51,6 +51,7 @@ test.each([
   ["joined-read", "0.9", "a read after the write of new: no answer"],
   ["removed-leader", "0.9", "two leaders in one term: true"],
   ["removed-target", "0.9", "a write after twice the timeout: CannotReplicateException"],
+  ["promoted-restart", "0.9", "the restart fails in promoteToVotingMember"],
   ["null-leader", "0.9", "the transport got a message for null: true"],
 ])("without dscheck, %s on %s prints: %s", (name, version, printed) => {
   const { directory } = buildDriver("microraft", version);

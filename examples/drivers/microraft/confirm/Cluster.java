@@ -71,7 +71,7 @@ final class Cluster {
     return false;
   }
 
-  private final class Host implements Transport, StateMachine {
+  final class Host implements Transport, StateMachine {
     private Object value = "";
 
     @Override

@@ -1,12 +1,17 @@
 import io.microraft.MembershipChangeMode;
 import io.microraft.Ordered;
 import io.microraft.QueryPolicy;
+import io.microraft.RaftEndpoint;
 import io.microraft.RaftNode;
+import io.microraft.exception.RaftException;
+import io.microraft.model.impl.DefaultRaftModelFactory;
 import io.microraft.model.message.AppendEntriesSuccessResponse;
 import io.microraft.model.message.InstallSnapshotResponse;
 import io.microraft.model.message.PreVoteRequest;
 import io.microraft.model.message.RaftMessage;
 import io.microraft.model.message.VoteRequest;
+import io.microraft.persistence.RestoredRaftState;
+import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -29,7 +34,8 @@ public final class Confirm {
         case "removed-leader" -> removedLeader();
         case "removed-target" -> removedTarget();
         case "null-leader" -> nullLeader();
-        default -> throw new IllegalArgumentException("give joined-read, removed-leader, removed-target or null-leader");
+        case "promoted-restart" -> promotedRestart();
+        default -> throw new IllegalArgumentException("give the name of a finding, such as removed-leader");
       });
       System.exit(0); // The nodes' threads would keep running.
     } catch (Exception failure) {
@@ -104,6 +110,30 @@ public final class Confirm {
     Cluster.soon(() -> cluster.leads(2) && term(cluster, 3) == term(cluster, 2));
     slow.forEach(cluster.node(1)::handle);
     return "the transport got a message for null: " + Cluster.soon(() -> cluster.hasSentToNull);
+  }
+
+  /** Restores a new node from the disk that it has between two writes: its snapshot lists it as a voter, and its flag does not. */
+  private static String promotedRestart() {
+    var models = new DefaultRaftModelFactory();
+    var me = new Cluster.Member(2);
+    List<RaftEndpoint> one = List.of(new Cluster.Member(1));
+    List<RaftEndpoint> both = List.of(new Cluster.Member(1), me);
+    var members = models.createRaftGroupMembersViewBuilder().setLogIndex(2).setMembers(both).setVotingMembers(both).build();
+    var chunk = models.createSnapshotChunkBuilder().setTerm(1).setIndex(2).setGroupMembersView(members);
+    var snapshot = models.createSnapshotEntryBuilder().setTerm(1).setIndex(2).setGroupMembersView(members);
+    var disk = new RestoredRaftState(
+        models.createRaftEndpointPersistentStateBuilder().setLocalEndpoint(me).setVoting(false).build(),
+        models.createRaftGroupMembersViewBuilder().setMembers(one).setVotingMembers(one).build(),
+        models.createRaftTermPersistentStateBuilder().setTerm(1).build(),
+        snapshot.setSnapshotChunks(List.of(chunk.setOperation("value").setSnapshotChunkCount(1).build())).build(),
+        List.of());
+    var host = new Cluster(1, 3).new Host();
+    try {
+      RaftNode.newBuilder().setGroupId("g").setRestoredState(disk).setTransport(host).setStateMachine(host).build();
+      return "the node restarts";
+    } catch (RaftException thrown) {
+      return "the restart fails in " + thrown.getCause().getStackTrace()[0].getMethodName();
+    }
   }
 
   private static CompletableFuture<Object> read(RaftNode node) {
