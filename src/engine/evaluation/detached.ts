@@ -29,7 +29,7 @@ function detached(given: unknown, source: ObservedSource): unknown {
   }
   if (given instanceof Unordered) return given.map((item) => copy(item));
   if (Array.isArray(given)) return given.map(copy);
-  if (isRecord(given)) return given.merge(given.toSeq().map(copy));
+  if (isRecord(given)) return given.merge(given.toSeq().map(copy).toObject());
   if (isKeyed(given)) return given.mapEntries(([key, item]) => [copy(key), copy(item)]);
   if (isCollection(given)) return given.map(copy);
   const fields = Object.fromEntries(
