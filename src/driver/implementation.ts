@@ -193,6 +193,15 @@ function declare(m: Model, name: string, nodes: IdSet, options: Options): Implem
     confineTo(follow) {
       graph.confinement = follow && new Confinement(graph.stepsDuring(follow), m.actions);
     },
+    unconfined(evaluate) {
+      const { confinement } = graph;
+      graph.confinement = null;
+      try {
+        return evaluate();
+      } finally {
+        graph.confinement = confinement;
+      }
+    },
     assumed() {
       // If a shared answer is invalid, the worker that got it reports that.
       supposing(() => graph.readShared());

@@ -3,10 +3,11 @@
  * action, so that a trace can be written to a file and replayed. Steps that lead to the same state count as one,
  * unless a step property sees an argument in which they differ.
  */
+import { messagesFor } from "../engine/evaluation/instances.ts";
 import { firstByKey } from "../util/maps.ts";
 import { isFields, matches } from "./pattern.ts";
 import { argumentsOf } from "./step-text.ts";
-import type { Parts, Stepper, Successor } from "./stepper.ts";
+import { type Parts, readerOf, type Stepper, type Successor } from "./stepper.ts";
 import type { Itf, StepChoice } from "./trace.ts";
 
 /** Returns a key that is equal for two steps with the same text if they count as one. */
@@ -39,7 +40,7 @@ export function stepChoice(
   stepper: Stepper,
   made: Pick<Successor, "from" | "instance" | "argument" | "text" | "parts">,
 ): StepChoice | null {
-  const all = stepper.expand(made.from).successors.filter(({ text }) => text === made.text);
+  const all = rivalsOf(stepper, made).filter(({ text }) => text === made.text);
   const of = differentStates(stepper, all).length;
   if (of === 1) return null;
   const key = outcomeKey(stepper, made);
@@ -56,6 +57,20 @@ export function stepChoice(
     ),
   ).map((step) => outcomeKey(stepper, step));
   return { of, arguments: pattern, place: left.length === 1 ? null : placeIn(left, key) };
+}
+
+/** Returns the steps that may have the same text. A replay on a real library also has those that a guided search disables. */
+function rivalsOf(
+  stepper: Stepper,
+  { from, instance }: Pick<Successor, "from" | "instance">,
+): readonly Successor[] {
+  const hooks = stepper.model.driverHooks;
+  if (hooks === null) return stepper.expand(from).successors;
+  return hooks.unconfined(() =>
+    messagesFor(instance, readerOf(from)).flatMap(
+      (message) => stepper.expandBy(instance, message, from).successors,
+    ),
+  );
 }
 
 function placeIn(keys: readonly string[], key: string): number {

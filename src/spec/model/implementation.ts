@@ -124,6 +124,8 @@ export interface DriverHooks {
   endWalks(): void;
   /** Disables the steps that give the library any command that `follow` does not give. Null enables them again. */
   confineTo(follow: (() => void) | null): void;
+  /** Enables those steps during one call. */
+  unconfined<T>(evaluate: () => T): T;
   /** Returns the assumptions that the driver has named in the steps of any worker, such as a stopped clock. */
   assumed(): readonly string[];
   /** Audits the digests whose numbers `claim` returns, given their count. Returns false if `mustStop` ended the audit. */
