@@ -44,6 +44,12 @@ test("--continue reports each different crash once", () => {
   ]);
 });
 
+test("--continue keeps its violations if the driver ends later", () => {
+  const { exitCode, error, violations } = check("panics-then-ends", ["--simulate", "--continue"]);
+  expect([exitCode, error.message]).toEqual([78, expect.stringContaining("out of ticks")]);
+  expect(violations).toMatchObject([{ property: "NoCrash", steps: 2 }]);
+});
+
 test("a search without digests has a state for each history", () => {
   const { stdout } = dscheck([...CHECK, "--set", "ticks=1", "--set", "pokes=1"]);
   // No input; one of four; both at different nodes (two ways), or at one node in either order (four ways).

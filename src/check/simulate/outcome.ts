@@ -16,14 +16,15 @@ export function withoutVerdict(result: SearchResult, stopped: SearchResult["stop
   return { ...result, verdict: "stopped", properties, stopped };
 }
 
-/** Returns a result with the violations that all searches have found. */
+/** Returns a result with the violations that all searches have found. A later error keeps its verdict, but hides no trace. */
 export function withViolations(result: SearchResult, found: readonly Violation[]): SearchResult {
-  if (found.length === 0 || result.failure !== null) return result;
+  if (found.length === 0) return result;
   const violations = found.toSorted((a, b) => a.trace.length - b.trace.length);
   const properties = result.properties.map((one) =>
     found.some(({ property }) => property === one.name) ? { ...one, verdict: "violated" as const } : one,
   );
-  return { ...result, verdict: verdictOfViolation(violations[0]), violations, properties };
+  const verdict = result.failure === null ? verdictOfViolation(violations[0]) : result.verdict;
+  return { ...result, verdict, violations, properties };
 }
 
 /** Returns how much of each budget the traces need. A search with these limits contains all of them. */
