@@ -128,7 +128,60 @@ describe("a correct library", () => {
   });
 });
 
+describe("a write that is reported just before a crash in the same step", () => {
+  test("must survive", () => {
+    const { text } = search({ bug: "reports-before-disk", set: "nodes=1 crashAfter=1" });
+    expect(text).toContain("VIOLATED: invariant ReportsCommittedWrites");
+  });
+
+  fullTest("raises no alarm if it is on the disk", () => {
+    const { code, text } = search({ bug: "writes-after-report", set: "nodes=1 crashAfter=1 writes=2" });
+    expect(code, text).toBe(0);
+  });
+});
+
 describe("the command", () => {
+  test("names the properties, goals and budgets that tested nothing", () => {
+    const hello = '{"inputs":["start","timeout","propose","forget"]}';
+    const { text } = command(`shows-little '${hello}'`, "restart=3", "--no-audit");
+    for (const name of ["MatchGrows", "NextAboveMatch", "ReportsCommittedWrites"])
+      expect(text).toContain(`${name} is vacuous`);
+    expect(text).toMatch(/not checked, because .*SecondLeader, SnapshotInstalled/);
+    expect(text).toContain("the budgets that no input can spend do not matter (restart=3)");
+  });
+
+  fullTest("calls no property vacuous if the driver shows everything", () => {
+    expect(command("none", "", "--no-audit").text).toMatch(/^(?!.*vacuous).*15 properties hold/);
+  });
+
+  test("saves a walk as a scenario that says which message of a link arrives", () => {
+    const scenario = join(scratch.directory, "reordered.yaml");
+    const words = ["--simulate", "--seed", "1", "--report", `scenario=${scenario}`];
+    expect(command("lowers-match", "progress=0 crashAfter=0", ...words).text).toMatch(
+      /--repeat w.*MatchGrows/,
+    );
+    const replay = (...more: string[]) => dscheck(["replay", scenario, ...more], FIXTURES);
+    expect(replay()).toMatchObject({ code: 0, stderr: "" });
+    expect(replay("--set", "driver=node full-raft-driver.mjs none").code).toBe(1);
+  }, 180_000);
+
+  fullTest("does not blame the library for the term of a corrupted disk", () => {
+    const words = ["--property", "TermGrows", "--no-audit"];
+    const { code, text } = command(
+      `needs-no-start '{"inputs":["timeout","forget","restart"]}'`,
+      "corruption=1",
+      ...words,
+    );
+    expect(code, text).toBe(0);
+  });
+
+  fullTest("prints spent budgets with which a search finds the violation", () => {
+    const { text } = command("keeps-next", "", "--simulate", "--seed", "1");
+    const spent = /Spent (.*?);/.exec(text)![1].replaceAll(",", "");
+    expect(spent).toContain("timers=0");
+    expect(command("keeps-next", spent).text).toContain("VIOLATED: invariant NextAboveMatch");
+  });
+
   fullTest("reports each failed property with --continue", () => {
     const { text } = command("appends-twice,reports-early", "", "--continue", "--no-audit");
     expect(text).toContain("CommitsWritesOnce(n1) is violated");
@@ -155,6 +208,7 @@ describe("the command", () => {
         "1 has no effect without the driver's input read",
       ],
       ["none", "amnesia=1", "the fault amnesia cannot"],
+      ["none", "corruption=1", "the fault corruption cannot"],
     ]),
   )("refuses %s %s in one line", (driverWords, set, message) => {
     const { code, stderr } = command(driverWords, set);

@@ -8,12 +8,20 @@ import { committedIn, leads, type RaftView, votersIn, writesIn } from "./view.ts
 export function declareEarlyProperties(m: Model, system: System): void {
   declareNodeRules(m, system);
   declareMajority(m, system);
-  declareWriteRules(m, system);
+  declareWritesOnce(m, system);
+  declareReportedWrites(m, system);
   declareNextAboveMatch(m, system);
 }
 
 const staysLeader = (old: RaftView, now: RaftView): boolean =>
   leads(old) && leads(now) && old.term === now.term;
+
+/** These fields are optional. A rule about a field that no leader shows is reported as vacuous. */
+const shows = (view: RaftView, field: "match" | "next"): boolean =>
+  leads(view) && view[field]?.some((index) => index !== null) === true;
+
+const hasFirstMembers = (s: StateView, { joining, leaving }: System): boolean =>
+  nodesIn(s, joining).isEmpty() && nodesIn(s, leaving).isEmpty();
 
 /** These rules exempt restarts, because a node may lose what it has not yet promised to another node. */
 function declareNodeRules(m: Model, system: System): void {
@@ -22,13 +30,18 @@ function declareNodeRules(m: Model, system: System): void {
     name: PropertyName,
     meaning: string,
     holds: (old: RaftView, now: RaftView) => boolean,
+    isShownIn?: (view: RaftView) => boolean,
   ): void => {
     if (!plan.checks(name)) return;
     m.stepProperty(
       name,
       { i: nodes },
       (s, next, { i }) => holds(cluster.view(s, i), cluster.view(next, i)) || isDown(next, system, i),
-      { meaning, exceptFaults: ["restart", "amnesia"] },
+      {
+        meaning,
+        exceptFaults: ["restart", "amnesia", "corruption"],
+        ...(isShownIn && { premise: (s, { i }) => isShownIn(cluster.view(s, i)) }),
+      },
     );
   };
   rule("TermGrows", "the term of a running node never falls", (old, now) => now.term >= old.term);
@@ -57,10 +70,12 @@ function declareNodeRules(m: Model, system: System): void {
       (old.match ?? List<null>()).every(
         (match, at) => match === null || (now.match?.get(at) ?? match) >= match,
       ),
+    (view) => shows(view, "match"),
   );
 }
 
-function declareMajority(m: Model, { plan, nodes, cluster, joining, leaving }: System): void {
+function declareMajority(m: Model, system: System): void {
+  const { plan, nodes, cluster } = system;
   if (!plan.checks("CommittedOnMajority")) return;
   const isOnMajority = (s: StateView, { log, commit }: RaftView, voters: List<number>): boolean => {
     if (commit === 0) return true;
@@ -74,7 +89,7 @@ function declareMajority(m: Model, { plan, nodes, cluster, joining, leaving }: S
     { i: nodes },
     (s, next, { i }) => {
       const [old, now] = [cluster.view(s, i), cluster.view(next, i)];
-      if (nodesIn(next, joining).isEmpty() && nodesIn(next, leaving).isEmpty())
+      if (hasFirstMembers(next, system))
         return isOnMajority(next, old.commit > now.commit ? old : now, List(plan.voters));
       // Once the members may change, only the leader that commits an entry knows which voters count for it.
       if (!staysLeader(old, now) || now.commit <= old.commit) return true;
@@ -84,7 +99,7 @@ function declareMajority(m: Model, { plan, nodes, cluster, joining, leaving }: S
   );
 }
 
-function declareWriteRules(m: Model, { plan, nodes, cluster, observer: { reportedEarly } }: System): void {
+function declareWritesOnce(m: Model, { plan, nodes, cluster }: System): void {
   if (plan.checks("CommitsWritesOnce"))
     m.invariant(
       "CommitsWritesOnce",
@@ -95,10 +110,26 @@ function declareWriteRules(m: Model, { plan, nodes, cluster, observer: { reporte
       },
       { meaning: "a write that was proposed once is committed at most once" },
     );
-  if (plan.checks("ReportsCommittedWrites") && reportedEarly !== null)
-    m.invariant("ReportsCommittedWrites", (s) => s.get(reportedEarly).isEmpty(), {
-      meaning: "a node reports the success of a write only after it has committed that write",
-    });
+}
+
+function declareReportedWrites(m: Model, system: System): void {
+  const { plan, nodes, cluster } = system;
+  const { reported } = system.observer;
+  if (!plan.checks("ReportsCommittedWrites") || reported === null || plan.limit("propose") === 0) return;
+  const isDurable = (s: StateView, write: number): boolean => {
+    const holders = [...nodes].filter((i) => cluster.view(s, i).log.some(({ value }) => value === write));
+    if (!hasFirstMembers(s, system)) return holders.length > 0;
+    return 2 * holders.filter((i) => plan.voters.includes(i.number)).length > plan.voters.length;
+  };
+  m.invariant(
+    "ReportsCommittedWrites",
+    (s) =>
+      s.get(reported.early).isEmpty() && s.get(reported.beforeCrash).every((write) => isDurable(s, write)),
+    {
+      meaning: "a node reports the success of a write only after that write is committed",
+      premise: (s) => s.get(reported.hasAny),
+    },
+  );
 }
 
 function declareNextAboveMatch(m: Model, { plan, nodes, cluster }: System): void {
@@ -115,6 +146,9 @@ function declareNextAboveMatch(m: Model, { plan, nodes, cluster }: System): void
         )
       );
     },
-    { meaning: "a leader's next index for a member is above its match index, if the driver shows both" },
+    {
+      meaning: "a leader's next index for a member is above its match index",
+      premise: (s, { i }) => shows(cluster.view(s, i), "match") && shows(cluster.view(s, i), "next"),
+    },
   );
 }

@@ -15,8 +15,9 @@ export function declareFaults(m: Model, system: System): void {
 /** After a built-in restart, the node would wait for `start` forever, which could hide a violation. */
 function refuseSilentFaults(m: Model, { plan }: System): void {
   if (!plan.hears("start")) return;
-  if (m.hasFault("amnesia"))
-    throw new ParameterError("the fault amnesia cannot give the driver's input start; remove the fault");
+  for (const fault of ["amnesia", "corruption"])
+    if (m.hasFault(fault))
+      throw new ParameterError(`the fault ${fault} cannot give the driver's input start; remove the fault`);
   if (!plan.isFull && m.hasFault("restart"))
     throw new ParameterError(
       "the fault restart gives the driver's input start only in a full check; use the spec raft-library, or the option full: true",

@@ -3,10 +3,12 @@ import type { Model, StateView } from "dscheck";
 import { FOLLOWING, type PropertyName } from "./plan.ts";
 import type { System } from "./system.ts";
 
-/** Makes a verdict name the driver's inputs that had no budget. */
+/** Makes a verdict name the driver's inputs that had no budget, and the budgets that had no input. */
 export function noteUnusedInputs(m: Model, { plan }: System): void {
   const unused = plan.hello.inputs.filter((input) => plan.limit(input) === 0 && !FOLLOWING.includes(input));
   if (unused.length > 0) m.assume(`the inputs without a budget do not matter (${unused.join(", ")})`);
+  if (plan.idleBudgets.length > 0)
+    m.assume(`the budgets that no input can spend do not matter (${plan.idleBudgets.join(", ")})`);
 }
 
 export function declareGoals(m: Model, { plan, observer }: System): void {

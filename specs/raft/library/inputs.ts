@@ -17,7 +17,11 @@ export function declareInputs(m: Model, system: System): void {
     isFor: (view) => view.commit > (view.snapshot ?? 0),
   });
   for (const input of plan.timers)
-    declarePlain(m, system, { input, budget: input, isFor: (view) => hasTimer(view, plan, input) });
+    declarePlain(m, system, {
+      input,
+      budget: `timers.${input}`,
+      isFor: (view) => hasTimer(view, plan, input),
+    });
   declareAdditions(m, system);
   declareRemoval(m, system);
   declareTransfer(m, system);

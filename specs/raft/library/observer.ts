@@ -37,8 +37,16 @@ export interface Observer {
   readonly hasRead: History<boolean, null>;
   /** Null in a basic check, like the next field. */
   readonly hasInstalled: History<boolean, null> | null;
-  /** The writes whose success a node reported before it had committed them. */
-  readonly reportedEarly: History<Set<number>, number> | null;
+  readonly reported: Reported | null;
+}
+
+/** The writes whose success a node has reported to a client. */
+interface Reported {
+  readonly hasAny: History<boolean, null>;
+  /** The node had not committed these writes. */
+  readonly early: History<Set<number>, number>;
+  /** The node crashed later in the same step, so no view shows whether it had committed these writes. */
+  readonly beforeCrash: History<Set<number>, number>;
 }
 
 export function declareObserver(m: Model, nodes: IdSet<Node>, plan: Plan): Observer {
@@ -67,9 +75,16 @@ export function declareObserver(m: Model, nodes: IdSet<Node>, plan: Plan): Obser
     seesRestarts: plan.isFull,
     hasRead: m.history("hasRead", false, () => true),
     hasInstalled: plan.isFull ? m.history("hasInstalled", false, () => true) : null,
-    reportedEarly: plan.isFull
-      ? m.history("reportedEarly", Set<number>(), (all, write: number) => all.add(write))
-      : null,
+    reported: plan.isFull ? declareReported(m) : null,
+  };
+}
+
+function declareReported(m: Model): Reported {
+  const writes = (name: string) => m.history(name, Set<number>(), (all, write: number) => all.add(write));
+  return {
+    hasAny: m.history("hasReported", false, () => true),
+    early: writes("reportedEarly"),
+    beforeCrash: writes("reportedBeforeCrash"),
   };
 }
 
@@ -82,8 +97,10 @@ export function observed(s: State, observer: Observer, step: Step): State {
     if (leads(view)) next = next.record(observer.leaders, { term: view.term, node });
     if (view.commit > 0) next = next.record(observer.committed, { term: view.term, log: committedIn(view) });
   }
-  // After a crash inside the step, the view no longer shows the log that the outputs refer to.
-  if (hasRestarted(outputs)) return next.set(observer.waiting, node, Set());
+  if (hasRestarted(outputs))
+    return outputs
+      .reduce((state, output) => withOutputAtCrash(state, observer, step, output), next)
+      .set(observer.waiting, node, Set());
   if (views.length > 0)
     for (const [at, { value: client }] of committedIn(after).entries())
       if (client !== null) next = answered(next, observer, step, { client, isRead: false, index: at + 1 });
@@ -102,19 +119,41 @@ function hasNews({ before, after }: Step): boolean {
 
 function withOutput(s: State, observer: Observer, step: Step, output: Output): State {
   const { node, after } = step;
-  const { waiting, hasRead, hasInstalled, reportedEarly } = observer;
+  const { waiting, hasRead, hasInstalled, reported } = observer;
   if ("read" in output && Number.isInteger(output.read) && output.index <= after.commit) {
     const next = s.get(waiting, node).has(output.read) ? s.record(hasRead, null) : s;
     return answered(next, observer, step, { client: output.read, isRead: true, index: output.index });
   }
   if ("installed" in output) return hasInstalled === null ? s : s.record(hasInstalled, null);
   if ("write" in output && Number.isInteger(output.write)) {
+    if (reported === null) return s;
+    const next = s.record(reported.hasAny, null);
     const isCommitted = committedIn(after).some((entry) => entry.value === output.write);
-    return isCommitted || reportedEarly === null ? s : s.record(reportedEarly, output.write);
+    return isCommitted ? next : next.record(reported.early, output.write);
   }
   throw new Error(
     "an output must be { read, index }, with an index that is committed, or { write }, { installed } or { restarted }; see DRIVERS.md",
   );
+}
+
+/** The client has its answer, although the view after the crash may lack the entries that the answer refers to. */
+function withOutputAtCrash(s: State, observer: Observer, step: Step, output: Output): State {
+  const views = [step.before, step.after];
+  if ("restarted" in output) return s;
+  if ("read" in output) {
+    // Entries that neither view has committed may differ from those that the client has read.
+    const after = views.find(({ commit }) => output.index <= commit);
+    return after === undefined ? s : withOutput(s, observer, { ...step, after }, output);
+  }
+  const { reported } = observer;
+  if (!("write" in output) || reported === null) return withOutput(s, observer, step, output);
+  const client = output.write;
+  const next = s.record(reported.hasAny, null).record(reported.beforeCrash, client);
+  for (const after of views) {
+    const index = after.log.findIndex((entry) => entry.value === client) + 1;
+    if (index > 0) return answered(next, observer, { ...step, after }, { client, isRead: false, index });
+  }
+  return next;
 }
 
 /** Ends a call, if its client waits at the node. The operation takes effect after `index` entries. */

@@ -12,7 +12,7 @@ export const raftParameters = {
 export const fullRaftParameters = {
   nodes: integer({ default: 3, min: 1, meaning: "members at the start, including learners" }),
   learners: integer({ default: 0, meaning: "how many of the nodes, from the last one, start as learners" }),
-  spares: integer({ default: 0, simulate: 1, meaning: "further nodes, which wait to be added" }),
+  spares: integer({ default: 1, meaning: "further nodes, which wait to be added if there are additions" }),
   without: text({ default: "", meaning: "inputs and properties to leave out, separated by commas" }),
   elections: integer({ default: 1, simulate: 12, min: 1, meaning: "election timeouts" }),
   writes: integer({ default: 1, simulate: 10, meaning: "writes of clients" }),

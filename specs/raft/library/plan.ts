@@ -60,11 +60,15 @@ export interface Plan {
   readonly timers: readonly string[];
   readonly progress: number;
   readonly diskWrites: number;
+  /** The budgets that the check cannot spend, such as "restart=3". */
+  readonly idleBudgets: readonly string[];
   /** Returns the budget of an input; 0 if the check never gives it. */
   readonly limit: (input: string) => number;
   readonly hears: (input: "start" | "connect" | "disconnect") => boolean;
   readonly checks: (property: PropertyName) => boolean;
 }
+
+type Limits = Omit<Plan, "idleBudgets">;
 
 export const oneTo = (last: number): number[] => Array.from({ length: last }, (_, at) => at + 1);
 
@@ -85,6 +89,7 @@ export function basicPlan(p: BasicValues, hello: DriverHello): Plan {
     timers: [],
     progress: 0,
     diskWrites: 0,
+    idleBudgets: [],
     limit: (input) => limits[input] ?? 0,
     // If the driver does not declare its links, these inputs belong to the spec's own actions.
     hears: (input) => hello.links !== null && hello.inputs.includes(input),
@@ -109,7 +114,7 @@ export function fullPlan(p: BasicValues, hello: DriverHello): Plan {
   const additions = limit("add") + limit("addLearner");
   const spares = hello.members && additions > 0 ? p.spares : 0;
   const voters = p.nodes - p.learners;
-  const plan: Plan = {
+  const plan: Limits = {
     isFull: true,
     hello,
     size: p.nodes + spares,
@@ -124,8 +129,7 @@ export function fullPlan(p: BasicValues, hello: DriverHello): Plan {
     checks: (property) => !without.includes(property),
   };
   expectPossible(p, plan);
-  expectEffects(p, plan);
-  return plan;
+  return { ...plan, idleBudgets: idleBudgets(p, plan) };
 }
 
 function expectFullValues(p: BasicValues): asserts p is FullValues {
@@ -145,7 +149,7 @@ function namesIn(list: string, known: readonly string[]): string[] {
   );
 }
 
-function expectPossible(p: FullValues, { hello, limit }: Plan): void {
+function expectPossible(p: FullValues, { hello, limit }: Limits): void {
   if (limit("timeout") === 0)
     throw new ParameterError(
       `no leader can be elected without the input timeout; the driver must list it, and it cannot be left out`,
@@ -160,12 +164,19 @@ function expectPossible(p: FullValues, { hello, limit }: Plan): void {
     );
 }
 
-/** Refuses a budget that the user has changed, but that the check cannot spend. */
-function expectEffects(p: FullValues, { limit, timers, size, progress }: Plan): void {
+/**
+ * Refuses a budget that the user has changed, but that the check cannot spend. A default of `--simulate` must be accepted,
+ * although the user may have typed the same number. So those budgets are returned, for the verdict to name.
+ */
+function idleBudgets(p: FullValues, { limit, timers, size, progress }: Limits): string[] {
+  const idle: string[] = [];
   const expect = (name: Limit, isUsed: boolean, need: string): void => {
     const declared = fullRaftParameters[name];
-    if (isUsed || [0, declared.default, declared.simulate ?? 0].includes(p[name])) return;
-    throw new ParameterError(`parameter ${name}: ${p[name]} has no effect without ${need}; remove it`);
+    if (isUsed || [0, declared.default].includes(p[name])) return;
+    if (p[name] !== declared.simulate)
+      throw new ParameterError(`parameter ${name}: ${p[name]} has no effect without ${need}; remove it`);
+    const budget = `${name}=${p[name]}`;
+    if (!idle.includes(budget)) idle.push(budget);
   };
   const isGiven = (input: string): boolean => limit(input) > 0;
   for (const name of Object.values(LIMITS)) {
@@ -177,4 +188,5 @@ function expectEffects(p: FullValues, { limit, timers, size, progress }: Plan): 
   expect("additions", size > p.nodes || p.learners > 0, "spares or learners");
   expect("diskWrites", isGiven("crashAfter"), "the fault crashAfter");
   expect("progress", progress > 0, "the input propose and the property Progress");
+  return idle;
 }

@@ -84,6 +84,7 @@ export function expectOptionalFields(view: RaftView, plan: Plan): void {
     "voters",
     "present in a check with learners or membership changes",
   );
+  expect(view.commit >= 0, "commit", `the number of committed entries, not ${view.commit}`);
   expect(Number.isInteger(view.snapshot ?? 0), "snapshot", "a number of entries");
   for (const field of ["voters", "learners"] as const) {
     const list = view[field] ?? List<number>();

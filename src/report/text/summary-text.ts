@@ -58,7 +58,7 @@ export function summaryLines(
     ...row("Faults", hasScope ? faultsInWords(run.faults ?? [], compact) : []),
     ...row("Coverage", coverageInWords(run, result, compact)),
     ...row("Walks", walksInWords(result)),
-    ...row("Spent", spentInWords(result)),
+    ...row("Spent", spentInWords(run, result)),
     ...row("Learned", learningInWords(result)),
     ...countRows(result, compact).flatMap(([label, text]) => row(label, [text])),
     ...row("Faster", speedAdvice(result, options.recipes)),

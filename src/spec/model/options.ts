@@ -55,7 +55,7 @@ export interface InvariantOptions {
 }
 
 export interface PremiseOptions<R extends Ranges> extends InvariantOptions {
-  /** The condition under which the invariant matters. If it is never true, the invariant is reported as vacuous. */
+  /** The condition under which the property matters. If it is never true, the property is reported as vacuous. */
   readonly premise?: (state: StateView, bound: OneOfEach<R>) => boolean;
 }
 

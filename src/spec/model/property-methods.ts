@@ -47,7 +47,7 @@ export class PropertyMethods extends Declarations {
   stepProperty<const S extends Sees = SeesNothing, Seen extends SeenArguments<S> = SeenArguments<S>>(
     name: string,
     test: (before: StateView, after: StateView, seen: Seen) => boolean,
-    options?: StepOptions<S>,
+    options?: StepOptions<S> & PremiseOptions<Ranges>,
   ): void;
   stepProperty<
     R extends Ranges,
@@ -57,11 +57,12 @@ export class PropertyMethods extends Declarations {
     name: string,
     ranges: R,
     test: (before: StateView, after: StateView, bound: OneOfEach<R> & Seen) => boolean,
-    options?: StepOptions<S>,
+    options?: StepOptions<S> & PremiseOptions<R>,
   ): void;
   stepProperty(name: string, ...rest: readonly unknown[]): void {
-    const [ranges, step, options] = withRanges<[PropertyDefinition["step"], StepOptions?]>(rest);
-    const known = ["except", "exceptFaults", "only", "sees", "meaning"];
+    type Options = StepOptions & PremiseOptions<Ranges>;
+    const [ranges, step, options] = withRanges<[PropertyDefinition["step"], Options?]>(rest);
+    const known = ["except", "exceptFaults", "only", "sees", "premise", "meaning"];
     checkDeclaration({ method: "stepProperty", name, run: step, options, known });
     if (options?.except !== undefined && options.only !== undefined)
       throw new SpecError(`${name}: the option "except" cannot be combined with "only"; remove one`);
@@ -70,7 +71,13 @@ export class PropertyMethods extends Declarations {
     const steps = { exceptFaults, except: options?.except ?? [], only: options?.only ?? null };
     const sees = options?.sees;
     if (sees !== undefined) checkSees(name, sees, Object.keys(ranges));
-    addProperty(this, { name, kind: "step", step, ...steps, ...(sees && { sees }) }, ranges, options);
+    const premise = options?.premise ?? null;
+    addProperty(
+      this,
+      { name, kind: "step", step, premise, ...steps, ...(sees && { sees }) },
+      ranges,
+      options,
+    );
   }
 
   /** Declares a test that must hold in at least one reachable state, for at least one combination of any ranges. */
