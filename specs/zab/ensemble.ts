@@ -377,7 +377,9 @@ export function declareEnsemble(
   // Server i crashes and restarts from stable storage. If it takes no more steps, this models a permanent crash.
   if (options.restart > 0) {
     const environment = m.faults(nodes);
-    const omitsIdle = election.forget === null && extension === null && options.unreduced !== "all";
+    const omitsIdle =
+      election.forget === null &&
+      m.reduces("idle restarts", extension === null && options.unreduced !== "all");
     m.action(
       "Restart",
       { i: nodes },

@@ -69,12 +69,13 @@ export function planOf(m: Model, options: ClusterOptions): Plan {
   // Combine the rules a second time, so that features build on the `commitFor` that `wholeCommit` has chosen.
   const final = combined({ ...core, ...wholeCommit }, features);
   const seesVotes = m.isSeen("HandleRequestVote") || m.isSeen("HandleRequestVoteResponse");
+  const needsRefusals = final.seesRefusals || unreduced === "all" || seesVotes;
   return {
     ...final,
     options,
     features,
     grounds,
-    seesRefusals: final.seesRefusals || unreduced === "all" || seesVotes,
+    seesRefusals: !m.reduces("vote refusals", !needsRefusals),
     isStepwise: !reduces("steps"),
     sendsAtOnce: reduces("sending"),
     sendsHeartbeats,

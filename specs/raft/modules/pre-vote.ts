@@ -109,7 +109,8 @@ export const preVote = (count: number, isReduced = true): AnyFeature =>
     keeps: restingOn("polling"),
     declare(m, { nodes, server, net, rules, become, marked, stand }) {
       const polls = m.budget("polls", count);
-      const omitsRefusals = isReduced && !m.isSeen("HandlePreVote") && !m.isSeen("HandlePreVoteResponse");
+      const isSeen = m.isSeen("HandlePreVote") || m.isSeen("HandlePreVoteResponse");
+      const omitsRefusals = m.reduces("pre-vote refusals", isReduced && !isSeen);
 
       // Server i has not heard from a leader, and asks whether the others would vote for it in the next term.
       m.action("AskPreVotes", { i: nodes }, (s, { i }) => {
