@@ -175,6 +175,16 @@ describe("the command", () => {
     expect(code, text).toBe(0);
   });
 
+  fullTest("does not report an earlier crash as a failure of Progress", () => {
+    const given = { bug: "throws-at-transfer", set: "transfers=1 writes=0 progress=1" };
+    const { text } = search(
+      { ...given, after: [...SETTLED, "Transfer(n1, n2)", "Deliver(n1->n2)"] },
+      "--continue",
+    );
+    expect(text).toContain("VIOLATED: invariant NoCrash");
+    expect(text).not.toContain("Progress is violated");
+  });
+
   fullTest("prints spent budgets with which a search finds the violation", () => {
     const { text } = command("keeps-next", "", "--simulate", "--seed", "1");
     const spent = /Spent (.*?);/.exec(text)![1].replaceAll(",", "");
