@@ -39,6 +39,12 @@ test("walks find nothing if only fresh answers of voters count", () => {
   expect(simulation.steps).toBeGreaterThan(20_000);
 });
 
+test("Progress lets a node campaign if its removal was refused", () => {
+  const scenario = join(ROOT, "test/systems/refused-removal.yaml");
+  const { stdout } = dscheck(["replay", scenario, "--set", `driver=${driver("")}`, "--format", "json"]);
+  expect(JSON.parse(stdout).findings).toEqual([]);
+});
+
 test("the driver keeps the write before a crash, and drops the messages after it", () => {
   const [, , crashed] = answers([
     RESET,

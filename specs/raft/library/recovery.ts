@@ -20,7 +20,7 @@ export class Recovery {
   private readonly trial: Trial<Node, RaftView>;
   private readonly plan: Plan;
   private readonly nodes: readonly Node[];
-  /** The nodes whose removal was never requested. Only they must commit, and only they campaign. */
+  /** The nodes whose removal was never requested. Only they must commit. */
   private readonly staying: readonly Node[];
   private readonly firstWrite: number;
   private readonly given: { readonly input: string; readonly node: Node }[] = [];
@@ -66,7 +66,7 @@ export class Recovery {
     this.deliverAll();
     if (this.commitsWrite()) return true;
     for (let turn = 0; turn < TURNS; turn++)
-      for (const candidate of this.staying) {
+      for (const candidate of this.candidates()) {
         if (this.delivered.length > DELIVERIES_MAX * this.nodes.length) return false;
         this.fireTimers();
         if (this.commitsWrite()) return true;
@@ -74,6 +74,12 @@ export class Recovery {
         if (this.commitsWrite()) return true;
       }
     return false;
+  }
+
+  /** A removal may have been refused or lost. Its node is then still a voter, and may be the only one that can win. */
+  private candidates(): Node[] {
+    const isVoter = (i: Node): boolean => votersIn(this.trial.view(i), this.plan).includes(i.number);
+    return [...this.staying, ...this.nodes.filter((i) => !this.staying.includes(i) && isVoter(i))];
   }
 
   private commitsWrite(): boolean {
@@ -97,7 +103,7 @@ export class Recovery {
   private holdElection(candidate: Node, turn: number): void {
     const [leader, lastWrite] = [this.leader(), this.firstWrite + this.writes - 1];
     const works = leader !== undefined && this.writes > 0 && this.hasCommitted(leader, lastWrite);
-    const unserved = works ? this.behind(leader) : this.staying;
+    const unserved = works ? this.behind(leader) : this.candidates();
     if (!unserved.includes(candidate)) return;
     // The heartbeats have renewed the followers' trust in their leader. Some libraries end it only at a timeout.
     if (!works) this.fireTimers();
