@@ -35,7 +35,7 @@ function pathBy(session: Session, actions: readonly string[]): Path {
 const SOLUTION = ["FillBig", "BigToSmall", "EmptySmall", "BigToSmall", "FillBig", "BigToSmall"];
 
 test("steps with the same successor are separate offers if a property sees their arguments", () => {
-  const session = new Session(seenSteps.instantiate({}), OPTIONS);
+  const session = new Session(seenSteps.instantiate(seenSteps.resolve({})), OPTIONS);
   const sent = pathBy(session, ["Send(n1)"]);
   const take = actionsOf(session, sent).indexOf("Take(n1)");
   const path = [...sent, take, take, take];
