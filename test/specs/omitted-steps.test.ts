@@ -45,3 +45,10 @@ test("a property sees the restart of a Zab server that has nothing to lose", () 
   const spec = defineZab({ name: "mine", defaults: { nodes: 2, restart: 1 }, change: { declare } });
   expect(findingsOf(spec)).toEqual(["NoRestart", null]);
 });
+
+test("a variant with its own declarations assumes that they need no refused vote", () => {
+  const spec = defineRaft({ name: "own", change: { declare: (m) => m.invariant("Own", () => true) } });
+  const assumed = (unreduced: string) => spec.instantiate(spec.resolve({ unreduced })).assumed.join();
+  expect(assumed("nothing")).toContain("refused vote");
+  expect(assumed("all")).not.toContain("refused vote");
+});

@@ -102,4 +102,9 @@ export function declareClaims(m: Model, { options, features, grounds, seesRefusa
       options: hooksIn(options),
     },
   );
+  // A feature without `keeps` makes no claim above, but its own actions and properties could look for such a refusal.
+  if (!seesRefusals && features.some(({ declare, keeps }) => declare !== undefined && keeps === undefined))
+    m.assume(
+      "no added action or property looks for a refused vote (set unreduced=all to drop this assumption)",
+    );
 }
