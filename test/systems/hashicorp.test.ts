@@ -39,8 +39,8 @@ test("walks find nothing if only fresh answers of voters count", () => {
   expect(simulation.steps).toBeGreaterThan(20_000);
 });
 
-test("Progress lets a node campaign if its removal was refused", () => {
-  const scenario = join(ROOT, "test/systems/refused-removal.yaml");
+test.each(["refused-removal", "empty-voter"])("Progress fires the timers that %s needs", (name) => {
+  const scenario = join(ROOT, `test/systems/${name}.yaml`);
   const { stdout } = dscheck(["replay", scenario, "--set", `driver=${driver("")}`, "--format", "json"]);
   expect(JSON.parse(stdout).findings).toEqual([]);
 });

@@ -117,10 +117,18 @@ export class Recovery {
   }
 
   private give(node: Node, input: string, argument?: number): void {
-    if (this.trial.crashed() !== null || isWaitingSpare(this.trial.view(node), this.plan, node)) return;
+    if (this.trial.crashed() !== null || this.isOutside(node)) return;
     this.given.push({ input, node });
     this.trial.input(node, input, argument);
     this.deliverAll();
+  }
+
+  /** A new voter needs its timers even without an entry: it may refuse votes until it stops trusting an old leader. */
+  private isOutside(node: Node): boolean {
+    return (
+      isWaitingSpare(this.trial.view(node), this.plan, node) &&
+      !this.nodes.some((i) => votersIn(this.trial.view(i), this.plan).includes(node.number))
+    );
   }
 
   private deliverAll(): void {
