@@ -20,6 +20,12 @@ test.each(TEXTS)("as in SANY: %s", (text, error) => {
   expect(SANY[text]).toBe(error === null ? "accepted" : "refused");
 });
 
+test("the error for a function with the wrong arrow names the arrow", () => {
+  expect(errorOf(() => programOf(moduleWith("A == [n \\in {1} -> 0]"), CONFIG))).toBe(
+    "2:7 n is not defined; to define a function, write |-> instead of ->",
+  );
+});
+
 test("CRLF, a byte order mark and text after the module change nothing", () => {
   const windows = (text: string) => ({ file: "M", text: `\uFEFF${text.replaceAll("\n", "\r\n")}` });
   for (const { "M.tla": text = "", "M.cfg": config = "" } of FILES) {

@@ -1,6 +1,6 @@
 /** Turns expressions into terms: resolves each name, and checks the number and arity of arguments. */
 
-import { type Place, wrong } from "../errors.ts";
+import { type Place, UndefinedName, wrong } from "../errors.ts";
 import type { Applied, Declared, Expression, ExpressionOf, Name, Unit } from "../syntax/tree.ts";
 import type { Names } from "../values/names.ts";
 import { FiniteSet, type Value } from "../values/value.ts";
@@ -95,6 +95,7 @@ export class Resolver {
       case "form":
         if (expression.operator === "record" || expression.operator === "records")
           checkFields(expression.args);
+        if (expression.operator === "functions") this.#checkArrow(expression.args[0], scope);
         return this.#operationOf(
           expression.operator,
           expression.args.map((arg) => this.term(arg, scope)),
@@ -155,6 +156,18 @@ export class Resolver {
       if (arities.length === arity && arities.every((one) => one === 0)) return lambda(arity, call, place);
     }
     throw wrong(place, `expected an operator that takes ${counted(arity)}`);
+  }
+
+  /** Explains `[x \in S -> e]`. It parses as a set of functions with the domain `x \in S`, where x is undefined. */
+  #checkArrow(domain: Expression, scope: Scope): void {
+    if (domain.kind !== "name" || domain.parts[0].name !== "\\in") return;
+    const [member] = domain.parts[0].args;
+    try {
+      if (member !== undefined) this.term(member, scope);
+    } catch (error) {
+      if (!(error instanceof UndefinedName)) throw error;
+      throw new UndefinedName(error.at, error.missing, "; to define a function, write |-> instead of ->");
+    }
   }
 
   #operationOf(operator: Operator, args: readonly Term[], place: Place): Term {
