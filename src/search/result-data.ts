@@ -22,6 +22,7 @@ import type {
   SearchOptions,
   SearchResult,
   StateCounts,
+  UntracedViolation,
 } from "./result.ts";
 import type { Undecided } from "./stopped.ts";
 
@@ -66,6 +67,7 @@ export interface Outcomes extends StateCounts, Copied {
   readonly unshown: readonly string[];
   readonly walkCount?: number;
   readonly hasFindings: boolean;
+  readonly untraced?: readonly UntracedViolation[];
   readonly failure?: SearchFailure;
 }
 
@@ -161,6 +163,7 @@ export class ResultData {
       ties: { seen: space.canonicalizer.tiesSeen, tried: space.canonicalizer.ordersTried },
       isSampled: this.isSampled,
       hasFindings: findings.violations().length > 0,
+      untraced: this.#untraced(),
       unshown: control[AUDIT.unshown] === 0 ? [] : reducedNetworks(model).map(({ name }) => name),
       ...(networks.length > 0 && { ignoreLearned: { networks, rounds, keptTypes } }),
       ...(model.driverHooks && { assumed: model.driverHooks.assumed() }),
@@ -238,6 +241,22 @@ export class ResultData {
     for (let depth = 0; depth < control[CONTROL.levelCount] - 1; depth++)
       if (levels[2 * depth + 1] > width) return true;
     return false;
+  }
+
+  /** Without `keepGoing`, only the first finding gets a trace. Returns the violated TLA+ properties among the others. */
+  #untraced(): UntracedViolation[] {
+    const { model, findings } = this.#engine;
+    if (model.frontEnd === null || this.#options.keepGoing) return [];
+    return findings
+      .violations()
+      .slice(1)
+      .filter(({ kind }) => kind === "invariant" || kind === "step" || kind === "temporal")
+      .map(({ kind, name, length, check }) => ({
+        kind,
+        property: name,
+        steps: length,
+        ...(check?.property?.isInitial && { isInitial: true }),
+      }));
   }
 
   #properties(): PropertyResult[] {

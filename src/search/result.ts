@@ -155,6 +155,11 @@ export interface SearchFailure {
   readonly symmetryOff?: Remark;
 }
 
+/** A violation without a trace. `steps` is the length that its trace would have; Infinity for a lasso. */
+export interface UntracedViolation extends Pick<Violation, "kind" | "property" | "isInitial"> {
+  readonly steps: number;
+}
+
 export type StateCounts = SearchResult["states"];
 
 export interface SearchResult {
@@ -179,6 +184,8 @@ export interface SearchResult {
   readonly bounds: readonly BoundResult[];
   /** Ordered by length, kind and name. */
   readonly violations: readonly Violation[];
+  /** TLA+ only: the other properties that were violated when the search ended at a violation; absent if none. */
+  readonly untraced?: readonly UntracedViolation[];
   readonly reached: readonly { readonly property: string; readonly steps: number | null }[];
   readonly coverage: {
     readonly actions: Readonly<Record<string, { readonly enabled: number; readonly generated: number }>>;

@@ -51,6 +51,7 @@ export function resultOf(
     properties: outcomes?.properties ?? [],
     bounds: outcomes?.bounds ?? [],
     violations,
+    ...(first !== undefined && outcomes?.untraced?.length ? { untraced: outcomes.untraced } : {}),
     reached: outcomes?.reached ?? [],
     coverage: { actions: counted.actions },
     ...(outcomes?.audit == null ? {} : { audit: outcomes.audit }),

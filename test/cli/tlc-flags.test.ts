@@ -11,7 +11,7 @@ afterAll(() => scratch.remove());
 const read = (line: string) => translate(line.split(" "));
 
 test.each([
-  ["Raft", "Raft.tla --workers 1 --full-states"],
+  ["Raft", "Raft.tla --workers 1"],
   ["-difftrace Raft.tla -workers auto -config Small", "Raft.tla --config Small.cfg --verbose"],
   [
     "-difftrace -workers 2 -workers 3 -config Raft.tla Raft",
@@ -46,6 +46,16 @@ test("the directories of TLA-Library and of the class path that have modules are
 test("an absolute path of the spec puts its directory first for the configuration", () => {
   const config = scratch.write("Small.cfg", "");
   expect(translate(["-config", "Small", join(scratch.directory, "Raft")]).words[2]).toBe(config);
+});
+
+test.each([
+  "-dumptrace tlc t.tlc",
+  "-Dtlc2.tool.Simulator.extendedStatistics=true",
+  "--add-opens a/b=c",
+  "--add-opens=a/b=c",
+])("%s is ignored with a note", (option) => {
+  const { ignored, traces, words } = read(`${option} Raft`);
+  expect([[...ignored.keys()], traces, words]).toEqual([[option], [], read("Raft").words]);
 });
 
 test("every option without an effect is listed", () => {

@@ -38,7 +38,8 @@ function tlc(line: string, config = "INIT Init NEXT Next"): Ran {
 }
 
 const fileOf = (name: string): string => readFileSync(join(scratch.directory, name), "utf8");
-const closing = ({ stdout }: Ran): string => stdout.slice(stdout.lastIndexOf("\n\n") + 2);
+const closing = ({ stdout }: Ran): string =>
+  stdout.slice(stdout.lastIndexOf("\n\n") + 2, stdout.lastIndexOf("Finished in"));
 
 test("a search ends with TLC's lines, and options of the JVM get one line", () => {
   const ran = tlc("-Xmx1g -fp 2 -workers auto -deadlock -config Dial Dial");
@@ -59,10 +60,11 @@ test.each([
   ["-continue -deadlock Dial", "INIT Init NEXT Next INVARIANT Small", 12],
   ["--max-depth 1 Dial", "INIT Init NEXT Next", 152],
   ["-simulate -dump states Dial", "", 1],
-  ["-dumpTrace tlc trace Dial", "", 1],
+  ["-dumpTrace dot trace Dial", "", 1],
 ])("%s with %j ends with %i", (line, config, code) => {
   const ran = tlc(line, config);
   expect(ran.stdout).not.toContain("No error has been found");
+  expect(ran.stdout).toMatch(/^Error: .*^Finished in /ms);
   expect(ran.code).toBe(code);
 });
 
@@ -72,6 +74,9 @@ test("-tool frames the error and its states, and -dumpTrace writes them", () => 
   expect(stdout).toContain(`@!@!@STARTMSG 2110:1 @!@!@
 Invariant Small is violated.
 @!@!@ENDMSG 2110 @!@!@
+@!@!@STARTMSG 2121:1 @!@!@
+The behavior up to this point is:
+@!@!@ENDMSG 2121 @!@!@
 @!@!@STARTMSG 2217:4 @!@!@
 1: <Initial predicate>
 /\\ x = 0
@@ -170,7 +175,8 @@ describe("-simulate", () => {
   });
 
   fullTest("prints a command that repeats the walk", () => {
-    const withoutTime = ({ stdout }: Ran): string => stdout.replace(/^Time .*/m, "");
+    const withoutTime = ({ stdout }: Ran): string =>
+      stdout.replace(/^(Time|Starting|Progress|Finished)\b.*\n/gm, "");
     const first = tlc("-simulate Dial");
     const again = tlc(/^Command +npx dscheck tlc (.*)/m.exec(first.stdout)![1]!);
     expect(withoutTime(again)).toBe(withoutTime(first));

@@ -8,11 +8,25 @@ import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/
 import { shellCommand } from "../../check/system/shell.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
 import { progressLine } from "../../report/progress/progress.ts";
-import type { SearchHooks } from "../../search/result.ts";
+import type { Progress, SearchHooks } from "../../search/result.ts";
 import type { Arguments } from "../arguments.ts";
 import { givenWords, rawOptions } from "../raw-options.ts";
 import { jsonText, paint, print, width } from "../terminal.ts";
 import { reportTargets, type Target, writeReports } from "./report-files.ts";
+
+/** Supplies text that goes to standard output ahead of the report. */
+export interface RunningLog {
+  /** Returns "" if there is nothing to print. */
+  progress(now: Progress): string;
+  beforeReport(checked: FinishedRun): string;
+}
+
+interface Reporting {
+  readonly json: boolean;
+  readonly targets: readonly Target[];
+  readonly estimate: boolean;
+  readonly log?: RunningLog | undefined;
+}
 
 export async function checkCommand(given: Arguments, json: boolean): Promise<number> {
   if (given.flags.has("watch")) return (await import("../watch/watch-command.ts")).watchCommand(given, json);
@@ -25,13 +39,14 @@ export async function checkAndReport(
   given: Arguments,
   json: boolean,
   adjust?: CommandHooks["adjust"],
+  log?: RunningLog,
 ): Promise<FinishedRun> {
   const started = startCheck(true);
   const targets = await reportTargets(given);
   expectEffect(given, json, targets);
   // --max-depth ends the search at a known depth, so an estimate of the remaining levels would be wrong.
   const estimate = !given.values.has("max-depth");
-  const checked = await runAndReport(given, { json, targets, estimate }, async (hooks) => {
+  const checked = await runAndReport(given, { json, targets, estimate, log }, async (hooks) => {
     const [graphFile] = given.values.get("dump-graph") ?? [];
     if (graphFile !== undefined) await (await import("./dump-graph.ts")).dumpGraph(given, graphFile);
     const raw = { ...rawOptions(given), ...hooks };
@@ -47,15 +62,23 @@ export async function checkAndReport(
 /** Calls `run` with a progress line, then writes the reports and prints the result. Also writes reports if it throws. */
 export async function runAndReport(
   given: Arguments,
-  { json, targets, estimate }: { json: boolean; targets: readonly Target[]; estimate: boolean },
+  { json, targets, estimate, log }: Reporting,
   run: (hooks: Required<Pick<SearchHooks, "onProgress" | "signal">>) => Promise<FinishedRun>,
 ): Promise<FinishedRun> {
   const quiet = given.flags.has("quiet");
   const progress = progressLine(quiet ? null : process.stderr, { estimate });
+  const onProgress = (now: Progress): void => {
+    const text = log?.progress(now);
+    if (text) {
+      progress.clear();
+      process.stdout.write(text);
+    }
+    progress.show(now);
+  };
   interruptible();
   let checked: FinishedRun;
   try {
-    checked = await run({ onProgress: (now) => progress.show(now), signal: interrupted });
+    checked = await run({ onProgress, signal: interrupted });
   } catch (error) {
     progress.clear();
     // A CI system reads the report files even after a failure, and would otherwise find those of an earlier run.
@@ -69,6 +92,7 @@ export async function runAndReport(
   const printed = await writeReports(targets, input);
   const { textOfRun } = await import("../../report/formats/kinds.ts");
   const style = { paint: paint(), width: width(), quiet, recipes: documentPath("RECIPES.md") };
+  if (log !== undefined) await print(log.beforeReport(checked));
   await print((json ? jsonText(checked.report) : await textOfRun(input, style)) + printed);
   return checked;
 }

@@ -24,18 +24,22 @@ export interface TlcRun {
 const VALUE_COUNTS = new Map(
   [
     "-deadlock -continue -difftrace -tool -simulate -modelcheck -noGenerateSpecTE -noTE -noGenerateSpecTEBin -noTEBin -cleanup -gzip -nowarning -terse",
-    "-config -workers -coverage -checkpoint -recover -metadir -seed -depth -dump -lncheck -fp -fpmem -fpbits -maxSetSize -teSpecOutDir -cp -classpath -jar",
+    "-config -workers -coverage -checkpoint -recover -metadir -seed -depth -dump -lncheck -fp -fpmem -fpbits -maxSetSize -teSpecOutDir -cp -classpath --class-path -jar --add-opens --add-exports --add-modules",
     "-dumpTrace",
   ].flatMap((names, count) => names.split(" ").map((name) => [name.toLowerCase(), count] as const)),
 );
+
+/** The JVM's options that start with two dashes, like dscheck's own. */
+const LONG_JVM_OPTION = /^--(class-path$|add-(opens|exports|modules)\b)/;
 
 const OF_JVM = "options of this kind affect only the JVM or TLC's storage of fingerprints and states";
 
 /** Options that cannot change a verdict, with the reason why they have no effect. */
 const IGNORED: readonly (readonly [RegExp, string])[] = [
-  [/^-(fp|fpmem|fpbits|gzip|ea|da|server|jar|X.*|D(?!tlc2\.).*|Dtlc2\.tool\.fp\..*)$/, OF_JVM],
+  [/^-(fp|fpmem|fpbits|gzip|ea|da|server|jar|-add-.*|X.*|D(?!tlc2\.).*|Dtlc2\.tool\.fp\..*)$/, OF_JVM],
   [/^-Dtlc2\.(TLC\.(ide|progressInterval)|tool\.ModelChecker\.BAQueue)=/, OF_JVM],
   [/^-Dtlc2\.tool\.queue\./, "dscheck always searches breadth-first"],
+  [/^-Dtlc2\.tool\.Simulator\.extendedStatistics\b/, "dscheck collects no extended statistics"],
   [/^-cleanup$/, "dscheck removes its own files when a search ends"],
   [/^-(nowarning|terse)$/, "dscheck always prints warnings, and prints values in full"],
   [/^-maxSetSize$/, "dscheck has its own limit on the size of a set"],
@@ -63,7 +67,8 @@ export function translate(line: readonly string[]): TlcRun {
   const specs: string[] = [];
   const rest = [...line];
   for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
-    if (word.startsWith("--")) run.words.push(word, ...rest.splice(0, takesValue(word.slice(2)) ? 1 : 0));
+    if (word.startsWith("--") && !LONG_JVM_OPTION.test(word))
+      run.words.push(word, ...rest.splice(0, takesValue(word.slice(2)) ? 1 : 0));
     else if (word.startsWith("-")) readFlag(word, rest, run);
     else if (word !== "tlc2.TLC") specs.push(word);
   }
@@ -93,6 +98,11 @@ function readFlag(flag: string, rest: string[], { words, ignored, given, traces 
     if (Number(setting) > 0 || !/^-?\d+$/.test(setting)) words.push("--max-seconds", setting);
     given.set("-dstopafter", []);
   } else if (why !== undefined) ignored.set([flag, ...values].join(" "), why);
+  else if (name === "-dumptrace" && values[0].toLowerCase() === "tlc")
+    ignored.set(
+      [flag, ...values].join(" "),
+      "the file is not written, because this format holds Java objects; use json or tla",
+    );
   else if (name === "-dumptrace") traces.push([values[0], values[1]]);
   else if (VALUE_COUNTS.has(name)) given.set(name, values);
   else if (flag !== "-Dtlc2.tool.impl.Tool.cdot=true")
@@ -118,7 +128,7 @@ function fileWords(spec: string, { given, ignored }: TlcRun): string[] {
   const hasModules = (path: string): boolean =>
     statOf(path)?.isDirectory() === true && readdirSync(path).some((name) => name.endsWith(".tla"));
   const paths = isAbsolute(spec) || resolve(dirname(spec)) === resolve(".") ? [] : ["."];
-  for (const flag of ["-dtla-library", "-cp", "-classpath"])
+  for (const flag of ["-dtla-library", "-cp", "-classpath", "--class-path"])
     for (const list of given.get(flag) ?? []) {
       paths.push(...list.split(delimiter));
       if (flag !== "-dtla-library" && /\.jar\b/.test(list))
@@ -143,7 +153,7 @@ function searchWords(run: TlcRun): string[] {
     ...(given.has("-deadlock") ? ["--no-deadlock"] : []),
     ...(given.has("-continue") ? ["--continue"] : []),
     ...(numberOf(run, "-coverage") === undefined ? [] : ["--coverage"]),
-    ...(words.includes("--quiet") ? [] : given.has("-difftrace") ? allChanges : ["--full-states"]),
+    ...(given.has("-difftrace") && !words.includes("--quiet") ? allChanges : []),
   ];
 }
 

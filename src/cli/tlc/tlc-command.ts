@@ -2,22 +2,27 @@
 
 import { randomInt } from "node:crypto";
 import { mkdirSync } from "node:fs";
-import { dirname, parse } from "node:path";
+import { dirname, parse, resolve } from "node:path";
+import { errorData } from "../../check/error-data.ts";
 import { EXIT, UserError, wrongOption } from "../../check/errors.ts";
 import { isSameFile, statOf } from "../../check/load/stat.ts";
+import { isTla } from "../../check/load/tla-files.ts";
+import type { CheckedOptions } from "../../check/options/options.ts";
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import { shellCommand } from "../../check/system/shell.ts";
 import { tlcModule, tlcTrace } from "../../report/formats/tlc-trace.ts";
 import { SEED } from "../../spec/model/front-end.ts";
 import type { Dump, Walks } from "../../spec/model/ordered.ts";
-import { type Arguments, parseArguments } from "../arguments.ts";
-import { checkAndReport } from "../check/check-command.ts";
+import { type Arguments, parseArguments, wantsJson } from "../arguments.ts";
+import { checkAndReport, type RunningLog } from "../check/check-command.ts";
 import { writeReport } from "../check/report-files.ts";
 import { attempt } from "../files.ts";
 import { formatOf } from "../raw-options.ts";
 import { print } from "../terminal.ts";
-import { closingLines } from "./closing-lines.ts";
 import { numberOf, type TlcRun, translate, wrongFlag } from "./flags.ts";
+import { failedPropertyKind } from "./output/errors.ts";
+import type { OutputStyle } from "./output/message.ts";
+import { TlcOutput } from "./output/tlc-output.ts";
 
 /** Maps an option to a regex of the options that cannot be used with it. Those under `tlc` can never be used. */
 const EXCLUDED: Readonly<Record<string, RegExp>> = {
@@ -28,11 +33,61 @@ const EXCLUDED: Readonly<Record<string, RegExp>> = {
 };
 
 export async function tlcCommand(line: readonly string[]): Promise<number> {
-  const run = translate(line);
-  const given = checkOf(run);
+  const style = styleOf(line);
+  const printText = (text: () => string) => (wantsJson(line) ? undefined : print(text()));
+  let output = new TlcOutput(style, []);
+  try {
+    const run = translate(line);
+    const given = checkOf(run);
+    if (style.isTool) output = new TlcOutput(style, await modulesOf(given));
+    const writeTraces = traceWriter(run);
+    const checked = await check(line, run, given, output);
+    const code = given.values.has("expect") ? checked.report.exitCode : exitCodeOf(checked, run);
+    await printText(() => output.afterReport(checked, code));
+    writeTraces(checked);
+    await printText(() => output.lastLine(code));
+    return code;
+  } catch (error) {
+    const refusal = errorData(error);
+    await printText(() => output.refusal(refusal) + output.lastLine(refusal.code));
+    throw error instanceof UserError && error.isOfConfig ? wrongOption(error.message) : error;
+  }
+}
+
+/** Reads the style from the unparsed command line, because an error in that line is printed in this style too. */
+function styleOf(line: readonly string[]): OutputStyle {
+  const words = new Set(line.map((word) => word.toLowerCase()));
+  const isTool = words.has("-tool");
+  const variables = words.has("-difftrace") ? "changed" : "all";
+  return {
+    isTool,
+    isSimulation: words.has("-simulate"),
+    hasCoverage: words.has("-coverage"),
+    variables: words.has("--quiet") && !isTool ? "none" : variables,
+  };
+}
+
+/** Returns the absolute paths of the spec's modules. After a syntax error, only those that were read before it. */
+async function modulesOf({ spec, values }: Arguments): Promise<string[]> {
+  const { filesOfTla } = await import("../../check/load/tla-bundle.ts");
+  const [config] = values.get("config") ?? [];
+  const { files } = filesOfTla(resolve(spec!), {
+    ...(config && { config }),
+    library: values.get("library") ?? [],
+  });
+  return files.filter((file) => isTla(file) && statOf(file) !== undefined);
+}
+
+/** Runs the search, and prints dscheck's own report. */
+async function check(
+  line: readonly string[],
+  run: TlcRun,
+  given: Arguments,
+  log: RunningLog,
+): Promise<FinishedRun> {
   const seed = seedOf(run);
   const walks = run.given.has("-simulate") ? walksOf(run, seed ?? randomInt(2 ** 31)) : undefined;
-  const [dump, writeTraces] = [dumpOf(run), traceWriter(run)];
+  const dump = dumpOf(run);
   for (const why of new Set(run.ignored.values()))
     noteIgnored([...run.ignored].flatMap(([flag, its]) => (its === why ? flag : [])).join(", "), why);
   const json = formatOf(given) === "json";
@@ -43,7 +98,7 @@ export async function tlcCommand(line: readonly string[]): Promise<number> {
   ]);
   const isCheckpointOptional =
     run.given.has("-checkpoint") && !run.given.has("-recover") && given.values.has("checkpoint");
-  const checked = await checkAndReport(given, json, (options) => ({
+  const adjust = (options: CheckedOptions): CheckedOptions => ({
     ...options,
     command,
     given: { ...options.given, seed: walks?.seed ?? seed },
@@ -53,16 +108,14 @@ export async function tlcCommand(line: readonly string[]): Promise<number> {
       ...(isCheckpointOptional && { checkpoint: { ...options.search.checkpoint!, isOptional: true } }),
       walks: walks && { ...walks, count: walks.count * options.search.workers },
     },
-  })).catch((error: unknown) => {
-    throw error instanceof UserError && error.isOfConfig ? wrongOption(error.message) : error;
   });
+  const hasLog = !json && (run.given.has("-tool") || !given.flags.has("quiet"));
+  const checked = await checkAndReport(given, json, adjust, hasLog ? log : undefined);
   if (!walks && seed !== undefined && !(SEED in checked.run.parameters))
     noteIgnored("-seed", "the spec makes no random choices");
   if (isCheckpointOptional && checked.result.inOrder)
     noteIgnored("-checkpoint", `dscheck cannot checkpoint a spec that uses ${checked.result.inOrder}`);
-  if (!json) await print(closingLines(checked, run.given.has("-tool")));
-  writeTraces(checked);
-  return given.values.has("expect") ? checked.report.exitCode : exitCodeOf(checked, run);
+  return checked;
 }
 
 function noteIgnored(flags: string, why: string): void {
@@ -101,12 +154,16 @@ function walksOf(run: TlcRun, seed: number): Walks {
   return { count: Number(setting?.slice("num=".length) ?? Number.POSITIVE_INFINITY), depth, seed };
 }
 
-/** Converts dscheck's exit code to TLC's. They differ for an error in an initial state, and for some stopped runs. */
+/** Converts dscheck's exit code to TLC's. They differ for some evaluation errors, and for some stopped runs. */
 function exitCodeOf(
-  { report: { exitCode }, result: { stopped, properties, violations, states } }: FinishedRun,
+  { run, report: { exitCode }, result: { stopped, properties, violations, states } }: FinishedRun,
   { given }: TlcRun,
 ): number {
-  if (exitCode === EXIT.propertyThrew && violations[0]?.trace.length === 1) return EXIT.actionThrew;
+  const [first] = violations;
+  if (exitCode === EXIT.propertyThrew && first !== undefined)
+    return first.trace.length === 1 || failedPropertyKind(first, run) === "step"
+      ? EXIT.actionThrew
+      : exitCode;
   // At its time limit, TLC still checks temporal properties and the POSTCONDITION, but dscheck does not.
   // So a run that reaches the time limit exits with 0 only if it has no such property to check. Without a state,
   // the run has checked nothing, and may not even have loaded its properties.

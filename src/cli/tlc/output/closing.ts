@@ -1,0 +1,68 @@
+/** TLC's messages for the result of a search: the errors or the line of success, the coverage and the counts. */
+import { EXIT } from "../../../check/errors.ts";
+import type { FinishedRun } from "../../../check/run/in-this-process.ts";
+import { inNotation } from "../../../report/notation.ts";
+import { isComplete } from "../../../report/run-info.ts";
+import type { SearchResult } from "../../../search/result.ts";
+import { failureMessages, violationHeadings, violationMessages } from "./errors.ts";
+import { CODE, error, info, type Message, type OutputStyle, timestamp } from "./message.ts";
+import { progressMessage } from "./progress.ts";
+import { actionLabel } from "./trace.ts";
+
+export function closingMessages(checked: FinishedRun, exitCode: number, style: OutputStyle): Message[] {
+  return [
+    ...outcomeMessages(checked, exitCode, style),
+    ...(style.hasCoverage ? coverageMessages(checked) : []),
+    // Editors read the final counts from a progress message.
+    ...(style.isTool || style.isSimulation ? [progressMessage(checked.result.states, style)] : []),
+    ...countMessages(checked.result),
+  ];
+}
+
+function outcomeMessages({ run, result }: FinishedRun, exitCode: number, style: OutputStyle): Message[] {
+  const errors = [
+    ...inNotation(run, () => result.violations.flatMap((one) => violationMessages(one, run, style))),
+    ...(result.untraced ?? []).flatMap((one) => violationHeadings(one, style)),
+    ...failureMessages(result),
+  ];
+  if (errors.length > 0) return errors;
+  // Scripts end a simulation with `timeout`. TLC prints no error then.
+  if (exitCode === EXIT.interrupted) return [];
+  // A script may ignore the exit code, and accept any output that has no error line.
+  if (exitCode !== EXIT.ok)
+    return [
+      error(CODE.general, `The check did not pass: ${result.stopped?.message ?? "see the verdict above"}`),
+    ];
+  return isComplete(result) ? [info(CODE.success, "Model checking completed. No error has been found.")] : [];
+}
+
+/** TLC's first number counts the new states that an action found. dscheck does not record it, as the heading says. */
+function coverageMessages({ run, result }: FinishedRun): Message[] {
+  const actions = run.declared.actions.flatMap(({ name, location }) => {
+    const counts = result.coverage.actions[name];
+    if (counts === undefined) return [];
+    const label = actionLabel(name.replace(/ #\d+$/, ""), location);
+    return info(CODE.actionCoverage, `${label}: ${counts.enabled}:${counts.generated}`);
+  });
+  return [
+    info(
+      CODE.coverageStart,
+      `The coverage statistics at ${timestamp()} (states that enable the action:steps)`,
+    ),
+    ...actions,
+    info(CODE.coverageEnd, "End of statistics."),
+  ];
+}
+
+function countMessages({ states, sampled, stopped, failure }: SearchResult): Message[] {
+  const { generated, distinct, queued, depth } = states;
+  if (sampled !== undefined)
+    return [info(CODE.simulationCounts, `The number of states generated: ${generated}`)];
+  const counts = info(
+    CODE.counts,
+    `${generated} states generated, ${distinct} distinct states found, ${queued} states left on queue.`,
+  );
+  if (stopped !== null || (failure !== null && failure.kind !== "condition")) return [counts];
+  const levelCount = generated === 0 ? 0 : depth + 1;
+  return [counts, info(CODE.depth, `The depth of the complete state graph search is ${levelCount}.`)];
+}
