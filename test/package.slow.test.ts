@@ -118,7 +118,7 @@ test("the tarball holds the command, the specs, the documents and package.json, 
   expect([...new Set(packed.map((file) => file.split("/")[0]))].sort()).toEqual(
     [...documents, "bin", "dist", "examples", "package.json", "specs"].sort(),
   );
-  expect(packed.filter((file) => file.startsWith("bin/"))).toEqual(["bin/dscheck.js"]);
+  expect(packed.filter((file) => file.startsWith("bin/")).sort()).toEqual(["bin/dscheck.js", "bin/java"]);
   expect(packed.filter((file) => file.startsWith("specs/") && !file.endsWith(".ts"))).toEqual([
     "specs/first/stale-write.yaml",
   ]);
