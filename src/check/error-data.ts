@@ -11,6 +11,7 @@ export interface ErrorData {
   readonly message: string;
   readonly place: Place | null;
   readonly isOfConfig?: boolean;
+  readonly isFalseAssumption?: boolean;
   /** The stack of an internal error, for a bug report; null for a user error. */
   readonly stack: string | null;
 }
@@ -25,6 +26,7 @@ export function errorData(thrown: unknown): ErrorData {
     message,
     place: error instanceof UserError ? error.place : null,
     ...(error instanceof UserError && error.isOfConfig && { isOfConfig: true }),
+    ...(error instanceof UserError && error.isFalseAssumption && { isFalseAssumption: true }),
     stack: code === EXIT.internal ? stack : null,
   };
 }
@@ -39,12 +41,14 @@ export function placedError(thrown: unknown): UserError | null {
     `${place.file}:${place.line}:${place.column}: ${messageOf(thrown)}`,
     place,
   );
-  const { refusal } = thrown as { refusal?: unknown };
+  const { refusal, isFalseAssumption = false } = thrown as { refusal?: unknown; isFalseAssumption?: boolean };
   const isMistake = (refusal === "syntax" || refusal === "meaning") && at.file.endsWith(".cfg");
-  return Object.assign(error, { isOfConfig: isMistake || refusal === "config" });
+  return Object.assign(error, { isOfConfig: isMistake || refusal === "config", isFalseAssumption });
 }
 
-export function thrownFrom({ code, message, place, isOfConfig = false, stack }: ErrorData): Error {
-  if (stack === null) return Object.assign(new UserError(code, message, place), { isOfConfig });
+export function thrownFrom(data: ErrorData): Error {
+  const { code, message, place, isOfConfig = false, isFalseAssumption = false, stack } = data;
+  if (stack === null)
+    return Object.assign(new UserError(code, message, place), { isOfConfig, isFalseAssumption });
   return Object.assign(new InternalError(message), { stack });
 }

@@ -34,6 +34,8 @@ export class UserError extends Error {
   readonly place: Place | null;
   /** Whether the mistake is in the configuration of a TLA+ spec. TLC has a separate exit code for such mistakes. */
   isOfConfig = false;
+  /** Whether an ASSUME of a TLA+ spec is false. One that cannot be evaluated has the same exit code. */
+  isFalseAssumption = false;
 
   constructor(code: number, message: string, place: Place | null = null) {
     super(oneLine(message));

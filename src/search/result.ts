@@ -147,6 +147,8 @@ export interface SearchFailure {
   readonly isCheckpointUnusable?: true;
   /** Set if the spec stored a plain object or an array in a state. */
   readonly isPlainValue?: true;
+  /** Set if a POSTCONDITION has the value FALSE; absent if it cannot be evaluated. */
+  readonly isFalsePostcondition?: true;
   /** Set if the spec is fine, but the search must restart with these networks added to its `ignoreOff`. */
   readonly ignoreOff?: readonly IgnoreOff[];
   /** Set if the spec is fine, but the search must restart with this value as its `learned`. */

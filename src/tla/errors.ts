@@ -19,6 +19,13 @@ export class TlaError extends SpecError {
   }
 }
 
+/** An ASSUME has the value FALSE. */
+export class FalseAssumption extends TlaError {
+  constructor(place: Place, name: string) {
+    super("assumption", place, `the assumption ${name && `${name} `}is false`);
+  }
+}
+
 /** No declaration or definition of a name is visible where the name is used. */
 export class UndefinedName extends TlaError {
   readonly missing: string;

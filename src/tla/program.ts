@@ -5,6 +5,7 @@ import { Compiler } from "./compile/compiler.ts";
 import { Frame, NO_STATE } from "./compile/frame.ts";
 import {
   BeyondLimits,
+  FalseAssumption,
   misconfigured,
   NoValue,
   type Place,
@@ -174,8 +175,7 @@ export class Program {
       for (const { name, place, term } of this.modules.assumptions) {
         if (writtenLevelOf(term) > LEVEL.constant)
           throw wrong(place, "an ASSUME must be a constant expression, without variables");
-        if (!this.#holds({ name, place, term }))
-          throw new TlaError("assumption", place, `the assumption ${name && `${name} `}is false`);
+        if (!this.#holds({ name, place, term })) throw new FalseAssumption(place, name);
       }
     });
     this.#isAssumed = true;

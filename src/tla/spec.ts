@@ -6,7 +6,7 @@ import { AssumptionError, ParameterError, UnsupportedError } from "../spec/error
 import { SEED } from "../spec/model/front-end.ts";
 import type { Model } from "../spec/model/model.ts";
 import type { ParameterValue } from "../spec/parameters.ts";
-import { BeyondLimits, isStackOverflow, TlaError, UndefinedName } from "./errors.ts";
+import { BeyondLimits, FalseAssumption, isStackOverflow, TlaError, UndefinedName } from "./errors.ts";
 import { mistakesIn } from "./mistakes.ts";
 import { TlaModel } from "./model/tla-model.ts";
 import { declareNotation } from "./notation.ts";
@@ -40,7 +40,8 @@ export function specOfTla(sources: TlaSources, { split = true } = {}): Spec {
       if (isStackOverflow(error)) throw tooDeep(sources.modules);
       if (error instanceof BeyondLimits) throw new UnsupportedError(error.message, error.at);
       if (!(error instanceof TlaError) || error.refusal !== "assumption") throw error;
-      throw Object.assign(new AssumptionError(error.message), { at: error.at });
+      const isFalseAssumption = error instanceof FalseAssumption;
+      throw Object.assign(new AssumptionError(error.message), { at: error.at, isFalseAssumption });
     }
   };
   return new Spec(

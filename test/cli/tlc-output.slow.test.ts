@@ -82,6 +82,7 @@ fullTest.each([
   ["P == <>(x = 1)", "INIT Init NEXT Next PROPERTY P", 13, "\nState 2: Stuttering\n"],
   [raw`N == Next /\ Assert(x = 0, "no")`, "INIT Init NEXT N", 14, 'the second argument was:\n"no"\n'],
   ["P == FALSE", "POSTCONDITION P", 10, "Error: Postcondition P at line 7"],
+  ["P == <<>>[1]", "POSTCONDITION P", 10, "Error: Evaluating postcondition P at line 7"],
 ])("%s with %j gives code %i and TLC's error", expectError);
 
 test("the command of VS Code gets modules, steps, coverage and an end", () => {

@@ -24,15 +24,15 @@ export function concluded(engine: Engine, options: SearchOptions, searched: Outc
     // As in TLC, a postcondition is also evaluated after a violation. Its side effects happen; its result is ignored.
     const isDue =
       (stop === (options.walks ? STOP.sample : STOP.none) || isViolated) && outcomes.failure === undefined;
-    const message = isDue ? model.frontEnd.run.conclude(property, counts) : null;
-    const verdict = !isDue || isViolated ? "undecided" : message === null ? "holds" : "violated";
+    const failed = isDue ? model.frontEnd.run.conclude(property, counts) : null;
+    const verdict = !isDue || isViolated ? "undecided" : failed === null ? "holds" : "violated";
     outcomes = {
       ...outcomes,
       properties: outcomes.properties.map((one) =>
         one.name === name && one.verdict !== "violated" ? { name, kind: "invariant", role, verdict } : one,
       ),
       ...(verdict === "violated" && {
-        failure: { kind: "condition", message: message!, action: null, location },
+        failure: { kind: "condition", ...failed!, action: null, location },
       }),
     };
   }

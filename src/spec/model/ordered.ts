@@ -32,8 +32,8 @@ export interface OfRun {
    */
   readonly level: (Use & { readonly at: number }) | null;
   search(options: OrderedOptions): OrderedResult;
-  /** Evaluates a POSTCONDITION, or tests that a _POSSIBLE was satisfied. Returns the failure message, or null. */
-  conclude(property: PropertyDefinition, counts: Counts): string | null;
+  /** Evaluates a POSTCONDITION, or tests that a _POSSIBLE was satisfied. Returns null if it holds. */
+  conclude(property: PropertyDefinition, counts: Counts): FailedCondition | null;
   /** Returns the value of the ALIAS for each state of a trace; an empty list if there is no ALIAS. */
   aliases(states: readonly (readonly unknown[])[]): readonly ShownState[];
 }
@@ -108,4 +108,10 @@ export interface OrderedFinding {
     readonly state: ShownState;
     readonly alias?: ShownState;
   }[];
+}
+
+interface FailedCondition {
+  readonly message: string;
+  /** Set if a POSTCONDITION has the value FALSE; absent if it cannot be evaluated. */
+  readonly isFalsePostcondition?: true;
 }

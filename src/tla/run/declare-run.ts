@@ -53,16 +53,18 @@ export function declareRun(tla: TlaModel): OfRun {
     },
     conclude({ name, role }, counts) {
       if (role === "possible")
-        return timesMet(program, name) > 0 ? null : `_POSSIBLE ${name} is never true in any state or step`;
+        return timesMet(program, name) > 0
+          ? null
+          : { message: `_POSSIBLE ${name} is never true in any state or step` };
       const holds = program.compiler.predicate(program.postconditions.find((one) => one.name === name)!.term);
       run.now = Date.now();
       try {
         return run.during({ ...LIVE, counts }, () => holds(NO_STATE, []))
           ? null
-          : `POSTCONDITION ${name} is false`;
+          : { message: `POSTCONDITION ${name} is false`, isFalsePostcondition: true };
       } catch (error) {
         const { message, location } = thrown(error);
-        return `POSTCONDITION ${name} cannot be evaluated at line ${location?.line}: ${message}`;
+        return { message: `POSTCONDITION ${name} cannot be evaluated at line ${location?.line}: ${message}` };
       }
     },
     aliases: (states) =>

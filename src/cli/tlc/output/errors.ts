@@ -84,14 +84,21 @@ export function failureMessages({ failure, properties }: SearchResult): Message[
   const failed = properties.find(({ role, verdict }) => role === "postcondition" && verdict === "violated");
   if (failed === undefined || location === null) return [own];
   const which = `${failed.name} at ${rangeText(location)}`;
-  const isFalse = message.endsWith(`POSTCONDITION ${failed.name} is false`);
   // TLC has codes for these two messages, but VS Code's extension does not know them.
-  const text = isFalse ? `Postcondition ${which} is false.` : `Evaluating postcondition ${which} failed.`;
+  const text = failure.isFalsePostcondition
+    ? `Postcondition ${which} is false.`
+    : `Evaluating postcondition ${which} failed.`;
   return [own, error(CODE.general, text)];
 }
 
 /** Describes an error that ended the run without a result. */
-export function refusalMessages({ code, message, place, isOfConfig }: ErrorData): Message[] {
+export function refusalMessages({
+  code,
+  message,
+  place,
+  isOfConfig,
+  isFalseAssumption,
+}: ErrorData): Message[] {
   if (isOfConfig && place?.file.endsWith(".cfg"))
     return [
       error(CODE.general, `TLC found an error in the configuration file at line ${place.line}`, message),
@@ -101,7 +108,7 @@ export function refusalMessages({ code, message, place, isOfConfig }: ErrorData)
   if (code === EXIT.assertion)
     return [error(CODE.assertion, ASSERTION_FAILED, message), ...positionOf(place)];
   if (code !== EXIT.assumption || place === null) return [error(CODE.general, message), ...positionOf(place)];
-  return /: the assumption (\S+ )?is false$/.test(message)
+  return isFalseAssumption
     ? [error(CODE.assumptionFalse, `Assumption ${rangeText(place)} is false.`)]
     : [error(CODE.assumptionThrew, `Evaluating assumption ${rangeText(place)} failed.`, message)];
 }
