@@ -68,7 +68,7 @@ function expectError(definitions: string, config: string, code: number, text: st
 }
 
 test.each([
-  ["P == [][<<1>>[x'] = 1]_x", "PROPERTY P", 75, "Error: Evaluating action property P failed.\n"],
+  ["P == [][<<1>>[x'] = 1]_x", "PROPERTY P", 76, "Error: Evaluating action property P failed.\n"],
   ["ASSUME FALSE", "", 10, " of module M is false.\n"],
 ])("%s with %j gives code %i and TLC's error", expectError);
 
@@ -79,6 +79,8 @@ fullTest.each([
   ["P == x = 1", "INVARIANT P", 12, "Error: Invariant P is violated by the initial state:\n/\\ x = 0\n"],
   ["P == x = 1", "PROPERTY P", 13, "Error: Property P is violated by the initial state:\n/\\ x = 0\n"],
   ["P == <<TRUE>>[x + 1]", "INVARIANT P", 76, "Error: Evaluating invariant P failed.\n"],
+  ["P == x = 1", "INVARIANT P", 12, "\nError: Invariant P is violated by the initial state.\n"],
+  ["P == <<TRUE>>[x + 1]", "INVARIANT P", 76, "\nError: P: "],
   ["P == <>(x = 1)", "INIT Init NEXT Next PROPERTY P", 13, "\nState 2: Stuttering\n"],
   [raw`N == Next /\ Assert(x = 0, "no")`, "INIT Init NEXT N", 14, 'the second argument was:\n"no"\n'],
   ["P == FALSE", "POSTCONDITION P", 10, "Error: Postcondition P at line 7"],

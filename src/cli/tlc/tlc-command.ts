@@ -20,7 +20,6 @@ import { attempt } from "../files.ts";
 import { formatOf } from "../raw-options.ts";
 import { print } from "../terminal.ts";
 import { numberOf, type TlcRun, translate, wrongFlag } from "./flags.ts";
-import { failedPropertyKind } from "./output/errors.ts";
 import type { OutputStyle } from "./output/message.ts";
 import { TlcOutput } from "./output/tlc-output.ts";
 
@@ -43,9 +42,9 @@ export async function tlcCommand(line: readonly string[]): Promise<number> {
     const writeTraces = traceWriter(run);
     const checked = await check(line, run, given, output);
     const code = given.values.has("expect") ? checked.report.exitCode : exitCodeOf(checked, run);
-    await printText(() => output.afterReport(checked, code));
+    // Writing can fail, so it must precede the line of success.
     writeTraces(checked);
-    await printText(() => output.lastLine(code));
+    await printText(() => output.afterReport(checked, code) + output.lastLine(code));
     return code;
   } catch (error) {
     const refusal = errorData(error);
@@ -154,16 +153,12 @@ function walksOf(run: TlcRun, seed: number): Walks {
   return { count: Number(setting?.slice("num=".length) ?? Number.POSITIVE_INFINITY), depth, seed };
 }
 
-/** Converts dscheck's exit code to TLC's. They differ for some evaluation errors, and for some stopped runs. */
+/** Converts dscheck's exit code to TLC's. They differ for an error in an initial state, and for some stopped runs. */
 function exitCodeOf(
-  { run, report: { exitCode }, result: { stopped, properties, violations, states } }: FinishedRun,
+  { report: { exitCode }, result: { stopped, properties, violations, states } }: FinishedRun,
   { given }: TlcRun,
 ): number {
-  const [first] = violations;
-  if (exitCode === EXIT.propertyThrew && first !== undefined)
-    return first.trace.length === 1 || failedPropertyKind(first, run) === "step"
-      ? EXIT.actionThrew
-      : exitCode;
+  if (exitCode === EXIT.propertyThrew && violations[0]?.trace.length === 1) return EXIT.actionThrew;
   // At its time limit, TLC still checks temporal properties and the POSTCONDITION, but dscheck does not.
   // So a run that reaches the time limit exits with 0 only if it has no such property to check. Without a state,
   // the run has checked nothing, and may not even have loaded its properties.

@@ -4,7 +4,7 @@ import type { FinishedRun } from "../../../check/run/in-this-process.ts";
 import { inNotation } from "../../../report/notation.ts";
 import { isComplete } from "../../../report/run-info.ts";
 import type { SearchResult } from "../../../search/result.ts";
-import { failureMessages, violationHeadings, violationMessages } from "./errors.ts";
+import { failureMessages, ownWording, violationHeadings, violationMessages } from "./errors.ts";
 import { CODE, error, info, type Message, type OutputStyle, timestamp } from "./message.ts";
 import { progressMessage } from "./progress.ts";
 import { actionLabel } from "./trace.ts";
@@ -23,6 +23,8 @@ function outcomeMessages({ run, result }: FinishedRun, exitCode: number, style: 
   const errors = [
     ...inNotation(run, () => result.violations.flatMap((one) => violationMessages(one, run, style))),
     ...(result.untraced ?? []).flatMap((one) => violationHeadings(one, style)),
+    // An editor would show a repeated error as two errors.
+    ...(style.isTool ? [] : result.violations.flatMap((one) => ownWording(one, run))),
     ...failureMessages(result),
   ];
   if (errors.length > 0) return errors;

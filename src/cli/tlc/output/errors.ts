@@ -21,6 +21,18 @@ export function violationMessages(violation: Violation, run: RunInfo, style: Out
   return [...headings, ...traceMessages(violation, style)];
 }
 
+/** Repeats a violation in dscheck's wording, if that differs from TLC's. Scripts for `dscheck tlc` search for it. */
+export function ownWording(violation: Violation, run: RunInfo): Message[] {
+  const { kind, property, message, trace, isInitial } = violation;
+  if (isInitial || (kind === "invariant" && trace.length === 1)) {
+    const subject = isInitial ? "Property" : "Invariant";
+    return [error(CODE.general, `${subject} ${property} is violated by the initial state.`)];
+  }
+  const failed = failedPropertyKind(violation, run);
+  const differs = kind === "assertion" || failed === "invariant" || failed === "step";
+  return differs ? [error(CODE.general, `${property}: ${message}`)] : [];
+}
+
 export function violationHeadings(violation: UntracedViolation, { isTool }: OutputStyle): Message[] {
   const { kind, property, steps, isInitial } = violation;
   if (kind === "deadlock") return [error(CODE.deadlock, "Deadlock reached.")];
@@ -38,10 +50,7 @@ export function violationHeadings(violation: UntracedViolation, { isTool }: Outp
 }
 
 /** Returns the kind of the property whose evaluation failed; undefined for any other violation. */
-export function failedPropertyKind(
-  { kind, property, question }: Violation,
-  run: RunInfo,
-): string | undefined {
+function failedPropertyKind({ kind, property, question }: Violation, run: RunInfo): string | undefined {
   if (kind !== "property-error" || question !== undefined) return undefined;
   return run.declared.properties.find(({ name }) => name === property)?.kind;
 }
