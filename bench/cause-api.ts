@@ -5,3 +5,8 @@ export { defineRefinement } from "../src/diff/refinement/map.ts";
 export { same } from "../src/engine/identity/same.ts";
 export { byzantineQuorum } from "../src/spec/byzantine.ts";
 export * from "../src/spec/index.ts";
+
+/** The bundle has every spec, but causes.js loads none that runs a real library. */
+export function driverHello(): never {
+  throw new Error("bench/causes.js cannot run the driver of a library");
+}

@@ -119,7 +119,8 @@ test("the tarball holds the command, the specs, the documents and package.json, 
     [...documents, "bin", "dist", "examples", "package.json", "specs"].sort(),
   );
   expect(packed.filter((file) => file.startsWith("bin/")).sort()).toEqual(["bin/dscheck.js", "bin/java"]);
-  expect(packed.filter((file) => file.startsWith("specs/") && !file.endsWith(".ts"))).toEqual([
+  expect(packed.filter((file) => file.startsWith("specs/") && !file.endsWith(".ts")).sort()).toEqual([
+    "specs/README.md",
     "specs/first/stale-write.yaml",
   ]);
 });

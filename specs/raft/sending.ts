@@ -3,7 +3,7 @@ import { appendEntries, type Rules } from "./protocol.ts";
 import { type AppendEntries, type Heartbeat, type Node, type ServerRecord, termAt } from "./server.ts";
 
 /** A message, and the leader's state after it has sent the message. */
-export interface Sending {
+interface Sending {
   readonly me: ServerRecord;
   readonly message: AppendEntries | Heartbeat;
 }

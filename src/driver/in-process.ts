@@ -4,7 +4,7 @@ import { outsideEvaluation } from "../engine/identity/comparisons.ts";
 import { FORMATS } from "../formats.ts";
 import { type FixedSource, withFixedClock } from "../guard/patches/clocks.ts";
 import { AssertionFailure, messageOf, orFailedAssertion, RuleError } from "../spec/errors.ts";
-import type { InProcessDriver } from "../spec/model/implementation.ts";
+import type { DrivenNode, DriverFunction } from "../spec/model/implementation.ts";
 import { DeferredWork } from "./deferred-work.ts";
 import { plainJson } from "./plain-json.ts";
 import { type Connection, commandName } from "./protocol.ts";
@@ -15,9 +15,9 @@ const ASSUMED: Readonly<Record<FixedSource, string>> = {
     "the values of Math.random() do not matter (the library got the same ones in each command of a node)",
 };
 
-export function connectInProcess(create: InProcessDriver<false>, nodes: number): Connection {
+export function connectInProcess(create: DriverFunction, nodes: number): Connection {
   let [node, sent, outputs] = [1, [] as unknown[], [] as unknown[]];
-  let library: ReturnType<InProcessDriver<false>>;
+  let library: DrivenNode;
   const work = new DeferredWork();
   /** What the current command's answer rests on. */
   const claims = new Set<string>();

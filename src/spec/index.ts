@@ -16,6 +16,7 @@ export {
 } from "./linearizable/objects.ts";
 export type { Clock } from "./model/clock.ts";
 export type {
+  DriverFunction,
   DriverHello,
   DriverOptions,
   Implementation,

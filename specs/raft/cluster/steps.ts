@@ -1,7 +1,7 @@
 /** Raft: the parts of steps that several actions share. cluster-interface.ts describes those that features use. */
 import { type State, value } from "dscheck";
 import { candidate, committable, isElected, leader, refusal, requestVotes } from "../protocol.ts";
-import { nextMessage, type Sending } from "../sending.ts";
+import { nextMessage } from "../sending.ts";
 import { type Message, type Node, type ServerRecord, withTerm } from "../server.ts";
 import type { Context } from "./context.ts";
 
@@ -83,7 +83,7 @@ export function fromLeader(
   return rules.isOutdated(me, message.term) ? refuse(c, s, me, message) : handle(rules.recognizing(me));
 }
 
-function nextFor({ options, rules }: Context, me: ServerRecord, i: Node, j: Node): Sending | null {
+function nextFor({ options, rules }: Context, me: ServerRecord, i: Node, j: Node) {
   const { entriesMax = 1, heartbeats = true } = options;
   const next = nextMessage(me, i, j, entriesMax, rules);
   return next?.message.type === "Heartbeat" && !heartbeats ? null : next;

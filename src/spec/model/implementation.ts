@@ -28,22 +28,22 @@ export interface FirstMembers {
   readonly learners: readonly number[];
 }
 
-/**
- * Creates one fresh node of a synchronous JavaScript library. Nodes are numbered from 1. An `InProcessDriver<false>` may
- * omit `digest`; several of its nodes then exist at once, so they must share no state.
- */
-export type InProcessDriver<HasDigest extends boolean = true> = HasDigest extends true
-  ? (host: Parameters<NodeMaker>[0]) => ReturnType<NodeMaker> & { readonly digest: () => string }
-  : NodeMaker;
+/** Creates one fresh node of a synchronous JavaScript library. Nodes are numbered from 1. */
+export type InProcessDriver = (host: DriverHost) => DrivenNode & { readonly digest: () => string };
 
-type NodeMaker = (host: {
+/** An InProcessDriver that may omit `digest`. Several of its nodes then exist at once, so they must share no state. */
+export type DriverFunction = (host: DriverHost) => DrivenNode;
+
+type DriverHost = {
   readonly node: number;
   readonly nodes: number;
   readonly voters?: readonly number[];
   readonly learners?: readonly number[];
   readonly send: (message: { readonly to: number; readonly type: string; [field: string]: unknown }) => void;
   readonly output: (output: object) => void;
-}) => {
+};
+
+export type DrivenNode = {
   readonly hello?: Partial<Omit<DriverHello, "inputs">>;
   readonly inputs: Readonly<Record<string, (argument: never) => unknown>>;
   readonly deliver: (message: never, from: number) => unknown;
@@ -61,7 +61,7 @@ export interface NodeStep<Node extends Id, View, Output> {
 
 export interface DriverOptions {
   /** A shell command, or a driver that runs inside dscheck. */
-  readonly driver: string | InProcessDriver<false>;
+  readonly driver: string | DriverFunction;
   /** Where the command runs: in the spec's directory (default), or in the current one. */
   readonly directory?: "spec" | "current";
   /** How long dscheck waits for one answer of a driver process; 30 unless given. */
