@@ -2,12 +2,6 @@
 import { appendEntries, type Rules } from "./protocol.ts";
 import { type AppendEntries, type Heartbeat, type Node, type ServerRecord, termAt } from "./server.ts";
 
-/** A message, and the leader's state after it has sent the message. */
-interface Sending {
-  readonly me: ServerRecord;
-  readonly message: AppendEntries | Heartbeat;
-}
-
 /** Returns leader i's next message to server j and its state after the send, or null if it has nothing new for j. */
 export function nextMessage(
   me: ServerRecord,
@@ -15,7 +9,7 @@ export function nextMessage(
   j: Node,
   entriesMax: number,
   rules: Rules,
-): Sending | null {
+): { readonly me: ServerRecord; readonly message: AppendEntries | Heartbeat } | null {
   const next = me.nextIndex.get(j)!;
   const isUnsure = me.matchIndex.get(j)! < next - 1;
   if (rules.maySend(me, j) && (next <= me.log.size || isUnsure)) {

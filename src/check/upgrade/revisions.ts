@@ -58,7 +58,7 @@ export const REVISIONS: readonly Revision[] = [
   { file: "raft/properties.ts", before: "8cbeb8b164ade812", after: "e74b30219859f34b" },
   { file: "raft/protocol.ts", before: "fb3d85c9445206ab", after: "7895979a0860ddba" },
   { file: "raft/reductions.ts", before: "e173e97055cca929", after: "4d85b58ee834b4df" },
-  { file: "raft/sending.ts", before: null, after: "c7ee712adac0e474" },
+  { file: "raft/sending.ts", before: null, after: "39ed4c8d4fe3c828" },
   { file: "raft/server.ts", before: "28cca9ae6bf7d94b", after: "b6028c8f14bcff96" },
   { file: "raft/starts.ts", before: "045688825524ba0b", after: "f4915eb676d45ecc" },
   { file: "variant/parameters.ts", before: null, after: "befea550d449f2c3" },
