@@ -11,7 +11,8 @@ export const ROWS = [
   {
     name: "raft-rs-128",
     driver: driver("v0.4.3"),
-    words,
+    // This version also answers stale reads.
+    words: ["--set", "without=remove,read,NextAboveMatch"],
     // A follower that has lost an acknowledged entry panics at the next heartbeat, or never gets the entry again.
     fails: ["CommittedOnMajority", "LeaderCompleteness", "NoCrash", "Progress"],
   },
