@@ -154,16 +154,20 @@ describe("the command", () => {
     expect(command("none", "", "--no-audit").text).toMatch(/^(?!.*vacuous).*15 properties hold/);
   });
 
-  test("saves a walk as a scenario that says which message of a link arrives", () => {
-    const scenario = join(scratch.directory, "reordered.yaml");
-    const words = ["--simulate", "--seed", "1", "--report", `scenario=${scenario}`];
-    expect(command("lowers-match", "progress=0 crashAfter=0", ...words).text).toMatch(
-      /--repeat w.*MatchGrows/,
-    );
-    const replay = (...more: string[]) => dscheck(["replay", scenario, ...more], FIXTURES);
-    expect(replay()).toMatchObject({ code: 0, stderr: "" });
-    expect(replay("--set", "driver=node full-raft-driver.mjs none").code).toBe(1);
-  }, 180_000);
+  fullTest(
+    "saves a walk as a scenario that says which message of a link arrives",
+    () => {
+      const scenario = join(scratch.directory, "reordered.yaml");
+      const words = ["--simulate", "--seed", "1", "--report", `scenario=${scenario}`];
+      expect(command("lowers-match", "progress=0 crashAfter=0", ...words).text).toMatch(
+        /--repeat w.*MatchGrows/,
+      );
+      const replay = (...more: string[]) => dscheck(["replay", scenario, ...more], FIXTURES);
+      expect(replay()).toMatchObject({ code: 0, stderr: "" });
+      expect(replay("--set", "driver=node full-raft-driver.mjs none").code).toBe(1);
+    },
+    180_000,
+  );
 
   fullTest("does not blame the library for the term of a corrupted disk", () => {
     const words = ["--property", "TermGrows", "--no-audit"];
