@@ -167,7 +167,8 @@ async function main(directory) {
     if (!new RegExp(given.only).test(`${subject.set} ${subject.name}`)) continue;
     const violation = subject.seconds > SECONDS_MAX ? null : violationOf(subject, given.cache);
     const score = violation === null ? `takes over ${SECONDS_MAX} s` : await scoreOf(subject, violation);
-    if (violation !== null) {
+    // A search for a lasso switches `m.ignore` off, so this script cannot replay its trace.
+    if (violation !== null && violation.kind !== "temporal") {
       const named = await namedDifference(subject, violation);
       compared.push({
         name: subject.name,
