@@ -1,4 +1,4 @@
-// What dscheck sees of the node. The Raft core has no getters, so reflection reads its private fields.
+// Builds the view of the node. The Raft core has no getters, so reflection reads its private fields.
 
 package main
 

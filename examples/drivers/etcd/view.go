@@ -1,6 +1,6 @@
 //go:build !v31
 
-// What dscheck sees of the node and its messages.
+// Builds the view of the node and its messages.
 
 package main
 

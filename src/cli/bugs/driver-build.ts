@@ -44,7 +44,7 @@ export interface BuiltDriver {
 export interface BuildOptions {
   /** Where builds are kept, unless DSCHECK_DRIVER_CACHE is set. Without either, the build ends with this process. */
   readonly cache?: string;
-  /** What needs the toolchain, for an error message. */
+  /** The command or driver that needs the toolchain, for an error message. */
   readonly subject?: string;
 }
 

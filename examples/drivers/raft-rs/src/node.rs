@@ -40,7 +40,7 @@ pub struct Node {
     pub reads: Vec<ReadState>,
     /// The writes and syncs until a crash. At 0 the library runs on, but its work is discarded.
     pub writes_left: Option<u64>,
-    /// The peers that were sent a snapshot, until the library is told so.
+    /// The peers that were sent a snapshot, until the driver reports that to the library.
     snapshot_receivers: Vec<u64>,
     effects: Effects,
 }

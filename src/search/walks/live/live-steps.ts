@@ -30,7 +30,7 @@ export interface LiveOffer extends Offer {
 }
 
 export interface LiveStep extends Step<LiveState> {
-  /** What step properties see of the step, if any of them sees its action. */
+  /** The action and its arguments, if a step property sees that action. */
   readonly label?: SeenStep | null;
 }
 
