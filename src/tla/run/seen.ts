@@ -1,10 +1,12 @@
 /** The states that the ordered search has found. Equal values of variables are stored once. */
+import { cached } from "../../util/maps.ts";
 import { Frame } from "../compile/frame.ts";
 import type { Program } from "../program.ts";
 import { factsOf } from "../terms/level.ts";
 import { storedCodeOf } from "../values/code.ts";
-import { Mapping, type Value } from "../values/value.ts";
+import { Mapping, tupleOf, type Value } from "../values/value.ts";
 import type { Move } from "./moves.ts";
+import { Orbits } from "./orbits.ts";
 
 export interface Node {
   readonly values: readonly Value[];
@@ -30,9 +32,8 @@ export class Seen {
   readonly #nodes = new Map<string, Node>();
   readonly #numbers = new Map<string, number>();
   readonly #values: Value[] = [];
-  /** Maps the id of a value to the ids of its images under each permutation of the symmetry. */
-  readonly #renamed: (readonly number[])[] = [];
-  readonly #renamings: readonly ((value: Value) => Value)[];
+  /** Replaces `#nodes` under SYMMETRY. */
+  readonly #orbits: Orbits<Node> | null;
   readonly #viewOf: (node: Node) => readonly Value[];
 
   constructor(
@@ -40,7 +41,7 @@ export class Seen {
     usesView: boolean,
     isSymmetric: boolean,
   ) {
-    this.#renamings = isSymmetric ? symmetry!.renamings() : [(value) => value];
+    this.#orbits = isSymmetric ? new Orbits(symmetry!) : null;
     // A VIEW that reads TLCGet("level") or a register can distinguish states whose variables are equal. So such a VIEW
     // is part of a state's key even if `usesView` is off.
     const compiled = view && (usesView || factsOf(view.term).hasEffect) ? compiler.value(view.term) : null;
@@ -52,19 +53,21 @@ export class Seen {
 
   /** Stores a state if it is new. Returns the stored representative. */
   add(node: Node): { readonly stored: Node; readonly isNew: boolean } {
-    const parts = this.#viewOf(node).map((value) => {
-      const number = this.#numberOf(value);
-      this.#renamed[number] ??= this.#renamings.map((rename) => this.#numberOf(rename(value)));
-      return this.#renamed[number];
-    });
-    const key = this.#renamings
-      .map((_, at) => parts.map((all) => all[at]).join())
-      .reduce((a, b) => (a < b ? a : b));
-    const known = this.#nodes.get(key);
-    if (known !== undefined) return { stored: known, isNew: false };
-    const stored = { ...node, values: node.values.map((value) => this.#values[this.#numberOf(value)]) };
-    this.#nodes.set(key, stored);
-    return { stored, isNew: true };
+    const view = this.#viewOf(node);
+    let isNew = false;
+    const store = (): Node => {
+      isNew = true;
+      return { ...node, values: this.#interned(node.values) };
+    };
+    const stored =
+      this.#orbits === null
+        ? cached(this.#nodes, view.map((value) => this.#numberOf(value)).join(), store)
+        : this.#orbits.itemOf(tupleOf(view), () => [tupleOf(this.#interned(view)), store()]);
+    return { stored, isNew };
+  }
+
+  #interned(values: readonly Value[]): Value[] {
+    return values.map((value) => this.#values[this.#numberOf(value)]);
   }
 
   #numberOf(value: Value): number {

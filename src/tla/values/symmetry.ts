@@ -2,7 +2,6 @@
 import { misconfigured, type Place } from "../errors.ts";
 import { entriesOf, fromEntries } from "./functions.ts";
 import { areSame, compare, same, setOf } from "./order.ts";
-import { ordersOf } from "./spaces.ts";
 import { brief, textOf } from "./text.ts";
 import { Atom, FiniteSet, hasSymmetric, isModelValue, keysOf, Mapping, type Value } from "./value.ts";
 
@@ -49,19 +48,6 @@ export class Symmetry {
     return hasSymmetric(value) ? this.#swaps.map((swap) => renamed(value, swap)) : [];
   }
 
-  renamings(): ((value: Value) => Value)[] {
-    const all = this.orbits.reduce<(readonly [Atom, Atom])[][]>(
-      (some, orbit) =>
-        ordersOf(orbit).flatMap((order) =>
-          some.map((pairs) => [...pairs, ...orbit.map((atom, at) => [atom, order[at] as Atom] as const)]),
-        ),
-      [[]],
-    );
-    return all
-      .map((pairs) => new Map(pairs))
-      .map((by) => (value) => (hasSymmetric(value) ? renamed(value, by) : value));
-  }
-
   /** Whether permuting the symmetric model values in any of `values` always gives another one of `values`. */
   preservesAll(values: readonly Value[]): boolean {
     const texts = new Set(values.map(textOf));
@@ -71,6 +57,20 @@ export class Symmetry {
   preserves(value: Value): boolean {
     return this.neighbours(value).every((other) => same(other, value));
   }
+}
+
+/** Whether the permutation `by` turns `value` into `image`. Most functions are compared without being rebuilt. */
+export function isImage(value: Value, by: Permutation, image: Value): boolean {
+  if (!(value instanceof Mapping)) return same(hasSymmetric(value) ? renamed(value, by) : value, image);
+  if (!(image instanceof Mapping) || value.values.length !== image.values.length) return false;
+  const { keys, values } = value;
+  if (keys === null || !keys.some(hasSymmetric))
+    return areSame(keys, image.keys) && values.every((item, at) => isImage(item, by, image.values[at]));
+  if (!keys.every(isModelValue)) return same(renamed(value, by), image);
+  return keys.every((key, at) => {
+    const target = image.keys?.indexOf(by.get(key) ?? key) ?? -1;
+    return target >= 0 && isImage(values[at], by, image.values[target]);
+  });
 }
 
 function renamed(value: Value, by: Permutation): Value {
