@@ -181,6 +181,38 @@ test("a register that only the postcondition reads keeps SYMMETRY, unless a quan
   expect(summary(raw`\A p \in Peer : TLCSet(1, flag[p])`)).toEqual([10, 3]);
 });
 
+test.each([
+  ['PrintT(TLCGet("all"))', 2],
+  [raw`LET n == TLCGet(1) IN n > 0 => \A i \in 1..2 : Print(n, TRUE) /\ PrintT(i)`, 2],
+  ["TLCGet(1) < 3", 3],
+  ["Print(1, TLCGet(1) < 3)", 3],
+  ["IF TLCGet(1) < 3 THEN PrintT(1) ELSE FALSE", 3],
+  ['PrintT(TLCSet("exit", TLCGet(1) = 2))', 3],
+  ['PrintT(Assert(TLCGet(1) < 3, "many"))', 3],
+])("a _PERIODIC that reads a register keeps SYMMETRY if it only reports: %s", (report, distinct) => {
+  const definitions = `Next == Raise Count == TLCSet(1, TLCGet(1) + 1) Report == ${report}`;
+  expect(checked(flagging(definitions, "CONSTRAINT Count _PERIODIC Report")).states.distinct).toBe(distinct);
+});
+
+const EDGES = raw`x = {} Next == \E p, q \in P : p # q /\ x' = x \cup `;
+
+// The first four counts are the known numbers of unlabelled structures. Colours cannot tell regular graphs apart.
+test.each([
+  ["graphs", "a, b, c, d, e, f", `${EDGES}{{p, q}}`, 156],
+  ["directed graphs", "a, b, c, d", `${EDGES}{<<p, q>>}`, 218],
+  ["functions", "a, b, c, d, e", raw`x \in [P -> P] Next == x' = x`, 47],
+  ["relations", "a, b, c", raw`x \in [P \X P -> BOOLEAN] Next == x' = x`, 104],
+  ["two sets", "a, b", raw`x \in SUBSET (P \cup Q) Next == x' = x`, 9],
+  ["partial functions", "a, b, c", raw`(\E S \in SUBSET P : x \in [S -> Q]) Next == x' = x`, 6],
+])("the ordered search stores one state for each orbit: %s", (_, members, behaviour, orbitCount) => {
+  const { states } = checked({
+    text: raw`, TLC CONSTANTS P, Q VARIABLE x
+Alike == Permutations(P) \cup Permutations(Q) Report == TRUE Init == ${behaviour}`,
+    config: `CONSTANTS P = {${members}} Q = {u, v} SYMMETRY Alike _PERIODIC Report`,
+  });
+  expect(states.distinct).toBe(orbitCount);
+});
+
 test("a postcondition is not decided by a search that stops at a limit", () => {
   for (const name of ["a false postcondition", "a step that is not possible"]) {
     const { code, properties } = checked(RUNS[name]!, { depthMax: 2 });

@@ -10,16 +10,15 @@ import { type Frame, NO_STATE } from "../compile/frame.ts";
 import { BeyondLimits, FalseAssertion, NoValue } from "../errors.ts";
 import { valuesIn } from "../model/sample.ts";
 import type { TlaModel } from "../model/tla-model.ts";
-import { type Named, type Program, searchedIn } from "../program.ts";
+import { type Named, searchedIn } from "../program.ts";
 import { type SafetyKind, safetyTest } from "../temporal/safety.ts";
 import { useOf } from "../terms/effects.ts";
 import { LEVEL, levelOf } from "../terms/level.ts";
-import { termsIn } from "../terms/term.ts";
 import { chooser } from "../values/chance.ts";
 import { type Move, movesOf } from "./moves.ts";
-import { SET_REGISTER } from "./operators.ts";
 import { OrderedGraph } from "./ordered-graph.ts";
 import { noteMet } from "./possible.ts";
+import { registerOrderIn } from "./register-order.ts";
 import { LIVE } from "./run.ts";
 import { frameOf, type Node, pathTo, Seen } from "./seen.ts";
 import { StateDump } from "./state-dump.ts";
@@ -49,18 +48,6 @@ export function searchInOrder(tla: TlaModel, options: OrderedOptions): OrderedRe
   const reduced =
     isSymmetric && mayTry && !register ? collectingOrderSites(sites, () => searched(true)) : null;
   return reduced ?? { ...searched(false)!, asymmetry: register ?? [...sites][0] ?? null };
-}
-
-/**
- * Returns a use of registers that rules out SYMMETRY, because writes follow the order of the model values. Registers may
- * only collect statistics: no write is in a loop, and the search reads a register only to compute a write.
- */
-function registerOrderIn(program: Program): OrderSite | null {
-  const formulas = [...searchedIn(program), ...program.possible, program.periodic];
-  const terms = termsIn(...formulas.flatMap((one) => (one === null ? [] : "term" in one ? one.term : one)));
-  const loops = terms.filter(({ kind }) => kind === "binder" || kind === "lambda");
-  const use = useOf(loops, ["set"]) ?? useOf(formulas, ["get"], true, SET_REGISTER);
-  return use && program.run.writesRegisters ? { construct: use.name, place: use.location } : null;
 }
 
 class OrderedSearch {
