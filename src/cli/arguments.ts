@@ -91,7 +91,8 @@ export const OPTIONS: Readonly<Record<string, Flag>> = {
     help: "also write the state graph for Graphviz (at most 2,000 states; symmetry is not used)",
   },
   verbose: {
-    of: ["check", "resume", "spark", "reproduce"],
+    of: ["check", "resume", "spark", "reproduce", "bugs"],
+    helpOf: { bugs: "print whole symptoms, with the failing property or the cause and repair" },
     help: "print the full report: all parameters, properties and statistics, and every change in a trace",
   },
   coverage: {
@@ -165,6 +166,7 @@ export interface Arguments {
 
 /** Parses and validates a command line. Throws a UserError if it is wrong. */
 export function parseArguments(words: readonly string[]): Arguments {
+  if (words[0] === "help") return parseArguments([...words.slice(1), "--help"]);
   const names = Object.keys(OPTIONS);
   refuseSingleDash(words);
   const parsed: Record<string, unknown> & { readonly _: readonly unknown[] } = Parser([...words], {
@@ -219,7 +221,7 @@ function commandOf(
   const command = COMMANDS.find((known) => known === positional[0]);
   if (command !== undefined) return { command, named: true, rest: positional.slice(1) };
   const [first] = positional;
-  if (first === "help") throw wrongOption('unknown command "help"; run dscheck --help');
+  if (first === "help") throw wrongOption("help must be the first argument: dscheck help COMMAND");
   // Reject an argument that looks like a misspelt command and not like a file name.
   if (first !== undefined && /^[a-z-]+$/i.test(first) && packagedSpec(first) === null) {
     const hint = didYouMean(first, COMMANDS);
@@ -261,7 +263,7 @@ function textsOf(name: string, given: unknown, command: Command): string[] | nul
   if (option === undefined) {
     // A single letter is too short for a useful suggestion.
     const nearest = name.length === 1 ? null : nearestName(name, Object.keys(OPTIONS));
-    const hint = nearest === null ? "see dscheck --help" : `did you mean --${nearest}?`;
+    const hint = nearest === null ? `see dscheck help ${command}` : `did you mean --${nearest}?`;
     throw wrongOption(`unknown option ${label}; ${hint}`);
   }
   if (!option.of.includes(command))

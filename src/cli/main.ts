@@ -34,8 +34,8 @@ async function run(words: readonly string[]): Promise<number> {
     return (await import("./tlc/tlc-command.ts")).tlcCommand(words.slice(1));
   const given = parseArguments(isTlc ? ["tlc", "--help"] : words);
   if (given.flags.has("help")) {
-    const { helpText } = await import("./help.ts");
-    await print(helpText(given.named ? given.command : null));
+    const { helpText } = await import("./help/help.ts");
+    await print(helpText(given.named || given.specs.length > 0 ? given.command : null));
     return EXIT.ok;
   }
   if (given.flags.has("version")) {

@@ -66,6 +66,12 @@ describe("dscheck bugs", () => {
     expect(stdout).not.toContain("rd-13018");
   });
 
+  test("prints one line for each bug, and the details with --verbose", () => {
+    const lines = dscheck(["bugs"]).stdout.split("Published bugs\n")[1]!.split("\n\n")[0]!.split("\n");
+    expect(lines.map((line) => line.split(" ")[0])).toEqual(bugs.map(({ id }) => id));
+    expect(dscheck(["bugs", "--verbose"]).stdout).toContain("DiskIsMemory, 16 steps");
+  });
+
   test("says that there is none, and is no success then", () => {
     const { code, stdout } = dscheck(["bugs", "quantum"]);
     expect(code).toBe(1);

@@ -34,19 +34,19 @@ describe("the command line", () => {
         ["suite", TEN],
         `no packaged spec matches ${TEN}; change the filter, or add --all to include the large models`,
       ],
-      ["a request for help that is no option", ["help"], 'unknown command "help"; run dscheck --help'],
+      ["help on an unknown command", ["help", "chek"], "unknown command chek; did you mean check?"],
       ["a misspelt command", ["descripe", TEN], "unknown command descripe; did you mean describe?"],
       [
         "a misspelt option",
         [TEN, "--max-state", "5"],
         "unknown option --max-state; did you mean --max-states?",
       ],
-      ["an unknown option", [TEN, "--frobnicate"], "unknown option --frobnicate; see dscheck --help"],
-      ["an unknown short option", [TEN, "-x"], "unknown option -x; see dscheck --help"],
+      ["an unknown option", [TEN, "--frobnicate"], "unknown option --frobnicate; see dscheck help check"],
+      ["an unknown short option", [TEN, "-x"], "unknown option -x; see dscheck help check"],
       [
         "a prototype's name as an option",
         [TEN, "--constructor", "1"],
-        "unknown option --constructor; see dscheck --help",
+        "unknown option --constructor; see dscheck help check",
       ],
       [
         "an option of another command",

@@ -208,7 +208,7 @@ export const OPTION_TABLE = {
   audit: {
     of: ["check"],
     value: "full|sample",
-    help: "how thoroughly to test that the spec's functions are pure and symmetric: 'full' tests every call under all permutations of the ids, 'sample' tests only some calls",
+    help: "how thoroughly to test that the spec's functions are pure and symmetric: 'full' tests every call under permutations of the ids, 'sample' tests only some calls",
     off: { of: ["check"], help: "do not check that the spec is pure and symmetric" },
     inConfig: true,
   },

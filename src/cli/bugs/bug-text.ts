@@ -1,5 +1,5 @@
 /** Formats published bugs and patterns: the tables of `dscheck bugs`, and the text of `dscheck reproduce`. */
-import { columns, hang, plural } from "../../report/layout.ts";
+import { columns, hang, plural, truncated } from "../../report/layout.ts";
 import type { Paint } from "../../report/text/style.ts";
 import type { Pattern } from "./patterns.ts";
 import { type BugRun, mainRuns, type PublishedBug } from "./registry.ts";
@@ -12,6 +12,18 @@ function propertyOf({ expect, properties }: BugRun): string | null {
 
 /** Returns the time of the runs, and one second for starting dscheck. */
 const secondsOf = (runs: readonly BugRun[]): number => runs.reduce((sum, { seconds }) => sum + seconds, 1);
+
+/** Prints one line for each id, and shortens its text to fit. */
+export function indexTable(
+  rows: readonly (readonly [id: string, text: string])[],
+  paint: Paint,
+  width: number,
+): string {
+  const start = Math.max(...rows.map(([id]) => id.length)) + 2;
+  return rows
+    .map(([id, text]) => `${paint.strong(id.padEnd(start))}${truncated(text, width - start)}\n`)
+    .join("");
+}
 
 export function bugTable(bugs: readonly PublishedBug[], paint: Paint, width: number): string {
   const systemWidth = Math.max(...bugs.map(({ system }) => system.length));

@@ -1,9 +1,9 @@
 /** `dscheck bugs`: lists the patterns and published bugs that can be reproduced, optionally filtered by words. */
 
-import { EXIT } from "../../check/errors.ts";
+import { EXIT, wrongOption } from "../../check/errors.ts";
 import type { Arguments } from "../arguments.ts";
 import { documentText, paint, print, width } from "../terminal.ts";
-import { bugTable, patternTable } from "./bug-text.ts";
+import { bugTable, indexTable, patternTable } from "./bug-text.ts";
 import { type Pattern, readPatterns } from "./patterns.ts";
 import { matching, type PublishedBug, readBugs } from "./registry.ts";
 import { searchPatterns } from "./symptom-search.ts";
@@ -13,8 +13,32 @@ export async function bugsCommand(given: Arguments, json: boolean): Promise<numb
   const { all: patterns, most } = searchPatterns(await readPatterns(), given.specs);
   const isFound = bugs.length + patterns.length > 0;
   const nearest = isFound ? [] : most;
-  await print(json ? documentText({ bugs, patterns, nearest }) : listing(bugs, patterns, nearest));
+  const verbose = given.flags.has("verbose");
+  if (json && verbose) throw wrongOption("--verbose has no effect with --format json; remove one");
+  // A search by symptom has few results, and its user wants their causes and repairs.
+  const isDetailed = verbose || given.specs.length > 0;
+  if (json) await print(documentText({ bugs, patterns, nearest }));
+  else await print(isDetailed ? listing(bugs, patterns, nearest) : index(bugs, patterns));
   return isFound ? EXIT.ok : EXIT.different;
+}
+
+function index(bugs: readonly PublishedBug[], patterns: readonly Pattern[]): string {
+  return [
+    "Patterns of fault tolerance",
+    indexTable(
+      patterns.map(({ id, symptom }) => [id, symptom]),
+      paint(),
+      width(),
+    ),
+    "Published bugs",
+    indexTable(
+      bugs.map(({ id, system, symptom }) => [id, `${system}: ${symptom}`]),
+      paint(),
+      width(),
+    ),
+    "For details: npx dscheck bugs WORDS, or --verbose",
+    "To see a shortest trace and check the repair: npx dscheck reproduce ID\n",
+  ].join("\n");
 }
 
 function listing(

@@ -1,0 +1,40 @@
+/** The overview is short, and the help of the commands is complete. */
+import { expect, test } from "vitest";
+import { COMMANDS } from "../../src/check/options/option-table.ts";
+import { OPTIONS, parseArguments } from "../../src/cli/arguments.ts";
+import { EXAMPLES, FIRST_EXAMPLES } from "../../src/cli/help/examples.ts";
+import { COMMAND_GROUPS, OPTION_GROUPS } from "../../src/cli/help/groups.ts";
+import { helpText } from "../../src/cli/help/help.ts";
+import { dscheck } from "./binary.ts";
+
+test("the overview has at most 45 lines", () => {
+  expect(helpText(null).split("\n").length).toBeLessThanOrEqual(45);
+});
+
+test("each command and each option is in exactly one group", () => {
+  const commands = Object.values(COMMAND_GROUPS).flatMap((group) => group.map(([command]) => command));
+  expect(commands.sort()).toEqual(COMMANDS.toSorted());
+  expect(Object.values(OPTION_GROUPS).flat().sort()).toEqual(Object.keys(OPTIONS).sort());
+});
+
+test.each(COMMANDS)("the help of %s has examples and exit codes, in 80 columns", (command) => {
+  const text = helpText(command);
+  expect(text).toMatch(/\nExamples\n {2}dscheck .*\nExit codes\n {2}0 /s);
+  expect(text.split("\n").filter((line) => line.length > 80)).toEqual([]);
+});
+
+test("the parser accepts the examples", () => {
+  const others = EXAMPLES.filter(([command]) => command !== "tlc").map(([, words]) => words);
+  for (const words of [...FIRST_EXAMPLES.map(([first]) => first), ...others])
+    expect(() => parseArguments(words.split(" > ")[0]!.split(" ")), words).not.toThrow();
+});
+
+test.each([
+  ["help", null],
+  ["help ci", "ci"],
+  ["ci --help", "ci"],
+  ["help tlc", "tlc"],
+  ["specs/raft.ts --help", "check"],
+] as const)("dscheck %s", (words, command) => {
+  expect(dscheck(words.split(" "))).toMatchObject({ code: 0, stdout: helpText(command) });
+});
