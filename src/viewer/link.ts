@@ -3,6 +3,7 @@
 export interface LinkTarget {
   /** Position in the list of traces, from 0. */
   readonly trace: number;
+  /** The number of the step. The steps of `m.startAfter` have the numbers up to 0. */
   readonly step: number;
 }
 
@@ -21,7 +22,7 @@ export function targetOf(address: string): LinkTarget {
   const fields = new URLSearchParams(address.replace(/^#/, ""));
   const numberOf = (name: string, otherwise: number): number => {
     const text = fields.get(name) ?? "";
-    return /^\d{1,9}$/.test(text) ? Number(text) : otherwise;
+    return /^-?\d{1,9}$/.test(text) ? Number(text) : otherwise;
   };
   return { trace: Math.max(0, numberOf("v", 1) - 1), step: numberOf("s", Number.POSITIVE_INFINITY) };
 }

@@ -32,6 +32,8 @@ interface PackedTrace extends Omit<ShownTrace, "steps"> {
   /** The slots that steps write to. A slot is a variable, or one owner's part of a variable. */
   readonly slots: readonly Slot[];
   readonly steps: readonly PackedStep[];
+  /** The field `given` of the first step. */
+  readonly given?: PackedTrace;
 }
 
 /** Fields that are false or empty are omitted. */
@@ -44,6 +46,7 @@ interface PackedStep extends Partial<Record<(typeof MESSAGE_WORDS)[number], read
   /** The kind of fault, or true if the kind is unknown. */
   readonly fault?: NonNullable<TraceStep["faultKind"]> | true;
   readonly relevant?: true;
+  readonly discardsItself?: true;
   readonly choice?: TraceStep["choice"];
   readonly operations?: TraceStep["operations"];
   readonly enabled?: readonly number[];
@@ -142,12 +145,19 @@ function packTrace(
       ...(step.relevant ? { relevant: true } : {}),
       ...(step.choice === null ? {} : { choice: step.choice }),
       ...Object.fromEntries(moved.map((word) => [word, step[word].map(message)])),
+      ...(step.discardsItself && { discardsItself: true }),
       ...(step.operations && { operations: step.operations }),
       ...(step.enabled.length === 0 ? {} : { enabled: step.enabled.map((text) => texts.numberOf(text)) }),
       ...(set.length === 0 ? {} : { set }),
     };
   });
-  return { ...trace, slots: slots.items, steps };
+  const given = trace.steps[0]?.given;
+  return {
+    ...trace,
+    slots: slots.items,
+    steps,
+    ...(given && { given: packTrace({ title: "", steps: given, failure: null }, owned, numberOf, texts) }),
+  };
 }
 
 function partsOf(state: ItfState, owned: ReadonlySet<string>): (readonly [Slot, Itf])[] {
@@ -159,7 +169,7 @@ function partsOf(state: ItfState, owned: ReadonlySet<string>): (readonly [Slot, 
 }
 
 function unpackTrace(packed: PackedTrace, values: readonly Itf[], texts: readonly string[]): ShownTrace {
-  const { slots, ...trace } = packed;
+  const { slots, given, ...trace } = packed;
   const filled: Itf[] = [];
   let state: ItfState = {};
   const steps = trace.steps.map((step): TraceStep => {
@@ -193,11 +203,13 @@ function unpackTrace(packed: PackedTrace, values: readonly Itf[], texts: readonl
       discarded: (step.discarded ?? []).map(message),
       lost: (step.lost ?? []).map(message),
       doubled: (step.doubled ?? []).map(message),
+      ...(step.discardsItself && { discardsItself: true }),
       ...(step.operations && { operations: step.operations }),
       enabled: (step.enabled ?? []).map((text) => texts[text]),
       state,
     };
   });
+  if (given !== undefined) steps[0] = { ...steps[0], given: unpackTrace(given, values, texts).steps };
   return { ...trace, steps };
 }
 

@@ -84,7 +84,14 @@ function traceOf(violation: ReportedViolation): ShownTrace {
   const steps = trace.map(({ changed = {}, lists: _, ...step }) => {
     state = step.state ?? stateAfter(state, changed, known);
     const actionName = step.action?.replace(/\(.*$/s, "") ?? null;
-    return { ...BLANK_STEP, ...step, actionName, state } as TraceStep;
+    // A JSON report does not say why a message was discarded. A discard by a fault should stay prominent.
+    return {
+      ...BLANK_STEP,
+      ...step,
+      ...(step.fault && { discardsItself: true }),
+      actionName,
+      state,
+    } as TraceStep;
   });
   const ending = loopTo !== null && { loopTo, fair: fair ?? [], ...(dueAt === undefined ? {} : { dueAt }) };
   const { kind, property, instance, message, reads, location, story } = violation;

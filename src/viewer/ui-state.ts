@@ -41,22 +41,35 @@ export class UiState {
   readonly trace = computed<ShownTrace>(
     () => this.snapshot.value.traces[this.traceAt.value] ?? this.snapshot.value.traces[0],
   );
-  readonly steps = computed(() => this.trace.value.steps);
+  /** The number of steps of `m.startAfter` that precede the trace. */
+  readonly givenCount = computed(() => (this.trace.value.steps[0]?.given?.length ?? 1) - 1);
+  readonly #isUnfolded = signal(false);
+  /** The position of step 0 in `steps`. It is above 0 while the given steps are unfolded. */
+  readonly origin = computed(() => (this.#isUnfolded.value ? this.givenCount.value : 0));
+  readonly steps = computed(() => {
+    const { steps } = this.trace.value;
+    return this.origin.value === 0 ? steps : [...steps[0].given!, ...steps.slice(1)];
+  });
+  /** The number of the last step. */
+  readonly last = computed(() => this.trace.value.steps.length - 1);
   /** The position of the first step of a lasso's loop; null if no step repeats. */
   readonly loopStart = computed(() => {
     const ending = this.trace.value.failure?.ending;
-    return ending !== undefined && repeats(ending, this.steps.value.length - 1) ? ending.loopTo + 1 : null;
+    return ending !== undefined && repeats(ending, this.last.value)
+      ? this.origin.value + ending.loopTo + 1
+      : null;
   });
   /** The position of the selected step; -1 if the trace is empty. */
   readonly position = computed(() => Math.min(Math.max(0, this.#wanted.value), this.steps.value.length - 1));
-  readonly diagram = computed<Diagram>(() => diagramOf(this.trace.value, this.snapshot.value.subject));
+  readonly diagram = computed<Diagram>(() =>
+    diagramOf({ ...this.trace.value, steps: this.steps.value }, this.snapshot.value.subject),
+  );
   readonly lanes = computed(() =>
     this.diagram.value.lanes.filter(({ name }) => !this.hiddenLanes.value.has(name)),
   );
   /** Whether only the causes of the failure are shown. This is the default for a long trace. */
   readonly causeOnly = computed(
-    () =>
-      this.#causeChoice.value ?? (this.steps.value.length - 1 > LONG && this.diagram.value.chain.size > 0),
+    () => this.#causeChoice.value ?? (this.last.value > LONG && this.diagram.value.chain.size > 0),
   );
   readonly shown = computed(() =>
     shownSteps(this.steps.value, this.diagram.value, {
@@ -88,7 +101,7 @@ export class UiState {
     // The listener is also called at once, so the notation is set before any value is formatted.
     source.subscribe((now) => this.#showSnapshot(now));
     // Show the step that the URL names, even if the default filter would hide it.
-    if (Number.isFinite(start.step)) this.select(start.step);
+    if (Number.isFinite(start.step)) this.open(start);
   }
 
   #showSnapshot(now: Snapshot): void {
@@ -137,7 +150,14 @@ export class UiState {
     this.traceAt.value = at;
     this.hiddenLanes.value = new Set();
     this.#causeChoice.value = null;
+    this.#isUnfolded.value = false;
     this.#wanted.value = Number.POSITIVE_INFINITY;
+  }
+
+  /** Unfolds or folds the steps of `m.startAfter`, and selects the first row. */
+  toggleGiven(): void {
+    this.#isUnfolded.value = !this.#isUnfolded.value;
+    this.#wanted.value = 0;
   }
 
   toggleLane(name: string): void {
@@ -166,7 +186,8 @@ export class UiState {
 
   open(target: LinkTarget): void {
     this.traceAt.value = Math.min(target.trace, this.snapshot.value.traces.length - 1);
-    this.select(target.step);
+    if (target.step < 0) this.#isUnfolded.value = true;
+    this.select(this.origin.value + target.step);
   }
 }
 
@@ -174,7 +195,7 @@ export class UiState {
 export function followAddress(ui: UiState): void {
   let timer: ReturnType<typeof setTimeout> | undefined;
   effect(() => {
-    const target = { trace: ui.traceAt.value, step: Math.max(0, ui.position.value) };
+    const target = { trace: ui.traceAt.value, step: Math.max(0, ui.position.value) - ui.origin.value };
     // Debounce: browsers allow only a few hundred URL changes per minute, and a held key makes more.
     clearTimeout(timer);
     timer = setTimeout(() => {

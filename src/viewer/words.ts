@@ -36,10 +36,10 @@ export function messageText(message: TraceMessage, networks: readonly string[]):
 export function announcementOf(
   step: TraceStep,
   before: TraceStep | null,
-  stepCount: number,
+  last: number,
   networks: readonly string[],
 ): string {
-  if (before === null) return `Step ${step.step} of ${stepCount - 1}: initial state.`;
+  if (before === null) return `Step ${step.step} of ${last}: initial state.`;
   const listText = (messages: readonly TraceMessage[]): string =>
     messages
       .map(({ from, to, message }) => {
@@ -50,7 +50,7 @@ export function announcementOf(
       .join(", ");
   const changes = changesBesideMessages(before.state, step.state, networks, step).length;
   return [
-    `Step ${step.step} of ${stepCount - 1}: ${step.action ?? ""}.`,
+    `Step ${step.step} of ${last}: ${step.action ?? ""}.`,
     ...(step.fault ? ["A fault."] : []),
     ...(step.relevant ? ["The failed property depends on this step."] : []),
     ...MESSAGE_WORDS.filter((word) => step[word].length > 0).map(
@@ -63,8 +63,8 @@ export function announcementOf(
 /** Describes a lasso's loop for a screen reader. Returns "" unless `at` is the last step of a lasso. */
 export function endingText(ui: UiState, at: number): string {
   const ending = ui.trace.value.failure?.ending;
-  const last = ui.steps.value.length - 1;
-  return ending === undefined || at !== last ? "" : ` Then ${afterLast(ending, last)}.`;
+  const last = ui.last.value;
+  return ending === undefined || at !== ui.origin.value + last ? "" : ` Then ${afterLast(ending, last)}.`;
 }
 
 export function marksText(step: TraceStep, at: number, look: Look): string {

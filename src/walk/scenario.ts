@@ -7,6 +7,7 @@ import { EvaluationError, messageOf, SpecError } from "../spec/errors.ts";
 import { firstByKey } from "../util/maps.ts";
 import { differentInitialStates, differentStates, initialChoice, stepChoice } from "./choice.ts";
 import { type Failure, failedActions, failedProperties, type Path, reachedAt } from "./evaluate.ts";
+import { givenBefore } from "./given-steps.ts";
 import { matches } from "./pattern.ts";
 import { expectSameFindings, expectSameStep } from "./repeatable.ts";
 import { actionName, argumentsOf } from "./step-text.ts";
@@ -130,7 +131,7 @@ export function runScenario(stepper: Stepper, scenario: Scenario): ScenarioRun {
       outside.push({ step: states.length - 1, constraint });
   };
   look(null);
-  const trace: TraceStep[] = [traceStep(stepper, 0, null, parts)];
+  const trace: TraceStep[] = [{ ...traceStep(stepper, 0, null, parts), ...givenBefore(stepper, parts) }];
   for (const [at, wanted] of scenario.steps.entries()) {
     const made = successorFor(stepper, parts, wanted, at + 1, recording);
     expectSameStep(stepper, made);

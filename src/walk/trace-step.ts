@@ -29,9 +29,14 @@ export function traceStep(stepper: Stepper, step: number, made: Successor | null
     ...(made === null ? BLANK_STEP : actionStep(stepper, made)),
     step,
     state: stepper.stateOf(parts),
-    enabled: [...new Set(stepper.expand(parts).successors.map(({ text }) => text))],
+    enabled: enabledIn(stepper, parts),
     choice: made === null ? initialChoice(stepper, parts) : stepChoice(stepper, made),
   };
+}
+
+/** Returns the texts of the steps that are enabled in a state. */
+export function enabledIn(stepper: Stepper, parts: Parts): string[] {
+  return [...new Set(stepper.expand(parts).successors.map(({ text }) => text))];
 }
 
 /** Returns a step with only the fields that describe its action and its messages. */

@@ -70,6 +70,8 @@ export interface TraceStep {
   readonly relevant: boolean;
   /** Identifies this step among the steps with the same text; null if the text is unambiguous. */
   readonly choice: StepChoice | null;
+  /** Only in step 0: the declared initial state and the steps of `m.startAfter`. The last of them has the number 0. */
+  readonly given?: readonly TraceStep[];
 }
 
 /** A step without an action, a state or messages. Other steps are built by overriding its fields. */

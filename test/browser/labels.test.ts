@@ -92,8 +92,8 @@ function labelsOf(page: Page): Promise<{ text: string; collides: boolean }[]> {
 }
 
 test.each([
-  ["rounds.html", 1400, "discarded"],
-  ["rounds.html", 500, "discarded"],
+  ["rounds.html", 1400, "ballot"],
+  ["rounds.html", 500, "ballot"],
   ["raft.html", 1400, "RequestVote"],
   ["faults.html", 1400, "lost"],
   ["faults.html", 1000, "lost"],
@@ -105,4 +105,5 @@ test.each([
   await page.close();
   expect(labels.filter(({ collides }) => collides)).toEqual([]);
   expect(labels.map(({ text }) => text).join()).toContain(expected);
+  expect(labels.map(({ text }) => text).join()).not.toContain("discarded");
 });

@@ -503,3 +503,30 @@ test("a violation of linearizability has a timeline of the operations, whose ste
   await expect.poll(() => page.locator("#step-title").textContent()).toContain("Step 7");
   expect(await page.locator("#app").textContent()).not.toContain("candidates");
 });
+
+test("the steps of m.startAfter unfold, and the other steps keep their numbers and links", async () => {
+  const spec = join(directory, "given.ts");
+  writeFileSync(
+    spec,
+    `import { defineSpec } from "dscheck";
+export default defineSpec({ name: "given", model(m) {
+  const x = m.cell("x", 0);
+  m.action("Add", (s) => [1, 10].map((n) => s.set(x, s.get(x) + n)));
+  m.startAfter(["Add", "Add"]);
+  m.invariant("Small", (s) => s.get(x) < 30);
+} });`,
+  );
+  dscheck([spec, "--report", `html=${join(directory, "given.html")}`]);
+  const page = await open("given.html");
+  const numbers = (of: Page): Promise<string[]> => of.locator(".row-number").allTextContents();
+  await expect.poll(() => numbers(page)).toEqual(["0", "1"]);
+  await page.getByRole("button", { name: "Show the given steps" }).click();
+  await expect.poll(() => numbers(page)).toEqual(["-2", "-1", "0", "1"]);
+  await expect.poll(() => page.url()).toContain("s=-2");
+  const linked = await open("given.html", "#v=1&s=-1");
+  expect(await linked.locator("#announcer").textContent()).toContain("Step -1 of 1: Add");
+  // Of the outcomes of each given step, the page shows the one that leads to the counterexample.
+  expect(await linked.locator("main").textContent()).toMatch(/0 ?(→|->) ?10/);
+  await linked.getByRole("button", { name: "Hide the given steps" }).click();
+  await expect.poll(() => numbers(linked)).toEqual(["0", "1"]);
+});

@@ -39,7 +39,10 @@ describe("where a message goes", () => {
 
   test("one that its receiver throws away unread ends there, and is not lost", () => {
     const step = results.step(2, "Timeout(n2)", holding([]), { discarded: [ping], arguments: { i: "n2" } });
-    expect(told([START, sending([ping]), step])).toEqual(["Ping discarded 0@1 -> 1@2"]);
+    expect(told([START, sending([ping]), step])).toEqual(["Ping ignored 0@1 -> 1@2"]);
+    expect(told([START, sending([ping]), { ...step, discardsItself: true }])).toEqual([
+      "Ping discarded 0@1 -> 1@2",
+    ]);
   });
 
   test("one that is on its way at the end waits where it was sent", () => {

@@ -16,6 +16,6 @@ test("an address that is made leads back", () => {
 });
 
 test("what names nothing is where the first counterexample fails", () => {
-  for (const address of ["", "#", "#v=&s=", "#v=x&s=-1", "#v=0&s=1e3", "#s=99999999999999"])
+  for (const address of ["", "#", "#v=&s=", "#v=x&s=-", "#v=0&s=1e3", "#s=99999999999999"])
     expect(targetOf(address)).toEqual({ trace: 0, step: Number.POSITIVE_INFINITY });
 });

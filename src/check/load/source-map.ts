@@ -7,7 +7,7 @@ import { readPrinted } from "../../guard/printed.ts";
 import type { Declared } from "../../report/run-info.ts";
 import { RuleError } from "../../spec/errors.ts";
 import type { SourceLocation } from "../../spec/model/definitions.ts";
-import type { Place } from "../../walk/trace.ts";
+import type { Place, TraceStep } from "../../walk/trace.ts";
 import { displayPath } from "../paths.ts";
 
 export interface Locator {
@@ -74,4 +74,13 @@ export function declaredInSource(declared: Declared, bundle: Pick<Locator, "loca
     actions: declared.actions.map(inSource),
     properties: declared.properties.map(inSource),
   };
+}
+
+/** Maps the locations of a trace's steps from the bundle to the source. */
+export function stepsInSource(steps: readonly TraceStep[], bundle: Pick<Locator, "locate">): TraceStep[] {
+  return steps.map((step) => ({
+    ...step,
+    location: sourcePlace(step.location, bundle),
+    ...(step.given && { given: stepsInSource(step.given, bundle) }),
+  }));
 }

@@ -31,7 +31,7 @@ import { EXIT, UserError, wrongOption } from "../errors.ts";
 import { exitCodeOfError } from "../exit-code.ts";
 import { placeInSpec } from "../load/bundle.ts";
 import { type LoadedFile, loadSpec } from "../load/load-spec.ts";
-import { declaredInSource, sourcePlace } from "../load/source-map.ts";
+import { declaredInSource, sourcePlace, stepsInSource } from "../load/source-map.ts";
 import { specPath } from "../load/spec-path.ts";
 import { restoredFiles, type TlaFiles } from "../load/tla-files.ts";
 import { optionWords, parameterWords } from "../options/option-table.ts";
@@ -228,7 +228,7 @@ function assembled(
   const claimed = claim === null ? null : claimedFinding(replayed, claim);
   // Mark as relevant only the steps that affect the claimed failure, even if other properties fail too.
   const marked = claimed === null ? replayed.trace : withRelevance(replayed.trace, claimed.reads);
-  const trace = marked.map((step) => ({ ...step, location: sourcePlace(step.location, loaded.bundle) }));
+  const trace = stepsInSource(marked, loaded.bundle);
   const findings = replayed.findings.map(
     ({ step, kind, name, question, instance, message, location, reads }): ReplayFinding => ({
       step,

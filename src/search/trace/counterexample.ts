@@ -25,6 +25,7 @@ import { SENDING } from "../../spec/state/state-variable.ts";
 import { type Id, isId } from "../../spec/values/ids.ts";
 import type { FailedPath, Failure } from "../../walk/causes.ts";
 import { type ReadBy, readValues } from "../../walk/evaluate.ts";
+import { givenBefore } from "../../walk/given-steps.ts";
 import { attemptedStep, boundText, callText } from "../../walk/step-text.ts";
 import { type Parts, Stepper, type Successor } from "../../walk/stepper.ts";
 import type { TraceStep, Violation } from "../../walk/trace.ts";
@@ -347,6 +348,7 @@ export function traceOf(
   const aliases = stepper.model.frontEnd?.run.aliases(values) ?? [];
   const trace = values.map((value, at) => ({
     ...traceStep(stepper, at, at === 0 ? null : made[at - 1], value),
+    ...(at === 0 && givenBefore(stepper, value)),
     ...(aliases[at] && { alias: aliases[at] }),
   }));
   return { trace, values };

@@ -25,7 +25,7 @@ export function chainOf(
   for (let distance = 0; reached.length > 0; distance++) {
     const next: number[] = [];
     for (const step of reached) {
-      if (step === 0 || distances.has(step)) continue;
+      if (step <= 0 || distances.has(step)) continue;
       distances.set(step, distance);
       next.push(...causes.filter(({ by }) => by === step).map((cause) => cause.step));
       next.push(...copies.filter(({ receivedAt }) => receivedAt === step).map(({ sentAt }) => sentAt));

@@ -1,5 +1,6 @@
 /** Renders the space-time diagram, with one row per step and the lanes beside the rows. Draws only the visible rows. */
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
+import { plural } from "../../report/layout.ts";
 import type { TraceStep } from "../../walk/trace.ts";
 import type { UiState } from "../ui-state.ts";
 import { announcementOf, endingText, marksText, summaryOf } from "../words.ts";
@@ -87,6 +88,7 @@ export function DiagramPanel({ ui }: { readonly ui: UiState }) {
 
   return (
     <section class={isNarrow ? "diagram narrow" : "diagram"} aria-label="Diagram">
+      <Given ui={ui} />
       <Hidden ui={ui} />
       <div
         ref={scroller}
@@ -145,6 +147,24 @@ function textWidth(ui: UiState, width: number, longest: number): number {
   const digits = String(ui.steps.value.length).length;
   const needed = Math.ceil(TEXT_START + DIGIT * Math.max(0, digits - 3) + longest);
   return Math.min(most, Math.max(TEXT_MIN, needed, Math.round(width * 0.34)));
+}
+
+/** Says that the trace starts after given steps, with a button that unfolds them. */
+function Given({ ui }: { readonly ui: UiState }) {
+  const count = ui.givenCount.value;
+  if (count === 0) return null;
+  const isUnfolded = ui.origin.value > 0;
+  return (
+    <p class="hidden-steps">
+      <span>
+        The trace starts after {plural(count, "given step")}.
+        {isUnfolded && " The last given step has the number 0."}{" "}
+      </span>
+      <button type="button" aria-expanded={isUnfolded} onClick={() => ui.toggleGiven()}>
+        {isUnfolded ? "Hide" : "Show"} the given steps
+      </button>
+    </p>
+  );
 }
 
 /** Says how many steps are hidden, with a button that shows them. */
@@ -206,7 +226,7 @@ function Row({ ui, at, row, textWidth, height }: RowProps) {
   const { announcement, summary } = useMemo(() => {
     const before = steps[at - 1] ?? null;
     return {
-      announcement: announcementOf(steps[at], before, steps.length, subject.networks),
+      announcement: announcementOf(steps[at], before, ui.last.value, subject.networks),
       summary: summaryOf(steps[at], before, subject),
     };
   }, [steps, at, subject]);

@@ -92,7 +92,8 @@ function markOf(
     .filter(isNode);
   const changed = changedOwners(before, step, subject.networks).filter(isNode);
   const concerns = new Set([...named, ...ends, ...changed]);
-  if (isTransport(before, step, subject)) return { look: faultLook(step), lane: null, concerns };
+  if (step.faultKind === "partition" || isTransport(before, step, subject))
+    return { look: faultLook(step), lane: null, concerns };
   const look = step.fault ? faultLook(step) : step.received.length > 0 ? "delivery" : "local";
   // A step that names a node but changes only a shared variable, such as a lock, goes on that variable's lane.
   const lane =
@@ -157,7 +158,9 @@ export function shownSteps(steps: readonly TraceStep[], diagram: Diagram, filter
   return Array.from(steps.keys()).filter((at) => {
     if (at === 0 || at === steps.length - 1) return true;
     const { step, relevant } = steps[at];
-    if (causeOnly && !(diagram.chain.size > 0 ? diagram.mostRelevant.has(step) : relevant)) return false;
+    // No causes are computed among the given steps, which have the numbers up to 0.
+    if (causeOnly && step > 0 && !(diagram.chain.size > 0 ? diagram.mostRelevant.has(step) : relevant))
+      return false;
     const { concerns, lane } = diagram.marks[at];
     const all = concerns.size === 0 && lane !== null ? [lane] : [...concerns];
     return all.length === 0 || all.some((one) => !hiddenLanes.has(one));

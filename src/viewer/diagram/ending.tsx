@@ -29,9 +29,7 @@ export function EndingRow({ ui, rowHeight, middle }: EndingProps) {
       )}
       <p class="ending" style={{ top: `${top}px`, height: `${2 * middle}px` }}>
         <b>{first === null ? "stutters forever" : "repeats forever"}</b>{" "}
-        <span class="faint">
-          {first === null ? NO_FAIR_ACTION : afterLast(ending, ui.steps.value.length - 1)}
-        </span>
+        <span class="faint">{first === null ? NO_FAIR_ACTION : afterLast(ending, ui.last.value)}</span>
       </p>
     </div>
   );

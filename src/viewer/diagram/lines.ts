@@ -11,7 +11,7 @@ import { type Diagram, rowOf } from "./diagram.ts";
 import type { MessageLabel } from "./message-labels.ts";
 
 /** What happened to a message. Each fate has its own line style and line end. */
-export type Fate = "received" | "overtaken" | "again" | "copy" | "lost" | "discarded";
+export type Fate = "received" | "overtaken" | "again" | "copy" | "lost" | "discarded" | "ignored";
 
 export interface Branch {
   readonly copy: MessageCopy;
@@ -70,7 +70,7 @@ export function linesOf(
     const made: Draft = { from, side, track: 0, start, end: start, label, branches: [], waiting: [] };
     const line = cached(lines, key, () => made);
     if (ended === null) line.waiting.push(copy.to);
-    else line.branches.push({ copy, fate: fateOf(copy, diagram), to, row, place: 0 });
+    else line.branches.push({ copy, fate: fateOf(copy, steps[ended - first], diagram), to, row, place: 0 });
     line.end = Math.max(line.end, row);
   }
   const all = [...lines.values()].sort((a, b) => a.start - b.start);
@@ -79,8 +79,13 @@ export function linesOf(
   return all;
 }
 
-function fateOf({ id, sentAt, receivedAt, discarded, duplicateOf }: MessageCopy, diagram: Diagram): Fate {
-  if (receivedAt === null) return discarded ? "discarded" : "lost";
+function fateOf(
+  { id, sentAt, receivedAt, discarded, duplicateOf }: MessageCopy,
+  end: TraceStep,
+  diagram: Diagram,
+): Fate {
+  if (discarded) return end.discardsItself ? "discarded" : "ignored";
+  if (receivedAt === null) return "lost";
   // A duplicate is either a redelivery of the same message or a copy that the network made.
   if (duplicateOf !== null) return diagram.copies[duplicateOf].sentAt === sentAt ? "again" : "copy";
   return diagram.overtaken.has(id) ? "overtaken" : "received";
@@ -125,4 +130,5 @@ export const FATE_TEXTS: Readonly<Record<Fate, string>> = {
   copy: "copy",
   lost: "lost",
   discarded: "discarded",
+  ignored: "",
 };

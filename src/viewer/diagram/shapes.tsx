@@ -15,6 +15,7 @@ interface FateStyle {
 const HEAD = <path class="line-head" d="M6 0L-5 -5L-3 0L-5 5Z" />;
 const OPEN_HEAD = <path class="line-open" d="M-4 -5L5 0L-4 5" />;
 const CROSS = <path class="line-open" d="M-6 -6L6 6M-6 6L6 -6" />;
+const BAR = <path class="line-open" d="M0 -4V4" />;
 
 export const FATE_STYLES: Readonly<Record<Fate, FateStyle>> = {
   received: { meaning: "received", end: HEAD },
@@ -23,6 +24,7 @@ export const FATE_STYLES: Readonly<Record<Fate, FateStyle>> = {
   copy: { meaning: "duplicated by the network", double: true, end: HEAD },
   lost: { meaning: "lost", dash: "6 4", end: CROSS },
   discarded: { meaning: "discarded by its receiver, unread", end: CROSS },
+  ignored: { meaning: "dropped as obsolete; select the step to read it", dash: "2 3", end: BAR },
 };
 
 interface LaneMarkProps {

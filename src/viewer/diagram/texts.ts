@@ -119,6 +119,7 @@ export function textsOf(picture: Picture, { first, end }: RowWindow): PlacedText
   // The label of a received message is placed first, because it explains the step.
   for (const { line, branch } of ends.toSorted((a, b) => a.branch.place - b.branch.place)) {
     const { copy, fate, to, place } = branch;
+    if (fate === "ignored") continue;
     const note =
       copy.duplicateOf !== null && copy.receivedAt === null ? `copy, ${FATE_TEXTS[fate]}` : FATE_TEXTS[fate];
     const side = sideOf(line, to);

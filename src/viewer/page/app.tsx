@@ -61,7 +61,7 @@ function Announcer({ ui }: { readonly ui: UiState }) {
   return (
     <>
       <div class="hidden" aria-live="polite" aria-atomic="true" id="announcer">
-        {step === null ? "" : announcementOf(step, ui.before.value, ui.steps.value.length, networks)}
+        {step === null ? "" : announcementOf(step, ui.before.value, ui.last.value, networks)}
         {endingText(ui, ui.position.value)}
       </div>
       <div class="hidden" role="status">

@@ -202,6 +202,7 @@ function table(columns: readonly string[], rows: ComponentChildren) {
 }
 
 function writtenBy(ui: UiState, step: number): string {
+  if (step === 0 && ui.givenCount.value > 0) return "value after the given steps";
   const action = ui.steps.value.find((one) => one.step === step)?.action ?? null;
   return action === null ? "initial value" : `step ${step}, ${unbroken(action)}`;
 }

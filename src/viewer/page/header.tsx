@@ -78,7 +78,10 @@ export function Header({ ui }: { readonly ui: UiState }) {
 async function linkWithTrace(ui: UiState): Promise<string | null> {
   const carried = await ui.reports!.link(ui.traceAt.value);
   if (carried === null) return null;
-  return location.href.replace(/#.*$/s, "") + addressOf({ trace: 0, step: ui.position.value }, carried);
+  return (
+    location.href.replace(/#.*$/s, "") +
+    addressOf({ trace: 0, step: ui.position.value - ui.origin.value }, carried)
+  );
 }
 
 /** Opens the JSON report of another run, from a file dialog or from a file dropped anywhere on the page. */
@@ -201,13 +204,13 @@ export function Toolbar({ ui }: { readonly ui: UiState }) {
         max={shown.length - 1}
         value={row}
         aria-label="Step"
-        aria-valuetext={`Step ${step?.step} of ${steps.length - 1}: ${step?.action ?? "initial state"}`}
+        aria-valuetext={`Step ${step?.step} of ${ui.last.value}: ${step?.action ?? "initial state"}`}
         onInput={(event) => ui.select(shown[Number(event.currentTarget.value)])}
       />
       {button("↓", "Next step", isAtEnd && ui.loopStart.value === null, () => ui.move(1))}
       {button("⇥", "Last step", isAtEnd, () => ui.select(shown[shown.length - 1]))}
       <output class="count">
-        step {step?.step} of {steps.length - 1}
+        step {step?.step} of {ui.last.value}
       </output>
       {canFilter && (
         <label class="check">

@@ -47,7 +47,7 @@ export function StepLink({ ui, step, children }: StepLinkProps) {
   const at = ui.steps.value.findIndex((one) => one.step === step);
   return (
     <a
-      href={addressOf({ trace: ui.traceAt.value, step: at }, carriedIn(location.hash))}
+      href={addressOf({ trace: ui.traceAt.value, step: at - ui.origin.value }, carriedIn(location.hash))}
       onClick={(event) => {
         event.preventDefault();
         ui.select(at);
