@@ -94,7 +94,10 @@ export class WorkerContext {
     this.stats = statsOf(memory, worker);
     this.resultData = new ResultData(engine, options);
     this.viewFilter = view && viewFilter(engine, view, options.audit !== false);
-    this.temporal = model.frontEnd === null ? new TemporalSearch(engine) : new FormulaSearch(engine, view);
+    this.temporal =
+      model.frontEnd === null
+        ? new TemporalSearch(engine)
+        : new FormulaSearch(engine, view, options.depthMax);
     this.barrier = new Barrier(memory.control, options.others === "together" ? options.workers : 1, worker);
     // Temporal properties need all states in memory at once.
     if (storage !== null && !this.temporal.isNeeded) {

@@ -21,19 +21,28 @@ import type { SearchOptions } from "../result.ts";
 import { type TraceContext, traceOf } from "../trace/counterexample.ts";
 import { Ended, type FirstLevels, type WholeGraph, wholeGraph } from "./whole-graph.ts";
 
-/** The first levels are checked when the search has stored this many states, and after each fourfold increase. */
-const EARLY_FROM = 1_000_000;
-/** An early check covers 1/8 of the stored states. Together, the early checks cost under 1/6 of the final check. */
-const STORED_PER_CHECKED = 8;
+/**
+ * The first levels are checked when the search has stored this many states, and after each fourfold increase. A smaller
+ * model is searched completely first, so that its safety violations take precedence.
+ */
+const EARLY_FROM = 62_500;
+const LARGE_FROM = 16 * EARLY_FROM;
+/**
+ * An early check covers 1/8 of the stored states of a large search. Together, these checks cost under 1/6 of the final
+ * check. The checks of a smaller search cost under 1/24.
+ */
+const STORED_PER_CHECKED = { large: 8, small: 32 };
 
 export class FormulaSearch {
   readonly #engine: Engine;
   readonly #view: View | null;
+  readonly #depthMax: number | null;
   readonly #checks: readonly Check[];
   /** The counterexamples, by property name. Filled only in the worker that decides. */
   readonly #found = new Map<string, { readonly path: GraphLasso } & ReturnType<WholeGraph["follow"]>>();
 
-  constructor(engine: Engine, view: View | null) {
+  constructor(engine: Engine, view: View | null, depthMax: number | null) {
+    this.#depthMax = depthMax;
     this.#engine = engine;
     this.#view = view;
     this.#checks = engine.checks.all.filter(({ property }) => property?.decide !== undefined);
@@ -49,13 +58,16 @@ export class FormulaSearch {
   }
 
   /** Returns whether the first levels are to be checked now, before the last level is expanded. */
-  isDueEarly({ keepGoing, depthMax, sample }: SearchOptions): boolean {
+  isDueEarly({ keepGoing, sample }: SearchOptions): boolean {
     if (!this.isNeeded || !this.isEarly) return false;
     if (sample != null || (!keepGoing && this.#engine.findings.violations().length > 0)) return false;
-    return (
-      this.#engine.memory.control[CONTROL.levelCount] - 1 === depthMax ||
-      (!keepGoing && this.#hasPassedThreshold)
-    );
+    // A check that cannot cover the initial states finds nothing.
+    if (this.#engine.memory.levels[1] > this.#firstLevels.statesMax) return false;
+    return this.#isAtDepthMax || (!keepGoing && this.#hasPassedThreshold);
+  }
+
+  get #isAtDepthMax(): boolean {
+    return this.#engine.memory.control[CONTROL.levelCount] - 1 === this.#depthMax;
   }
 
   /** Whether adding the last level made the number of states reach a threshold: EARLY_FROM times 1, 4, 16, ... */
@@ -73,7 +85,9 @@ export class FormulaSearch {
 
   get #firstLevels(): FirstLevels {
     const { control } = this.#engine.memory;
-    const statesMax = Math.max(EARLY_FROM, control[BFS.storedBefore]) / STORED_PER_CHECKED;
+    // The check at --max-depth is the last one, so it covers as much as that of a large search.
+    const stored = Math.max(this.#isAtDepthMax ? LARGE_FROM : 0, control[BFS.storedBefore]);
+    const statesMax = stored / STORED_PER_CHECKED[stored < LARGE_FROM ? "small" : "large"];
     return { levelsMax: control[CONTROL.levelCount] - 1, statesMax };
   }
 

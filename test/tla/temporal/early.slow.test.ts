@@ -6,7 +6,7 @@ import { CASES, modelOf } from "./cases.ts";
 const { raw } = String;
 
 /** A client may wait for ever while two counters grow without a bound, unless serving it is fair. */
-function waiting(fairness: string) {
+function waiting(fairness: string, limit = 5000) {
   return modelOf({
     text: raw`VARIABLES served, a, b
 vars == <<served, a, b>>
@@ -16,7 +16,7 @@ Count == UNCHANGED served /\ ((a' = a + 1 /\ b' = b) \/ (b' = b + 1 /\ a' = a))
 Start == a < 2 /\ a' = a + 1 /\ UNCHANGED <<served, b>>
 Spec == Init /\ [][Serve \/ Count]_vars /\ WF_vars(Start) /\ ${fairness}
 Served == <>served
-Small == a < 5000`,
+Small == a < ${limit}`,
     config: "SPECIFICATION Spec PROPERTY Served INVARIANT Small",
   });
 }
@@ -36,12 +36,13 @@ test("a fair step that leaves the expanded states is still enabled", () => {
   expect(verdictsOf(result)).toEqual({ Small: "undecided", Served: "undecided" });
 });
 
-test("a search of a million states ends at a counterexample, and leaves the invariants undecided", () => {
+test("a search of 62,500 states ends at a counterexample, and leaves the invariants undecided", () => {
   const result = explore(waiting("TRUE"));
-  expect([result.distinct, verdictsOf(result)]).toEqual([
-    1_000_002,
-    { Small: "undecided", Served: "violated" },
-  ]);
+  expect([result.distinct, verdictsOf(result)]).toEqual([62_502, { Small: "undecided", Served: "violated" }]);
+});
+
+test("in a smaller search, a violated invariant takes precedence over a shorter lasso", () => {
+  expect(verdictsOf(explore(waiting("TRUE", 240)))).toEqual({ Small: "violated", Served: "undecided" });
 });
 
 test("the search continues with the same counts if the first levels have no counterexample", () => {
