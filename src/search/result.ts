@@ -66,9 +66,11 @@ export interface SearchOptions {
   readonly plans?: Plans;
   /** The search throws a SplitWanted if Sets and Maps have this many values in a level. If absent, it never does. */
   readonly splitFrom?: number;
-  /** For TLA+ specs. Either option selects the ordered search (ordered/). */
+  /** For TLA+ specs. Each of these three options selects the ordered search (ordered/). */
   readonly walks?: Walks | undefined;
   readonly dump?: Dump | undefined;
+  /** TLC's StateDeque. Not for use with `walks`, `sample` or `depthMax`. */
+  readonly isDepthFirst?: boolean;
   /** Absent if no checkpoint is written. */
   readonly checkpoint?: CheckpointOptions;
 }
@@ -216,6 +218,8 @@ export interface SearchResult {
   readonly ignoreLearned?: Pick<Learned, "rounds" | "keptTypes"> & { readonly networks: readonly string[] };
   /** The TLA+ construct that required the ordered search (one worker, no cache, TLC's order); absent if none. */
   readonly inOrder?: string;
+  /** Set after a depth-first search. Traces, `depth` and `levels` then follow its paths, which need not be shortest. */
+  readonly isDepthFirst?: true;
   /** Why the SYMMETRY of a spec in TLA+ was not applied; left out if it was. */
   readonly symmetryOff?: Remark;
   /** The variables that were split; left out if none. */

@@ -32,7 +32,7 @@ function checked(one: TlaCase, options: Partial<SearchOptions> = {}) {
 const TLC = recorded("runs");
 
 test.each(Object.keys(RUNS))("as in TLC: %s", (name) => {
-  const { code, states, lines } = checked(RUNS[name]!);
+  const { code, states, lines } = checked(RUNS[name]!, { isDepthFirst: RUNS[name].isDepthFirst === true });
   expect(summaryOf(code, `${states.generated} generated, ${states.distinct} distinct`, lines)).toBe(
     TLC[name],
   );
@@ -51,6 +51,17 @@ test.each([
   ["a step that is not possible", "_POSSIBLE"],
 ])("only a formula that depends on the order gets the ordered search: %s", (name, construct) => {
   expect(checked(RUNS[name]!).inOrder).toBe(construct);
+});
+
+test("a depth-first search is refused if a bound on the level may hide a violation", () => {
+  // The search reaches 4 by the path 0, 2, 3, 4 first. Only the path 0, 1, 4 reaches 6 within the bound.
+  const definitions = raw`Short == TLCGet("level") <= 4 Low == x < 6 Seen == <<x, y, TLCGet("level")>>
+Next == y' = y /\ x' \in CASE x = 0 -> {1, 2} [] x = 1 -> {4} [] OTHER -> {x + 1}`;
+  const codeOf = (config: string, isDepthFirst: boolean) =>
+    checked(ring(definitions, `CONSTRAINT Short INVARIANT Low ${config}`), { isDepthFirst }).code;
+  expect(codeOf("", false)).toBe(12);
+  expect(() => codeOf("", true)).toThrow(/may have hidden a violation/);
+  expect(codeOf("VIEW Seen", true)).toBe(12);
 });
 
 test("a search that the spec ends holds only within that bound", () => {

@@ -31,7 +31,7 @@ Count == TLCSet(1, TLCGet(1) + 1)
 Total == Out(TLCGet(1))`;
 export const QUEUED = raw`Followed == [](x < 4 => [](TLCGet("queue") > 0 \/ x >= 4))`;
 
-export const RUNS: Readonly<Record<string, TlaCase>> = {
+const BREADTH_FIRST: Readonly<Record<string, TlaCase>> = {
   "a bound on the level": ring('Short == TLCGet("level") < 4', "CONSTRAINT Short"),
   "a bound on the level beyond the diameter": ring('Short == TLCGet("level") < 40', "CONSTRAINT Short"),
   "the level in an action constraint": ring(
@@ -167,4 +167,43 @@ Next == x < 4 /\ x' = x + 1 /\ y' \in {0, 1} /\ y = 0`,
   ),
   "an assertion in the ordered search": ring(raw`${COUNTING}
 Next == Count /\ Right /\ Assert(x < 2, "far")`),
+};
+
+const DEPTH_FIRST: Readonly<Record<string, TlaCase>> = {
+  "the statistics of each new state": ring(
+    raw`Start == x \in {0, 1} /\ y = 0
+Fine == Out(<<x, y, TLCGet("queue"), TLCGet("diameter")>>)
+Inside == Out(TLCGet("level")) Last == Out(TLCGet("stats").diameter)`,
+    "CONSTANT Init <- Start INVARIANT Fine CONSTRAINT Inside POSTCONDITION Last",
+  ),
+  "the diameter shows how much of a log was matched": ring(
+    raw`Next == x < 2 + 2 * y /\ x' = TLCGet("level") /\ y' \in IF x = 0 THEN {0, 1} ELSE {y}
+Accepted == LET d == TLCGet("stats").diameter IN Out(d) /\ d = 6`,
+    "POSTCONDITION Accepted",
+  ),
+  "the search exits at the first match of a log": ring(
+    raw`Next == x < 25 /\ x' = x + 1 /\ \E bit \in {0, 1} : y' = 2 * y + bit
+Stop == TLCSet("exit", x = 25) Accepted == Out(TLCGet("queue")) /\ TLCGet("stats").diameter = 26`,
+    "CONSTRAINT Stop POSTCONDITION Accepted",
+  ),
+  "the queue shows that a log was not followed": ring(
+    raw`${QUEUED}
+Next == x < 3 /\ x' = x + 1 /\ y' \in {0, 1} /\ y = 0`,
+    "PROPERTY Followed",
+  ),
+  ...Object.fromEntries(
+    [
+      "a VIEW with the level distinguishes equal states",
+      "a register under SYMMETRY",
+      "a postcondition after a violation",
+      "the queue shows that a log was followed to its end",
+    ].map((name) => [name, BREADTH_FIRST[name]]),
+  ),
+};
+
+export const RUNS: Readonly<Record<string, TlaCase & { readonly isDepthFirst?: true }>> = {
+  ...BREADTH_FIRST,
+  ...Object.fromEntries(
+    Object.entries(DEPTH_FIRST).map(([name, one]) => [`StateDeque: ${name}`, { ...one, isDepthFirst: true }]),
+  ),
 };

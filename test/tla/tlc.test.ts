@@ -69,7 +69,8 @@ describe.runIf(TLA2TOOLS !== undefined)(
       const before = process.env.ONLY_NEW === undefined ? {} : recorded("runs");
       const results = Object.entries(RUNS).map(([name, one]) => {
         if (name in before) return [name, before[name]];
-        const { status, stdout } = java(filesOf(one), ...TLC);
+        const queue = one.isDepthFirst ? ["-Dtlc2.tool.queue.IStateQueue=StateDeque"] : [];
+        const { status, stdout } = java(filesOf(one), ...queue, ...TLC);
         const [, generated, distinct] = /^(\d+) states generated, (\d+) distinct/m.exec(stdout) ?? [];
         return [name, summaryOf(status!, `${generated} generated, ${distinct} distinct`, stdout.split("\n"))];
       });

@@ -24,6 +24,8 @@ export function nextCommands(
   const { stopped, verdict, sampled, states, inOrder } = result;
   if (verdict !== "stopped" || stopped === null || stopped.unended !== undefined) return null;
   if (options.seed !== null || sampled !== undefined || states.queued === 0) return null;
+  // The outlook extrapolates complete levels, which a depth-first search does not have.
+  if (result.isDepthFirst) return null;
   if (!TIME_LIMITS.has(stopped.by) && !SPACE_LIMITS.has(stopped.by)) return null;
   // `dscheck tlc` has other options, and `dscheck ci` resumes by itself.
   if (options.command !== undefined || options.search.checkpoint?.isOptional)

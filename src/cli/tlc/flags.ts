@@ -15,6 +15,7 @@ export interface TlcRun {
   readonly given: Map<string, string[]>;
   /** The format and file of each `-dumpTrace`, which may be repeated. */
   readonly traces: [format: string, file: string][];
+  isDepthFirst: boolean;
 }
 
 /**
@@ -32,13 +33,19 @@ const VALUE_COUNTS = new Map(
 /** The JVM's options that start with two dashes, like dscheck's own. */
 const LONG_JVM_OPTION = /^--(class-path$|add-(opens|exports|modules)\b)/;
 
+/** The property that selects TLC's queue. All queues except StateDeque are first in, first out. */
+const QUEUE = "tlc2.tool.queue.IStateQueue";
+
+/** The options that need complete levels, or that take the place of the search. */
+const WITHOUT_STACK = /^(-simulate|-recover|--(max-depth|checkpoint|disk))(=|$)/;
+
 const OF_JVM = "options of this kind affect only the JVM or TLC's storage of fingerprints and states";
 
 /** Options that cannot change a verdict, with the reason why they have no effect. */
 const IGNORED: readonly (readonly [RegExp, string])[] = [
   [/^-(fp|fpmem|fpbits|gzip|ea|da|server|jar|-add-.*|X.*|D(?!tlc2\.).*|Dtlc2\.tool\.fp\..*)$/, OF_JVM],
   [/^-Dtlc2\.(TLC\.(ide|progressInterval)|tool\.ModelChecker\.BAQueue)=/, OF_JVM],
-  [/^-Dtlc2\.tool\.queue\./, "dscheck always searches breadth-first"],
+  [/^-Dtlc2\.tool\.queue\./, OF_JVM],
   [/^-Dtlc2\.tool\.Simulator\.extendedStatistics\b/, "dscheck collects no extended statistics"],
   [/^-cleanup$/, "dscheck removes its own files when a search ends"],
   [/^-(nowarning|terse)$/, "dscheck always prints warnings, and prints values in full"],
@@ -63,7 +70,7 @@ export function wrongFlag(message: string): UserError {
 }
 
 export function translate(line: readonly string[]): TlcRun {
-  const run: TlcRun = { words: [], ignored: new Map(), given: new Map(), traces: [] };
+  const run: TlcRun = { words: [], ignored: new Map(), given: new Map(), traces: [], isDepthFirst: false };
   const specs: string[] = [];
   const rest = [...line];
   for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
@@ -78,6 +85,7 @@ export function translate(line: readonly string[]): TlcRun {
     );
   const spec = `${specs[0].replace(/\.tla$/, "")}.tla`;
   run.words.unshift(spec);
+  readQueue(run);
   run.words.push(...fileWords(spec, run), ...searchWords(run), ...checkpointWords(spec, run));
   return run;
 }
@@ -94,6 +102,7 @@ function readFlag(flag: string, rest: string[], { words, ignored, given, traces 
   const values = rest.splice(0, count);
   const why = IGNORED.find(([pattern]) => pattern.test(flag))?.[1];
   if (property === "TLA-Library") given.set("-dtla-library", [setting]);
+  else if (property === QUEUE) given.set("-dqueue", [setting]);
   else if (property === "tlc2.TLC.stopAfter") {
     if (Number(setting) > 0 || !/^-?\d+$/.test(setting)) words.push("--max-seconds", setting);
     given.set("-dstopafter", []);
@@ -107,6 +116,19 @@ function readFlag(flag: string, rest: string[], { words, ignored, given, traces 
   else if (VALUE_COUNTS.has(name)) given.set(name, values);
   else if (flag !== "-Dtlc2.tool.impl.Tool.cdot=true")
     throw wrongFlag(`the option ${flag} is not supported; ${REMEDIES[flag] ?? "see dscheck tlc --help"}`);
+}
+
+function readQueue(run: TlcRun): void {
+  const { given, words, ignored } = run;
+  const [queue] = given.get("-dqueue") ?? [];
+  if (queue === undefined) return;
+  const flag = `-D${QUEUE}=${queue}`;
+  const other = [...given.keys(), ...words].find((word) => WITHOUT_STACK.test(word));
+  if (queue !== "StateDeque") ignored.set(flag, OF_JVM);
+  else if (ignored.has("-Dtlc2.tool.ModelChecker.BAQueue=true"))
+    ignored.set(flag, "as in TLC, BAQueue overrides this option");
+  else if (other !== undefined) ignored.set(flag, `a run with ${other} cannot search depth-first`);
+  else run.isDepthFirst = true;
 }
 
 /** Returns the value of an option as a non-negative integer, or undefined if the option is absent. */
@@ -163,7 +185,7 @@ function checkpointWords(spec: string, run: TlcRun): string[] {
   const minutes = numberOf(run, "-checkpoint") ?? 0;
   const [recovered] = given.get("-recover") ?? [];
   const [metadir] = given.get("-metadir") ?? [];
-  const ordered = ["-simulate", "-dump"].find((flag) => given.has(flag));
+  const ordered = run.isDepthFirst ? "StateDeque" : ["-simulate", "-dump"].find((flag) => given.has(flag));
   if (ordered && minutes > 0) ignored.set("-checkpoint", `dscheck cannot checkpoint a run with ${ordered}`);
   const writesCheckpoints = minutes > 0 && !ordered;
   if (metadir !== undefined && (!writesCheckpoints || recovered !== undefined))

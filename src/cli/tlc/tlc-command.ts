@@ -20,6 +20,7 @@ import { attempt } from "../files.ts";
 import { formatOf } from "../raw-options.ts";
 import { print } from "../terminal.ts";
 import { numberOf, type TlcRun, translate, wrongFlag } from "./flags.ts";
+import { withJavaOptions } from "./java-options.ts";
 import type { OutputStyle } from "./output/message.ts";
 import { TlcOutput } from "./output/tlc-output.ts";
 
@@ -31,7 +32,8 @@ const EXCLUDED: Readonly<Record<string, RegExp>> = {
   "-dump": /^-(recover|-checkpoint|-disk)$/,
 };
 
-export async function tlcCommand(line: readonly string[]): Promise<number> {
+export async function tlcCommand(words: readonly string[]): Promise<number> {
+  const line = withJavaOptions(words, process.env);
   const style = styleOf(line);
   const printText = (text: () => string) => (wantsJson(line) ? undefined : print(text()));
   let output = new TlcOutput(style, []);
@@ -104,6 +106,7 @@ async function check(
     search: {
       ...options.search,
       dump,
+      isDepthFirst: run.isDepthFirst,
       ...(isCheckpointOptional && { checkpoint: { ...options.search.checkpoint!, isOptional: true } }),
       walks: walks && { ...walks, count: walks.count * options.search.workers },
     },

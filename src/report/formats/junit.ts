@@ -15,7 +15,7 @@ import { isComplete, type RunInfo, sawAll, unsoundReduction } from "../run-info.
 import { repositoryPath } from "../source-root.ts";
 import { paintFor } from "../text/style.ts";
 import { textReport } from "../text/text.ts";
-import { violationLines } from "../text/trace-text.ts";
+import { originOf, violationLines } from "../text/trace-text.ts";
 import { isError, verdictInWords } from "../text/verdict-text.ts";
 import { type TypeCheck, typeFailure, typesInWords } from "../type-check.ts";
 import { levelOf, placeOf, type Warning, warningsOf } from "../warnings.ts";
@@ -236,7 +236,7 @@ function warningCase(name: string, { kind, message, location }: Warning): Case {
   return { name, place: location, outcome: "failure", message, type: kind, text: message };
 }
 
-function violationCase(name: string, violation: Violation, { run, expected }: ReportInput): Case {
+function violationCase(name: string, violation: Violation, { run, result, expected }: ReportInput): Case {
   return {
     name,
     place: violation.location ?? lastPlace(violation),
@@ -246,7 +246,12 @@ function violationCase(name: string, violation: Violation, { run, expected }: Re
         ? shortTitle(violation, run)
         : `${shortTitle(violation, run)}: ${violation.message}`,
     type: violation.kind,
-    text: [...violationLines(violation, run, PLAIN), "", "To run this again:", run.command].join("\n"),
+    text: [
+      ...violationLines(violation, run, PLAIN, originOf(result)),
+      "",
+      "To run this again:",
+      run.command,
+    ].join("\n"),
   };
 }
 

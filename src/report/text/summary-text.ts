@@ -81,7 +81,9 @@ function countRows(result: SearchResult, compact: boolean): [label: string, text
       ? `${grouped(states.generated)} generated, ${grouped(states.distinct)} distinct, ${queued}`
       : `${grouped(states.generated)} generated in ${plural(sampled.walks.count, "random walk")} with seed ${sampled.seed}`;
   const time = `${duration(result.seconds)} with ${plural(result.workers, "worker")}; memory ${bytes(memory.peakBytes)}${memory.diskBytes === undefined ? "" : `; on disk ${bytes(memory.diskBytes)}`}`;
-  const why = `one worker, no cache and no audit, because ${inOrder} depends on the order of the search`;
+  const why = result.isDepthFirst
+    ? "depth-first (StateDeque), with one worker, no cache and no audit. The depth is that of the longest path taken"
+    : `one worker, no cache and no audit, because ${inOrder} depends on the order of the search`;
   const order: [string, string][] = inOrder === undefined || sampled?.walks ? [] : [["Order", why]];
   if (compact) return [["States", `${counts}; depth ${grouped(states.depth)}`], ["Time", time], ...order];
   // In a small model the tables are mostly empty, so bytes per state would mislead.

@@ -8,7 +8,7 @@ import { logLine } from "../printable.ts";
 import { type Expected, isComplete, type RunInfo, sawAll } from "../run-info.ts";
 import { undecidedInWords } from "./coverage-text.ts";
 import { summaryLines } from "./summary-text.ts";
-import { causeLines, type TextOptions, violationLines } from "./trace-text.ts";
+import { causeLines, originOf, type TextOptions, violationLines } from "./trace-text.ts";
 import { isError } from "./verdict-text.ts";
 
 export type { TextOptions } from "./trace-text.ts";
@@ -30,8 +30,8 @@ export function textReport(
 }
 
 function detailBlocks(run: RunInfo, result: SearchResult, options: TextOptions): string[][] {
-  const { violations, sampled } = result;
-  const origin = sampled === undefined ? "search" : sampled.walks ? "walk" : "simulation";
+  const { violations } = result;
+  const origin = originOf(result);
   const hasTable = !options.compact && result.properties.length > 0 && origin !== "walk";
   return [
     titleLines(run, result, options),

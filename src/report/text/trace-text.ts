@@ -1,5 +1,6 @@
 /** A counterexample as text: what each step did and changed, and why the property failed at the end. */
 
+import type { SearchResult } from "../../search/result.ts";
 import { groups } from "../../util/maps.ts";
 import type {
   Ending,
@@ -199,10 +200,16 @@ export function thrower({ property, instance, question }: Violation): string {
 }
 
 /** How a trace was found, which determines whether it is a shortest one. */
-type Origin = "search" | "simulation" | "walk" | "replay";
+type Origin = "search" | "depthFirst" | "simulation" | "walk" | "replay";
+
+export function originOf({ sampled, isDepthFirst }: SearchResult): Origin {
+  if (sampled !== undefined) return sampled.walks ? "walk" : "simulation";
+  return isDepthFirst ? "depthFirst" : "search";
+}
 
 const ORIGIN_IN_WORDS: Readonly<Record<Origin, string>> = {
   search: "A shortest trace",
+  depthFirst: "A trace from a depth-first search (shorter traces may exist)",
   simulation: "A trace from a simulation, with needless steps removed (shorter traces may exist)",
   walk: "A random walk (shorter traces may exist)",
   replay: "The trace",

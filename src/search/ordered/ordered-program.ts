@@ -19,8 +19,9 @@ const STATES_MAX = 15_000_000;
 /** Returns the option or construct that requires the ordered search, or null. */
 export function orderOf(
   { frontEnd }: Model,
-  { walks, dump }: SearchOptions,
+  { walks, dump, isDepthFirst }: SearchOptions,
 ): { readonly name: string; readonly location: SourceLocation | null } | null {
+  if (isDepthFirst && frontEnd?.hasBehaviour) return { name: "StateDeque", location: null };
   const name = walks ? "-simulate" : dump && "-dump";
   return name ? { name, location: null } : (frontEnd?.run.order ?? null);
 }
@@ -32,6 +33,7 @@ export function orderedOptions(model: Model, options: SearchOptions): Omit<Order
     walks,
     dump: dump && { ...dump, open: dumpFile },
     deadlock: options.deadlock && model.frontEnd!.checksDeadlock,
+    isDepthFirst: options.isDepthFirst === true,
     keepGoing: options.keepGoing,
     usesView: appliedView(model.frontEnd, options.trustsView) !== null,
     symmetry: options.trustsSymmetry ? "trusted" : !walks && options.symmetry,
@@ -47,12 +49,12 @@ export function searchInOrder(
   const { control, stats } = memory;
   const { search } = model.frontEnd!.run;
   const [order, walks] = [orderOf(model, options), options.walks];
-  const mustStop = ({ generated, distinct, queue }: Counts, depth: number | null): boolean => {
+  const mustStop = ({ generated, distinct, queue, diameter }: Counts, depth: number | null): boolean => {
     stats[STATS.generated] = generated;
     stats[STATS.distinct] = distinct;
     stats[STATS.expanded] = distinct - queue;
     if (depth !== null) {
-      control[CONTROL.depth] = depth;
+      control[CONTROL.depth] = options.isDepthFirst ? diameter - 1 : depth;
       if (depth === options.depthMax) control[CONTROL.interrupt] ||= STOP.depth;
       if (distinct >= (options.statesMax ?? Number.POSITIVE_INFINITY))
         control[CONTROL.interrupt] ||= STOP.states;

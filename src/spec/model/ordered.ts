@@ -56,6 +56,7 @@ export type Write = (text?: string) => void;
 export interface OrderedOptions {
   readonly walks?: Walks | undefined;
   readonly dump?: (Dump & { readonly open: (file: string) => Write }) | undefined;
+  readonly isDepthFirst: boolean;
   readonly properties: readonly PropertyDefinition[];
   readonly deadlock: boolean;
   readonly keepGoing: boolean;

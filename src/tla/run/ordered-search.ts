@@ -1,6 +1,7 @@
 /**
- * The ordered search: a breadth-first search in the order of TLC with one worker. It evaluates each formula when and as
- * often as TLC does, with effects enabled, and caches nothing. It stores states as values, so a trace needs no replay.
+ * The ordered search: a search in the order of TLC with one worker, breadth-first or depth-first. It evaluates each
+ * formula when and as often as TLC does, with effects enabled, and caches nothing. It stores states as values, so a
+ * trace needs no replay.
  */
 import { type OrderSite, UnsupportedError } from "../../spec/errors.ts";
 import type { OrderedFinding, OrderedOptions, OrderedResult, Walks } from "../../spec/model/ordered.ts";
@@ -15,6 +16,7 @@ import { type SafetyKind, safetyTest } from "../temporal/safety.ts";
 import { useOf } from "../terms/effects.ts";
 import { LEVEL, levelOf } from "../terms/level.ts";
 import { chooser } from "../values/chance.ts";
+import { expectLevelUnused } from "./depth-first.ts";
 import { type Move, movesOf } from "./moves.ts";
 import { OrderedGraph } from "./ordered-graph.ts";
 import { noteMet } from "./possible.ts";
@@ -62,6 +64,8 @@ class OrderedSearch {
   >;
   #found: Node[] = [];
   #hasReadOrder = false;
+  /** Whether a stored state was reached again at a lower level. Only a depth-first search can do that. */
+  #hasShorterPath = false;
 
   constructor(tla: TlaModel, options: OrderedOptions, isSymmetric: boolean) {
     const { program } = tla;
@@ -108,10 +112,13 @@ class OrderedSearch {
     compiler.lastingMisses.watch(() => {
       this.#solve(compiler.solver(init!, [], "initial"), null, null);
       if (this.#options.walks) this.#walk(this.#options.walks);
+      else if (this.#options.isDepthFirst) this.#exploreDepthFirst();
       else this.#explore();
     });
     this.#dump?.end();
     if (this.#isAsymmetric) return null;
+    if (this.#hasShorterPath && result.end === null && !this.#isOver)
+      expectLevelUnused(this.#tla.program, result.cutting);
     const hasGraph = !this.#isOver && !result.findings.some(({ kind }) => /error|assertion/.test(kind));
     if (hasGraph && (result.end === null || result.end === "exit")) this.#decide(this.#graph);
     run.trace = null;
@@ -125,6 +132,15 @@ class OrderedSearch {
 
   get #isOver(): boolean {
     return this.#result.findings.length > 0 && !this.#options.keepGoing;
+  }
+
+  /** As with TLC's StateDeque, all successors of a state are stored and checked, and the last one is expanded first. */
+  #exploreDepthFirst(): void {
+    const moves = movesOf(this.#tla);
+    for (let node = this.#found.pop(); node !== undefined; node = this.#found.pop()) {
+      if (this.#endsBefore(node)) return;
+      this.#expand(node, moves);
+    }
   }
 
   #explore(): void {
@@ -246,10 +262,11 @@ class OrderedSearch {
     const { stored, isNew } = isInside && !walks ? this.#seen.add(node) : { stored: null, isNew: true };
     if (isInside && walks) this.#found.push(node);
     this.#dump?.add(node, stored);
+    this.#hasShorterPath ||= stored !== null && level < stored.level;
     const isQueued = stored !== null && isNew;
     if (isQueued) {
       counts.distinct++;
-      counts.diameter = level;
+      counts.diameter = Math.max(counts.diameter, level);
       levels[level - 1] = (levels[level - 1] ?? 0) + 1;
       this.#found.push(stored);
       // TLC queues an initial state before checking it, and any other state after checking it.

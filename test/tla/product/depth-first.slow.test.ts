@@ -1,0 +1,70 @@
+/** `dscheck tlc` with StateDeque. ../runs.test.ts compares the order of that search with TLC's. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, expect, test } from "vitest";
+import { translate } from "../../../src/cli/tlc/flags.ts";
+import { withJavaOptions } from "../../../src/cli/tlc/java-options.ts";
+import { dscheck, Scratch } from "../../cli/binary.ts";
+
+const QUEUE = "-Dtlc2.tool.queue.IStateQueue";
+const DEQUE = `${QUEUE}=StateDeque`;
+
+const scratch = new Scratch();
+afterAll(() => scratch.remove());
+
+scratch.write("Bits.cfg", "INIT Init NEXT Next INVARIANT Short");
+scratch.write(
+  "Bits.tla",
+  String.raw`---- MODULE Bits ----
+EXTENDS Naturals, Sequences
+VARIABLE x
+Init == x = <<>>
+Next == \E bit \in {0, 1} : x' = Append(x, bit)
+Short == Len(x) < 40
+====`,
+);
+
+test("a deep violation is found at once, and no report calls its trace a shortest one", () => {
+  const words = ["tlc", "Bits", "--max-states", "999", "--report", "junit=junit.xml"];
+  const { code, stdout } = dscheck(words, scratch.directory, { JAVA_TOOL_OPTIONS: DEQUE });
+  expect(code).toBe(12);
+  expect(stdout).toContain("80 states generated, 80 distinct states found, 39 states left on queue.");
+  for (const report of [stdout, readFileSync(join(scratch.directory, "junit.xml"), "utf8")]) {
+    expect(report).toContain("A trace from a depth-first search");
+    expect(report).not.toContain("shortest");
+  }
+});
+
+test("a stopped search claims no complete level", () => {
+  const { code, stdout } = dscheck(["tlc", DEQUE, "Bits", "--max-states", "50"], scratch.directory);
+  expect(code).toBe(152);
+  expect(stdout).toMatch(/^Order +depth-first/m);
+  expect(stdout).not.toMatch(/Outlook|complete/);
+});
+
+test.each([
+  "--max-depth 3",
+  "--disk=kept",
+  "-recover kept",
+  "-simulate",
+  "-Dtlc2.tool.ModelChecker.BAQueue=true",
+  `${QUEUE}=MemStateQueue`,
+])("StateDeque is ignored with a note, if it is followed by %s", (other) => {
+  const { isDepthFirst, ignored } = translate([DEQUE, ...other.split(" "), "Bits"]);
+  expect(isDepthFirst).toBe(false);
+  expect([...ignored.keys()].join()).toContain(QUEUE);
+});
+
+test("TLC's properties are read from Java's environment variables, in Java's order", () => {
+  const environment = {
+    _JAVA_OPTIONS: "-Xmx1g '-Dtlc2.c=3'",
+    JDK_JAVA_OPTIONS: ' -DTLA-Library="my modules"\n',
+    JAVA_TOOL_OPTIONS: '-Dtlc2.a=1 -Dother="x -Dtlc2.b=2"',
+  };
+  expect(withJavaOptions(["Bits"], environment)).toEqual([
+    "-Dtlc2.a=1",
+    "-DTLA-Library=my modules",
+    "Bits",
+    "-Dtlc2.c=3",
+  ]);
+});
