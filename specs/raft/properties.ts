@@ -669,12 +669,12 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
 
     m.reachable(
       "OldEntryCommitted",
-      (s) =>
-        nodes.some((i) => {
-          const first = known(s, i).first();
-          if (first === undefined || !isLeader(s, i) || termOf(first) >= currentTerm(s, i)) return false;
-          return nodes.others(i).every((j) => commitOf(s, j) === 0);
-        }),
+      one,
+      (s, { i }) => {
+        const first = known(s, i).first();
+        if (first === undefined || !isLeader(s, i) || termOf(first) >= currentTerm(s, i)) return false;
+        return nodes.others(i).every((j) => commitOf(s, j) === 0);
+      },
       {
         meaning: "a leader commits an entry of an earlier term by committing one of its own term",
         expected: nodes.size >= 2 && secondElection && p.requests >= 2,
@@ -683,14 +683,13 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
 
     m.reachable(
       "BetterLogElected",
-      (s) =>
-        nodes.some((i) => {
-          const [term, last] = [currentTerm(s, i), lastTerm(logOf(s, i))];
-          if (!isLeader(s, i) || last === term) return false;
-          return nodes.some(
-            (j) => currentTerm(s, j) === term && voteOf(s, j) === i && lastTerm(logOf(s, j)) < last,
-          );
-        }),
+      two,
+      (s, { i, j }) => {
+        if (!isLeader(s, i)) return false;
+        const [term, last] = [currentTerm(s, i), lastTerm(logOf(s, i))];
+        if (last === term) return false;
+        return currentTerm(s, j) === term && voteOf(s, j) === i && lastTerm(logOf(s, j)) < last;
+      },
       {
         meaning: "a candidate wins with the vote of a server whose log ends in an older term than its own",
         expected: nodes.size >= 3 && secondElection && p.requests >= 1,
@@ -699,15 +698,12 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
 
     m.reachable(
       "OldEntrySent",
-      (s) =>
-        nodes.some((i) =>
-          nodes.some((j) =>
-            s.unignored(net, i, j).some((_, message) => {
-              if (message.type !== "AppendEntries" || message.entries.isEmpty()) return false;
-              return termOf(message.entries.first()!) < message.term;
-            }),
-          ),
-        ),
+      two,
+      (s, { i, j }) =>
+        s.unignored(net, i, j).some((_, message) => {
+          if (message.type !== "AppendEntries" || message.entries.isEmpty()) return false;
+          return termOf(message.entries.first()!) < message.term;
+        }),
       {
         meaning: "a leader sends a follower an entry from an earlier term (Raft paper, 5.3)",
         expected: nodes.size >= 3 && secondElection && p.requests >= 1,

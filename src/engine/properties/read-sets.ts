@@ -21,6 +21,9 @@ import type { Check, CheckInstance, CheckMember } from "./check.ts";
 /** Mask of the low bits of `readsStamp`, which count the workers now recording a read. Higher bits count the reads. */
 const NOTING_MAX = 2 ** 11 - 1;
 
+/** The name in a checkpoint of the table that holds a bitmap of slots for each instance. */
+export const SLOTS_READ = "check reads locations";
+
 /** The read at a node of a decision tree: a part or one of its fields, before (0) or after (1) a step. */
 export interface NodeRead {
   readonly slot: number;
@@ -69,7 +72,7 @@ export class ReadSets {
     return [
       { name: "check fails where nothing changes", at: this.#irreflexiveAt + 1, length: this.#checks.length },
       { name: "check reads fields", at: this.#fieldsAt, length: this.#checks.length * this.#kindCount },
-      { name: "check reads locations", ...places },
+      { name: SLOTS_READ, ...places },
     ];
   }
 
@@ -225,6 +228,6 @@ function renamedInstance(check: Check, instance: CheckInstance, renaming: Renami
 }
 
 /** Returns the length in words of a bitmap of slots. */
-export function slotWordsOf({ slotCount }: Model): number {
+export function slotWordsOf({ slotCount }: Pick<Model, "slotCount">): number {
   return Math.floor(slotCount / 32) + 1;
 }

@@ -14,11 +14,13 @@ import {
   restore,
   restoreStates,
 } from "./checkpoint.ts";
+import { withGoalRanges } from "./goal-ranges.ts";
 
 /** The number of restored states that `expectRepresentatives` tests. */
 const TESTED_STATES = 1000;
 
-export function resume(context: WorkerContext, schema: CheckpointSchema, checkpoint: Checkpoint): void {
+export function resume(context: WorkerContext, schema: CheckpointSchema, stored: Checkpoint): void {
+  const checkpoint = { ...stored, search: withGoalRanges(stored.search, schema) };
   const { control, options } = context;
   const { isAtStart, putOff, files } = checkpoint.search;
   if (!isUnderstood(checkpoint, schema)) {
