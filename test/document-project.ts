@@ -3,14 +3,18 @@
  * document shows, and what commands print there.
  */
 import { spawnSync } from "node:child_process";
-import { existsSync, mkdirSync, symlinkSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "vitest";
 import type { CheckReport } from "../src/report/formats/json.ts";
 import { cleanEnvironment, dscheck, ROOT, Scratch } from "./cli/binary.ts";
+import { IS_FULL } from "./support/full.ts";
 
 const TYPESCRIPT = join(ROOT, "node_modules/typescript/bin/tsc");
 const VITEST = join(ROOT, "node_modules/vitest/vitest.mjs");
+
+/** Commands that run only in the full form of the tests. */
+const COSTLY = /^specs\/raft.ts --nodes 5$|^reproduce mallory-11$|^longest-log.ts --set/;
 
 export class DocumentProject {
   readonly #scratch = new Scratch();
@@ -30,6 +34,14 @@ export class DocumentProject {
     this.#scratch.write(name, text);
   }
 
+  /** Creates the project of `init --pattern`, and deletes a text from its spec. */
+  initWithout(pattern: string, text: string): void {
+    const { directory } = this.#scratch;
+    expect(dscheck(["init", "--pattern", pattern], directory).code).toBe(0);
+    const spec = `specs/${pattern}.ts`;
+    this.write(spec, readFileSync(join(directory, spec), "utf8").replace(text, ""));
+  }
+
   remove(): void {
     this.#scratch.remove();
   }
@@ -38,8 +50,10 @@ export class DocumentProject {
   withOutput(text: string): string {
     return text.replaceAll(
       /^```console\n\$ npx dscheck (?!repl |explore )(.+)\n([\s\S]*?)^```$/gm,
-      (_, words: string, printed: string) =>
-        `\`\`\`console\n$ npx dscheck ${words}\n${this.#outputOf(words.split(" "), printed)}\`\`\``,
+      (sample, words: string, printed: string) =>
+        !IS_FULL && COSTLY.test(words)
+          ? sample
+          : `\`\`\`console\n$ npx dscheck ${words}\n${this.#outputOf(words.split(" "), printed)}\`\`\``,
     );
   }
 
@@ -73,7 +87,7 @@ export class DocumentProject {
    * numbers. Otherwise all is given, to be shortened by hand.
    */
   #outputOf(words: readonly string[], before: string): string {
-    const isOurs = existsSync(join(this.#scratch.directory, words[0]!));
+    const isOurs = words[0] === "ci" || existsSync(join(this.#scratch.directory, words[0]!));
     const { stdout, stderr } = dscheck(words, isOurs ? this.#scratch.directory : ROOT, {
       DSCHECK_TYPES: undefined,
     });
@@ -82,6 +96,8 @@ export class DocumentProject {
     const time = /^Time .*\n(?: .*\n)*/m;
     const [known] = time.exec(before) ?? [];
     const now = known === undefined ? stdout : stdout.replace(time, () => known);
+    // The walk that fails first depends on the workers, so its numbers may differ from those of the page.
+    if (words.includes("--vary") && shortened(now, before) !== null) return before;
     return shortened(now, before) ?? now;
   }
 

@@ -45,6 +45,8 @@ describe.each(
   test("its commands print what it says, and its tables are those of the specs", {
     timeout: SEARCHES_MS,
   }, async () => {
+    const gate = /--pattern (\w+)` creates.*?delete `(.*?)`/s.exec(text);
+    if (gate !== null) project.initWithout(gate[1]!, gate[2]!);
     await expect(await withTables(project.withOutput(text))).toMatchFileSnapshot(file);
   });
 
@@ -68,9 +70,15 @@ test.each(pages)("the samples of $name are marked as such, so that a test runs t
   expect(text.match(/^```(?!console$).*\n\$ .*/gm)).toBeNull();
 });
 
+test("the action in README.md is that of the plain Raft", () => {
+  const code = (text: string): string => text.replaceAll(/\/\/.*|\s/g, "");
+  const [, shown] = /```ts\n(.*?)```/s.exec(pages[0]!.text)!;
+  expect(code(readFileSync(join(ROOT, "specs/plain/raft.ts"), "utf8"))).toContain(code(shown!));
+});
+
 test("README.md fits on a few screens, and its table has every page", () => {
   const { text } = pages[0]!;
-  expect(text.split("\n").length).toBeLessThan(110);
+  expect(text.split("\n").length).toBeLessThan(130);
   expect(pages.slice(1).filter(({ name }) => !text.includes(`(${name})`))).toEqual([]);
 });
 

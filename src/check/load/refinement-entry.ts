@@ -14,7 +14,9 @@ export function refinementEntry(path: string, files: TlaFiles): string | null {
   const { refines, map } = foundFiles(path, files);
   if (refines === undefined && map === undefined) return null;
   if (refines === undefined || map === undefined)
-    throw wrongOption(`refinement needs both --refines SPEC and --map FILE; see ${documentPath("DIFF.md")}`);
+    throw wrongOption(
+      `refinement needs both --refines SPEC and --map FILE; see ${documentPath("REFINEMENT.md")}`,
+    );
   const paths = [path, refines, map].map((file) => specPath(file));
   for (const file of paths)
     refuseTla(displayPath(file), "--refines", "in TLA+, check one spec with the other as its PROPERTY");

@@ -132,7 +132,7 @@ export const OPTION_TABLE = {
   map: {
     of: ["check", "diff", "conform", "drive"],
     value: "FILE",
-    help: "with --refines: FILE maps each state to an abstract state (see DIFF.md)",
+    help: "with --refines: FILE maps each state to an abstract state (see REFINEMENT.md)",
     helpOf: {
       conform: "FILE maps log events to spec steps (see CONFORM.md)",
       drive: "FILE maps the steps of the trace to inputs and messages of the library (see REAL-CODE.md)",
