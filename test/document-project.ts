@@ -16,6 +16,9 @@ const VITEST = join(ROOT, "node_modules/vitest/vitest.mjs");
 /** Commands that run only in the full form of the tests. */
 const COSTLY = /^specs\/raft.ts --nodes 5$|^reproduce mallory-11$|^longest-log.ts --set/;
 
+/** The directory of the project in which `dscheck ci` runs. */
+const GATE = "gate";
+
 export class DocumentProject {
   readonly #scratch = new Scratch();
 
@@ -37,8 +40,8 @@ export class DocumentProject {
   /** Creates the project of `init --pattern`, and deletes a text from its spec. */
   initWithout(pattern: string, text: string): void {
     const { directory } = this.#scratch;
-    expect(dscheck(["init", "--pattern", pattern], directory).code).toBe(0);
-    const spec = `specs/${pattern}.ts`;
+    expect(dscheck(["init", GATE, "--pattern", pattern], directory).code).toBe(0);
+    const spec = `${GATE}/specs/${pattern}.ts`;
     this.write(spec, readFileSync(join(directory, spec), "utf8").replace(text, ""));
   }
 
@@ -87,8 +90,7 @@ export class DocumentProject {
    * numbers. Otherwise all is given, to be shortened by hand.
    */
   #outputOf(words: readonly string[], before: string): string {
-    const isOurs = words[0] === "ci" || existsSync(join(this.#scratch.directory, words[0]!));
-    const { stdout, stderr } = dscheck(words, isOurs ? this.#scratch.directory : ROOT, {
+    const { stdout, stderr } = dscheck(words, this.#directoryFor(words[0]!), {
       DSCHECK_TYPES: undefined,
     });
     // On a slow machine a search says after 30 seconds how far it is.
@@ -99,6 +101,12 @@ export class DocumentProject {
     // The walk that fails first depends on the workers, so its numbers may differ from those of the page.
     if (words.includes("--vary") && shortened(now, before) !== null) return before;
     return shortened(now, before) ?? now;
+  }
+
+  #directoryFor(first: string): string {
+    const { directory } = this.#scratch;
+    if (first === "ci") return join(directory, GATE);
+    return existsSync(join(directory, first)) ? directory : ROOT;
   }
 
   #run(

@@ -13,7 +13,7 @@ const NAME_COLUMNS = 22;
 const EXAMPLE_COLUMNS = 50;
 
 const TLC_OPTIONS =
-  "This command accepts most options of dscheck check, and these TLC options: -config, -workers, -deadlock, -continue, -coverage, -difftrace, -tool, -dump, -dumpTrace, -checkpoint, -metadir, -recover, -simulate, -depth, -seed, -DTLA-Library, -Dtlc2.TLC.stopAfter. JVM options and fingerprint options are ignored. See";
+  "This command accepts most options of dscheck check, and these TLC options: -config, -workers, -deadlock, -continue, -coverage, -difftrace, -tool, -dump, -dumpTrace, -checkpoint, -metadir, -recover, -simulate, -depth, -seed, -DTLA-Library, -Dtlc2.TLC.stopAfter, -Dtlc2.tool.queue.IStateQueue=StateDeque. JVM options and fingerprint options are ignored. See";
 
 const PURPOSE =
   "Explores every reachable state of a protocol that is written in TypeScript or TLA+, and prints a shortest " +
