@@ -8,6 +8,7 @@ import { requirePatches } from "../spec/patch-hooks.ts";
 import { DecisionTree } from "./evaluation/decision-tree.ts";
 import { instancesOf } from "./evaluation/instances.ts";
 import type { SpecErrors } from "./evaluation/spec-errors.ts";
+import type { IdleSteps } from "./idle/idle-steps.ts";
 import { watchIgnored } from "./ignore/ignore-watch.ts";
 import { IgnoredMessages } from "./ignore/ignored.ts";
 import { initialBits } from "./layout.ts";
@@ -51,6 +52,8 @@ export class Engine {
   readonly #selected: EngineOptions["properties"];
   /** Runs in the serial section, after states have been expanded; see `checkSteps` in ignore-watch.ts. */
   checkIgnoredSteps = (): void => {};
+  /** Set by a search that skips idle steps. */
+  idle: IdleSteps | null = null;
 
   static tableWords(model: Model): number {
     return (

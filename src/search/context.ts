@@ -1,6 +1,7 @@
 /** The objects that the phases of one worker share. */
 import { Engine } from "../engine/engine.ts";
 import { type PendingSpecError, SpecErrors } from "../engine/evaluation/spec-errors.ts";
+import { IdleSteps } from "../engine/idle/idle-steps.ts";
 import { Learner } from "../engine/ignore/learner.ts";
 import type { PartStore } from "../engine/parts/part-store.ts";
 import type { StateSpace } from "../engine/state-space.ts";
@@ -109,6 +110,7 @@ export class WorkerContext {
     const learner = model.learnedNetworks.size === 0 ? null : new Learner(engine, options.learned);
     engine.ignored.learned = learner;
     engine.noteSpecErrors(this.specErrors);
+    if (options.skipsIdle) engine.idle = new IdleSteps(engine, this.specErrors);
     const hasWholeLevels = () => view === null && !this.isOnDisk && !this.resultData.isSampled;
     const finalChecks = { copy, hasWholeLevels, learner, isFirst: worker === 0 };
     this.audit = new AuditHooks(engine, options, this.specErrors, finalChecks);

@@ -1,5 +1,6 @@
 /** Converts an error that was thrown during a search into the failure that is reported. */
 
+import { IdleOffWanted } from "../engine/idle/idle-steps.ts";
 import { IgnoreOffWanted, off } from "../engine/ignore/ignore-off.ts";
 import { RoundRefuted } from "../engine/ignore/learner.ts";
 import { callSite, ownPlaceOf } from "../spec/call-site.ts";
@@ -17,7 +18,7 @@ export function failureOf(error: unknown, model: Model | null): SearchFailure {
   // A learned test may wrongly drop a message from the middle of a queue, and so lead to a state that is unreachable.
   const queues = [...(model?.learnedNetworks ?? [])].filter(({ role }) => role === "channel");
   const isOfSpec = error instanceof RuleError || error instanceof EvaluationError;
-  if (isOfSpec && queues.length > 0 && !failure.ignoreOff && !failure.learned)
+  if (isOfSpec && queues.length > 0 && !failure.ignoreOff && !failure.learned && !failure.idleOff)
     return {
       ...failure,
       ignoreOff: off(queues, "the spec failed while messages were dropped from its queues"),
@@ -53,6 +54,8 @@ function asThrown(error: unknown, model: Model | null): SearchFailure {
   }
   if (error instanceof IgnoreOffWanted)
     return { kind: "rule", message: error.message, ...nowhere, ignoreOff: error.wanted };
+  if (error instanceof IdleOffWanted)
+    return { kind: "rule", message: error.message, ...nowhere, idleOff: error.message };
   if (error instanceof RoundRefuted)
     return { kind: "rule", message: error.message, ...nowhere, learned: error.learned };
   if (error instanceof RuleError)

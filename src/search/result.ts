@@ -38,6 +38,8 @@ export interface SearchOptions {
   readonly audit: boolean | "full" | "sample";
   /** False disables the splitting of Sets and Maps. */
   readonly split?: false;
+  /** Whether to skip idle steps (engine/idle). `deadlock` must then be false. */
+  readonly skipsIdle?: boolean;
   /** Whether the VIEW of a TLA+ spec applies even if it may hide a violation. */
   readonly trustsView?: boolean;
   /** Whether the SYMMETRY of a spec in TLA+ applies without an audit. */
@@ -86,6 +88,8 @@ export interface CheckpointOptions {
   readonly staysWhole?: true;
   /** Why SYMMETRY is not applied. The checkpoints record it. */
   readonly symmetryOff?: Remark;
+  /** Why idle steps are not skipped. The checkpoints record it. */
+  readonly idleOff?: string;
   /** Set if the user has not asked for checkpoints. The search then runs even if it cannot write them. */
   readonly isOptional?: true;
   /** Whether states that do not fit in memory go to the directory. */
@@ -155,6 +159,8 @@ export interface SearchFailure {
   readonly ignoreOff?: readonly IgnoreOff[];
   /** Set if the spec is fine, but the search must restart with this value as its `learned`. */
   readonly learned?: Learned;
+  /** Set if the spec is fine, but the search must restart without `skipsIdle`, for this reason. */
+  readonly idleOff?: string;
   /** Set if a TLA+ spec is not symmetric. It is the warning to print when the search is repeated without symmetry. */
   readonly symmetryOff?: Remark;
 }
@@ -214,6 +220,12 @@ export interface SearchResult {
   readonly assumed?: readonly string[];
   /** The networks on which `m.ignore` was switched off; left out if none. */
   readonly ignoreOff?: readonly IgnoreOff[];
+  /** Present with `--skip-idle`. `because` says why the option was not applied. */
+  readonly skipIdle?: {
+    readonly applied: boolean;
+    readonly because?: string;
+    readonly deadlockChecked: false;
+  };
   /** The networks whose `m.ignore` test was learned, in `rounds` searches, except for `keptTypes`; absent if none. */
   readonly ignoreLearned?: Pick<Learned, "rounds" | "keptTypes"> & { readonly networks: readonly string[] };
   /** The TLA+ construct that required the ordered search (one worker, no cache, TLC's order); absent if none. */

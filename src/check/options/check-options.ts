@@ -28,6 +28,8 @@ export interface CheckOptions {
   readonly symmetry?: boolean;
   /** False: a state without a successor is not an error. */
   readonly deadlock?: boolean;
+  /** Skip losses, and deliveries that change nothing, if no property can depend on them. Implies `deadlock: false`. */
+  readonly skipIdle?: boolean;
   /** Check only these properties. An empty list checks none. */
   readonly properties?: readonly string[];
   /** Stop, without a verdict, at this many distinct states. */

@@ -176,6 +176,11 @@ export const OPTION_TABLE = {
     },
     inConfig: true,
   },
+  skipIdle: {
+    of: ["check"],
+    help: "skip losses, and deliveries that change nothing, if no property can depend on them; implies --no-deadlock",
+    inConfig: true,
+  },
   simulate: {
     of: ["check"],
     help: "look for violations with random walks, in a model that is too large to search; limited by --max-seconds (default: 60) and --max-depth (default: 200)",

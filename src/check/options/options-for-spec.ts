@@ -110,6 +110,10 @@ function checkFrontEnd(spec: Spec, model: Model, { search, caller, expect, seed 
     throw wrongOption(
       `${label("trustView")} has no effect: ${spec.name} has no VIEW that hides part of the state`,
     );
+  if (search.skipsIdle && frontEnd !== null)
+    throw wrongOption(
+      `${label("skipIdle")} has no effect on a TLA+ spec, which declares no networks; remove it`,
+    );
   if (search.split === false && frontEnd !== null)
     throw wrongOption(`${label("split")} has no effect on a TLA+ spec; remove it`);
   if (search.trustsSymmetry && frontEnd?.partialSymmetry)

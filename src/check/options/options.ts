@@ -131,13 +131,25 @@ function readTrustSymmetry(reader: OptionReader): boolean {
   return true;
 }
 
+function readSkipIdle(reader: OptionReader, { seed }: SearchKind): boolean {
+  if (!reader.flag("skipIdle", false)) return false;
+  if (seed !== null) throw reader.useless("skipIdle", "simulate");
+  if (reader.flag("deadlock", false))
+    throw wrongOption(
+      `${reader.label("skipIdle")} turns the deadlock check off, so it cannot be combined with deadlock: true; remove one`,
+    );
+  return true;
+}
+
 function readSearchOptions(reader: OptionReader, kind: SearchKind): SearchOptions {
   const { properties, checkpoint, trustsSymmetry } = kind;
   const isSimulated = kind.seed !== null;
+  const skipsIdle = readSkipIdle(reader, kind);
   return {
     workers: reader.count("workers", 1, 1024) ?? processorCount(),
     symmetry: reader.flag("symmetry", true),
-    deadlock: reader.flag("deadlock", true),
+    deadlock: reader.flag("deadlock", !skipsIdle),
+    ...(skipsIdle && { skipsIdle }),
     properties,
     statesMax: reader.count("maxStates", 1, Number.MAX_SAFE_INTEGER),
     depthMax:
@@ -162,7 +174,7 @@ function readExpectation(reader: OptionReader, search: SearchOptions): Expectati
   const expectation = reader.expectation("expect");
   if (expectation?.outcome === "deadlock" && !search.deadlock)
     throw wrongOption(
-      `${reader.label("expect")} deadlock can never succeed, because ${reader.label("deadlock")} turns the deadlock check off; remove one of the two`,
+      `${reader.label("expect")} deadlock can never succeed, because ${reader.label(search.skipsIdle ? "skipIdle" : "deadlock")} turns the deadlock check off; remove one of the two`,
     );
   if (expectation?.outcome === "nothing-found" && !reader.flag("simulate", false))
     throw wrongOption(

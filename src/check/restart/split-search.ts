@@ -34,6 +34,7 @@ export async function splitSearch(
       (error) => (error instanceof SplitWanted ? error : Promise.reject(error)),
     );
     if (found instanceof SplitWanted) return searchBy(found.plans, await restartOptions(now, hooks));
+    if (found.failure?.idleOff !== undefined) return found;
     // The failure may be due to the split: a split model is larger, and may take steps that the unsplit one does not.
     // So search again without splitting, except after a failure of the kind "system".
     if (plans === null || found.failure === null || found.failure.kind === "system") return found;

@@ -31,6 +31,7 @@ import { commandFor } from "../options/check-words.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { displayPath } from "../paths.ts";
 import { ignoringSearch } from "../restart/ignoring-search.ts";
+import { skippingSearch } from "../restart/skipping-search.ts";
 import { splitSearch } from "../restart/split-search.ts";
 import { unreducedIfAsymmetric } from "../restart/unreduced-search.ts";
 import { Simulation } from "../simulate/simulate.ts";
@@ -161,7 +162,9 @@ async function searched(
     const repeating = isTla(file) ? unreducedIfAsymmetric : ignoringSearch;
     // All restarts share one start time, so that they share the time limit.
     const all = { startedAt: performance.now(), ...hooks, onLoaded };
-    const found = await repeating(round, all, (...given) => searchWith({ preparedBy, ask }, ...given));
+    const found = await skippingSearch(round, all, (now) =>
+      repeating(now, all, (...given) => searchWith({ preparedBy, ask }, ...given)),
+    );
     return { found, loadedInfo };
   } catch (error) {
     throw refusal(file, error);

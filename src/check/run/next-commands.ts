@@ -62,7 +62,7 @@ function longerCommand(
 }
 
 function simulateCommand({ file }: RunInfo, options: CheckedOptions): string {
-  const { maxDepth, maxStates, maxSeconds, split, ...given } = options.given;
+  const { maxDepth, maxStates, maxSeconds, split, skipIdle, ...given } = options.given;
   return shellCommand([file, ...wordsFor({ ...options, given }, true), "--simulate"]);
 }
 

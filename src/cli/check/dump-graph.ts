@@ -1,5 +1,6 @@
 /** `--dump-graph FILE`: writes the state graph before the check starts. Gives up at --max-seconds or an interrupt. */
 import { setTimeout as timeout } from "node:timers/promises";
+import { wrongOption } from "../../check/errors.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
 import { interrupted } from "../../check/system/interrupt.ts";
 import type { Arguments } from "../arguments.ts";
@@ -8,6 +9,8 @@ import { checkOutput } from "./report-files.ts";
 
 export async function dumpGraph(given: Arguments, file: string): Promise<void> {
   const options = commandOptions(given);
+  if (options.search.skipsIdle)
+    throw wrongOption("--skip-idle cannot be combined with --dump-graph, which draws every step; remove one");
   checkOutput(`--dump-graph ${file}`, "graph", file, [given.spec!]);
   const thread = new SpecThread<typeof import("./graph-file.ts")>(
     new URL("./graph-file.js", import.meta.url),

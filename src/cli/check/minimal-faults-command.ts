@@ -37,6 +37,7 @@ const EXCLUDED: Readonly<Record<string, string>> = {
   checkpoint: "saves a single search, so it cannot be combined with --minimal-faults, which runs many",
   disk: "saves a single search, so it cannot be combined with --minimal-faults, which runs many",
   expect: "applies to a single search, so it cannot be combined with --minimal-faults, which runs many",
+  "skip-idle": "cannot be combined with --minimal-faults, which also looks for deadlocks",
   verbose: "has no effect with --minimal-faults",
 };
 

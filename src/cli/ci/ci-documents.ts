@@ -15,6 +15,7 @@ import type { ReportInput } from "../../report/formats/report-input.ts";
 import { categoryId, sarifDocument } from "../../report/formats/sarif.ts";
 import { duration, grouped, plural } from "../../report/layout.ts";
 import { repositoryPath } from "../../report/source-root.ts";
+import { skippingInWords } from "../../report/text/verdict-text.ts";
 import { addTo, firstByKey } from "../../util/maps.ts";
 import { jsonText } from "../terminal.ts";
 import { type CiRow, isUnfinished, verdictLabel } from "./ci-text.ts";
@@ -136,7 +137,8 @@ function passedNotes(rows: readonly CiRow[], bytesMax: number): string[] {
 function notesOf({ good, name, input }: CiRow): string[] {
   if (!good || input === null) return [];
   const assumed = assumptionsText(input.run, input.result);
-  return [...typesParagraphs(input.run.types), ...(assumed === null ? [] : [escaped(`${name}: ${assumed}`)])];
+  const notes = [...skippingInWords(input.result), ...(assumed === null ? [] : [assumed])];
+  return [...typesParagraphs(input.run.types), ...notes.map((note) => escaped(`${name}: ${note}`))];
 }
 
 /** Returns a blank line and a sentence that says how many items were omitted; no lines if `count` is 0. */

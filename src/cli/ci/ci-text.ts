@@ -5,6 +5,7 @@ import type { ReportInput } from "../../report/formats/report-input.ts";
 import { duration, hang, plural } from "../../report/layout.ts";
 import { walksInWords } from "../../report/text/simulation-text.ts";
 import type { Paint } from "../../report/text/style.ts";
+import { skippingInWords } from "../../report/text/verdict-text.ts";
 import { findingsInWords } from "../../report/type-check.ts";
 import { warningsOf, warningText } from "../../report/warnings.ts";
 import type { SearchResult, Verdict } from "../../search/result.ts";
@@ -64,6 +65,7 @@ export function ciRowLines(row: CiRow, paint: Paint): string[] {
     const { result } = input;
     for (const text of result.simulation ? walksInWords(result) : [result.stopped!.message]) say(text);
   }
+  if (input !== null) for (const text of skippingInWords(input.result)) say(text);
   const assumed = input && assumptionsText(input.run, input.result);
   if (assumed !== null) say(assumed);
   if (row.changed !== null) say(`${row.changed ? "changed" : "unchanged"} since the base revision`);

@@ -43,7 +43,7 @@ const CHANGE = 7;
 /** Index in CODES of the operation that removes ignored messages from a link; see ignored.ts. */
 export const IGNORE = 8;
 
-const REMOVE = CODES.indexOf("remove");
+export const REMOVE = CODES.indexOf("remove");
 export const SEND_ONCE = CODES.indexOf("sendOnce");
 
 export class Operations {

@@ -47,6 +47,12 @@ export interface CheckEvaluation extends AskedCheck {
   readonly reads: readonly Read[];
 }
 
+/** An answer, and the encoded reads that lead to it in a decision tree. */
+export interface Path {
+  readonly answer: CheckAnswer;
+  readonly reads: readonly number[];
+}
+
 export class Checks {
   readonly all: Check[] = [];
   readonly reads: ReadSets;
@@ -57,6 +63,8 @@ export class Checks {
   onOrderRead: (asked: AskedCheck, made: PlainEvaluation<boolean>) => boolean = () => true;
   /** Called for every observed evaluation, with the `reads` and `listed` of its Recorder. */
   onReads: ((check: Check, reads: readonly Read[], listed: readonly StateVariable[]) => void) | null = null;
+  /** The hook of idle/idle-steps.ts, called for every new evaluation. It may add reads to the evaluation's key. */
+  widen: ((asked: AskedCheck, path: Path) => Path) | null = null;
   /** Called when a check causes a spec error; see ActionEvaluations.onSpecError. */
   onSpecError: (check: Check, error: RuleError) => void = (_, error) => {
     throw error;
@@ -218,14 +226,28 @@ export class Checks {
     return known ?? this.#evaluateMiss(check, instance, before, after);
   }
 
-  /** Returns the memoized answer in the tree at `root`, or null. */
-  #known(root: number, before: Int32Array, after: Int32Array): CheckAnswer | null {
+  /** Returns the answer in a state with its reads. Calls the check unless the answer is memoized. */
+  pathOf(check: Check, instance: CheckInstance, ids: Int32Array): Path {
+    const root = this.#rootOf(check, instance, ids, ids);
+    const reads: number[] = [];
+    const answer = this.#known(root, ids, ids, reads);
+    return answer === null ? this.#evaluateAnew(check, instance, ids, ids) : { answer, reads };
+  }
+
+  /** Decodes the reads of a path, without those that only the audit made. */
+  ownReads({ reads }: Path): NodeRead[] {
+    return reads.filter((what) => what < BEYOND).map((what) => this.#readOf(what));
+  }
+
+  /** Returns the memoized answer in the tree at `root`, or null. Appends the reads on the way to `reads`. */
+  #known(root: number, before: Int32Array, after: Int32Array, reads?: number[]): CheckAnswer | null {
     const tree = this.#tree;
     let node = root;
     while (node !== 0) {
       const what = tree.at(node);
       if (what === 0) break;
       if (what < 0) return what === ANSWER.error ? THREW : what === ANSWER.true;
+      reads?.push(what);
       node = tree.next(node, this.#found(this.#readOf(what), before, after));
     }
     return null;
@@ -282,7 +304,7 @@ export class Checks {
 
   #evaluateMiss(check: Check, instance: CheckInstance, before: Int32Array, after: Int32Array): CheckAnswer {
     try {
-      return this.#evaluateAnew(check, instance, before, after);
+      return this.#evaluateAnew(check, instance, before, after).answer;
     } catch (error) {
       if (!(error instanceof RuleError)) throw error;
       this.onSpecError(check, error);
@@ -316,8 +338,9 @@ export class Checks {
     return [answer, [...(plain?.reads ?? []), ...repeated, ...audited]];
   }
 
-  #evaluateAnew(check: Check, instance: CheckInstance, before: Int32Array, after: Int32Array): CheckAnswer {
-    const [answer, path] = this.#observedPath(check, instance, before, after);
+  #evaluateAnew(check: Check, instance: CheckInstance, before: Int32Array, after: Int32Array): Path {
+    const [answer, own] = this.#observedPath(check, instance, before, after);
+    const path = this.widen?.({ check, instance, before, after }, { answer, reads: own }).reads ?? own;
     if (check.kind === "invariant") this.#parts.clientCalls.noteState(check.name, after);
     // Record the reads first: other workers can use the answer as soon as it is memoized. Final tests are never
     // skipped, so they need no read sets.
@@ -326,7 +349,7 @@ export class Checks {
     const end = answer === true ? ANSWER.true : answer === false ? ANSWER.false : ANSWER.error;
     const found = (what: number): number => this.#found(this.#readOf(what), before, after);
     if (this.#tree.memoizeAnswer(this.#rootOf(check, instance, before, after), path, found, end))
-      return answer;
+      return { answer, reads: path };
     throw new RuleError(
       `${check.name} read different variables or returned different results in two evaluations of the same state; a property must depend only on the state`,
       check.name,

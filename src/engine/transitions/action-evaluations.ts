@@ -60,6 +60,12 @@ export interface ActionEvaluation extends Omit<ActionResult<CompiledOutcome>, "b
   readonly reads: readonly Read[];
 }
 
+/** The outcomes that the search takes instead of an evaluation's own, and the encoded reads that chose them. */
+export interface ReducedEvaluation {
+  readonly outcomes: readonly Pick<CompiledOutcome, "steps" | "fault">[];
+  readonly reads: readonly number[];
+}
+
 /**
  * How a state is presented to an action. "observed" uses proxies that record reads. "reversed" also fills unordered
  * collections in reverse order. "whole, reversed" reverses them too but uses no proxies. The audit compares all three.
@@ -97,6 +103,9 @@ export class ActionEvaluations {
     true;
   /** Called with the action's ordinal for every new observed evaluation. */
   onReads: ((action: number, evaluation: ActionEvaluation) => void) | null = null;
+  /** The hook of idle/idle-steps.ts, called for every new observed evaluation. Only the memoized row is reduced. */
+  reduce: ((instance: Instance, ids: Int32Array, evaluation: ActionEvaluation) => ReducedEvaluation) | null =
+    null;
   /** Called when an action causes a spec error. If the hook returns, the search continues to the end of the level. */
   onSpecError: (action: number, error: RuleError) => void = (_, error) => {
     throw error;
@@ -239,17 +248,20 @@ export class ActionEvaluations {
     this.refused.note(instance.action.ordinal, wrote, limits, evaluation.missesMessage);
     this.onReads?.(instance.action.ordinal, evaluation);
     const beyond = this.onEvaluation?.(instance, message, ids, evaluation) ?? [];
+    const reduced = this.reduce?.(instance, ids, evaluation);
     const reads = [
       ...mapped(this.plain === null ? evaluation.reads : wholeReads(evaluation.reads), (read) =>
         this.#numberOf(read, ids),
       ),
+      ...(reduced?.reads ?? []),
       ...plainReads.filter((read) => read >= BEYOND),
       ...mapped(beyond, (read) => BEYOND + this.#numberOf(read, ids)),
     ];
     this.groups.noteReads(instance, reads);
     if (wrote.length === 1) this.groups.noteAssignment(instance, reads, evaluation.outcomes[0].steps);
+    const row = rowOf(reduced ? { ...evaluation, outcomes: reduced.outcomes } : evaluation, reads);
     try {
-      return this.trees.add(instance.ordinal, message, (at) => this.idAt(at, ids), rowOf(evaluation, reads));
+      return this.trees.add(instance.ordinal, message, (at) => this.idAt(at, ids), row);
     } catch (error) {
       if (error instanceof NotDeterministicError)
         throw new RuleError(
@@ -407,7 +419,11 @@ function withoutOverwritten(operations: readonly Operation[]): readonly Operatio
 }
 
 function rowOf(
-  { outcomes, boundsHit, error }: Pick<ActionEvaluation, "outcomes" | "boundsHit" | "error">,
+  {
+    outcomes,
+    boundsHit,
+    error,
+  }: Pick<ReducedEvaluation, "outcomes"> & Pick<ActionEvaluation, "boundsHit" | "error">,
   reads: readonly number[],
 ): number[] {
   const rows = [outcomes.length, boundsHit, error === null ? 0 : 1, 0, reads.length, ...reads];

@@ -1,9 +1,11 @@
 /** Cross-checks one state or step: compares what the spec's functions give there with what the search has reported. */
 
 import type { Engine } from "../../engine/engine.ts";
+import type { IdleSteps } from "../../engine/idle/idle-steps.ts";
 import { isOfFaults } from "../../engine/ignore/ignore-off.ts";
 import type { PropertyDefinition } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
+import type { Mailbox } from "../../spec/state/state-variable.ts";
 import { show } from "../../spec/values/show.ts";
 import { type Parts, type PropertyInstance, Stepper, type Successor } from "../../walk/stepper.ts";
 import { CopyValues } from "./cross-check-values.ts";
@@ -37,6 +39,7 @@ export class StateCheck {
   readonly #copy: Model;
   readonly #stepper: Stepper;
   readonly #deadlock: boolean;
+  readonly #idle: IdleSteps | null;
   readonly #isAsked: StateCheckOptions["isAsked"];
   /** The kind and name of each violation that the search found. */
   readonly #reported: ReadonlySet<string>;
@@ -45,6 +48,7 @@ export class StateCheck {
     this.#copy = copy;
     this.#stepper = new Stepper(copy, { isPlain: true });
     this.#deadlock = deadlock;
+    this.#idle = engine.idle;
     this.#isAsked = isAsked;
     this.#reported = new Set(engine.findings.violations().map(({ kind, name }) => `${kind} ${name}`));
     this.values = new CopyValues(engine, copy, this.#stepper.codec);
@@ -96,6 +100,7 @@ export class StateCheck {
       const next = this.values.idsOf(successor.parts, from, ids);
       const isInside = this.meetsConstraints(next);
       const state = isInside ? this.values.find(next) : -1;
+      if (state < 0 && this.#maySkip(successor, ids, next)) continue;
       if (isInside && state < 0)
         return this.disagreementIn(
           `${successor.text} leads to a state that the search did not find`,
@@ -105,6 +110,20 @@ export class StateCheck {
       reached.push({ successor, ids: next, isInside, state });
     }
     return reached;
+  }
+
+  /** Whether the search skips idle steps, and this delivery or loss only removes messages and spends a loss budget. */
+  #maySkip({ instance }: Successor, before: Int32Array, after: Int32Array): boolean {
+    const idle = this.#idle;
+    if (idle === null || instance.action.receive === null) return false;
+    const [from, to] = [this.values.asStored(before), this.values.asStored(after)];
+    return after.every((part, slot) => {
+      if (part === before[slot] || idle.lossBudgets.some(({ firstSlot }) => firstSlot === slot)) return true;
+      if (!idle.networks.some(({ slots }) => slots.includes(slot))) return false;
+      return (to[slot] as Mailbox).every(
+        (copies, message) => copies <= (from[slot] as Mailbox).get(message, 0),
+      );
+    });
   }
 
   /**

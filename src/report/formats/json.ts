@@ -99,6 +99,8 @@ export interface CheckReport extends TlaFiles {
   readonly added?: readonly AddedProperty[];
   /** The networks on which `m.ignore` was turned off, each with the reason; absent if none. */
   readonly ignoreOff?: SearchResult["ignoreOff"];
+  /** Present with the option `skipIdle`: whether it was applied or why not, and that deadlocks were not checked. */
+  readonly skipIdle?: SearchResult["skipIdle"];
   /** The real library of `m.implementation`. The verdict rests on the digests of its driver. */
   readonly implementation?: { readonly library: string; readonly digestsAudited: boolean };
   /** The networks whose `m.ignore` test was learned, and the number of rounds that this took; absent if none. */
@@ -169,6 +171,7 @@ export function checkReport(
     properties: result.properties,
     ...(run.selected?.added === undefined ? {} : { added: run.selected.added }),
     ...(result.ignoreOff === undefined ? {} : { ignoreOff: result.ignoreOff }),
+    ...(result.skipIdle && { skipIdle: result.skipIdle }),
     ...(run.implementation && {
       implementation: {
         library: run.implementation.library,

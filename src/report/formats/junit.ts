@@ -154,7 +154,7 @@ function casesOf(input: ReportInput): Case[] {
     cases.push(
       runCase("deadlock", "deadlock", decided ? "passed" : "skipped", decided ? "" : undecided(input)),
     );
-  }
+  } else if (result.skipIdle !== undefined) cases.push(runCase("deadlock", "deadlock", "skipped", verdict));
   for (const violation of result.violations)
     if (violation.kind === "assertion" || violation.kind === "action-error")
       cases.push(violationCase(`action ${violation.property}`, violation, input));

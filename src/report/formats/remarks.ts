@@ -12,7 +12,7 @@ import { isComplete, type RunInfo } from "../run-info.ts";
 import { storyOf } from "../story.ts";
 import { readSummaries } from "../text/step-summary.ts";
 import { headline } from "../text/trace-text.ts";
-import { isError, verdictInWords } from "../text/verdict-text.ts";
+import { isError, skippingInWords, verdictInWords } from "../text/verdict-text.ts";
 import { type TypeCheck, typeFailure, uncheckedInWords } from "../type-check.ts";
 import { levelOf, placeOf, type WarningKind, warningsOf } from "../warnings.ts";
 import type { ReportInput } from "./report-input.ts";
@@ -99,6 +99,9 @@ export function remarksOf({ run, result, expected, allowed = {} }: ReportInput):
   const assumed = assumptionsText(run, result);
   if (assumed !== null)
     say({ kind: "assumed", level: "notice", title: "The verdict rests on assumptions", message: assumed });
+  const skipping = skippingInWords(result).join(" ");
+  if (skipping !== "")
+    say({ kind: "assumed", level: "notice", title: "Deadlocks were not checked", message: skipping });
   if (result.stopped !== null) {
     const message = verdictInWords(run, result);
     say({ kind: "stopped", level: "warning", title: "dscheck has no verdict", message });

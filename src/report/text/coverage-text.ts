@@ -93,7 +93,8 @@ export function coverageInWords(run: RunInfo, result: SearchResult, compact: boo
   for (const { network, because, remedy } of result.ignoreOff ?? [])
     texts.push(`m.ignore(${network}) was off in this check: ${because}${remedy ? ` (${remedy})` : ""}`);
   const isTla = run.declared.notation !== undefined;
-  if (!run.deadlockChecked)
+  // With --skip-idle, the verdict says this.
+  if (!run.deadlockChecked && result.skipIdle === undefined)
     texts.push(`deadlocks were not checked (${isTla ? "CHECK_DEADLOCK FALSE or " : ""}--no-deadlock)`);
   return [...texts, ...auditInWords(run, result, compact)];
 }

@@ -9,7 +9,7 @@ import { thrower } from "./trace-text.ts";
 
 /** Returns the verdict. If it claims that something holds, appends the assumptions behind that claim. */
 export function verdictInWords(run: RunInfo, result: SearchResult): string {
-  const outcome = outcomeInWords(run, result);
+  const outcome = [outcomeInWords(run, result), ...skippingInWords(result)].join(" ");
   const isAbsent = claimsAbsence(result);
   const isAuditCut =
     run.implementation && run.audited && result.stopped?.by === "seconds" && result.states.queued === 0;
@@ -25,6 +25,13 @@ export function verdictInWords(run: RunInfo, result: SearchResult): string {
       ? `The driver of ${run.implementation.library} gives no digests, so each history of a node counted as a state of its own.`
       : `This verdict on ${run.implementation.library} rests on the driver's digests. ${audit}`);
   return [outcome, digests, assumptionsText(run, result), uncovered].filter(Boolean).join(" ");
+}
+
+/** Returns the sentences that `--skip-idle` adds to a verdict. */
+export function skippingInWords({ skipIdle, failure }: SearchResult): string[] {
+  if (skipIdle === undefined || failure !== null) return [];
+  const unchecked = "Deadlocks were NOT CHECKED (--skip-idle).";
+  return skipIdle.applied ? [unchecked] : [unchecked, `No steps were skipped, because ${skipIdle.because}.`];
 }
 
 /** Returns the outcome in one sentence. A run that stopped at a limit says that it has no verdict. */

@@ -98,6 +98,7 @@ function applyView({ stats, viewFilter }: WorkerContext, first: number): void {
 
 function afterExplore(context: WorkerContext, isLevelDone: boolean): PhaseId {
   if (isLevelDone) context.engine.checkIgnoredSteps();
+  if (isLevelDone) context.engine.idle?.checkSteps();
   if (isLevelDone && !context.mustStop) context.audit.verifyEarly(context.resultData.total(STATS.distinct));
   saveWithinLevel(context);
   if (context.specErrors.any && (isLevelDone || context.mustStop)) return PHASE.end;
@@ -214,6 +215,7 @@ export function mustEndLevels({ engine, control, options, resultData }: WorkerCo
 export function endLevels(context: WorkerContext): PhaseId {
   const isOpen = context.options.keepGoing || context.engine.findings.violations().length === 0;
   const isComplete = !context.mustStop && !context.resultData.isSampled;
+  if (isOpen && isComplete) context.engine.idle?.expectRealCoverage();
   return context.temporal.isNeeded && isOpen && isComplete
     ? context.temporal.start()
     : endExploration(context);

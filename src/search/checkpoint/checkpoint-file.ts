@@ -60,6 +60,8 @@ export interface Manifest {
   readonly staysWhole?: true;
   /** Set if the spec is not symmetric, so that the states are stored without symmetry reduction. */
   readonly symmetryOff?: Remark;
+  /** Why the search takes all steps in spite of `--skip-idle`. */
+  readonly idleOff?: string;
   /** Null in format 1, which cannot be resumed. */
   readonly search: StoredSearch | null;
 }

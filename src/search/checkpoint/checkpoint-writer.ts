@@ -63,7 +63,7 @@ export interface WriterHooks {
 export class CheckpointWriter {
   readonly #directory: string;
   readonly #everyMs: number;
-  readonly #marks: Pick<CheckpointOptions, "staysWhole" | "symmetryOff">;
+  readonly #marks: Pick<CheckpointOptions, "staysWhole" | "symmetryOff" | "idleOff">;
   readonly #hooks: WriterHooks;
   #memory: SharedMemory | null = null;
   #savepoint: Savepoint | null = null;
@@ -85,9 +85,16 @@ export class CheckpointWriter {
   /** The state files that are already synced to disk, by name. They no longer change. */
   readonly #synced = new Map<string, StoredFile>();
 
-  constructor({ directory, everySeconds, staysWhole, symmetryOff }: CheckpointOptions, hooks: WriterHooks) {
+  constructor(
+    { directory, everySeconds, staysWhole, symmetryOff, idleOff }: CheckpointOptions,
+    hooks: WriterHooks,
+  ) {
     this.#directory = directory;
-    this.#marks = { ...(staysWhole && { staysWhole }), ...(symmetryOff && { symmetryOff }) };
+    this.#marks = {
+      ...(staysWhole && { staysWhole }),
+      ...(symmetryOff && { symmetryOff }),
+      ...(idleOff && { idleOff }),
+    };
     // Keep the state files of an existing checkpoint until a new one is written, even if the search restarts.
     const before = readManifest(directory)?.stateFiles ?? [];
     this.#named = new Set(before.map(({ name }) => numberInName(name)!));

@@ -46,5 +46,5 @@ export function addTransport(
     const [from, to] = kind.owners;
     addAction(model, name, [{ from, to }, { position }, change, { fault: does }]);
   }
-  model.actions.push({ ...model.actions.pop()!, transport: { does, network: kind } });
+  model.actions.push({ ...model.actions.pop()!, transport: { does, network: kind, budget: budget.kind } });
 }

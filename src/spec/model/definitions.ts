@@ -46,6 +46,8 @@ export interface Receive {
 export interface Transport {
   readonly does: "loss" | "duplication";
   readonly network: StateVariable;
+  /** @internal */
+  readonly budget: StateVariable;
 }
 
 /** A rule of `m.ignore`: a test for the messages that their receiver ignores, now and for ever. */
