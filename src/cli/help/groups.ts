@@ -57,6 +57,7 @@ export const OPTION_GROUPS: Readonly<Record<string, readonly string[]>> = {
   "Reductions and their audit": [
     "no-symmetry",
     "no-split",
+    "skip-idle",
     "trust-view",
     "trust-symmetry",
     "audit",

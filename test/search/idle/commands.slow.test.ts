@@ -12,7 +12,7 @@ afterAll(() => scratch.remove());
 const spec = scratch.write(
   "pings.ts",
   specText({
-    parameters: `reads: integer(0, { min: 0, max: 1 })`,
+    parameters: `reads: integer({ default: 0, min: 0, max: 1, meaning: "adds a goal" })`,
     model: `const nodes = m.scalarset("node", 1);
     const net = m.network("net", nodes, { kind: "bag" });
     const sent = m.cell("sent", 0);

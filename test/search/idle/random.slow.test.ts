@@ -47,7 +47,6 @@ test("specs with many idle steps agree, also if split, resumed or on disk", { ti
     const found = compare(() => randomModel(seed), seed);
     if (found !== null && reducedCount++ % 4 === 0) expectSameLevels(seed, found);
   }
-  console.log("REDUCED", reducedCount);
   expect(reducedCount).toBeGreaterThan(SEEDS.length / 5);
 });
 
@@ -60,6 +59,5 @@ fullTest("specs that use the whole language agree", { timeout: TIMEOUT_MS }, () 
   const reduced = SEEDS.filter(hasInitialState).filter(
     (seed) => compare(() => modelOfText(writtenSpec(seed)), seed) !== null,
   );
-  console.log("REDUCED", reduced.length);
   expect(reduced.length).toBeGreaterThan(0);
 });
