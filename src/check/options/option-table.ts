@@ -8,7 +8,7 @@ import type { CheckOptions } from "./check-options.ts";
 /** The commands, each with its usage and its summary for the help. */
 export const USAGES = {
   check: ["check <spec>", "check a spec (the default: dscheck <spec>)"],
-  resume: ["resume <directory>", "resume a search that --checkpoint saved in this directory"],
+  resume: ["resume <directory>", "resume a search that --checkpoint or --disk saved in this directory"],
   suite: ["suite [filter]", "check the specs that come with dscheck against their recorded results"],
   init: ["init [directory]", "create an example spec, a configuration and a CI workflow; overwrites no file"],
   ci: ["ci", "run all checks that are listed in dscheck.config.ts"],
@@ -234,7 +234,12 @@ export const OPTION_TABLE = {
     of: ["check", "resume", "explore", "repl", "diff", "spark", "conform"],
     value: "N",
     help: "stop at N distinct states, without a verdict",
-    helpOf: { conform: "stop checking a log after N states (default: 200,000, plus 100 per line)" },
+    helpOf: {
+      conform: "stop checking a log after N states (default: 200,000, plus 100 per line)",
+      diff: "stop at N states of each version (default: 200,000)",
+      explore: "stop the search for violations at N states (default: 2,000,000)",
+      repl: "stop the command until at N states (default: 10,000)",
+    },
     decides: "stopped",
   },
   maxSeconds: {
@@ -252,6 +257,7 @@ export const OPTION_TABLE = {
     of: ["check", "resume", "suite", "explore", "diff", "ci", "reproduce", "spark"],
     value: "SIZE",
     help: "memory limit, such as 4GiB, 512MiB, 75% or a number of bytes (default: 75% of the machine's or container's memory; 10% on Windows)",
+    helpOf: { spark: "memory limit of each task's Node.js process, such as 4GiB (default: 1GiB)" },
     decides: "stopped",
     inConfig: true,
   },

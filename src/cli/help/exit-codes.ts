@@ -9,15 +9,18 @@ const CODES_OF_CHECK: Codes = [
   [`${EXIT.different}`, "the outcome does not match --expect"],
   [`${EXIT.deadlock}`, "a deadlock was found"],
   [`${EXIT.invariant}`, "an invariant is violated"],
-  [`${EXIT.step}`, "a step property or a temporal property is violated"],
+  [`${EXIT.step}`, "a step property, a temporal property or a refinement is violated"],
   [`${EXIT.assertion}`, "an assertion in an action failed"],
   [`${EXIT.unreached}`, "a reachability goal was not reached"],
   [`${EXIT.actionThrew} to ${EXIT.temporalThrew}`, "an action or a property threw an error"],
-  [`${EXIT.rule}`, "the spec has an impure function, or treats interchangeable ids differently"],
-  [`${EXIT.stopped}`, "the search stopped at a limit, without a verdict"],
+  [`${EXIT.rule}`, "the spec is impure or treats interchangeable ids differently, or a driver failed"],
+  [
+    `${EXIT.stopped}`,
+    "no verdict: the search hit a limit, a simulation found nothing, or liveness is undecided",
+  ],
   [`${EXIT.interrupted}`, "the search was interrupted, without a verdict"],
   [`${EXIT.assumption}`, "invalid combination of parameters, or a false ASSUME or POSTCONDITION"],
-  [`${EXIT.spec}`, "the spec is invalid"],
+  [`${EXIT.spec}`, "the spec is invalid, or has a type error under --types error"],
 ];
 
 const INVALID_SPEC: Codes = [
@@ -37,6 +40,7 @@ const AS_RECORDED: Codes = [
 ];
 
 const CODES_OF_ALL: Codes = [
+  [`${EXIT.interrupted}`, "the run was interrupted"],
   [`${EXIT.option}`, "an option is invalid"],
   [`${EXIT.system}`, "system error, such as a file that cannot be written"],
   [`${EXIT.internal}`, "internal error in dscheck"],
@@ -48,7 +52,7 @@ const CODES: Readonly<Record<Command, Codes>> = {
     [`${EXIT.ok}`, "a bug or a pattern matches all words"],
     [`${EXIT.different}`, "nothing matches all words"],
   ],
-  reproduce: AS_RECORDED,
+  reproduce: [...AS_RECORDED, [`${EXIT.stopped}`, "with --real: the search ended without a counterexample"]],
   suite: AS_RECORDED,
   init: [[`${EXIT.ok}`, "the files were created, or already existed"]],
   describe: [[`${EXIT.ok}`, "the spec was loaded"], ...INVALID_SPEC],
@@ -60,8 +64,8 @@ const CODES: Readonly<Record<Command, Codes>> = {
   ],
   mutate: [
     [`${EXIT.ok}`, "the changes were tried, even if some caused no failure"],
-    [`${EXIT.different}`, "the unchanged spec does not hold"],
-    ...FAILING_SPEC,
+    [`${EXIT.different}`, "the unchanged spec does not hold, or its search failed"],
+    ...INVALID_SPEC,
   ],
   tlc: [
     ...CODES_OF_CHECK,
@@ -69,18 +73,21 @@ const CODES: Readonly<Record<Command, Codes>> = {
     [`${EXIT.different}`, "a TLC option is invalid or not supported"],
     [`${EXIT.option}`, "the configuration or an option of dscheck is invalid"],
   ],
-  check: CODES_OF_CHECK,
+  check: [
+    ...CODES_OF_CHECK,
+    [`${EXIT.different}`, "the outcome does not match --expect, or --minimal-faults found a violation"],
+  ],
   resume: CODES_OF_CHECK,
   spark: CODES_OF_CHECK,
   ci: [
     [`${EXIT.ok}`, "every check that ran had the expected result"],
-    [`${EXIT.different}`, "a check had an unexpected result or did not finish"],
+    [`${EXIT.different}`, "a check had an unexpected result, passed vacuously or did not finish"],
     [`${EXIT.spec}`, "the configuration cannot be loaded"],
     [`${EXIT.option}`, "the configuration or an option is invalid"],
-    [`${EXIT.interrupted}`, "the run was interrupted"],
-    [`${EXIT.system}`, "a report cannot be written"],
+    [`${EXIT.system}`, "a report or the cache cannot be written"],
   ],
   conform: [
+    ...FAILING_SPEC,
     [`${EXIT.ok}`, "every log conforms to the spec"],
     [`${EXIT.mismatch}`, "a log has a line that matches no behaviour of the spec"],
     [`${EXIT.invariant}, ${EXIT.step}`, "a log conforms, but violates an invariant or a step property"],
@@ -92,7 +99,10 @@ const CODES: Readonly<Record<Command, Codes>> = {
     [`${EXIT.ok}`, "not reproduced: the library took all steps without the failure"],
     [`${EXIT.invariant}`, "reproduced: the library has the failure"],
     [`${EXIT.mismatch}`, "the library cannot follow a step"],
-    [`${EXIT.rule}`, "the driver ended, hung or gave an invalid answer"],
+    [
+      `${EXIT.rule}`,
+      "the driver ended, hung or gave an invalid answer, or the library crashed in another way",
+    ],
     [`${EXIT.spec}`, "the --map file is invalid"],
   ],
   diff: [

@@ -164,7 +164,7 @@ function searchWords(run: TlcRun): string[] {
   const [workers = "1"] = given.get("-workers") ?? [];
   const [strategy = "final"] = given.get("-lncheck") ?? [];
   if (!/final$/i.test(strategy))
-    ignored.set(`-lncheck ${strategy}`, "dscheck checks liveness only after the search");
+    ignored.set(`-lncheck ${strategy}`, "dscheck has its own schedule for checking liveness");
   if (given.has("-simulate") && workers !== "1")
     ignored.set("-workers as a thread count", "-simulate runs all workers' random walks in a single thread");
   if (given.has("-depth") && !given.has("-simulate"))
