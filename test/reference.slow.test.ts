@@ -28,6 +28,35 @@ const [, BASE, BASE_END] =
 /** What the table of habits is measured on. */
 const [, TERMS] = /^```ts file=terms\.ts\n([\s\S]*?)^```$/m.exec(recipes)!;
 
+/** Replaces a text everywhere in terms.ts. */
+type Edit = readonly [from: string, to: string];
+
+const NO_IGNORE: Edit = ["m.ignore(", "// m.ignore("];
+
+/** The edits for each row of the table of habits. */
+const HABITS: Readonly<Record<string, readonly Edit[]>> = {
+  none: [],
+  "obsolete messages stay in the network": [NO_IGNORE],
+  "obsolete and delivered messages stay in the network": [NO_IGNORE, ['"bag"', '"sent-bag"']],
+  "a property reads a mailbox": [
+    ["return i === j", "if (s.mailbox(net, i).size > 99) return false; return i === j"],
+  ],
+  "each server counts its steps": [
+    ["term: 0,", "term: 0, clock: 0,"],
+    ["me.merge({", "me.merge({ clock: me.clock + 1,"],
+  ],
+  "the ids have an unneeded order": [["m.scalarset(", "m.orderedIds("]],
+  "the history is a List of all votes": [
+    ["me.votes.size + 1 === nodes.majority ? next.record(led, term) : next", "next.record(led, term)"],
+    ["terms.add(term)", "terms.push(term)"],
+    ['"led", Set<number>()', '"led", List<number>()'],
+  ],
+  "Lists hold unordered data": [
+    ["Set", "List"],
+    [".add(", ".push("],
+  ],
+};
+
 /** The examples of each section, as one spec. */
 const examples = text
   .split(/^## /m)
@@ -146,38 +175,30 @@ function withSignatures(whole: string): string {
 /** The document with the states that habits and kinds of networks cost. */
 function withCosts(whole: string): string {
   return whole
+    .replaceAll(/^(\| `([\w-]+)` \|.*\| )[\d,]+ \|$/gm, (_, before: string, kind: string) => {
+      const edits: Edit[] = kind === "bag" ? [NO_IGNORE] : [NO_IGNORE, ['"bag"', `"${kind}"`]];
+      return `${before}${statesOfTerms(edits, 3)} |`;
+    })
     .replaceAll(
-      /^(\| `([\w-]+)` \|.*\| )[\d,]+( \|)$/gm,
-      (_, before: string, kind: string, after: string) => {
-        const onKind = kind === "bag" ? "" : `, \`"bag"\` → \`"${kind}"\``;
-        const { states } = searchTerms(`without \`m.ignore\`${onKind}`, 3);
-        return `${before}${states}${after}`;
-      },
-    )
-    .replaceAll(
-      /^(\| [^|]+ \| )([^|]*)( \| )([\d,]+) \|$/gm,
-      (row, habit: string, change: string, bar: string, stated: string) => {
+      /^(\| ([^|\n]+) \|[^|\n]*\| )([\d,]+) \|$/gm,
+      (row, before: string, habit: string, stated: string) => {
+        expect(Object.keys(HABITS)).toContain(habit);
         // The table of networks has the same changes with fewer elections.
         if (!IS_FULL && Number(stated.replaceAll(",", "")) > 100_000) return row;
-        const { states } = searchTerms(change, 4);
-        return `${habit}${change}${bar}${states} |`;
+        return `${before}${statesOfTerms(HABITS[habit]!, 4)} |`;
       },
     );
 }
 
-/** Searches terms.ts with changes: lines left out, and texts replaced wherever they are. */
-function searchTerms(changes: string, elections: number): { readonly states: string } {
+/** Returns the number of distinct states of terms.ts after the edits, as the documents print it. */
+function statesOfTerms(edits: readonly Edit[], elections: number): string {
   let spec = TERMS!;
-  const change = (from: string | RegExp, to: string): void => {
-    const changed = spec.replaceAll(from, () => to);
-    expect(changed, `${from} is not in terms.ts`).not.toBe(spec);
-    spec = changed;
-  };
-  for (const [, left] of changes.matchAll(/without `([^`]+)`/g))
-    change(new RegExp(`^.*${left}\\(.*\\n`, "gm"), "");
-  for (const [, from, to] of changes.matchAll(/`([^`]+)` → `([^`]+)`/g)) change(from!, to!);
+  for (const [from, to] of edits) {
+    expect(spec).toContain(from);
+    spec = spec.replaceAll(from, () => to);
+  }
   project.write("changed/terms.ts", spec);
   const report = project.check(["changed/terms.ts", "--set", `elections=${elections}`]);
-  expect(report.verdict, changes).toBe("holds-within");
-  return { states: report.states!.distinct.toLocaleString("en-US") };
+  expect(report.verdict, edits.join()).toBe("holds-within");
+  return report.states!.distinct.toLocaleString("en-US");
 }

@@ -125,7 +125,15 @@ function shortened(text: string, typed: boolean): string {
   short = short.replaceAll(/\b(\w+Options)\b(?:<(?:[^<>]|<[^<>]*>)*>)?/g, (_, options: string) =>
     optionsOf(options),
   );
-  return `${name}${said}${short}`;
+  return `${name}${said}${withMergedOptions(short)}`;
+}
+
+/** Turns `{ a?, b? } & { b?, c? }` into `{ a?, b?, c? }`. */
+function withMergedOptions(text: string): string {
+  return text.replaceAll(/\{ ([\w?, ]+) \} & \{ ([\w?, ]+) \}/g, (_, first: string, second: string) => {
+    const names = new Set([...first.split(", "), ...second.split(", ")]);
+    return `{ ${[...names].join(", ")} }`;
+  });
 }
 
 /** `{ kind, from?, loss? }`. */

@@ -15,9 +15,10 @@ export function patternTable(): string {
   return table(["symptom", "pattern"], lines);
 }
 
-/** A row for each published bug, with its system and symptom. */
+/** A row for each published bug, with its system and symptom, sorted by system. */
 export function publishedTable(): string {
-  const lines = bugs.map(({ id, system, symptom }) => [id, system, symptom]);
+  const sorted = [...bugs].sort((a, b) => a.system.localeCompare(b.system, "en"));
+  const lines = sorted.map(({ id, system, symptom }) => [id, system, symptom]);
   return table(["id", "system", "symptom"], lines);
 }
 

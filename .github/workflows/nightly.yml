@@ -36,7 +36,7 @@ jobs:
       - run: npm ci
       - run: DSCHECK_FULL=1 npm run test:all
 
-  # The recorded results against TLC itself. It is built from a commit, because the jar of v1.8.0 keeps changing.
+  # The recorded results against TLC itself.
   tlc:
     runs-on: ubuntu-latest
     timeout-minutes: 45

@@ -1,4 +1,4 @@
-/** What a Raft driver shows of a node (docs/DRIVERS.md). A misspelt field would make a property hold, so all is validated. */
+/** The view and outputs of a Raft driver (docs/DRIVERS.md). They are validated, because a misspelt field could hide a violation. */
 import { assert, type OrderedId } from "dscheck";
 import { List } from "immutable";
 import type { Plan } from "./plan.ts";

@@ -41,7 +41,7 @@ export const REVISIONS: readonly Revision[] = [
   { file: "raft/library/recovery.ts", before: null, after: "705363feb5ba07bd" },
   { file: "raft/library/safety.ts", before: null, after: "cabb0220b0b06c9f" },
   { file: "raft/library/system.ts", before: null, after: "d217327cc5a8ee75" },
-  { file: "raft/library/view.ts", before: null, after: "b50c472c5716c117" },
+  { file: "raft/library/view.ts", before: null, after: "ea75801b160b0eb4" },
   { file: "raft/modules/catch-up.ts", before: null, after: "110ee23cb8d05797" },
   { file: "raft/modules/check-quorum.ts", before: "e15c274880c16210", after: "137c119a54d70696" },
   { file: "raft/modules/chunks.ts", before: null, after: "ad369346e0bd76a5" },
