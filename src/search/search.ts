@@ -12,6 +12,7 @@ import { FULL, STOP } from "../engine/stop.ts";
 import { CONTROL, CONTROL_WORDS, memoryOf, type SharedMemory } from "../engine/store/memory.ts";
 import type { CheckpointWriter } from "./checkpoint/checkpoint-writer.ts";
 import { threadOptions } from "./node-options.ts";
+import { walkBoard } from "./ordered/walk-team.ts";
 import type {
   CheckpointOptions,
   LoadedSpec,
@@ -70,6 +71,7 @@ class RunningSearch {
   readonly #hooks: SearchHooks;
   readonly #control = new Int32Array(new SharedArrayBuffer(4 * CONTROL_WORDS));
   readonly #calls: SharedArrayBuffer;
+  readonly #board: SharedArrayBuffer;
   readonly #watch: Watch;
   #checkpoints: CheckpointWriter | null = null;
 
@@ -96,6 +98,7 @@ class RunningSearch {
     this.#options = options;
     this.#hooks = hooks;
     this.#calls = callMemory(options.workers);
+    this.#board = walkBoard(options.workers);
     this.#pool = new Pool({ max: options.workers });
     const watched: Watched = {
       control: this.#control,
@@ -146,7 +149,7 @@ class RunningSearch {
       memory: this.#loaded?.memory ?? null,
       actions: this.#loaded?.actions ?? [],
       outcomes: this.#reports.outcomes,
-      violations: this.#reports.violations,
+      violations: this.#reports.knownViolations,
       failure: this.#failure,
       givenUp: this.#givenUp,
     };
@@ -170,6 +173,7 @@ class RunningSearch {
       worker,
       control: this.#control.buffer as SharedArrayBuffer,
       calls: this.#calls,
+      board: this.#board,
       buffers: this.#loaded?.buffers ?? null,
     };
     this.#pool.acquire(
@@ -238,6 +242,10 @@ class RunningSearch {
         return;
       case "walks":
         return this.#hooks.onWalks?.(message.report);
+      case "walked":
+        if (this.#reports.walkers.push(message.report) === this.#options.workers)
+          this.#workers[0].postMessage(this.#reports.walked);
+        return;
       case "refused":
         return this.#end(new RefusedSpec("a worker thread could not load the spec", { cause: message.why }));
       case "split":
@@ -270,7 +278,8 @@ class RunningSearch {
   #begin(loaded: FirstLoaded): void {
     const memory = memoryOf(loaded.buffers);
     this.#loaded = { ...loaded, memory };
-    if (loaded.isOrdered) this.#options = { ...this.#options, workers: 1 };
+    if (this.#options.walks) this.#options = { ...this.#options, others: "together" };
+    else if (loaded.isOrdered) this.#options = { ...this.#options, workers: 1 };
     this.#hooks.onLoaded?.(loaded.loadInfo);
     this.#watch.begin(memory);
     if (!loaded.isOrdered) this.#checkpoints?.begin(memory);

@@ -1,8 +1,10 @@
 /** Collects on the main thread what the workers of a search have found. */
 
 import { distinctChanges, type OuterChange } from "../guard/outer-changes.ts";
+import type { Walked } from "../spec/model/ordered.ts";
 import { withCauses } from "../walk/ranking.ts";
 import type { Violation } from "../walk/trace.ts";
+import type { WalkerReport } from "./ordered/walk-program.ts";
 import type { SearchFailure } from "./result.ts";
 import type { Outcomes } from "./result-data.ts";
 import type { WorkerMessage } from "./worker-thread.ts";
@@ -27,6 +29,18 @@ export class WorkerReports {
   /** Ordered by length, kind and name. */
   readonly violations: Violation[] = [];
   readonly #refusals: PlacedRefusal[] = [];
+  /** The workers of `dscheck tlc -simulate` that have ended their walks. */
+  readonly walkers: WalkerReport[] = [];
+
+  get walked(): Walked[] {
+    return this.walkers.toSorted((a, b) => a.worker - b.worker).map(({ walked }) => walked);
+  }
+
+  /** If the workers were terminated before they combined their walks, a violation of any one of them still counts. */
+  get knownViolations(): readonly Violation[] {
+    const lists = [this.violations, ...this.walkers.map(({ violations }) => violations)];
+    return lists.find(({ length }) => length > 0) ?? [];
+  }
 
   /** Null if the workers did not finish. */
   get outcomes(): Outcomes | null {

@@ -27,6 +27,7 @@ import { openCheckpoint } from "./checkpoint/checkpoint-file.ts";
 import { DirectoryStorage } from "./disk/directory-storage.ts";
 import { failureOf } from "./failure-of.ts";
 import { orderOf } from "./ordered/ordered-program.ts";
+import { prepareWalker, type WalkerReport, type WalkLink } from "./ordered/walk-program.ts";
 import { reserve } from "./reserve.ts";
 import type { LoadedSpec, SearchFailure, SearchOptions, UnloadedSpec } from "./result.ts";
 import type { Outcomes } from "./result-data.ts";
@@ -51,6 +52,8 @@ export type WorkerMessage =
   | { readonly type: "refusal"; readonly place: number; readonly failure: SearchFailure }
   | { readonly type: "split"; readonly plans: Plans }
   | { readonly type: "walks"; readonly report: WalkReport }
+  /** A worker of `dscheck tlc -simulate` has ended its walks. */
+  | { readonly type: "walked"; readonly report: WalkerReport }
   | { readonly type: "finished" }
   | { readonly type: "capacity"; readonly full: Full }
   | { readonly type: "failed"; readonly failure: SearchFailure };
@@ -62,7 +65,7 @@ export interface FirstLoaded {
   /** Names of the actions, in the order in which workers count them. */
   readonly actions: readonly string[];
   readonly loadInfo: unknown;
-  /** Whether the spec needs the ordered search, which has only one worker. */
+  /** Whether the spec needs the ordered search, which has only one worker, or the walks of `dscheck tlc -simulate`. */
   readonly isOrdered: boolean;
 }
 
@@ -75,6 +78,8 @@ export interface WorkerData {
   readonly control: SharedArrayBuffer;
   /** The shared memory of spec-calls.ts. */
   readonly calls: SharedArrayBuffer;
+  /** The shared memory of ordered/walk-team.ts. */
+  readonly board: SharedArrayBuffer;
   /** Null for the first worker. */
   readonly buffers: MemoryBuffers | null;
 }
@@ -187,10 +192,20 @@ async function searchStates(memory: SharedMemory): Promise<void> {
   );
   if (worker === 0 && checkpoint !== undefined) post({ type: "schema", schema: program.schema });
   if (options.plans !== undefined) refuseEqualDefaults(() => true);
-  program.run();
+  if (options.walks) await program.walk(walkLink());
+  else program.run();
   post({ type: "reported", worker, changes: outerChanges() });
   model!.driverHooks?.confineTo(null);
   program.reportCauses();
+}
+
+function walkLink(): WalkLink {
+  return {
+    worker: setup.worker,
+    board: setup.board,
+    send: (report) => post({ type: "walked", report }),
+    receive: async () => (await once(parentPort!, "message"))[0],
+  };
 }
 
 async function takeWalks(
@@ -208,6 +223,7 @@ async function takeWalks(
 }
 
 beginSpecThread(setup.calls, setup.worker);
+if (setup.options.walks) prepareWalker(setup.options, setup.worker);
 try {
   const begun = await begin();
   if (begun !== null) {

@@ -7,6 +7,7 @@
  *
  *   bfs/ (with disk/)  ->  liveness/ decides  ->  audit/  ->  trace/ (with liveness/ or disk/)  ->  finish.ts
  */
+
 import { Engine } from "../engine/engine.ts";
 import { PartStore } from "../engine/parts/part-store.ts";
 import { refuseTooLarge } from "../engine/parts/size.ts";
@@ -25,7 +26,8 @@ import { StateFiles } from "./disk/state-files.ts";
 import { Nodes } from "./liveness/nodes.ts";
 import { livenessPhases } from "./liveness/phases.ts";
 import { concluded } from "./ordered/conclusion.ts";
-import { orderOf, searchInOrder } from "./ordered/ordered-program.ts";
+import { type OrderedReport, orderOf, searchInOrder } from "./ordered/ordered-program.ts";
+import { type WalkLink, walkInTeam } from "./ordered/walk-program.ts";
 import { PHASE, type Phases } from "./phase.ts";
 import { makeRoom, reindex } from "./table-growth.ts";
 import { reportCauses, tracePhases } from "./trace/phases.ts";
@@ -103,6 +105,12 @@ export class WorkerProgram {
     if (specErrors.first !== null) context.reporter.refusal(specErrors.first);
   }
 
+  /** Takes the place of `run` for `dscheck tlc -simulate`. */
+  async walk(link: WalkLink): Promise<void> {
+    const report = await walkInTeam(this.#context.engine, this.#context.options, link);
+    if (report !== null) this.#report(report);
+  }
+
   /** Call this after everything else is reported: the thread may be terminated while it runs. */
   reportCauses(): void {
     reportCauses(this.#context);
@@ -110,8 +118,11 @@ export class WorkerProgram {
 
   #runInOrder(): void {
     if (this.#setup.worker > 0) return;
+    this.#report(searchInOrder(this.#context.engine, this.#context.options));
+  }
+
+  #report({ outcomes, violations }: OrderedReport): void {
     const { engine, options, reporter } = this.#context;
-    const { outcomes, violations } = searchInOrder(engine, options);
     for (const [place, violation] of violations.entries()) reporter.violation(place, violation);
     reporter.outcomes(concluded(engine, options, outcomes));
   }

@@ -5,7 +5,8 @@
  * for a name, so they see the same content. The log thus lists every file that a result or checkpoint depends on.
  *
  * Only the first worker of a check writes to disk. Other threads and other commands also evaluate assumptions and
- * constants, but their writes are visible only to themselves.
+ * constants, but their writes are visible only to themselves. The exception is `dscheck tlc -simulate`, where all
+ * workers write during their walks.
  */
 import { createHash, randomUUID } from "node:crypto";
 import { appendFileSync, constants, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -100,6 +101,7 @@ export class FilesOfBundle implements DataFiles {
   /** Maps a path to the content that this thread has written in memory, or to null if it wrote the file to disk. */
   readonly #written = new Map<string, Content | null>();
   readonly #warnings = new Set<string>();
+  #isShared = false;
 
   constructor(bundleFile: string, spec: string) {
     this.id = bundleFile;
@@ -109,6 +111,8 @@ export class FilesOfBundle implements DataFiles {
   read(file: string, isBesideSpec: boolean): Content | string {
     const name = `${isBesideSpec ? "beside" : "file"}=${file}`;
     const path = pathOfRead(name, this.#spec)!;
+    if (this.#isShared && !this.#written.has(path) && this.#first(WRITTEN + path))
+      this.#written.set(path, null);
     if (this.#written.get(path) === null) {
       const { hash, bytes } = contentOf(path);
       return bytes === null ? hash : asContent(bytes);
@@ -123,7 +127,7 @@ export class FilesOfBundle implements DataFiles {
 
   write(file: string, text: string, options: readonly string[]): string | null {
     const path = resolve(file);
-    if (!mayWrite) {
+    if (!mayWrite && !this.#isShared) {
       const old = options.includes("APPEND") ? this.read(file, false) : "";
       this.#written.set(
         path,
@@ -142,6 +146,11 @@ export class FilesOfBundle implements DataFiles {
     } catch (error) {
       return String((error as NodeJS.ErrnoException).code);
     }
+  }
+
+  share(): void {
+    this.#isShared = true;
+    this.#written.clear();
   }
 
   warn(warning: string): void {

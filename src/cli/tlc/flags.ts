@@ -165,8 +165,6 @@ function searchWords(run: TlcRun): string[] {
   const [strategy = "final"] = given.get("-lncheck") ?? [];
   if (!/final$/i.test(strategy))
     ignored.set(`-lncheck ${strategy}`, "dscheck has its own schedule for checking liveness");
-  if (given.has("-simulate") && workers !== "1")
-    ignored.set("-workers as a thread count", "-simulate runs all workers' random walks in a single thread");
   if (given.has("-depth") && !given.has("-simulate"))
     ignored.set("-depth", "as in TLC, this option has an effect only with -simulate");
   const allChanges = words.some((word) => /^(--format=)?json$/.test(word)) ? [] : ["--verbose"];

@@ -108,7 +108,7 @@ async function check(
       dump,
       isDepthFirst: run.isDepthFirst,
       ...(isCheckpointOptional && { checkpoint: { ...options.search.checkpoint!, isOptional: true } }),
-      walks: walks && { ...walks, count: walks.count * options.search.workers },
+      walks,
     },
   });
   const hasLog = !json && (run.given.has("-tool") || !given.flags.has("quiet"));
@@ -146,14 +146,17 @@ function seedOf({ given }: TlcRun): number | undefined {
 }
 
 function walksOf(run: TlcRun, seed: number): Walks {
-  const [setting] = run.given.get("-simulate")!;
-  if (setting !== undefined && !/^num=[1-9]\d*$/.test(setting))
-    throw wrongFlag(
-      `-simulate ${setting} is not supported; use -simulate, or -simulate num=N with N above 0`,
-    );
+  const settings = run.given.get("-simulate")!.flatMap((list) => list.split(","));
+  const other = settings.find((one) => !/^(num=[1-9]\d*|file=.+)$/.test(one));
+  if (other !== undefined)
+    throw wrongFlag(`-simulate ${other} is not supported; use num=N with N above 0, file=PREFIX, or neither`);
+  const [count, file] = ["num=", "file="].map((key) =>
+    settings.findLast((one) => one.startsWith(key))?.slice(key.length),
+  );
+  if (file !== undefined) prepared(`${file}_0_0`, run);
   // In TLC, a depth of -1 means no limit.
   const depth = run.given.get("-depth")?.[0] === "-1" ? 2 ** 31 - 1 : (numberOf(run, "-depth") ?? 100);
-  return { count: Number(setting?.slice("num=".length) ?? Number.POSITIVE_INFINITY), depth, seed };
+  return { count: Number(count ?? Number.POSITIVE_INFINITY), depth, seed, file };
 }
 
 /** Converts dscheck's exit code to TLC's. They differ for an error in an initial state, and for some stopped runs. */

@@ -4,8 +4,8 @@ import { StorageError } from "../disk/storage.ts";
 
 const PENDING_LENGTH_MAX = 2 ** 16;
 
-/** Returns a buffered writer that replaces the file of -dump. Calling it without text flushes the buffer. */
-export function dumpFile(file: string): Write {
+/** Returns a buffered writer that replaces the file of `option`. Calling it without text flushes the buffer. */
+export function dumpFile(file: string, option = "-dump"): Write {
   let [pending, flag] = ["", "w"];
   return (text) => {
     pending += text ?? "";
@@ -13,7 +13,7 @@ export function dumpFile(file: string): Write {
     try {
       writeFileSync(file, pending, { flag });
     } catch (error) {
-      throw new StorageError(`cannot write ${file} (-dump): ${(error as Error).message}`);
+      throw new StorageError(`cannot write ${file} (${option}): ${(error as Error).message}`);
     }
     [pending, flag] = ["", "a"];
   };

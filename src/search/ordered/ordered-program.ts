@@ -6,7 +6,7 @@ import type { SourceLocation } from "../../spec/call-site.ts";
 import { SpecError } from "../../spec/errors.ts";
 import { appliedView } from "../../spec/model/front-end.ts";
 import type { Model } from "../../spec/model/model.ts";
-import type { Counts, OrderedOptions } from "../../spec/model/ordered.ts";
+import type { Counts, OrderedOptions, OrderedResult } from "../../spec/model/ordered.ts";
 import type { Violation } from "../../walk/trace.ts";
 import { EXIT_BOUND, type PropertyResult, type SearchOptions } from "../result.ts";
 import { constraintBound, type Outcomes, ResultData } from "../result-data.ts";
@@ -27,28 +27,28 @@ export function orderOf(
 }
 
 export function orderedOptions(model: Model, options: SearchOptions): Omit<OrderedOptions, "mustStop"> {
-  const { walks, dump } = options;
+  const { dump } = options;
   return {
     properties: model.checkedProperties(options.properties),
-    walks,
     dump: dump && { ...dump, open: dumpFile },
     deadlock: options.deadlock && model.frontEnd!.checksDeadlock,
     isDepthFirst: options.isDepthFirst === true,
     keepGoing: options.keepGoing,
     usesView: appliedView(model.frontEnd, options.trustsView) !== null,
-    symmetry: options.trustsSymmetry ? "trusted" : !walks && options.symmetry,
+    symmetry: options.trustsSymmetry ? "trusted" : options.symmetry,
     sample: options.sample ?? null,
   };
 }
 
-export function searchInOrder(
-  engine: Engine,
-  options: SearchOptions,
-): { outcomes: Outcomes; violations: Violation[] } {
+export interface OrderedReport {
+  readonly outcomes: Outcomes;
+  readonly violations: readonly Violation[];
+}
+
+export function searchInOrder(engine: Engine, options: SearchOptions): OrderedReport {
   const { model, memory, findings } = engine;
   const { control, stats } = memory;
   const { search } = model.frontEnd!.run;
-  const [order, walks] = [orderOf(model, options), options.walks];
   const mustStop = ({ generated, distinct, queue, diameter }: Counts, depth: number | null): boolean => {
     stats[STATS.generated] = generated;
     stats[STATS.distinct] = distinct;
@@ -62,7 +62,13 @@ export function searchInOrder(
     }
     return control[CONTROL.interrupt] !== STOP.none;
   };
-  const found = search({ ...orderedOptions(model, options), mustStop });
+  return reportOf(engine, options, search({ ...orderedOptions(model, options), mustStop }));
+}
+
+export function reportOf(engine: Engine, options: SearchOptions, found: OrderedResult): OrderedReport {
+  const { model } = engine;
+  const { control } = engine.memory;
+  const [order, walks] = [orderOf(model, options), options.walks];
   const { counts, levels, end } = found;
   if ((counts.traces ?? counts.distinct) === 0 && found.findings.length === 0)
     throw new SpecError("no state is explored: no state satisfies the initial predicate and the constraints");

@@ -8,7 +8,13 @@ import { type Parts, Stepper } from "../../walk/stepper.ts";
 import type { TraceStep, Violation } from "../../walk/trace.ts";
 import { traceStep, withRelevance } from "../../walk/trace-step.ts";
 
-export function violationOf(model: Model, { steps, ...finding }: OrderedFinding): Violation {
+export function violationOf(model: Model, finding: OrderedFinding): Violation {
+  const plain = plainViolationOf(finding);
+  return { ...plain, ...supposing(() => retraced(new Stepper(model), plain.trace, plain.property)) };
+}
+
+/** Converts a finding without evaluating the spec. */
+export function plainViolationOf({ steps, ...finding }: OrderedFinding): Violation {
   const trace = steps.map(
     ({ call, ...rest }, step): TraceStep => ({
       ...{
@@ -20,10 +26,7 @@ export function violationOf(model: Model, { steps, ...finding }: OrderedFinding)
       ...{ ...rest, ...NO_MESSAGES, fault: false, enabled: [], relevant: false, choice: null },
     }),
   );
-  return {
-    ...finding,
-    ...(supposing(() => retraced(new Stepper(model), trace, finding.property)) ?? { trace, reads: [] }),
-  };
+  return { ...finding, trace, reads: [] };
 }
 
 /**

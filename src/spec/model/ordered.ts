@@ -14,7 +14,7 @@ export interface Counts {
   initial: number;
   /** The number of levels. */
   diameter: number;
-  /** The number of random walks that have begun. During walks, `diameter` is set to the same number, as in TLC. */
+  /** The number of random walks that have begun. During walks, `diameter` counts those of one worker, as in TLC. */
   traces?: number;
 }
 
@@ -32,17 +32,12 @@ export interface OfRun {
    */
   readonly level: (Use & { readonly at: number }) | null;
   search(options: OrderedOptions): OrderedResult;
+  /** Begins the walks of one worker of `dscheck tlc -simulate`. See src/tla/simulate. */
+  walker(options: WalkOptions): Walking;
   /** Evaluates a POSTCONDITION, or tests that a _POSSIBLE was satisfied. Returns null if it holds. */
   conclude(property: PropertyDefinition, counts: Counts): FailedCondition | null;
   /** Returns the value of the ALIAS for each state of a trace; an empty list if there is no ALIAS. */
   aliases(states: readonly (readonly unknown[])[]): readonly ShownState[];
-}
-
-/** Random walks in place of the search: at most `count`, each of at most `depth` steps. */
-export interface Walks {
-  readonly count: number;
-  readonly depth: number;
-  readonly seed: number;
 }
 
 export interface Dump {
@@ -54,7 +49,6 @@ export interface Dump {
 export type Write = (text?: string) => void;
 
 export interface OrderedOptions {
-  readonly walks?: Walks | undefined;
   readonly dump?: (Dump & { readonly open: (file: string) => Write }) | undefined;
   readonly isDepthFirst: boolean;
   readonly properties: readonly PropertyDefinition[];
@@ -115,4 +109,59 @@ interface FailedCondition {
   readonly message: string;
   /** Set if a POSTCONDITION has the value FALSE; absent if it cannot be evaluated. */
   readonly isFalsePostcondition?: true;
+}
+
+/** Random walks in place of the search. Each worker takes at most `count` walks of at most `depth` steps. */
+export interface Walks {
+  readonly count: number;
+  readonly depth: number;
+  readonly seed: number;
+  /** If set, each walk is written to a file whose name begins with this path. */
+  readonly file?: string | undefined;
+}
+
+/** The value of TLCGet("config").worker. A thread that takes walks sets it before it loads the spec. */
+export const configured = { workers: 1 };
+
+export type CodedRegisters = readonly (readonly [key: string, value: string])[];
+
+/** One worker's view of all workers. A worker numbers its steps across all its walks. */
+export interface Team {
+  readonly worker: number;
+  readonly size: number;
+  /** The totals of all workers. */
+  readonly generated: number;
+  readonly traces: number;
+  /** Whether a limit or a signal has stopped the simulation. */
+  readonly isInterrupted: boolean;
+  beginWalk(): void;
+  publish(generated: number, longest: number): void;
+  /** Sends this worker's registers to the others. Returns those that have arrived since the last call, by worker. */
+  exchange(own: CodedRegisters): ReadonlyMap<number, CodedRegisters>;
+  /** Asks the other workers to stop when they have taken as many steps. Times are in milliseconds. */
+  endAt(step: number, now: number): void;
+  hasEndedBefore(step: number, now: number): boolean;
+}
+
+export interface WalkOptions extends Pick<OrderedOptions, "properties" | "deadlock" | "keepGoing"> {
+  readonly walks: Walks;
+  readonly team: Team;
+  readonly open: (file: string) => Write;
+}
+
+/** One worker's results, as plain data for another thread. TLA+ values are given by their codes. */
+export interface Walked {
+  readonly result: OrderedResult;
+  /** The number of the step at which each finding was made. */
+  readonly foundAt: readonly number[];
+  readonly registers: CodedRegisters;
+  readonly counterexample: readonly { readonly values: readonly string[]; readonly action: string }[];
+}
+
+export interface Walking {
+  /** Takes steps for a short time. Returns false when this worker has finished. */
+  advance(): boolean;
+  walked(): Walked;
+  /** Combines the results of all workers, and makes their registers available to the postconditions. */
+  merge(all: readonly Walked[]): OrderedResult;
 }

@@ -28,6 +28,8 @@ export interface DataFiles {
    * `DIRECTORIES` to create missing directories.
    */
   write(file: string, text: string, options: readonly string[]): string | null;
+  /** From now on this thread writes to disk, and reads what other threads have written there. */
+  share?(): void;
   warn(message: string): void;
   /** Describes the first syntax error in a JSON text, with its position. Returns null for valid JSON. */
   jsonMistake(text: string): string | null;

@@ -1,13 +1,17 @@
 /** Declares the features that use TLC's run-time state: the ordered search, Print, POSTCONDITION and ALIAS. */
+
 import { AssertionFailure, EvaluationError, UnsupportedError } from "../../spec/errors.ts";
 import type { OfRun } from "../../spec/model/ordered.ts";
 import { NO_STATE } from "../compile/frame.ts";
 import { BeyondLimits, FalseAssertion, NoValue } from "../errors.ts";
 import type { TlaModel } from "../model/tla-model.ts";
 import { type Program, searchedIn } from "../program.ts";
+import { merged } from "../simulate/merge.ts";
+import { Walker } from "../simulate/walker.ts";
 import { type Use, useOf } from "../terms/effects.ts";
 import { expectSupported } from "../terms/supported.ts";
-import { searchInOrder, thrown } from "./ordered-search.ts";
+import { thrown } from "./checks.ts";
+import { searchInOrder } from "./ordered-search.ts";
 import { timesMet } from "./possible.ts";
 import { LIVE } from "./run.ts";
 import { aliasesOf } from "./trace.ts";
@@ -34,22 +38,14 @@ export function declareRun(tla: TlaModel): OfRun {
   return {
     order,
     level: tla.level,
-    search(options) {
-      try {
-        return searchInOrder(tla, options);
-      } catch (error) {
-        if (error instanceof BeyondLimits) throw new UnsupportedError(error.message, error.at);
-        if (!(error instanceof NoValue)) throw error;
-        const cause =
-          error instanceof FalseAssertion
-            ? Object.assign(new AssertionFailure(error.message), { at: error.at })
-            : error;
-        throw new EvaluationError(
-          "action",
-          `the evaluation of the initial predicate, the VIEW or the _PERIODIC formula failed: ${error.message}`,
-          cause,
-        );
-      }
+    search: (options) => translatingErrors(() => searchInOrder(tla, options)),
+    walker(options) {
+      const walker = translatingErrors(() => new Walker(tla, options));
+      return {
+        advance: () => translatingErrors(() => walker.advance()),
+        walked: () => walker.walked(),
+        merge: (all) => merged(program, all, options.keepGoing),
+      };
     },
     conclude({ name, role }, counts) {
       if (role === "possible")
@@ -75,6 +71,25 @@ export function declareRun(tla: TlaModel): OfRun {
             states.map((parts) => tla.join((at) => parts[at])),
           ),
   };
+}
+
+/** Converts the errors that belong to no action or property into the engine's error types. */
+function translatingErrors<T>(run: () => T): T {
+  try {
+    return run();
+  } catch (error) {
+    if (error instanceof BeyondLimits) throw new UnsupportedError(error.message, error.at);
+    if (!(error instanceof NoValue)) throw error;
+    const cause =
+      error instanceof FalseAssertion
+        ? Object.assign(new AssertionFailure(error.message), { at: error.at })
+        : error;
+    throw new EvaluationError(
+      "action",
+      `the evaluation of the initial predicate, the VIEW or the _PERIODIC formula failed: ${error.message}`,
+      cause,
+    );
+  }
 }
 
 /** Returns the first construct that needs the ordered search, or null if the engine can check the program. */

@@ -55,14 +55,22 @@ function write({ run }: Host, key: Result, value: () => Result): true {
 }
 
 function statistics(host: Host) {
-  const { counts, now, startedAt } = host.run;
-  return { ...counts, duration: Math.floor((now - startedAt) / 1000), worker: 0 };
+  const { counts, now, startedAt, worker } = host.run;
+  return { ...counts, duration: Math.floor((now - startedAt) / 1000), worker };
 }
 
-/** Returns the numbered or the named registers. Each value is a sequence with one item, as for TLC with one worker. */
+/** Returns the numbered or the named registers. Each value is a sequence with an item for each worker that has set it. */
 function allOf(host: Host, areNamed: boolean): Value {
-  const entries = [...host.run.registers].filter(([key]) => isString(key) === areNamed);
-  return fromEntries(entries.map(([key]) => [key, tupleOf([read(host, key)!])]));
+  const { registers, otherRegisters, worker } = host.run;
+  const keys = new Set([registers, ...otherRegisters].flatMap((one) => [...one.keys()]));
+  const valuesOf = (key: Value): Value[] =>
+    otherRegisters
+      .map((one) => one.get(key))
+      .toSpliced(worker, 0, read(host, key))
+      .filter((value) => value !== undefined);
+  return fromEntries(
+    [...keys].filter((key) => isString(key) === areNamed).map((key) => [key, tupleOf(valuesOf(key))]),
+  );
 }
 
 function getter(key: string, effects: Native["effects"], valueIn: (host: Host) => Value): [string, Native] {

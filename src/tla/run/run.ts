@@ -21,8 +21,11 @@ export class Run {
   writesRegisters = true;
   counts: Counts = { generated: 0, distinct: 0, queue: 0, initial: 0, diameter: 1 };
   registers: Moment["registers"] = new Map();
+  /** In a simulation: the number of this worker, and the last known registers of the others, in their order. */
+  worker = 0;
+  otherRegisters: Moment["registers"][] = [];
   mustExit = false;
-  /** Counts the steps of random walks, so that a formula draws new values when a walk revisits a state. */
+  /** Differs for each step of the random walks, so that a formula draws new values when a walk revisits a state. */
   turn = 0;
   /** The current time in milliseconds. The ordered search updates it before it expands a state. */
   now = Date.now();

@@ -1,6 +1,8 @@
 /** Writes the states of the ordered search in the formats of TLC's `-dump`. States are numbered from 1. */
+
 import type { Dump, Write } from "../../spec/model/ordered.ts";
 import type { TlaModel } from "../model/tla-model.ts";
+import type { Program } from "../program.ts";
 import { quoted, textOf } from "../values/text.ts";
 import type { Node } from "./seen.ts";
 import { callOf } from "./trace.ts";
@@ -33,7 +35,7 @@ export class StateDump {
   add(node: Node, stored: Node | null): void {
     const { parent, move, level } = node;
     if (stored === null && (parent === null || !this.#dot?.includes("constrained"))) return;
-    const key = stored ?? this.#textOf(node);
+    const key = stored ?? stateText(this.#tla.program, node);
     const known = this.#numbers.get(key);
     const number = known ?? this.#numbers.set(key, this.#numbers.size + 1).size;
     if (this.#dot !== null && move !== null) {
@@ -48,8 +50,8 @@ export class StateDump {
       );
     }
     if (known !== undefined) return;
-    if (this.#dot === null) return this.#write(`State ${number}:\n${this.#textOf(node)}\n\n`);
-    const label = quoted(this.#textOf(node));
+    if (this.#dot === null) return this.#write(`State ${number}:\n${stateText(this.#tla.program, node)}\n\n`);
+    const label = quoted(stateText(this.#tla.program, node));
     const fill = stored === null ? ",style = filled, fillcolor=lightyellow" : "";
     this.#write(
       `${number} [label=${label},${parent === null ? "style = filled]" : `tooltip=${label}${fill}];`}\n`,
@@ -64,10 +66,9 @@ export class StateDump {
     if (this.#dot !== null) this.#write(`${ranks.join("")}}\n${keys.length === 0 ? "" : legend}}\n`);
     this.#write();
   }
+}
 
-  #textOf({ values }: Node): string {
-    const { variables } = this.#tla.program;
-    const bullet = variables.length === 1 ? "" : "/\\ ";
-    return variables.map(({ name, index }) => `${bullet}${name} = ${textOf(values[index])}`).join("\n");
-  }
+export function stateText({ variables }: Program, { values }: Node): string {
+  const bullet = variables.length === 1 ? "" : "/\\ ";
+  return variables.map(({ name, index }) => `${bullet}${name} = ${textOf(values[index])}`).join("\n");
 }

@@ -1,4 +1,5 @@
 /** Translates the supported uses of TLCGet, TLCSet and IOEnv, which it recognizes by syntax. Other uses are refused. */
+import { configured } from "../../spec/model/ordered.ts";
 import type { Place } from "../errors.ts";
 import type { Native } from "../library/native.ts";
 import { EXIT, GET_REGISTER, GETTERS, SET_REGISTER } from "../run/operators.ts";
@@ -38,8 +39,8 @@ export class Answers {
     if (!isOperation(term, "apply") || stringIn(this.#argsOf(term.args[0], "TLCGet")?.[0]) !== "config")
       return null;
     const field = stringIn(term.args[1]);
-    // Always answer 1, because dscheck gives the same result, with a shortest trace, for any number of workers.
-    if (field === "worker") return literal(1, place);
+    // A search answers 1, because it gives the same result, with a shortest trace, for any number of workers.
+    if (field === "worker") return literal(configured.workers, place);
     if (field !== "mode") return null;
     this.modeAskedAt ??= place;
     return literal(this.#names.string("bfs"), place);

@@ -1,0 +1,60 @@
+/** A worker's program for `dscheck tlc -simulate`. All workers walk, and then the first one reports for all. */
+import type { Engine } from "../../engine/engine.ts";
+import { mute } from "../../guard/patches/spec-console.ts";
+import { configured, type Walked } from "../../spec/model/ordered.ts";
+import type { Violation } from "../../walk/trace.ts";
+import type { SearchOptions } from "../result.ts";
+import { dumpFile } from "./dump-file.ts";
+import { type OrderedReport, orderedOptions, reportOf } from "./ordered-program.ts";
+import { plainViolationOf } from "./ordered-trace.ts";
+import { WalkTeam } from "./walk-team.ts";
+
+export interface WalkerReport {
+  readonly worker: number;
+  readonly walked: Walked;
+  /** The main thread reports these itself if another worker never finishes. */
+  readonly violations: readonly Violation[];
+}
+
+/** A worker's connection to the other workers. */
+export interface WalkLink {
+  readonly worker: number;
+  readonly board: SharedArrayBuffer;
+  readonly send: (report: WalkerReport) => void;
+  /** Waits for the results of all workers. Only the first worker receives them. */
+  readonly receive: () => Promise<readonly Walked[]>;
+}
+
+/** Call this before loading the spec. Only the first worker shows the output of assumptions and of Init. */
+export function prepareWalker({ workers }: SearchOptions, worker: number): void {
+  configured.workers = workers;
+  mute(worker > 0);
+}
+
+/** Returns null in all workers but the first. */
+export async function walkInTeam(
+  engine: Engine,
+  options: SearchOptions,
+  { worker, board, send, receive }: WalkLink,
+): Promise<OrderedReport | null> {
+  const { model, memory } = engine;
+  const team = new WalkTeam(memory, board, worker);
+  const walker = model.frontEnd!.run.walker({
+    ...orderedOptions(model, options),
+    walks: options.walks!,
+    team,
+    open: (file) => dumpFile(file, "-simulate file="),
+  });
+  mute(false);
+  while (walker.advance()) await outputSent();
+  team.leave();
+  await outputSent();
+  const walked = walker.walked();
+  send({ worker, walked, violations: walked.result.findings.map(plainViolationOf) });
+  return worker === 0 ? reportOf(engine, options, walker.merge(await receive())) : null;
+}
+
+/** A thread keeps its output in memory until its event loop runs, so an endless simulation must pause for it. */
+async function outputSent(): Promise<void> {
+  if (process.stderr.writableLength > 0) await new Promise((resume) => process.stderr.write("", resume));
+}

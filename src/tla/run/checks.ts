@@ -1,0 +1,162 @@
+/** Evaluates properties and constraints for the ordered search and for random walks, and records the findings. */
+import { UnsupportedError } from "../../spec/errors.ts";
+import type { OrderedFinding, OrderedOptions, OrderedResult } from "../../spec/model/ordered.ts";
+import type { Compiled } from "../compile/compiler.ts";
+import { type Frame, NO_STATE } from "../compile/frame.ts";
+import { BeyondLimits, FalseAssertion, NoValue } from "../errors.ts";
+import type { TlaModel } from "../model/tla-model.ts";
+import type { Named } from "../program.ts";
+import { type SafetyKind, safetyTest } from "../temporal/safety.ts";
+import { LEVEL, levelOf } from "../terms/level.ts";
+import type { Move } from "./moves.ts";
+import type { OrderedGraph } from "./ordered-graph.ts";
+import { noteMet } from "./possible.ts";
+import { type Node, pathTo } from "./seen.ts";
+import { callOf, stepsOf } from "./trace.ts";
+
+/** TLC evaluates _PERIODIC after three seconds, and then once a minute. */
+const FIRST_PERIOD_MS = 3000;
+const PERIOD_MS = 60_000;
+
+type Test = Named & { readonly holds: Compiled<boolean> };
+type Found = Pick<OrderedFinding, "kind" | "property"> & Partial<OrderedFinding>;
+
+type CheckOptions = Pick<OrderedOptions, "properties" | "keepGoing">;
+
+export function emptyResult({ actions }: TlaModel, isSymmetric: boolean): OrderedResult {
+  return {
+    counts: { generated: 0, distinct: 0, queue: 0, initial: 0, diameter: 1 },
+    levels: [],
+    findings: [],
+    isSymmetric,
+    asymmetry: null,
+    end: null,
+    decisions: new Map(),
+    cutting: new Set(),
+    actions: Object.fromEntries(actions.map(({ name }) => [name, { enabled: 0, generated: 0 }])),
+  };
+}
+
+export function isSameFinding(one: Found, other: Found): boolean {
+  return one.kind === other.kind && one.property === other.property;
+}
+
+export class Checks {
+  readonly tests: Readonly<
+    Record<SafetyKind | "constraints" | "actionConstraints" | "possible", readonly Test[]>
+  >;
+  readonly #tla: TlaModel;
+  readonly #options: CheckOptions;
+  readonly #result: OrderedResult;
+  #dueAt = Date.now() + FIRST_PERIOD_MS;
+
+  constructor(tla: TlaModel, options: CheckOptions, result: OrderedResult) {
+    const { program } = tla;
+    this.#tla = tla;
+    this.#options = options;
+    this.#result = result;
+    const compiled = (all: readonly Named[]): Test[] =>
+      all.map((one) => ({ ...one, holds: program.compiler.predicate(one.term) }));
+    const selected = (all: readonly Named[]): Named[] =>
+      all.filter(({ name }) => options.properties.some((one) => one.name === name));
+    const conjuncts = (kind: SafetyKind): Named[] =>
+      selected(program.properties).flatMap((one) => {
+        const term = safetyTest(one.term, kind);
+        return term === null ? [] : { ...one, term };
+      });
+    this.tests = {
+      constraints: compiled(program.constraints),
+      actionConstraints: compiled(program.actionConstraints),
+      possible: compiled(selected(program.possible)),
+      states: compiled([...selected(program.invariants), ...conjuncts("states")]),
+      initial: compiled(conjuncts("initial")),
+      steps: compiled(conjuncts("steps")),
+    };
+  }
+
+  get isOver(): boolean {
+    return this.#result.findings.length > 0 && !this.#options.keepGoing;
+  }
+
+  /** Evaluates _PERIODIC if it is due. */
+  checkPeriodic(): void {
+    const { run, periodic, compiler } = this.#tla.program;
+    if (periodic === null || run.now < this.#dueAt) return;
+    this.#dueAt = run.now + PERIOD_MS;
+    if (compiler.value(periodic.term)(NO_STATE, []) === false) this.#result.end = "periodic";
+  }
+
+  /**
+   * Whether all `constraints` hold. If they do, also evaluates the _POSSIBLE formulas, as TLC does. `level` selects
+   * which of those formulas: LEVEL.state for state predicates, LEVEL.action for actions.
+   */
+  allows(constraints: readonly Test[], frame: Frame, node: Node, level: number): boolean {
+    const rejecting = constraints.find(
+      (test) => this.#answer(test, frame, node, { question: "constraint" }) !== true,
+    );
+    if (rejecting !== undefined) this.#result.cutting.add(rejecting.name);
+    for (const test of rejecting === undefined ? this.tests.possible : [])
+      if (Math.max(LEVEL.state, levelOf(test.term)) === level)
+        noteMet(this.#tla.program, test.name, this.#answer(test, frame, node) === true);
+    return rejecting === undefined;
+  }
+
+  check(tests: readonly Test[], frame: Frame, node: Node, as: Omit<Found, "property">): void {
+    for (const test of tests)
+      if (this.#answer(test, frame, node) === false)
+        this.note({ ...as, property: test.name, location: test.place }, node);
+  }
+
+  /** Evaluates a test. Returns null if the test throws or the search is over. */
+  #answer({ name, holds }: Test, frame: Frame, node: Node, as: Partial<Found> = {}): boolean | null {
+    try {
+      return this.isOver ? null : holds(frame, []);
+    } catch (error) {
+      this.note({ ...as, kind: "property-error", property: name, ...thrown(error) }, node);
+      return null;
+    }
+  }
+
+  /** Checks the temporal properties. */
+  decide(graph: OrderedGraph, mustStop: () => boolean): void {
+    const { properties } = this.#options;
+    const result = this.#result;
+    for (const { name, decide, location, isSafety } of properties) {
+      if (decide === undefined) continue;
+      const found = graph.decide(name, decide, mustStop);
+      if (found === null) result.end = "stopped";
+      else if (typeof found === "string") result.decisions.set(name, found);
+      else
+        this.note(
+          { kind: "temporal", property: name, location, ...(isSafety && { isSafety }), ...found.about },
+          found.path,
+        );
+    }
+  }
+
+  /** Records that a move threw an error in the state `parent`. */
+  noteFailed(move: Move, parent: Node, error: unknown): void {
+    const { text } = callOf(this.#tla, move);
+    const kind = error instanceof FalseAssertion ? "assertion" : "action-error";
+    this.note({ kind, property: move.action.name, instance: text, ...thrown(error) }, parent);
+  }
+
+  note(found: Found, last: Node | readonly Node[]): void {
+    const { findings } = this.#result;
+    if (findings.some((one) => isSameFinding(one, found))) return;
+    const path = "level" in last ? pathTo(last) : last;
+    if (findings.length === 0)
+      this.#tla.program.run.counterexample = path.map(({ values, move }) => ({
+        values,
+        action: move?.action.definitionName ?? "",
+      }));
+    findings.push({ instance: "", message: "", location: null, ...found, steps: stepsOf(this.#tla, path) });
+  }
+}
+
+/** Returns the message and location of a spec error. Rethrows any other error. */
+export function thrown(error: unknown): Pick<OrderedFinding, "message" | "location"> {
+  if (error instanceof BeyondLimits) throw new UnsupportedError(error.message, error.at);
+  if (!(error instanceof NoValue)) throw error;
+  return { message: error.message, location: error.at };
+}

@@ -1,0 +1,231 @@
+/**
+ * The random walks of one worker, as in TLC's simulation mode. A step starts at a random action instance, and goes
+ * round the instances with a random stride until one has successors within the constraints. The walker checks all
+ * successors of that instance, and moves to a random one. It keeps only the initial states and the current walk.
+ */
+
+import type { Counts, OrderedResult, Team, Walked, WalkOptions } from "../../spec/model/ordered.ts";
+import type { Frame } from "../compile/frame.ts";
+import { valuesIn } from "../model/sample.ts";
+import type { TlaModel } from "../model/tla-model.ts";
+import { Checks, emptyResult } from "../run/checks.ts";
+import { type Move, movesOf } from "../run/moves.ts";
+import { OrderedGraph } from "../run/ordered-graph.ts";
+import { LIVE } from "../run/run.ts";
+import { frameOf, type Node, pathTo } from "../run/seen.ts";
+import { useOf } from "../terms/effects.ts";
+import { LEVEL } from "../terms/level.ts";
+import { Dice, stridesFor } from "./dice.ts";
+import { walkedOf } from "./merge.ts";
+import { exchangeRegisters, readsAllRegisters } from "./registers.ts";
+import { writeWalk } from "./walk-file.ts";
+
+/** How long one call of `advance` takes steps. */
+const SLICE_MS = 100;
+
+export class Walker {
+  readonly #tla: TlaModel;
+  readonly #options: WalkOptions;
+  readonly #result: OrderedResult;
+  readonly #checks: Checks;
+  readonly #dice: Dice;
+  readonly #moves: readonly Move[];
+  readonly #strides: readonly number[];
+  readonly #starts: readonly Node[];
+  readonly #sharesRegisters: boolean;
+  readonly #foundAt: number[] = [];
+  /** The last state of the current walk, or null between walks. */
+  #node: Node | null = null;
+  /** The move that is being tried, and its successors within the constraints. */
+  #move: Move | null = null;
+  #successors: Node[] = [];
+  #stepCount = 0;
+  #walkCount = 0;
+  #longest = 0;
+
+  /** Computes and checks the initial states. */
+  constructor(tla: TlaModel, options: WalkOptions) {
+    const { run, compiler, init, formulas, periodic } = tla.program;
+    const { team, walks } = options;
+    this.#tla = tla;
+    this.#options = options;
+    this.#result = emptyResult(tla, false);
+    this.#checks = new Checks(tla, options, this.#result);
+    this.#dice = new Dice(walks.seed, team.worker);
+    this.#moves = movesOf(tla);
+    this.#strides = stridesFor(this.#moves.length);
+    const { counts } = this.#result;
+    run.counts = Object.assign(counts, { traces: 0 });
+    run.now = Date.now();
+    this.#withEffects(() => compiler.solver(init!, [], "initial")(null, [], this.#add));
+    this.#starts = this.#successors;
+    this.#dateFindings();
+    // Each worker computes the same initial states, but they count once.
+    if (team.worker > 0) counts.generated = 0;
+    run.counts = sharedCounts(counts, team);
+    run.worker = team.worker;
+    run.otherRegisters = Array.from({ length: team.size - 1 }, () => run.registers);
+    this.#sharesRegisters = team.size > 1 && readsAllRegisters(tla.program);
+    if (team.size > 1 && useOf([...formulas, periodic], ["write"])) compiler.host.files.share?.();
+  }
+
+  advance(): boolean {
+    const { run } = this.#tla.program;
+    const pauseAt = Date.now() + SLICE_MS;
+    const hasMore = this.#withEffects(() => {
+      run.trace = () => pathTo(this.#node).map(({ values }) => values);
+      for (run.now = Date.now(); run.now < pauseAt; run.now = Date.now()) if (!this.#step()) return false;
+      return true;
+    });
+    if (this.#sharesRegisters) exchangeRegisters(this.#tla.program, this.#options.team);
+    return hasMore;
+  }
+
+  walked(): Walked {
+    return walkedOf(this.#tla.program, { ...this.#result, longest: this.#longest }, this.#foundAt);
+  }
+
+  #withEffects<T>(evaluate: () => T): T {
+    const { run, compiler } = this.#tla.program;
+    return run.during({ ...LIVE, trace: null }, () => compiler.lastingMisses.watch(evaluate));
+  }
+
+  /** Extends or ends the current walk. Returns false if this worker must stop. */
+  #step(): boolean {
+    const { run } = this.#tla.program;
+    const { team, walks } = this.#options;
+    this.#node ??= this.#beginWalk();
+    const node = this.#node;
+    if (node === null) return false;
+    this.#longest = Math.max(this.#longest, node.level - 1);
+    team.publish(this.#result.counts.generated, this.#longest);
+    if (this.#mustStop()) return false;
+    run.turn = ++this.#stepCount * team.size + team.worker;
+    const next = node.level <= walks.depth ? this.#successorOf(node) : null;
+    if (next === null && !this.#checks.isOver) this.#endWalk(node);
+    this.#node = next;
+    this.#dateFindings();
+    if (this.#checks.isOver || run.mustExit) team.endAt(this.#stepCount, Date.now());
+    return !this.#checks.isOver;
+  }
+
+  #beginWalk(): Node | null {
+    const { team, walks } = this.#options;
+    const { counts } = this.#result;
+    if (this.#walkCount === walks.count || this.#starts.length === 0 || this.#checks.isOver) return null;
+    team.beginWalk();
+    counts.traces = ++this.#walkCount;
+    counts.diameter = this.#walkCount;
+    return this.#dice.pick(this.#starts);
+  }
+
+  #endWalk(last: Node): void {
+    const { properties, team, walks, open } = this.#options;
+    if (properties.some(({ decide }) => decide))
+      this.#checks.decide(OrderedGraph.ofWalk(this.#tla.program, pathTo(last)), () => team.isInterrupted);
+    if (walks.file === undefined || this.#checks.isOver) return;
+    const file = `${walks.file}_${team.worker}_${this.#walkCount - 1}`;
+    writeWalk(this.#tla, pathTo(last), file, open(file));
+  }
+
+  #mustStop(): boolean {
+    const { run } = this.#tla.program;
+    const { team } = this.#options;
+    const result = this.#result;
+    if (team.worker === 0) this.#checks.checkPeriodic();
+    if (run.mustExit) result.end ??= "exit";
+    if (team.isInterrupted) result.end ??= "stopped";
+    if (result.end === null) return team.hasEndedBefore(this.#stepCount + 1, run.now);
+    team.endAt(this.#stepCount, run.now);
+    return true;
+  }
+
+  #dateFindings(): void {
+    while (this.#foundAt.length < this.#result.findings.length) this.#foundAt.push(this.#stepCount);
+  }
+
+  /** Returns null if the walk ends in `node`. */
+  #successorOf(node: Node): Node | null {
+    const moves = this.#moves;
+    const { counts, actions } = this.#result;
+    const stride = this.#dice.pick(this.#strides);
+    const enabled: string[] = [];
+    this.#successors = [];
+    let at = this.#dice.below(moves.length);
+    for (let left = moves.length; left > 0; left--, at = (at + stride) % moves.length) {
+      const before = counts.generated;
+      if (!this.#tryMove(node, at)) continue;
+      const { name } = moves[at].action;
+      actions[name].generated += counts.generated - before;
+      if (!enabled.includes(name)) actions[name].enabled++;
+      enabled.push(name);
+      if (this.#checks.isOver) return null;
+      if (this.#successors.length > 0) return this.#dice.pick(this.#successors);
+    }
+    if (enabled.length === 0 && this.#options.deadlock)
+      this.#checks.note({ kind: "deadlock", property: "deadlock" }, node);
+    return null;
+  }
+
+  /** Adds the successors by one move. Returns false if the move is disabled. */
+  #tryMove(node: Node, at: number): boolean {
+    const move = this.#moves[at];
+    const { counts } = this.#result;
+    const before = counts.generated;
+    this.#move = move;
+    try {
+      move.solve(frameOf(node), move.row, this.#add);
+      return counts.generated > before;
+    } catch (error) {
+      this.#checks.noteFailed(move, node, error);
+      return true;
+    }
+  }
+
+  /** Checks a new state. Unlike in a search, TLC evaluates the constraints last. Returns true to stop the solver. */
+  readonly #add = (built: Frame): boolean => {
+    const { program } = this.#tla;
+    const checks = this.#checks;
+    // After an error, the action is evaluated again with effects off to locate the error. Add no states then.
+    if (!program.run.isLive) return checks.isOver;
+    const { tests } = checks;
+    const { counts } = this.#result;
+    const parent = this.#node;
+    const node = {
+      values: valuesIn(program, built),
+      level: (parent?.level ?? 0) + 1,
+      parent,
+      move: this.#move,
+    };
+    const state = frameOf(node);
+    const step = parent && frameOf(parent, node);
+    counts.generated++;
+    if (step === null) counts.initial++;
+    else this.#options.team.publish(counts.generated, this.#longest);
+    checks.check(tests.states, state, node, { kind: "invariant" });
+    if (step !== null) checks.check(tests.steps, step, node, { kind: "step" });
+    else checks.check(tests.initial, state, node, { kind: "invariant", isInitial: true });
+    if (checks.isOver) return true;
+    const isInside =
+      checks.allows(tests.constraints, state, node, LEVEL.state) &&
+      (step === null || checks.allows(tests.actionConstraints, step, node, LEVEL.action));
+    if (isInside) this.#successors.push(node);
+    return checks.isOver;
+  };
+}
+
+/** Returns the statistics of TLCGet. As in TLC, only the diameter belongs to one worker: it counts its walks. */
+function sharedCounts(own: Counts, team: Team): Counts {
+  return {
+    ...own,
+    get generated() {
+      return team.generated;
+    },
+    get traces() {
+      return team.traces;
+    },
+    get diameter() {
+      return own.diameter;
+    },
+  };
+}
