@@ -49,7 +49,7 @@ test("the verdict says why no steps were skipped", () => {
 fullTest.each(["markdown", "junit", "sarif", "github"])(
   "%s says that deadlocks were not checked",
   (format) => {
-    expect(check("--format", format).stdout).toContain(UNCHECKED);
+    expect(check("--report", `${format}=-`).stdout).toContain(UNCHECKED);
   },
 );
 
@@ -67,7 +67,7 @@ fullTest.each([
 });
 
 fullTest("check() and the configuration take skipIdle", () => {
-  const api = new URL("../../../dist/check.js", import.meta.url);
+  const api = new URL("../../../dist/index.js", import.meta.url);
   const program = `import { check } from "${api}";
     console.log(JSON.stringify(await check(${JSON.stringify(spec)}, { skipIdle: true })));`;
   expect(JSON.parse(runModule(scratch.write("api.mjs", program)).stdout)).toMatchObject(APPLIED);
