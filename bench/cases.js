@@ -46,6 +46,13 @@ export const CASES = [
     targets: { any: { cpuSeconds: 1.6 } },
   },
   {
+    name: "raft with a restart, 5 nodes, idle steps skipped",
+    command: ["specs/raft.ts", "--quiet"],
+    parameters: { ...RAFT, nodes: 5, restart: 1 },
+    new: ["--skip-idle"],
+    targets: { any: { cpuSeconds: 2 } },
+  },
+  {
     name: "raft-standard, 2 elections",
     command: ["specs/classic/raft-standard.ts", "--quiet"],
     parameters: { nodes: 3, values: 1, maxElections: 2, maxRestarts: 0 },

@@ -1,8 +1,8 @@
 /** `--skip-idle` in the commands, the API and the reports. */
-import { join } from "node:path";
+import { join, relative } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { EXIT } from "../../../src/check/errors.ts";
-import { dscheck, runModule, Scratch, specText } from "../../cli/binary.ts";
+import { dscheck, ROOT, runModule, Scratch, specText } from "../../cli/binary.ts";
 import { fullTest } from "../../support/full.ts";
 
 const scratch = new Scratch();
@@ -70,7 +70,9 @@ fullTest("check() and the configuration take skipIdle", () => {
   const api = new URL("../../../dist/index.js", import.meta.url);
   const program = `import { check } from "${api}";
     console.log(JSON.stringify(await check(${JSON.stringify(spec)}, { skipIdle: true })));`;
-  expect(JSON.parse(runModule(scratch.write("api.mjs", program)).stdout)).toMatchObject(APPLIED);
+  expect(JSON.parse(runModule(relative(ROOT, scratch.write("api.mjs", program))).stdout)).toMatchObject(
+    APPLIED,
+  );
   scratch.write("dscheck.config.ts", `export default { checks: [{ spec: "pings.ts", skipIdle: true }] };`);
   const { code, stdout } = dscheck(["ci"], scratch.directory);
   expect([code, inOneLine(stdout)]).toEqual([0, expect.stringMatching(`14 states.*${UNCHECKED}`)]);

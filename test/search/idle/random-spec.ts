@@ -2,9 +2,11 @@
 import { Set as ImmutableSet, Record } from "immutable";
 import type { Model } from "../../../src/spec/model/model.ts";
 import type { State, StateView } from "../../../src/spec/state/state.ts";
-import type { Id } from "../../../src/spec/values/ids.ts";
+import type { ModelValue } from "../../../src/spec/values/ids.ts";
 import { modelOf } from "../../support/engine.ts";
 import { Dice } from "../../support/written/dice.ts";
+
+type Node = ModelValue<"node">;
 
 const Server = Record({ term: 0, phase: 0 });
 const TYPES = ["A", "B"];
@@ -18,7 +20,7 @@ function vocabulary(m: Model, dice: Dice) {
   const server = m.perNode("server", nodes, Server());
   const flag = m.perNode("flag", nodes, 0);
   const kind = dice.one(["bag", "bag", "set", "sent-bag"] as const);
-  const net = m.network<{ type: string; from: Id; to: Id; n: number }>("net", nodes, { kind });
+  const net = m.network<{ type: string; from: Node; to: Node; n: number }>("net", nodes, { kind });
   const sends = m.budget("sends", 2 + dice.below(2));
   const duplication = kind === "set" ? 0 : 1;
   const environment = m.faults(
@@ -27,16 +29,16 @@ function vocabulary(m: Model, dice: Dice) {
   );
   if (kind !== "sent-bag" && dice.chance(1, 5)) m.ignore(net);
 
-  function send(): (s: State, i: Id, j: Id) => State {
+  function send(): (s: State, i: Node, j: Node) => State {
     const [type, n] = [dice.one(TYPES), dice.below(2)];
     const method = dice.chance(1, 12) ? "sendOnce" : dice.one(["send", "sendIfNew"] as const);
     if (dice.chance(1, 8)) return (s, from, to) => s.sendOnce(net, { type, from, to, n });
     return (s, from, to) => s.spend(sends)[method](net, { type, from, to, n });
   }
 
-  function effect(): (s: State, i: Id, j: Id) => State {
+  function effect(): (s: State, i: Node, j: Node) => State {
     const [type, n] = [dice.one(TYPES), dice.below(2)];
-    return dice.one<(s: State, i: Id, j: Id) => State>([
+    return dice.one<(s: State, i: Node, j: Node) => State>([
       (s) => s,
       (s, i) => s.set(flag, i, n),
       (s, i) => s.update(server, i, (me) => me.set("phase", n)),
@@ -52,9 +54,9 @@ function vocabulary(m: Model, dice: Dice) {
     ]);
   }
 
-  function condition(): (s: StateView, i: Id) => boolean {
+  function condition(): (s: StateView, i: Node) => boolean {
     const n = dice.below(2);
-    return dice.one<(s: StateView, i: Id) => boolean>([
+    return dice.one<(s: StateView, i: Node) => boolean>([
       (s, i) => s.get(flag, i) === n,
       (s, i) => s.get(server, i).phase === n,
       (s, i) => s.get(server, i).term > n,
@@ -62,9 +64,9 @@ function vocabulary(m: Model, dice: Dice) {
     ]);
   }
 
-  function ofMessages(): (s: StateView, i: Id) => boolean {
+  function ofMessages(): (s: StateView, i: Node) => boolean {
     const [type, n] = [dice.one(TYPES), dice.below(2)];
-    return dice.one<(s: StateView, i: Id) => boolean>([
+    return dice.one<(s: StateView, i: Node) => boolean>([
       (s, i) => s.mailbox(net, i).some((copies, message) => message.type === type && copies > n),
       (s, i) => s.mailbox(net, i).size > n,
       (s, i) => s.mailbox(net, i).size === n,
@@ -93,7 +95,7 @@ export function randomModel(seed: number): Model {
     }
     const situation = () => {
       const [first, second, third] = [ofMessages(), condition(), condition()];
-      return (s: StateView, { i, j }: { i: Id; j: Id }) => first(s, i) && second(s, i) && third(s, j);
+      return (s: StateView, { i, j }: { i: Node; j: Node }) => first(s, i) && second(s, i) && third(s, j);
     };
     const [isBad, isWanted, isKept] = [situation(), situation(), condition()];
     m.invariant("Safe", two, (s, bound) => !isBad(s, bound));
