@@ -73,7 +73,11 @@ fullTest("check() and the configuration take skipIdle", () => {
   expect(JSON.parse(runModule(relative(ROOT, scratch.write("api.mjs", program))).stdout)).toMatchObject(
     APPLIED,
   );
-  scratch.write("dscheck.config.ts", `export default { checks: [{ spec: "pings.ts", skipIdle: true }] };`);
+  scratch.write(
+    "dscheck.config.ts",
+    `import { defineConfig } from "dscheck";
+    export default defineConfig({ checks: [{ spec: "pings.ts", skipIdle: true }] });`,
+  );
   const { code, stdout } = dscheck(["ci"], scratch.directory);
   expect([code, inOneLine(stdout)]).toEqual([0, expect.stringMatching(`14 states.*${UNCHECKED}`)]);
 });
