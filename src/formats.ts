@@ -9,6 +9,8 @@ export const FORMATS = {
   checkpoint: 2,
   /** The directory of `--disk`: a checkpoint, and files of sorted states; src/search/disk. */
   disk: 2,
+  /** The `--storage` of `dscheck spark`: commits (src/check/spark/stored-search.ts), and levels of blocks. */
+  spark: 2,
   /** A result in the cache of `dscheck ci`; src/cli/ci/result-cache.ts. Unfinished checks are cached as checkpoints. */
   ciCache: 1,
   /** `schemaVersion` of JSON reports; src/report/formats/json.ts. */

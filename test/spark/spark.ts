@@ -41,6 +41,8 @@ export async function inMemory(path: string, raw: RawOptions): Promise<Lasting> 
 export interface Watch {
   /** Where the levels are; else a place of their own. */
   readonly storage?: string;
+  /** The default is 2; null takes the number of a stored search. */
+  readonly partitions?: number | null;
   /** Called before a level is expanded. */
   readonly onLevel?: (depth: number) => void;
 }
@@ -66,10 +68,10 @@ export async function startSpark(settings: readonly string[] = [], master = EXEC
   const storage = (): string => pathToFileURL(join(directory, String(++count))).href;
   return {
     storage,
-    async check(path, raw, { storage: url = storage(), onLevel = () => {} } = {}) {
+    async check(path, raw, { storage: url = storage(), partitions = 2, onLevel = () => {} } = {}) {
       const options = built.checkOptions({ ...raw, audit: false, maxMemory: "512MiB" }, "program");
       const searchWith: SearchWith = (...given) =>
-        built.searched(async () => driver, { url, partitions: 2 }, ...given);
+        built.searched(async () => driver, { url, partitions }, ...given);
       return lasting(
         (await built.checkHere(path, options, { onProgress: ({ depth }) => onLevel(depth) }, searchWith))
           .report,

@@ -1,9 +1,10 @@
 /** A cluster in this thread: every task is done by a process that knows nothing yet, unless it is told to keep them. */
+
+import type { Found } from "../../src/check/spark/blocks/exchange.ts";
 import { type Cluster, searchOn } from "../../src/check/spark/cluster-search.ts";
 import { coordinatorOf } from "../../src/check/spark/coordinator.ts";
 import type { Counted, Progressed } from "../../src/check/spark/counts.ts";
 import { Expander, type Level, type Marked } from "../../src/check/spark/expander.ts";
-import type { Found } from "../../src/check/spark/level-tables.ts";
 import { Merge } from "../../src/check/spark/merge.ts";
 import { IgnoreOffWanted } from "../../src/engine/ignore/ignore-off.ts";
 import type { SearchOptions } from "../../src/search/result.ts";

@@ -6,10 +6,16 @@ import { CONTROL_WORDS } from "../../engine/store/memory.ts";
 import type { SearchOptions, SearchResult } from "../../search/result.ts";
 import { type Ended, resultOf } from "../../search/summary.ts";
 import type { Violation } from "../../walk/trace.ts";
+import type { Found } from "./blocks/exchange.ts";
 import type { Coordinator } from "./coordinator.ts";
-import { type Counted, NOTHING, type Progressed, sumOf } from "./counts.ts";
+import { type Counted, NOTHING, type Progressed, progressOf, sumOf } from "./counts.ts";
 import type { Level, Marked } from "./expander.ts";
-import type { Found } from "./level-tables.ts";
+
+/** The counts of the tasks that expanded a level, and the number of new states. */
+export interface Expanded {
+  readonly counted: readonly Counted[];
+  readonly stateCount: number;
+}
 
 /** The cluster that stores the levels. Each operation applies to a whole level. */
 export interface Cluster {
@@ -19,8 +25,8 @@ export interface Cluster {
   readonly partitions: number;
   /** Writes the first level. */
   begin(blocks: readonly Found[]): Promise<void>;
-  /** Expands a level and writes the next one. Idempotent. */
-  expand(level: Level): Promise<{ readonly counted: readonly Counted[]; readonly stateCount: number }>;
+  /** Expands a level and writes the next one. `widths` has the state count of each stored level. Idempotent. */
+  expand(level: Level, widths: readonly number[]): Promise<Expanded>;
   /** Persists the progress, from which a resumed search continues. */
   commit(progressed: Progressed): Promise<void>;
   /**
@@ -59,10 +65,13 @@ export async function searchOn(
   while (stop === null) {
     onLevel(progressed);
     const { levels, notes } = progressed;
-    const { counted, stateCount } = await cluster.expand({ depth: levels.length - 1, notes });
+    const { counted, stateCount } = await cluster.expand({ depth: levels.length - 1, notes }, levels);
     const sum: Counted = [progressed, ...counted].reduce(sumOf, NOTHING);
     progressed = { ...sum, levels: [...levels, stateCount] };
     if (sum.failure !== null) return { outcomes: null, violations: [], failure: sum.failure };
+    const { queued } = progressOf(progressed);
+    if (queued !== stateCount)
+      throw new Error(`bug in dscheck: ${queued} states are queued on the cluster, instead of ${stateCount}`);
     await cluster.commit(progressed);
     stop = await ask("endOf", progressed);
   }

@@ -8,6 +8,7 @@ import { STOP } from "../../engine/stop.ts";
 import { CONTROL, type SharedMemory, STATS } from "../../engine/store/memory.ts";
 import { BFS } from "../../search/bfs/control.ts";
 import { initialStates, refuseAllOutside } from "../../search/bfs/initial-states.ts";
+import { schemaOf } from "../../search/checkpoint/checkpoint.ts";
 import { concluded } from "../../search/ordered/conclusion.ts";
 import type { SearchOptions } from "../../search/result.ts";
 import { type Outcomes, ResultData } from "../../search/result-data.ts";
@@ -18,9 +19,10 @@ import { causesOf } from "../../walk/causes.ts";
 import { withCauses } from "../../walk/ranking.ts";
 import { Stepper } from "../../walk/stepper.ts";
 import type { Violation } from "../../walk/trace.ts";
-import type { Progressed } from "./counts.ts";
+import type { Found } from "./blocks/exchange.ts";
+import type { CountsSchema, Progressed } from "./counts.ts";
 import type { Marked } from "./expander.ts";
-import { type Found, LevelTables } from "./level-tables.ts";
+import { LevelTables } from "./level-tables.ts";
 
 export type Coordinator = ReturnType<typeof coordinatorOf>;
 
@@ -31,7 +33,16 @@ export function coordinatorOf(model: Model, given: SearchOptions, memory: Shared
   const { findings, space } = engine;
   const { control } = memory;
   const resultData = new ResultData(engine, options, false);
-  return { begin, endOf, targets, explain, outcomes };
+  return { schema, begin, endOf, targets, explain, outcomes };
+
+  function schema(): CountsSchema {
+    return {
+      model: schemaOf(engine).model,
+      statCount: memory.stats.length,
+      noteCount: tables.notes.length,
+      notes: findings.persisted.map((table) => ({ ...table, at: table.at - engine.findingsAt })),
+    };
+  }
 
   /** Returns the first level. */
   function begin(partitions: number): { readonly blocks: readonly Found[]; readonly progressed: Progressed } {

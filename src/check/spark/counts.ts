@@ -1,5 +1,7 @@
 /** The counts and findings of a search on a cluster, as plain data that can be summed across processes. */
 import { STATS } from "../../engine/store/memory.ts";
+import type { NamedWords } from "../../engine/store/savepoint.ts";
+import type { CheckpointSchema } from "../../search/checkpoint/checkpoint.ts";
 import type { Progress, SearchFailure } from "../../search/result.ts";
 
 /** The counts and findings of one process for its share of a level. */
@@ -20,6 +22,15 @@ export interface Counted {
 export interface Progressed extends Counted {
   /** The number of distinct states at each depth. */
   readonly levels: readonly number[];
+}
+
+/** Describes the model that the numbers in a Counted refer to. */
+export interface CountsSchema {
+  readonly model: CheckpointSchema["model"];
+  readonly statCount: number;
+  readonly noteCount: number;
+  /** The tables within `Counted.notes`. */
+  readonly notes: readonly NamedWords[];
 }
 
 export const NOTHING: Counted = { stats: [], boundsHit: 0, returnedSame: false, notes: [], failure: null };

@@ -2,30 +2,63 @@
 The Spark driver of a search. It executes the requests that `dscheck spark` sends through a socket, until the socket is
 closed. All decisions are made by dscheck.
 
-A level is a Parquet data set. Each row holds a block of states and their partition. Expanding a level reads it and all
+A level is a directory of pickled rows, each with a partition and a block of states. Expanding a level reads it and all
 earlier levels, and writes the next. A level is valid once it is listed in `committed`; writing it again is harmless.
+
+Each level is one Spark job on RDDs. Spark SQL would take longer to plan a level than most levels take to expand.
 """
 
 import json
+import math
 import os
 import socket
 import sys
 import tarfile
 
+from pyspark import SparkConf, SparkContext
 from pyspark.sql import SparkSession
 
 import expanding
 
-SCHEMA = "partition int, states int, block binary, report string"
+# A task expands at least this many states, if the level has them.
+EXPANDED_MIN = 256
+
+# A task shuffles at least this many known states, if there are that many.
+SHUFFLED_MIN = 2**20
+
+# This many runs of known levels are joined into a longer run.
+RUNS_JOINED = 8
+
+
+def partition_of(key):
+    """Spark treats two RDDs as partitioned alike only if they were given the same function object."""
+    return key
+
+
+def runs_of(level_count):
+    """Divides the first levels into a few ranges. Most of the ranges stay the same when a level is added."""
+    runs, end, length = [], level_count, 1
+    while end > 0:
+        if end % (length * RUNS_JOINED) == 0:
+            length *= RUNS_JOINED
+        else:
+            runs.append(range(end - length, end))
+            end -= length
+    return runs
 
 
 class Driver:
     def __init__(self, asked):
-        self.spark = SparkSession.builder.appName(asked["name"]).getOrCreate()
-        self.context = self.spark.sparkContext
+        # SparkConf has the settings of spark-submit only once Python is connected to Java.
+        SparkContext._ensure_initialized()
+        settings = SparkConf().setAppName(asked["name"])
+        # One host may hold a whole run of known levels. Spark would make all tasks that read the run wait for that host.
+        settings.setIfMissing("spark.shuffle.reduceLocality.enabled", "false")
+        # Blocks are already compact.
+        settings.setIfMissing("spark.shuffle.compress", "false")
+        self.context = SparkContext.getOrCreate(settings)
         self.context.setLogLevel("ERROR")
-        # A small file can hold many states, so make Spark give each file its own task, unless the file is tiny.
-        self.spark.conf.set("spark.sql.files.openCostInBytes", "1024")
+        self.hadoop_path = self.context._jvm.org.apache.hadoop.fs.Path
         for module in (expanding.__file__, os.path.abspath(__file__)):
             self.context.addPyFile(module)
         self.send(expanding.PACKAGE, asked)
@@ -33,7 +66,7 @@ class Driver:
     def send(self, name, asked):
         """Sends files as an archive. Executors fetch it lazily, so it must exist until the command ends."""
         archive = os.path.join(asked["scratch"], name + ".tar")
-        with tarfile.open(archive, "w") as tar:
+        with tarfile.open(archive, "w", format=tarfile.GNU_FORMAT) as tar:
             for file, name_there in asked["files"]:
                 tar.add(os.path.realpath(file), name_there)
         self.context.addArchive(archive + "#" + name)
@@ -44,70 +77,114 @@ class Driver:
         self.send(self.search, asked)
         self.storage = asked["storage"].rstrip("/")
         self.file_system = self.files("").getFileSystem(self.context._jsc.hadoopConfiguration())
-        return {"committed": self.committed(), "parallelism": self.context.defaultParallelism}
+        self.runs = {}
+        commits = self.last_commits()
+        # The first levels are in Parquet if the search began in format 1 (src/formats.ts).
+        self.parquet_levels = commits[-1].get("parquetLevels", commits[-1]["depth"] + 1) if commits else 0
+        return {"commits": commits, "parallelism": self.context.defaultParallelism}
 
     def path(self, depth):
         return "%s/levels/%06d" % (self.storage, depth)
 
-    def rows(self, *depths):
-        return self.spark.read.schema(SCHEMA).parquet(*[self.path(depth) for depth in depths])
-
-    def states(self, *depths):
-        return self.rows(*depths).where("partition >= 0").select("partition", "block").rdd
-
-    def blocks(self, depth):
-        return self.states(depth).map(lambda row: bytes(row.block))
+    def rows(self, depths):
+        """Returns the rows of some levels, as (partition, block)."""
+        parquet = [self.path(depth) for depth in depths if depth < self.parquet_levels]
+        pickled = ["%06d" % depth for depth in depths if depth >= self.parquet_levels]
+        found = []
+        if parquet:
+            table = SparkSession.builder.getOrCreate().read.schema("partition int, block binary").parquet(*parquet)
+            found.append(table.where("partition >= 0").rdd.map(lambda row: (row.partition, bytes(row.block))))
+        if pickled:
+            # Outside braces, Hadoop takes a comma as the end of a path.
+            directory = self.storage.replace(",", "{\\,}")
+            found.append(self.context.pickleFile("%s/levels/{%s}" % (directory, ",".join(pickled)), 1))
+        return found[0] if len(found) == 1 else self.context.union(found)
 
     def write(self, rows, depth):
-        self.spark.createDataFrame(rows, SCHEMA).write.mode("overwrite").parquet(self.path(depth))
+        self.file_system.delete(self.files("levels/%06d" % depth), True)
+        rows.saveAsPickleFile(self.path(depth), 1)
 
-    def committed(self):
-        """Returns the last commit, or None."""
+    def last_commits(self):
+        """Returns up to two commits, in the order of their depths."""
         directory = self.files("committed")
         if not self.file_system.exists(directory):
-            return None
-        lines = self.spark.read.text(directory.toString()).collect()
-        levels = [json.loads(line.value) for line in lines]
-        return max(levels, key=lambda level: level["depth"], default=None)
+            return []
+        names = [status.getPath().getName() for status in self.file_system.listStatus(directory)]
+        return [self.read_commit(name) for name in sorted(filter(str.isdigit, names), key=int)[-2:]]
+
+    def read_commit(self, name):
+        stream = self.file_system.open(self.files("committed/" + name))
+        try:
+            return json.loads(self.context._jvm.org.apache.hadoop.io.IOUtils.readFullyToByteArray(stream))
+        finally:
+            stream.close()
 
     def commit(self, what):
         """Writes the commit as one small file, atomically."""
         name = "%06d" % what["depth"]
         unfinished, file = self.files("unfinished-" + name), self.files("committed/" + name)
         stream = self.file_system.create(unfinished, True)
-        stream.write(json.dumps(what).encode())
+        stream.write(json.dumps({**what, "parquetLevels": self.parquet_levels}).encode())
         stream.close()
         self.file_system.mkdirs(file.getParent())
         if not self.file_system.rename(unfinished, file):
             raise RuntimeError("%s cannot be written" % file.toString())
 
     def files(self, name):
-        return self.context._jvm.org.apache.hadoop.fs.Path(self.storage + "/" + name)
+        return self.hadoop_path(self.storage + "/" + name)
 
     def begin(self, blocks):
-        rows = [(partition, 0, block, None) for partition, block in blocks]
+        rows = list(blocks)
         self.write(self.context.parallelize(rows, max(1, len(rows))), 0)
 
-    def expand(self, level, partitions):
+    def known(self, widths, partitions, read):
+        """
+        Returns the known states as a few partitioned RDDs. Spark keeps the shuffled rows of an RDD that is used again,
+        and reads them from the storage again if their executor is lost. `read` has the rows of the runs already open.
+        """
+        search = self.search
+
+        def shuffled(run):
+            rows = read[run] if run in read else self.rows(run)
+            tasks = math.ceil(sum(widths[depth] for depth in run) / SHUFFLED_MIN)
+            known = rows.coalesce(max(1, tasks)).mapPartitions(lambda some: expanding.as_known(search, some))
+            return known.partitionBy(partitions, partition_of)
+
+        self.runs = {run: self.runs[run] if run in self.runs else shuffled(run) for run in runs_of(len(widths))}
+        return list(self.runs.values())
+
+    def expand(self, level, widths, partitions):
+        """Writes the successors of `level` that are in no level of `widths`, as the level after those."""
         depth, search = level["depth"], self.search
-        found = self.blocks(depth).mapPartitions(lambda blocks: expanding.expand(search, blocks, level, partitions))
-        known = self.states(*range(depth + 1)).map(lambda row: ((row.partition, expanding.KNOWN), bytes(row.block)))
-        merged = (
-            found.union(known)
-            .repartitionAndSortWithinPartitions(partitions, lambda key: key[0])
-            .mapPartitionsWithIndex(lambda partition, rows: expanding.merge(search, partition, rows))
+        run = range(depth, depth + 1)
+        rows = self.rows(run)
+        found = (
+            rows.coalesce(math.ceil(widths[depth] / EXPANDED_MIN))
+            .values()
+            .mapPartitions(lambda blocks: expanding.expand(search, blocks, level, partitions))
+            .partitionBy(partitions, partition_of)
         )
-        self.write(merged, depth + 1)
-        written = self.rows(depth + 1).select("states", "report").collect()
+        # The union of RDDs that are partitioned alike concatenates their partitions, without another shuffle.
+        together = self.context.union([found, *self.known(widths, partitions, {run: rows})])
+        if together.getNumPartitions() != partitions:
+            raise RuntimeError("this version of Spark does not keep the partitions of a union")
+        summaries = self.context.accumulator({}, expanding.ByPartition())
+        merged = together.mapPartitionsWithIndex(lambda index, some: expanding.merge(search, index, some, summaries))
+        self.write(merged, len(widths))
+        # Spark never frees an accumulator.
+        collected, summaries.value = summaries.value, {}
+        if len(collected) != partitions:
+            raise RuntimeError("the counts of a task were lost; run the same command again to resume")
         return {
-            "states": sum(row.states for row in written),
-            "counted": [json.loads(row.report) for row in written if row.report is not None],
+            "states": sum(summary["states"] for summary in collected.values()),
+            "known": sum(summary["known"] for summary in collected.values()),
+            "counted": collected[0]["counted"],
         }
 
     def mark(self, level, target, above):
         search = self.search
         shared = self.context.broadcast(above)
-        blocks = self.blocks(level["depth"])
+        blocks = self.rows([level["depth"]]).values()
         return blocks.mapPartitions(lambda some: expanding.mark(search, some, level, target, shared.value)).collect()
 
 
@@ -132,7 +209,7 @@ def answer(driver, asked, data):
         driver.begin(zip(asked["partitions"], parts_of(data, asked["lengths"])))
         return {}, b""
     if do == "expand":
-        return driver.expand(asked["level"], asked["partitions"]), b""
+        return driver.expand(asked["level"], asked["widths"], asked["partitions"]), b""
     parts = parts_of(data, asked["lengths"])
     marked = driver.mark(asked["level"], asked["target"], list(zip(parts[::2], parts[1::2])))
     parts = [part for pair in marked for part in pair]
@@ -163,4 +240,4 @@ def serve(path):
 
 if __name__ == "__main__":
     serve(sys.argv[1])
-    SparkSession.builder.getOrCreate().stop()
+    SparkContext.getOrCreate().stop()

@@ -7,6 +7,7 @@
  * another process. So this process checks every incoming state again before it expands that state.
  */
 import type { Engine } from "../../engine/engine.ts";
+import type { Check } from "../../engine/properties/check.ts";
 import type { Finding } from "../../engine/properties/findings.ts";
 import type { Pass } from "../../engine/state-space.ts";
 import { CONTROL, type SharedMemory } from "../../engine/store/memory.ts";
@@ -19,11 +20,15 @@ import { TRACE } from "../../search/trace/control.ts";
 import { Marking } from "../../search/trace/marking.ts";
 import { RuleError } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model/model.ts";
+import type { Found } from "./blocks/exchange.ts";
 import type { Counted } from "./counts.ts";
-import { type Found, LevelTables } from "./level-tables.ts";
+import { LevelTables } from "./level-tables.ts";
 
 /** The maximum number of states to expand before their successors are emitted. */
-const STATES_MAX = 2 ** 17;
+const STATES_MAX = 2 ** 18;
+
+/** The maximum number of states to mark at a time. They must all fit in the state table. */
+const MARKED_MAX = 2 ** 16;
 
 /** The states being expanded may fill at most this share of the state table. The rest is for their successors. */
 const SOURCE_SHARE = 0.25;
@@ -128,22 +133,40 @@ export class Expander {
   /** Rechecks incoming states, to record what each property reads. A new finding here means that the spec is impure. */
   #recheck(states: Int32Array): void {
     const { length } = this.#engine.space.from;
-    const { findings, checks } = this.#engine;
+    const { findings, checks, parts, space } = this.#engine;
     const { notes } = this.#tables;
     // The last notes are warnings about a TLA+ spec, which any evaluation may add.
     const before = notes.slice(0, notes.length - findings.slips.length);
-    for (let at = 0; at < states.length; at += length) {
-      const ids = states.subarray(at, at + length);
+    const ids = states.slice(0, length);
+    const changed = new Int32Array(space.changed.length);
+    for (const check of checks.all) this.#recheckOne(check, ids, null);
+    // The skip rule holds for any two states, so each state is treated like a successor of the state before it.
+    for (let at = length; at < states.length; at += length) {
+      let concerned = 0;
+      for (let word = 0; word < changed.length; word++) changed[word] = 0;
+      for (let slot = 0; slot < length; slot++) {
+        if (states[at + slot] === ids[slot]) continue;
+        concerned |= checks.reads.maskOfChange(parts.kindAt[slot], ids[slot], states[at + slot]);
+        changed[slot >>> 5] |= 1 << (slot & 31);
+        ids[slot] = states[at + slot];
+      }
+      if (concerned === 0) continue;
       for (const check of checks.all)
-        if (check.kind === "constraint" && checks.evaluate(check, ids, ids, null) !== 0)
-          throw new Error("bug in dscheck: a Spark task was given a state that violates a constraint");
-        else if (check.kind !== "constraint" && check.active) findings.checkState(check, ids, null);
+        if ((check.bit & concerned) !== 0) this.#recheckOne(check, ids, changed);
     }
     if (before.some((note, at) => note !== notes[at]))
       throw new RuleError(
         "a property gave different results for the same state; properties must not read time, Math.random or module variables, and must treat interchangeable ids alike",
       );
     this.#tables.forgetOutdated();
+  }
+
+  #recheckOne(check: Check, ids: Int32Array, changed: Int32Array | null): void {
+    const { findings, checks } = this.#engine;
+    if (check.kind !== "constraint") {
+      if (check.active) findings.checkState(check, ids, changed);
+    } else if (checks.evaluate(check, ids, ids, changed) !== 0)
+      throw new Error("bug in dscheck: a Spark task was given a state that violates a constraint");
   }
 
   /** Runs a pass over the current range of states. Returns the states that were left over for lack of room. */
@@ -188,7 +211,9 @@ export class Expander {
     for (const block of blocks) {
       const states = this.#tables.read(block);
       if (isLast) this.#noteReads(finding, states);
-      yield* this.#markSome(states, base);
+      const words = MARKED_MAX * this.#engine.space.from.length;
+      for (let at = 0; at < states.length; at += words)
+        yield* this.#markSome(states.subarray(at, at + words), base);
     }
   }
 
@@ -207,7 +232,6 @@ export class Expander {
     base: readonly { readonly states: Int32Array; readonly marks: Uint8Array }[],
   ): Iterable<Marked> {
     const { control } = this.#memory;
-    const { length } = this.#engine.space.from;
     const { space, checks } = this.#engine;
     const { table } = space;
     for (const check of checks.all) check.active = false;
@@ -228,14 +252,11 @@ export class Expander {
       }
       if (!this.#tables.mustWiden) throw new Error("a Spark task has too little memory for its states");
     }
-    const ids = new Int32Array(length);
-    const marks: number[] = [];
-    for (let state = control[CONTROL.levelStart]; state < table.roots.idCount; state++) {
-      if (this.#memory.marks[state] === 0) continue;
-      table.load(state, ids);
-      this.#tables.writer.add(ids);
-      marks.push(this.#memory.marks[state]);
-    }
-    if (marks.length > 0) yield { block: this.#tables.writer.finish(), marks: Uint8Array.from(marks) };
+    const { marks } = this.#memory;
+    const marked: number[] = [];
+    for (let state = control[CONTROL.levelStart]; state < table.roots.idCount; state++)
+      if (marks[state] !== 0) marked.push(state);
+    if (marked.length > 0)
+      yield { block: this.#tables.blockOf(marked), marks: Uint8Array.from(marked, (state) => marks[state]) };
   }
 }

@@ -12,6 +12,8 @@ import type { Spec } from "../../spec/define-spec.ts";
 import { SpecError } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
+import { hideHugePages } from "../system/huge-pages.ts";
+import { inPresentFormat } from "./blocks/format-1.ts";
 import { type Counted, NOTHING } from "./counts.ts";
 import { Expander, type Level, type Marked } from "./expander.ts";
 import { type Frame, frameOf, LENGTHS_BYTES, lengthsIn } from "./frames.ts";
@@ -33,10 +35,11 @@ export interface Job {
 type Task =
   | { readonly do: "expand"; readonly level: Level; readonly partitions: number }
   | { readonly do: "merge" }
+  | { readonly do: "convert" }
   | { readonly do: "mark"; readonly level: Level; readonly target: number };
 
 /** The number of states in a block. It is large, to keep the number of blocks small. */
-const BLOCK_STATES = 2 ** 16;
+const BLOCK_STATES = 2 ** 18;
 
 /** The directory with the files of the search. */
 const SEARCH = pathToFileURL(`${process.argv[2]}/`);
@@ -46,9 +49,13 @@ const job = JSON.parse(readFileSync(new URL("job.json", SEARCH), "utf8")) as Job
 /** The real `process.exit`. It is saved here because begin-spec-thread.ts replaces it to stop a spec from exiting. */
 const end = process.exit.bind(process);
 
-/** Reads exactly `length` bytes from standard input; returns null at the end of the input. */
+/** All reads share this memory, because allocating a buffer for each block would cause many full garbage collections. */
+let input = Buffer.alloc(2 ** 16);
+
+/** Reads exactly `length` bytes from standard input, or returns null at its end. The next call overwrites the result. */
 function read(length: number): Buffer | null {
-  const bytes = Buffer.allocUnsafe(length);
+  if (length > input.length) input = Buffer.alloc(length);
+  const bytes = input.subarray(0, length);
   for (let at = 0; at < length; ) {
     const count = readSync(0, bytes, at, length - at, null);
     if (count === 0) return null;
@@ -61,9 +68,9 @@ function readFrame(): Frame | null {
   const lengths = read(LENGTHS_BYTES);
   if (lengths === null) return null;
   const { text, data } = lengthsIn(lengths);
-  const head = read(text);
+  const head = read(text)?.toString();
   const bytes = read(data);
-  return head === null || bytes === null ? null : { head: JSON.parse(head.toString()), data: bytes };
+  return head === undefined || bytes === null ? null : { head: JSON.parse(head), data: bytes };
 }
 
 function send(head: unknown, data?: Uint8Array): void {
@@ -71,7 +78,7 @@ function send(head: unknown, data?: Uint8Array): void {
     for (let at = 0; at < part.length; ) at += writeSync(1, part, at, part.length - at);
 }
 
-/** Yields the input frames of the current task, requesting each from the Python worker on demand. */
+/** Yields the input frames of the current task, requesting each from the Python worker on demand. Each overwrites the last. */
 function* given<Head extends object>(): Generator<Frame<Head>, void> {
   for (;;) {
     send({ next: true });
@@ -84,13 +91,14 @@ function* given<Head extends object>(): Generator<Frame<Head>, void> {
 }
 
 function* blocks(): Generator<Uint8Array, void> {
-  for (const { data } of given()) yield data;
+  for (const { data } of given()) yield inPresentFormat(data);
 }
 
 let model: Model | null = null;
 let expander: Expander | null = null;
 
 async function begin(): Promise<void> {
+  hideHugePages(process.env);
   for (const [name, value] of job.environment)
     if (value === null) delete process.env[name];
     else process.env[name] = value;
@@ -143,7 +151,10 @@ function merge(): void {
 function mark({ level, target }: Task & { readonly do: "mark" }): void {
   const above: Marked[] = [];
   for (const { head, data } of given<{ readonly marks: number }>())
-    above.push({ marks: data.subarray(0, head.marks), block: data.subarray(head.marks) });
+    above.push({
+      marks: new Uint8Array(data.subarray(0, head.marks)),
+      block: new Uint8Array(data.subarray(head.marks)),
+    });
   for (const { marks, block } of expanding().mark(blocks(), level, target, above))
     send({ marks: marks.length }, Buffer.concat([marks, block]));
 }
@@ -155,7 +166,8 @@ for (let frame = readFrame(); frame !== null; frame = readFrame()) {
     let done: Counted | boolean = true;
     if (task.do === "expand") done = expand(task);
     else if (task.do === "merge") merge();
-    else mark(task);
+    else if (task.do === "mark") mark(task);
+    else for (const block of blocks()) send({}, block);
     send({ done });
   } catch (error) {
     send({ error: failureOf(error, model).message });

@@ -6,6 +6,7 @@ Both sides write frames: two little-endian lengths, JSON, and bytes. The Node.js
 that neither side blocks on a full pipe.
 """
 
+import gc
 import json
 import os
 import struct
@@ -13,7 +14,7 @@ import subprocess
 import sys
 import zipimport
 
-from pyspark import SparkFiles
+from pyspark import AccumulatorParam, SparkFiles
 
 # The directory into which Spark unpacks dscheck. The files of each search are in a directory next to it.
 PACKAGE = "dscheck-package"
@@ -24,10 +25,26 @@ NOT_STARTED = 127
 # The stack size of a worker thread, in KiB. With less, a recursive operator could work in memory and overflow here.
 STACK = "--stack-size=3904"
 
-# The kinds of rows. A row's key is (partition, kind), and each partition receives its rows in this order.
+HUGE_PAGES = "glibc.malloc.hugetlb"
+
+# The kinds of rows. A row is (partition, (kind, bytes)). Each partition receives its KNOWN rows last.
 REPORT, FOUND, KNOWN = range(3)
 
 LENGTHS = struct.Struct("<II")
+
+# The state count and the marker of a block; see state-block.ts. The marker is negative, except in format 1.
+BLOCK_HEAD = struct.Struct("<Ii")
+
+
+class ByPartition(AccumulatorParam):
+    """Collects one value for each partition. A repeated task replaces its value, so nothing is counted twice."""
+
+    def zero(self, value):
+        return {}
+
+    def addInPlace(self, collected, more):
+        collected.update(more)
+        return collected
 
 
 def write_frame(stream, head, data=b""):
@@ -71,6 +88,14 @@ def _forget_archives():
             del sys.path_importer_cache[path]
 
 
+def _environment():
+    """Returns an environment that gives Node.js huge pages; see huge-pages.ts. Other C libraries ignore the setting."""
+    given = os.environ.get("GLIBC_TUNABLES", "")
+    if HUGE_PAGES in given:
+        return os.environ
+    return {**os.environ, "GLIBC_TUNABLES": ("%s:%s=1" % (given, HUGE_PAGES)).lstrip(":")}
+
+
 def _started(search):
     global _process, _search
     _forget_archives()
@@ -85,8 +110,10 @@ def _started(search):
         # Spark unpacks files without their permissions.
         os.chmod(node, 0o755)
         command = [node, STACK, program, os.path.join(root, search)]
-        _process = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE)
+        _process = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, env=_environment())
         _search = search
+        # Spark collects Python's garbage after each task. Exempt the loaded modules, which take most of that time.
+        gc.freeze()
     return _process
 
 
@@ -121,29 +148,39 @@ def expand(search, blocks, level, partitions):
     task = {"do": "expand", "level": level, "partitions": partitions}
     for head, data in _answers(search, task, (({}, block) for block in blocks)):
         if "done" in head:
-            yield (0, REPORT), json.dumps(head["done"]).encode()
+            yield 0, (REPORT, json.dumps(head["done"]).encode())
         else:
-            yield (head["partition"], FOUND), data
+            yield head["partition"], (FOUND, data)
 
 
-def merge(search, partition, rows):
-    """Yields a partition's rows of the next level: the successors not seen before, and the REPORT rows."""
-    rows = iter(rows)
-    first = next(rows, None)
-    while first is not None and first[0][1] == REPORT:
-        yield -1, 0, None, first[1].decode()
-        first = next(rows, None)
-    if first is None or first[0][1] == KNOWN:
-        return
+def as_known(search, rows):
+    """Yields the rows of a stored level as input for `merge`."""
+    _forget_archives()
+    for partition, block in rows:
+        _, marker = BLOCK_HEAD.unpack_from(block)
+        if marker >= 0:
+            [(_, block), _] = _answers(search, {"do": "convert"}, iter([({}, block)]))
+        yield partition, (KNOWN, block)
+
+
+def merge(search, partition, rows, summaries):
+    """Yields a partition's rows of the next level: the successors not seen before. Adds its counts to `summaries`."""
+    summary = {"states": 0, "known": 0, "counted": []}
 
     def given():
-        yield {"known": False}, first[1]
-        for (_, what), block in rows:
-            yield {"known": what == KNOWN}, block
+        for _, (kind, data) in rows:
+            if kind == REPORT:
+                summary["counted"].append(json.loads(data))
+                continue
+            if kind == KNOWN:
+                summary["known"] += BLOCK_HEAD.unpack_from(data)[0]
+            yield {"known": kind == KNOWN}, data
 
     for head, data in _answers(search, {"do": "merge"}, given()):
         if "done" not in head:
-            yield partition, head["states"], data, None
+            summary["states"] += head["states"]
+            yield partition, data
+    summaries.add({partition: summary})
 
 
 def mark(search, blocks, level, target, above):

@@ -6,26 +6,18 @@ import { Engine } from "../../engine/engine.ts";
 import { SpecErrors } from "../../engine/evaluation/spec-errors.ts";
 import { growBits } from "../../engine/layout.ts";
 import { CapacityError } from "../../engine/parts/capacity-error.ts";
-import { PartHashes } from "../../engine/parts/part-hashes.ts";
-import { avalanche } from "../../engine/parts/words.ts";
 import { Findings } from "../../engine/properties/findings.ts";
 import { CONTROL, type SharedMemory } from "../../engine/store/memory.ts";
 import { reserve } from "../../search/reserve.ts";
 import type { SearchOptions } from "../../search/result.ts";
 import { memoryNeeds } from "../../search/worker.ts";
 import type { Model } from "../../spec/model/model.ts";
-import { BlockWriter, decodeBlock, keyOf } from "./state-block.ts";
+import { Exchange, type Found } from "./blocks/exchange.ts";
 
 const SLOTS_FIRST = 2 ** 14;
 
-/** The maximum size of `#known`, the cache from an encoded value to its part id. */
-const KNOWN_MAX = 2 ** 20;
-
-/** A block of states and their partition. */
-export interface Found {
-  readonly partition: number;
-  readonly block: Uint8Array;
-}
+/** `stored` collects at most this many words of state vectors before it yields them. */
+const COLLECTED_WORDS = 2 ** 24;
 
 export function reserveTables(model: Model, bytesMax: number): SharedMemory {
   return reserve(bytesMax, 1, { ...memoryNeeds(model), nodeWords: 0 });
@@ -39,36 +31,22 @@ export function layoutOf({ variables, actions }: Model): string {
 export class LevelTables {
   readonly engine: Engine;
   readonly specErrors: SpecErrors;
-  readonly writer: BlockWriter;
-  readonly #hashes: PartHashes;
-  readonly #known = new Map<string, number>();
+  #exchange: Exchange;
 
   constructor(model: Model, options: SearchOptions, memory: SharedMemory) {
     this.engine = new Engine(model, memory, { ...options, workers: 1 }, 0);
     const { parts } = this.engine;
     this.specErrors = new SpecErrors(memory.control);
     this.engine.noteSpecErrors(this.specErrors);
-    this.writer = new BlockWriter(parts.kindAt, (kind, part) => parts.bytesOf(kind, part));
-    this.#hashes = new PartHashes(parts, model.slotCount);
+    this.#exchange = new Exchange(parts);
     this.engine.begin(SLOTS_FIRST);
     this.engine.refresh();
   }
 
   /** Decodes a block into concatenated state vectors. Each slot holds the id that this process uses for the value. */
   read(block: Uint8Array): Int32Array {
-    const { parts, places } = decodeBlock(block);
-    const store = this.engine.parts;
-    const ids = parts.map((part) => {
-      const key = keyOf(part);
-      let id = this.#known.get(key);
-      if (id === undefined) {
-        id = store.intern(part.kind, store.codec.decode(part.bytes));
-        store.resizeIfNeeded();
-        if (this.#known.size < KNOWN_MAX) this.#known.set(key, id);
-      }
-      return id;
-    });
-    return places.map((place) => ids[place]);
+    if (this.#exchange.isFull) this.#exchange = new Exchange(this.engine.parts);
+    return this.#exchange.read(block);
   }
 
   /** Removes all states. Widens the bit layout of a state if the part ids no longer fit in it. */
@@ -108,8 +86,10 @@ export class LevelTables {
   insertAll(states: Int32Array): boolean {
     const { table, from } = this.engine.space;
     const { roots, inner } = table;
-    for (let at = 0; at < states.length; at += from.length) {
-      if (table.insert(states.subarray(at, at + from.length)) < 0) {
+    const ids = new Int32Array(from.length);
+    for (let at = 0; at < states.length; at += ids.length) {
+      for (let slot = 0; slot < ids.length; slot++) ids[slot] = states[at + slot];
+      if (table.insert(ids) < 0) {
         if (roots.full || inner.full) throw new CapacityError("states");
         return false;
       }
@@ -145,30 +125,31 @@ export class LevelTables {
     this.engine.refresh();
   }
 
-  /** Yields the stored states from index `first` on, one block per partition. A state's hash decides its partition. */
+  /** Yields the stored states from index `first` on, in blocks of one partition each. */
   *stored(first: number, partitions: number): Iterable<Found> {
-    const { engine, writer } = this;
-    const { space } = engine;
-    const { table } = space;
-    const ids = new Int32Array(space.from.length);
-    const statesOf: number[][] = Array.from({ length: partitions }, () => []);
-    for (let state = first; state < table.roots.idCount; state++) {
-      table.load(state, ids);
-      statesOf[this.#hashOf(ids) % partitions].push(state);
-    }
-    for (const [partition, states] of statesOf.entries()) {
-      for (const state of states) {
-        table.load(state, ids);
-        writer.add(ids);
-      }
-      if (states.length > 0) yield { partition, block: writer.finish() };
+    const { table, from } = this.engine.space;
+    const countMax = Math.ceil(COLLECTED_WORDS / from.length);
+    for (let start = first; start < table.roots.idCount; start += countMax) {
+      this.#collect(start, Math.min(start + countMax, table.roots.idCount), partitions);
+      yield* this.#exchange.finish();
     }
   }
 
-  #hashOf(ids: Int32Array): number {
-    let hash = 0;
-    for (let at = 0; at < ids.length; at++)
-      hash = avalanche(Math.imul(hash, 31) ^ this.#hashes.of(at, ids[at]));
-    return hash >>> 0;
+  /** Returns a block of one or more stored states, in the given order. */
+  blockOf(states: readonly number[]): Uint8Array {
+    for (const state of states) this.#collect(state, state + 1, 1);
+    const [{ block }] = this.#exchange.finish();
+    return block;
+  }
+
+  #collect(first: number, end: number, partitions: number): void {
+    const { table, from } = this.engine.space;
+    const values = new Int32Array(table.valueCount);
+    const ids = new Int32Array(from.length);
+    for (let state = first; state < end; state++) {
+      table.decode(state, values, 0);
+      table.unpack(values, 0, ids);
+      this.#exchange.add(ids, partitions);
+    }
   }
 }

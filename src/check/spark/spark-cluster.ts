@@ -1,12 +1,19 @@
 /** Implements Cluster for one search, by requests to a Spark driver. */
-import { differenceFrom, type SearchedSpec } from "../checkpoints/same-spec.ts";
-import { wrongOption } from "../errors.ts";
-import { toolHash } from "../load/content-hash.ts";
+import { FORMATS } from "../../formats.ts";
+import { EXIT, UserError, wrongOption } from "../errors.ts";
+import type { Found } from "./blocks/exchange.ts";
 import type { Cluster } from "./cluster-search.ts";
 import type { Counted, Progressed } from "./counts.ts";
 import type { Level, Marked } from "./expander.ts";
-import type { Found } from "./level-tables.ts";
 import type { SentFiles, SparkDriver } from "./spark-driver.ts";
+import {
+  type Committed,
+  isRepeated,
+  type Obstacle,
+  obstacleTo,
+  ofOtherBuild,
+  type PresentSearch,
+} from "./stored-search.ts";
 
 export interface ClusterStorage {
   /** The URL of a directory that all machines of the cluster can write to. */
@@ -15,34 +22,17 @@ export interface ClusterStorage {
   readonly partitions: number | null;
 }
 
-/** The commit that the Spark driver stores when a level is complete. */
-interface Committed {
-  readonly depth: number;
-  readonly partitions: number;
-  readonly about: SearchedSpec;
-  readonly progressed: Progressed;
-}
-
-/** Returns an error text if another build of dscheck wrote the stored search. Any build may change the file format. */
-function buildDifference({ tool, version }: SearchedSpec): readonly [what: string, remedy: string] | null {
-  return tool === toolHash()
-    ? null
-    : [
-        `was written by a different build of dscheck (${version}) or with a different version of Immutable.js`,
-        "resume with the original installation",
-      ];
+function refusal(url: string, [what, remedy]: Obstacle): UserError {
+  return wrongOption(`the search in ${url} ${what}; ${remedy}, or use a different --storage`);
 }
 
 function expectResumable(
   committed: Committed,
   { url, partitions }: ClusterStorage,
-  about: SearchedSpec,
+  now: PresentSearch,
 ): void {
-  const difference = differenceFrom(committed.about, about) ?? buildDifference(committed.about);
-  if (difference !== null)
-    throw wrongOption(
-      `the search in ${url} ${difference[0]}; ${difference[1]}, or use a different --storage`,
-    );
+  const obstacle = obstacleTo(committed, now);
+  if (obstacle !== null) throw refusal(url, obstacle);
   if (partitions !== null && partitions !== committed.partitions)
     throw wrongOption(
       `the search in ${url} was started with --partitions ${committed.partitions}; use the same value, or omit --partitions`,
@@ -59,21 +49,39 @@ let count = 0;
 export async function openCluster(
   driver: SparkDriver,
   storage: ClusterStorage,
-  about: SearchedSpec,
+  now: PresentSearch,
   files: SentFiles,
 ): Promise<Cluster & { readonly parallelism: number }> {
-  const opened = await driver.ask<{ readonly committed: Committed | null; readonly parallelism: number }>({
+  const opened = await driver.ask<{ readonly commits: readonly Committed[]; readonly parallelism: number }>({
     do: "open",
     search: `dscheck-search-${++count}`,
     storage: storage.url,
     scratch: driver.scratch,
     files,
   });
-  const { committed, parallelism } = opened.head;
-  if (committed !== null) expectResumable(committed, storage, about);
+  const { about, schema } = now;
+  const { commits, parallelism } = opened.head;
+  const committed = commits.at(-1) ?? null;
+  if (committed !== null) expectResumable(committed, storage, now);
   const partitions = committed?.partitions ?? storage.partitions ?? 2 * parallelism;
   const progressed = committed?.progressed ?? null;
+  if (committed !== null && committed.about.tool !== about.tool) await expectRepeatable(committed);
   return { partitions, parallelism, committed: async () => progressed, begin, expand, commit, mark };
+
+  async function expectRepeatable(last: Committed): Promise<void> {
+    const before = commits.at(-2);
+    if (before === undefined)
+      throw refusal(storage.url, ofOtherBuild(last, "and has only its initial states"));
+    const again = await expand(
+      { depth: before.depth, notes: before.progressed.notes },
+      last.progressed.levels,
+    );
+    if (!isRepeated(before.progressed, last.progressed, again))
+      throw refusal(
+        storage.url,
+        ofOtherBuild(last, "whose last level differs from the one that this build computes"),
+      );
+  }
 
   async function begin(blocks: readonly Found[]): Promise<void> {
     const lengths = blocks.map(({ block }) => block.length);
@@ -81,12 +89,19 @@ export async function openCluster(
     await driver.ask(head, Buffer.concat(blocks.map(({ block }) => block)));
   }
 
-  async function expand(level: Level): ReturnType<Cluster["expand"]> {
-    const { head } = await driver.ask<{ counted: Counted[]; states: number }>({
+  async function expand(level: Level, widths: readonly number[]): ReturnType<Cluster["expand"]> {
+    const { head } = await driver.ask<{ counted: Counted[]; states: number; known: number }>({
       do: "expand",
       level,
+      widths,
       partitions,
     });
+    const stored = widths.reduce((sum, width) => sum + width, 0);
+    if (head.known !== stored)
+      throw new UserError(
+        EXIT.system,
+        `the search in ${storage.url} is damaged: its levels hold ${head.known} states instead of ${stored}; restore its files, or use a different --storage`,
+      );
     return { counted: head.counted, stateCount: head.states };
   }
 
@@ -94,7 +109,7 @@ export async function openCluster(
     const depth = progressed.levels.length - 1;
     await driver.ask({
       do: "commit",
-      committed: { depth, partitions, about, progressed } satisfies Committed,
+      committed: { format: FORMATS.spark, schema, depth, partitions, about, progressed } satisfies Committed,
     });
   }
 

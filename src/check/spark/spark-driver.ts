@@ -39,6 +39,12 @@ const MISSING: readonly (readonly [RegExp, string])[] = [
   ],
 ];
 
+/**
+ * Turns off the optimizing compiler of the driver's Java. The driver runs much code a few times for each level, so that
+ * compiler costs more than it saves. The user's own options come later, and override this one.
+ */
+const JAVA_OPTIONS = "-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m";
+
 const SESSION = "session:";
 
 /** How long Spark may take to shut down before it is killed. */
@@ -96,6 +102,7 @@ export class SparkDriver {
     this.#child = spawn(sparkSubmit(), ["--master", master, ...given, driver, path], {
       stdio: ["ignore", "pipe", "pipe"],
       detached: true,
+      env: { ...process.env, SPARK_SUBMIT_OPTS: `${JAVA_OPTIONS} ${process.env.SPARK_SUBMIT_OPTS ?? ""}` },
     });
     for (const stream of [this.#child.stdout!, this.#child.stderr!])
       stream.setEncoding("utf8").on("data", (text: string) => {

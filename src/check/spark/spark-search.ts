@@ -13,6 +13,7 @@ import { isTla } from "../load/tla-files.ts";
 import type { SearchWith } from "../run/in-this-process.ts";
 import type { CheckRequest } from "../run/prepare.ts";
 import { removeDirectory, temporaryDirectory } from "../system/temporary-directory.ts";
+import { presentSpec } from "../upgrade/evidence.ts";
 import { type AskCoordinator, resultOnCluster, searchOn } from "./cluster-search.ts";
 import { type Progressed, progressOf } from "./counts.ts";
 import type { Job } from "./expanding-program.ts";
@@ -82,7 +83,9 @@ export async function searched(
     const names = isTla(ask.file) ? environmentReads(bundle) : [];
     const environment = names.map((name) => [name, process.env[name] ?? null] as const);
     const files = filesOf(scratch, { parameters, options, bundle, layout, environment });
-    const cluster = await openCluster(driver, storageFor(storage, ask.options.search, options), about, files);
+    const askCoordinator = ((name, ...given) => thread.call("ask", name, ...given)) as AskCoordinator;
+    const now = { ...presentSpec(about, ask.bundle), schema: await askCoordinator("schema") };
+    const cluster = await openCluster(driver, storageFor(storage, ask.options.search, options), now, files);
     const onLevel = (progressed: Progressed): void =>
       onProgress?.({
         ...progressOf(progressed),
@@ -91,7 +94,6 @@ export async function searched(
         memoryBytes: process.memoryUsage.rss(),
         growing: "",
       });
-    const askCoordinator = ((name, ...given) => thread.call("ask", name, ...given)) as AskCoordinator;
     const found = await searchOn(cluster, askCoordinator, onLevel);
     const spent = { seconds: seconds(), peakBytes: process.memoryUsage.rss() };
     const result = resultOnCluster(found, { ...options, workers: cluster.parallelism }, spent);

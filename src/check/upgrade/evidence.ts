@@ -45,7 +45,10 @@ export interface Correction {
 /** Returns null for a manifest of format 1. The evidence is valid only if the spec is unchanged. */
 export function evidenceOf({ manifest, about }: FoundCheckpoint, now: PresentSpec): Evidence | null {
   const { search } = manifest;
-  if (search === null) return null;
+  return search === null ? null : evidenceFrom(search, about, now);
+}
+
+export function evidenceFrom(search: Evidence["search"], about: SearchedSpec, now: PresentSpec): Evidence {
   const tla = isTla(about.path) ? now.inputs.map((file) => decoded(readFileSync(file))).join("\n") : null;
   return { search, words: about.words, tla, module: new ParsedModule(tla === null ? now.code : "", []) };
 }

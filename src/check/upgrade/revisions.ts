@@ -2,7 +2,6 @@
  * An upgrade also replaces the packaged specs. A changed file restarts a stored search, unless the change is listed here.
  * List a change only if every search that it affects is also affected by a correction (corrections.ts).
  */
-import type { FoundCheckpoint } from "../checkpoints/checkpoints.ts";
 import type { SearchedSpec } from "../checkpoints/same-spec.ts";
 import { isPackaged } from "../packaged.ts";
 
@@ -74,7 +73,10 @@ export const REVISIONS: readonly Revision[] = [
 ];
 
 /** Returns a checkpoint of an earlier engine as if it had been written with the revised files of `now`. */
-export function withRevisions(found: FoundCheckpoint, now: SearchedSpec): FoundCheckpoint {
+export function withRevisions<Found extends { readonly about: SearchedSpec }>(
+  found: Found,
+  now: SearchedSpec,
+): Found {
   // The corrections are consulted only for an earlier engine.
   if (found.about.engine >= now.engine) return found;
   const stored = new Map(found.about.files);
