@@ -88,9 +88,13 @@ export function growBits(
         : needed;
   }
   const { wordCount } = layoutFor(model, bits);
+  // A split variable grows in its buckets, and what remains of it mostly keeps its one value.
+  const split = new Set(model.variables.map(({ partOf }) => partOf));
+  const isEmptied = (at: number): boolean => split.has(model.variables[at >>> 1]) && countAt(at) === 1;
+  const weightAt = (at: number): number => countAt(at) * (model.variables[at >>> 1].isBucket ? 2 : 1);
   const byCount = [...bits.keys()]
-    .filter((at) => used[at] !== 0 && !isKnown(at))
-    .sort((a, b) => countAt(b) - countAt(a));
+    .filter((at) => used[at] !== 0 && !isKnown(at) && !isEmptied(at))
+    .sort((a, b) => weightAt(b) - weightAt(a));
   for (let spare = 0; spare < SPARE_MAX; spare++)
     for (const at of byCount) {
       if (bits[at] >= WORD_BITS) continue;
@@ -132,8 +136,21 @@ export function layoutFor(model: Model, bits: Int32Array): Layout {
       used[word] += widths[slot];
     }
   };
-  for (const unit of unitsOf(model)) place(unit);
+  const units = unitsOf(model);
+  for (const unit of units) place(unit);
+  if (units.every((unit) => unit.every((slot) => wordOf[slot] === wordOf[unit[0]]))) balance(wordOf, used);
   return { wordCount: Math.max(2, used.length), wordOf, shiftOf, maskOf };
+}
+
+/**
+ * With 5, 9, 17... words, the state table pairs the last word with all the others. If that word has few values, nearly
+ * every state needs an inner pair of its own. So it changes places with the word before it, if that uses more bits.
+ */
+function balance(wordOf: Int32Array, used: readonly number[]): void {
+  const last = used.length - 1;
+  if (last < 4 || (last & (last - 1)) !== 0 || used[last] >= used[last - 1]) return;
+  for (const [slot, word] of wordOf.entries())
+    if (word >= last - 1) wordOf[slot] = word === last ? last - 1 : last;
 }
 
 /**
