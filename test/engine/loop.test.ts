@@ -106,3 +106,21 @@ describe("steps that change nothing", () => {
     expect(explore(model).violations).toMatchObject([{ property: "NeverFromTwo", trace: { length: 4 } }]);
   });
 });
+
+test("members that tie but cannot be swapped still give one representative", () => {
+  const model = modelOf((m) => {
+    const nodes = m.scalarset("node", 4);
+    const next = m.perNode("next", nodes, (i) => i);
+    m.action("Point", { i: nodes, j: nodes }, (s, { i, j }) => s.set(next, i, j));
+  });
+  // There are 19 functions on four unlabelled points, among them a ring and two pairs.
+  expect(explore(model).distinct).toBe(19);
+});
+
+test("a step whose first assignment changes nothing still makes its second one", () => {
+  const model = modelOf((m) => {
+    const [first, second] = [m.cell("first", 0), m.cell("second", 0)];
+    m.action("Assign", (s) => s.set(first, 0).set(second, 1));
+  });
+  expect(explore(model)).toMatchObject({ distinct: 2, generated: 3 });
+});

@@ -112,8 +112,18 @@ export class IgnoredMessages {
     for (const [at, tests] of allTests(model).entries()) {
       const operations = new Int32Array(1024);
       const cache = { root: firstRoot + at, readsAt: tablesAt + at, operations, stamp: 0 };
-      for (const link of linksOf(tests))
-        links.push({ ...link, ordinal: links.length, isLearned: tests.rules.length === 0, cache });
+      // Name the fields: a spread gives the links several V8 shapes, which slows the search.
+      for (const { network, by, rules, slot, receiver } of linksOf(tests))
+        links.push({
+          network,
+          by,
+          rules,
+          slot,
+          receiver,
+          ordinal: links.length,
+          isLearned: rules.length === 0,
+          cache,
+        });
     }
     for (const link of links) for (const slot of [link.slot, link.receiver]) linksAt[slot].push(link);
     this.links = links;

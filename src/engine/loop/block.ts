@@ -3,6 +3,7 @@
 import type { StateTable } from "../state-table.ts";
 import type { Canonicalizer } from "../symmetry/canonicalizer.ts";
 import { BLOCK_SIZE, fixedWords, type OpenBatch } from "./batch.ts";
+import { cacheWords } from "./cache-words.ts";
 
 /**
  * The signature cache has 2^SIGNED_BITS slots. It maps a packed word of a state to the summed signatures of the parts
@@ -39,7 +40,7 @@ export function createBlock(
     innerPairs: table.inner.pairs,
     ids: fixedWords(BLOCK_SIZE * slotCount),
     sums: fixedWords(BLOCK_SIZE * nameCount),
-    signed: fixedWords(nameCount === 0 ? 0 : slotWords << SIGNED_BITS),
+    signed: cacheWords(nameCount === 0 ? 0 : slotWords << SIGNED_BITS),
   };
 
   function decode(first: number, end: number): void {

@@ -1,7 +1,7 @@
 /**
  * The hot loop of a search: from stored states to their stored successors, on integers only.
  *
- * It has five stages, one file each: block, entries, successors, representatives, stored. Each is a closure over typed
+ * It has five stages: block, entries, successors, representatives, stored. Each is a closure over typed
  * arrays, created once per worker, so that V8 compiles the arrays as constants. Each innermost loop handles one slot or
  * action group for many states. So the layout stays in registers, branches are predictable, and cache misses overlap.
  * Transitions and Canonicalizer compute and cache any result that is not cached yet.
@@ -18,6 +18,7 @@ import type { Transitions } from "../transitions/transitions.ts";
 import { createBatch, type OpenBatch } from "./batch.ts";
 import { createBlock } from "./block.ts";
 import { createEntries } from "./entries.ts";
+import { createKeptLinks } from "./kept-links.ts";
 import { createRepresentatives, type Representatives } from "./representatives.ts";
 import { createResults } from "./results.ts";
 import { createStored, type Stored } from "./stored.ts";
@@ -50,7 +51,8 @@ export function createLoop(
   const block = createBlock(batch, table, canonicalizer, memory.arena);
   const entries = createEntries(batch, block, engine, memory);
   const results = createResults(transitions, ignored);
-  const successors = createSuccessors(batch, { block, entries, results }, engine);
+  const kept = createKeptLinks(ignored, table, transitions.operations);
+  const successors = createSuccessors(batch, { block, entries, results, kept }, engine);
   const representatives = createRepresentatives(batch, table, canonicalizer, transitions);
   let { layout } = transitions;
 
@@ -71,6 +73,7 @@ export function createLoop(
       batch.maskOf.set(table.maskOf);
       entries.refresh();
       results.refresh();
+      kept.refresh();
       representatives.forget();
       clear();
     },

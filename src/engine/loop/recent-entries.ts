@@ -8,14 +8,15 @@
 import type { StateTable } from "../state-table.ts";
 import type { ActionGroup } from "../transitions/action-groups.ts";
 import { fixedWords, type OpenBatch } from "./batch.ts";
+import { cacheWords } from "./cache-words.ts";
 
 const SLOT_BITS = 12;
 
 /** An action group bypasses this cache if it reads more than this many words of a state. */
-const KEY_WORDS = 3;
+const KEY_WORDS = 4;
 
-/** A cache slot holds a group's tag, the three key words, and the entry's position (0 if it has no effects). */
-const SLOT_WORDS = 5;
+/** A cache slot holds a group's tag, the four key words, and the entry's position (0 if it has no effects). */
+const SLOT_WORDS = 6;
 
 export interface RecentEntries {
   readonly refresh: (groups: readonly ActionGroup[]) => void;
@@ -32,7 +33,7 @@ export function createRecentEntries(
   groupsMax: number,
   asked: { readonly bases: Int32Array; readonly entries: Int32Array },
 ): RecentEntries {
-  const own = { slots: fixedWords(SLOT_WORDS << SLOT_BITS) };
+  const own = { slots: cacheWords(SLOT_WORDS << SLOT_BITS) };
   /** By group: its tag (0 if it is not cached), the state words that it reads, and its mask for each word. */
   const tags = fixedWords(groupsMax);
   const words = fixedWords(KEY_WORDS * groupsMax);
@@ -61,8 +62,14 @@ export function createRecentEntries(
     return pairs.length <= KEY_WORDS;
   }
 
-  function slotOf(tag: number, a: number, b: number, c: number): number {
-    const mixed = (Math.imul(a, 0x85ebca6b) + Math.imul(b, 0xc2b2ae35) + Math.imul(c, 0x2c1b3c6d) + tag) | 0;
+  function slotOf(tag: number, a: number, b: number, c: number, d: number): number {
+    const mixed =
+      (Math.imul(a, 0x85ebca6b) +
+        Math.imul(b, 0xc2b2ae35) +
+        Math.imul(c, 0x2c1b3c6d) +
+        Math.imul(d, 0x27d4eb2f) +
+        tag) |
+      0;
     return (Math.imul(mixed ^ (mixed >>> 16), 0x9e3779b1) >>> (32 - SLOT_BITS)) * SLOT_WORDS;
   }
 
@@ -75,18 +82,26 @@ export function createRecentEntries(
     const wordA = words[first];
     const wordB = words[first + 1];
     const wordC = words[first + 2];
+    const wordD = words[first + 3];
     const maskA = masks[first];
     const maskB = masks[first + 1];
     const maskC = masks[first + 2];
+    const maskD = masks[first + 3];
     for (let n = 0; n < count; n++) {
       const base = bases[n];
       const a = parentValues[base + wordA] & maskA;
       const b = parentValues[base + wordB] & maskB;
       const c = parentValues[base + wordC] & maskC;
-      const at = slotOf(tag, a, b, c);
-      const difference = (slots[at] ^ tag) | (slots[at + 1] ^ a) | (slots[at + 2] ^ b) | (slots[at + 3] ^ c);
+      const d = parentValues[base + wordD] & maskD;
+      const at = slotOf(tag, a, b, c, d);
+      const difference =
+        (slots[at] ^ tag) |
+        (slots[at + 1] ^ a) |
+        (slots[at + 2] ^ b) |
+        (slots[at + 3] ^ c) |
+        (slots[at + 4] ^ d);
       // Words and tags have 31 bits, so any difference makes the result -1, without a branch.
-      entries[n] = slots[at + 4] | ((0 - difference) >> 31);
+      entries[n] = slots[at + 5] | ((0 - difference) >> 31);
     }
   }
 
@@ -98,12 +113,14 @@ export function createRecentEntries(
     const a = parentValues[base + words[first]] & masks[first];
     const b = parentValues[base + words[first + 1]] & masks[first + 1];
     const c = parentValues[base + words[first + 2]] & masks[first + 2];
-    const at = slotOf(tag, a, b, c);
+    const d = parentValues[base + words[first + 3]] & masks[first + 3];
+    const at = slotOf(tag, a, b, c, d);
     slots[at] = tag;
     slots[at + 1] = a;
     slots[at + 2] = b;
     slots[at + 3] = c;
-    slots[at + 4] = entry;
+    slots[at + 4] = d;
+    slots[at + 5] = entry;
   }
 
   return { refresh, isCached: (ordinal) => tags[ordinal] !== 0, findRecent, keep };

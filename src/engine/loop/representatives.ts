@@ -10,26 +10,22 @@
  */
 
 import type { StateTable } from "../state-table.ts";
-import type { CachedPermutation, Canonicalizer } from "../symmetry/canonicalizer.ts";
+import type { Canonicalizer } from "../symmetry/canonicalizer.ts";
 import type { Transitions } from "../transitions/transitions.ts";
 import { fixedCopy, fixedWords, type OpenBatch } from "./batch.ts";
+import { cacheWords } from "./cache-words.ts";
+import { createPackedRenaming } from "./renaming.ts";
 
 /** The table of recent states has at most 2^RECENT_BITS slots, and about RECENT_WORDS words. */
 const RECENT_BITS = 13;
 const RECENT_WORDS = 2 ** 17;
-
-/** `sources` is filled only if the number of permutations times the number of slots is at most this limit. */
-const RANKED_PLACES_MAX = 2 ** 22;
-
-/** Returned in place of a rank if two scalarset members have the same signature. */
-const TIED = -1;
 
 export interface Representatives {
   /** Fills `fresh`. With `skipsRecent`, it omits the successors that were handled recently. */
   readonly listFresh: (skipsRecent: boolean) => void;
   /**
    * Computes the representatives of the fresh successors. With `skipsRecent`, only those to be stored stay in `fresh`.
-   * Returns false if a representative does not fit the bit layout, or if the search must end.
+   * Returns false if a representative does not fit the bit layout, or if the search must end. Then call `forget`.
    */
   readonly make: (skipsRecent: boolean, pass: { readonly isOver: () => boolean }) => boolean;
   /** Empties the table of recent states. */
@@ -43,18 +39,17 @@ export function createRepresentatives(
   transitions: Transitions,
 ): Representatives {
   const { names, kindAt } = transitions.parts;
-  const { nameCount, order: renamingCount } = names;
-  const { namelessUpTo, renamed } = canonicalizer;
+  const { nameCount } = names;
   const slotCount = kindAt.length;
-  const isRanked = renamingCount * slotCount <= RANKED_PLACES_MAX;
-  const permutations = new Array<CachedPermutation | null>(isRanked ? renamingCount : 0).fill(null);
+  const renaming = createPackedRenaming(batch, table, canonicalizer, transitions);
+  const { request, isPossible: isRanked } = renaming;
   const own = {
     /** By scalarset member: one past the last member of its set. */
     setEnd: fixedCopy(names.setOf.map((set) => names.starts[set] + names.sizes[set])),
-    /** By permutation rank and target slot: the source slot whose value moves to the target. */
-    sources: fixedWords(permutations.length * slotCount),
-    /** The successors that `renameAll` still has to permute. */
-    waiting: fixedWords(batch.capacity),
+    /** By pair of scalarset members: the rank of the permutation that swaps them; 0 until it is needed. */
+    swaps: fixedWords(nameCount * nameCount),
+    /** By successor: nonzero if sorting by signatures is not enough, so that Canonicalizer must do the work. */
+    isHard: fixedWords(batch.capacity),
     /**
      * For each successor in `fresh`: the offset of its slot in `recent`.
      * The last word receives the prefetched data. If that data were not stored, V8 would eliminate the loads.
@@ -63,7 +58,7 @@ export function createRepresentatives(
     unpacked: fixedWords(slotCount),
     representative: fixedWords(slotCount),
     /** A hash table of recent states. A slot holds a generation and a state; older generations count as empty. */
-    recent: fixedWords(Math.max(RECENT_WORDS, 2 * (slotCount + 3))),
+    recent: cacheWords(Math.max(RECENT_WORDS, 2 * (slotCount + 3))),
   };
   const slots = { shift: 0, generation: 0, wordCount: 0 };
 
@@ -77,6 +72,7 @@ export function createRepresentatives(
       slots.shift = Math.max(32 - RECENT_BITS, Math.clz32(recent.length / (wordCount + 1)) + 1);
     }
     slots.generation++;
+    renaming.refresh();
   }
 
   /** For each of the first `count` fresh successors, finds its slot in `recent` and prefetches that slot. */
@@ -111,26 +107,21 @@ export function createRepresentatives(
 
   function make(skipsRecent: boolean, pass: { readonly isOver: () => boolean }): boolean {
     const { words, values, ranks, fresh } = batch;
-    const { waiting } = own;
+    const { isHard } = own;
     const { wordCount, valueCount } = table;
     const count = batch.freshCount;
-    let waitingCount = 0;
+    if (nameCount > 0) rankAll(count);
     for (let f = 0; f < count; f++) {
       const k = fresh[f];
-      const rank = rankOf(k * nameCount);
       const base = k * wordCount;
       const to = k * valueCount;
-      ranks[k] = rank;
-      if (rank === 0) for (let w = 0; w < wordCount; w++) values[to + w] = words[base + w];
-      else if (rank !== TIED && isRanked) {
-        if (permutations[rank] === null) learn(rank);
-        for (let w = 0; w < wordCount; w++) values[to + w] = 0;
-        waiting[waitingCount++] = k;
+      if (isHard[k] !== 0) {
         // Poll `isOver` here: breaking a tie can take milliseconds, and a batch can have hundreds.
-      } else if (pass.isOver() || !canonicalize(k)) return false;
+        if (pass.isOver() || !canonicalize(k)) return false;
+      } else if (ranks[k] !== 0) request(k, ranks[k]);
+      else for (let w = 0; w < wordCount; w++) values[to + w] = words[base + w];
     }
-    if (waitingCount > 0)
-      for (let to = 0; to < slotCount; to++) if (!renameAll(to, waitingCount)) return false;
+    if (!renaming.write()) return false;
     if (skipsRecent) batch.freshCount = keepFresh(count);
     return true;
   }
@@ -177,31 +168,46 @@ export function createRepresentatives(
     return false;
   }
 
-  /** Returns the rank (see `ScalarsetMembers.rank`) of the permutation that sorts members by signature, or TIED. */
-  function rankOf(base: number): number {
+  /** Fills `ranks` and `isHard`. If swapping tied members leaves a state unchanged, their order does not matter. */
+  function rankAll(count: number): void {
+    const { fresh, ranks } = batch;
+    const { isHard } = own;
+    for (let f = 0; f < count; f++) {
+      const k = fresh[f];
+      isHard[k] = isRanked ? 0 : 1;
+      if (isRanked) ranks[k] = rankOf(k);
+    }
+    renaming.compare(isHard);
+  }
+
+  /**
+   * Returns the rank (see `ScalarsetMembers.rank`) of the permutation that sorts members by signature, and keeps the
+   * order of tied members, as Canonicalizer does. Requests the swap of each member with the next one that ties with it.
+   */
+  function rankOf(k: number): number {
     const { sums } = batch;
     const { setEnd } = own;
+    const base = k * nameCount;
     let rank = 0;
     for (let name = 0; name < nameCount; name++) {
       const end = setEnd[name];
       const sum = sums[base + name];
+      let tied = 0;
       rank = Math.imul(rank, end - name);
-      for (let other = name + 1; other < end; other++) {
+      for (let other = end - 1; other > name; other--) {
         const theirs = sums[base + other];
-        if (theirs === sum) return TIED;
+        if (theirs === sum) tied = other;
         rank += Number(theirs < sum);
       }
+      if (tied !== 0) request(k, swapOf(name, tied));
     }
     return rank;
   }
 
-  function learn(rank: number): void {
-    const { sources } = own;
-    const permutation = canonicalizer.withSlots(names.permutationOf(rank));
-    permutations[rank] = permutation;
-    permutation.slots.forEach((to, at) => {
-      sources[rank * slotCount + to] = at;
-    });
+  function swapOf(a: number, b: number): number {
+    const { swaps } = own;
+    swaps[a * nameCount + b] ||= names.swap(a, b).rank;
+    return swaps[a * nameCount + b];
   }
 
   function canonicalize(k: number): boolean {
@@ -212,36 +218,6 @@ export function createRepresentatives(
       unpacked[at] = (words[base + wordOf[at]] >> shiftOf[at]) & maskOf[at];
     ranks[k] = canonicalizer.canonicalize(unpacked, sums, k * nameCount, representative);
     return table.pack(representative, values, k * table.valueCount);
-  }
-
-  /** Fills slot `to` in the representatives of all `waiting` successors. Returns false if an id needs more bits. */
-  function renameAll(to: number, count: number): boolean {
-    const { words, values, ranks, wordOf, shiftOf, maskOf } = batch;
-    const { waiting, sources } = own;
-    const { wordCount, valueCount } = table;
-    const kind = kindAt[to];
-    const nameless = namelessUpTo[to];
-    const word = wordOf[to];
-    const shift = shiftOf[to];
-    // `rename` may replace this table by a larger one during the loop. The old table's content stays valid.
-    const known = renamed[kind];
-    const knownParts = (known.length / renamingCount) | 0;
-    let all = 0;
-    for (let n = 0; n < count; n++) {
-      const k = waiting[n];
-      const rank = ranks[k];
-      const at = sources[Math.imul(rank, slotCount) + to];
-      let part = (words[Math.imul(k, wordCount) + wordOf[at]] >> shiftOf[at]) & maskOf[at];
-      if (part > nameless) {
-        const under = part < knownParts ? known[part * renamingCount + rank] : 0;
-        part = under !== 0 ? under - 1 : canonicalizer.rename(kind, part, permutations[rank]!);
-      }
-      all |= part;
-      values[k * valueCount + word] |= part << shift;
-    }
-    if (all <= maskOf[to]) return true;
-    transitions.noteOverflow(to);
-    return false;
   }
 
   return { listFresh, make, forget };

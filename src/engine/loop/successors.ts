@@ -30,6 +30,7 @@ import type { Transitions } from "../transitions/transitions.ts";
 import { fixedCopy, fixedWords, type OpenBatch } from "./batch.ts";
 import type { Block } from "./block.ts";
 import type { Entries } from "./entries.ts";
+import { type KeptLinks, LINK_WORDS } from "./kept-links.ts";
 import type { Results } from "./results.ts";
 
 /** Returned instead of a bit mask of properties to recheck if the step is disabled. */
@@ -64,7 +65,13 @@ export function createSuccessors(
     block,
     entries,
     results,
-  }: { readonly block: Block; readonly entries: Entries; readonly results: Results },
+    kept,
+  }: {
+    readonly block: Block;
+    readonly entries: Entries;
+    readonly results: Results;
+    readonly kept: KeptLinks;
+  },
   {
     transitions,
     ignored,
@@ -74,6 +81,7 @@ export function createSuccessors(
   const { capacity } = batch;
   const { idsOf } = block;
   const { of: resultOf, ofIgnoring } = results;
+  const { isKept } = kept;
   const { groups } = transitions;
   const { nameCount } = transitions.parts.names;
   const slotCount = batch.wordOf.length;
@@ -140,13 +148,14 @@ export function createSuccessors(
           let concerned = effects[effect + EFFECT_CHECKS];
           // A fault stays in the batch even if it changes nothing, because `reportEnd` looks for faults.
           let isLeftOut = skipsStuttering && flags === action && operations === flips;
-          if (!isLeftOut || operations !== deltas) {
+          const isBuilt = !isLeftOut || (operations !== deltas && !changeNothing(operations, deltas, n));
+          if (isBuilt) {
             for (let w = 0; w < wordCount; w++) words[base + w] = parentValues[from + w];
             for (let c = flips; c < operations; c += 2) words[base + effects[c]] ^= effects[c + 1];
             for (let name = 0; name < nameCount; name++)
               sums[k * nameCount + name] = (parentSums[n * nameCount + name] + effects[deltas + name]) | 0;
           }
-          if (operations !== deltas) {
+          if (isBuilt && operations !== deltas) {
             concerned |= operate(operations, deltas, base, k * nameCount, n);
             if (concerned === DISABLED && transitions.overflow) return;
             // An effect with REFUSED_FLAG always has operations, and all of them are on budgets.
@@ -202,6 +211,20 @@ export function createSuccessors(
     const at = resultOf(effects[pending + 1], slot, ids[n * slotCount + slot]);
     const result = resultWords[at + OPERATION_RESULT];
     return result < NOT_POSSIBLE ? bitOfBudget[-2 - result] : 0;
+  }
+
+  /** Whether each operation leaves its part of parent `n` unchanged. If so, the step stutters and need not be built. */
+  function changeNothing(first: number, end: number, n: number): boolean {
+    const { effects } = own;
+    const { ids } = block;
+    const { words: resultWords } = results;
+    if (effects[end - 1] === DROP_IGNORED) return false;
+    for (let next = first; next < end; next += 2) {
+      const slot = effects[next];
+      const part = ids[n * slotCount + slot];
+      if (resultWords[resultOf(effects[next + 1], slot, part) + OPERATION_RESULT] !== part) return false;
+    }
+    return true;
   }
 
   /** Applies operations to parent `n`'s successor at `base`. Returns the mask of properties to recheck, or DISABLED. */
@@ -262,17 +285,26 @@ export function createSuccessors(
 
   /** Removes ignored messages from the links that a change of `slot` affects. The result is as for `put`. */
   function dropIgnored(slot: number, base: number, ownSums: number): number {
-    const { words: resultWords } = results;
+    const { words } = batch;
+    const { starts, places } = kept;
     let concerned = 0;
-    const links = linksAt[slot];
-    for (let n = 0; n < links.length; n++) {
-      const link = links[n];
-      const part = partAt(link.slot, base);
+    for (let at = starts[slot], end = starts[slot + 1]; at < end; at += LINK_WORDS) {
+      const part = (words[base + places[at]] >> places[at + 1]) & places[at + 2];
       if (part === EMPTY_LINK) continue;
-      const at = ofIgnoring(link, part, partAt(link.receiver, base));
-      if (resultWords[at + OPERATION_RESULT] !== part) concerned |= put(link.slot, at, base, ownSums);
+      const receiver = (words[base + places[at + 3]] >> places[at + 4]) & places[at + 5];
+      if (!isKept(places[at + 6], part, receiver)) concerned |= dropFrom(places[at + 6], base, ownSums);
     }
     return concerned;
+  }
+
+  function dropFrom(ordinal: number, base: number, ownSums: number): number {
+    const link = ignored.links[ordinal];
+    const part = partAt(link.slot, base);
+    const receiver = partAt(link.receiver, base);
+    const at = ofIgnoring(link, part, receiver);
+    if (results.words[at + OPERATION_RESULT] !== part) return put(link.slot, at, base, ownSums);
+    kept.note(ordinal, part, receiver);
+    return 0;
   }
 
   /** Reports a state that has no successors, only fault steps, or only stuttering steps. */

@@ -79,7 +79,10 @@ export function kindsOf(model: Model, hasSymmetry: boolean) {
   const [operationKind, changesKind, notesKind] = [add("operation"), add("changes"), add("changes")];
   const kinds = [...declared, ...others].map(
     (kind, ordinal): StoredKind => ({
-      ...kind,
+      // Name the fields: a spread gives the kinds several V8 shapes, which slows every access.
+      form: kind.form,
+      declared: kind.declared,
+      members: kind.members,
       ordinal,
       signatureLists: hasSymmetry ? kind.signatureLists : 0,
       objects: new WeakMap(),

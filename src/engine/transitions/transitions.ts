@@ -355,11 +355,20 @@ export class Transitions extends ActionEvaluations {
       (rows[at] === 1 ? FAULT_FLAG : 0) |
       (budgets.length === 2 ? ONE_BUDGET_FLAG : 0);
     for (const pair of others) budgets.push(pair);
-    const { linksAt } = this.#ignored;
-    for (let n = at + 2; n < end; n += 2)
-      if (linksAt[rows[n]].length > 0 && (n === at + 2 || rows[n] !== rows[n - 2]))
-        budgets.push(rows[n], DROP_IGNORED);
+    for (let n = at + 2, last = -1; n < end; n += 2) {
+      if (rows[n] === last || !this.#mayLeaveIgnored(rows[n], rows[n + 1])) continue;
+      last = rows[n];
+      budgets.push(last, DROP_IGNORED);
+    }
     this.#writeEffect(instance, flags, ids, budgets);
+  }
+
+  /** Whether a write can make a message ignored. A stored state has no such message, and removing one adds none. */
+  #mayLeaveIgnored(slot: number, code: number): boolean {
+    const links = this.#ignored.linksAt[slot];
+    if (links.length === 0) return false;
+    if (code < 0 || !this.#ignored.isReduced(slot) || links.some(({ isLearned }) => isLearned)) return true;
+    return this.parts.operations.operationOf(code).code !== "remove";
   }
 
   #writeWithoutSuccessor(flags: number, pending: readonly number[]): void {
