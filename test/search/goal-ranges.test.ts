@@ -1,5 +1,8 @@
 /** `m.reachable` with ranges. */
 import { expect, test } from "vitest";
+import { SLOTS_READ } from "../../src/engine/properties/read-sets.ts";
+import type { CheckpointSchema, StoredSearch } from "../../src/search/checkpoint/checkpoint.ts";
+import { withGoalRanges } from "../../src/search/checkpoint/goal-ranges.ts";
 import { reachedAt } from "../../src/walk/evaluate.ts";
 import { Stepper } from "../../src/walk/stepper.ts";
 import { explore, modelOf } from "../support/engine.ts";
@@ -34,4 +37,18 @@ test("the stepper needs one true combination, and names the goal once", () => {
   const states = stepper.initialStates();
   expect(stepper.isTrue(stepper.model.properties[0], states[0])).toBe(true);
   expect(reachedAt(stepper, { states })).toEqual(["Goal"]);
+});
+
+test("in a stored search, each new instance of a goal inherits the slots that the goal has read", () => {
+  const checks = (goals: number, invariants: number) => [
+    ["step", "S", 2],
+    ["reachable", "G", goals],
+    ["invariant", "I", invariants],
+  ];
+  const stored = { model: { checks: checks(1, 1) }, tables: { [SLOTS_READ]: [1, 2, 3, 4, 5, 6, 7, 8] } };
+  const schema = { model: { checks: checks(3, 3) }, slotCount: 40 };
+  expect(withGoalRanges(stored as unknown as StoredSearch, schema as unknown as CheckpointSchema)).toEqual({
+    model: { checks: checks(3, 1) },
+    tables: { [SLOTS_READ]: [1, 2, 3, 4, 5, 6, 5, 6, 5, 6, 7, 8] },
+  });
 });

@@ -27,6 +27,8 @@ export interface Memoized {
    * For a step, it has the values before the step, followed by the values after it.
    */
   readonly known: KeySet;
+  /** Says where a packed state holds each word of the key; see search/bfs/known-answers.ts. */
+  readonly sources: number[];
 }
 
 /** A group's instances of one property. `memoized` is their own cache; null if that would save nothing. */
@@ -42,17 +44,6 @@ export interface CheckGroup extends Memoized {
   readonly bits: number;
   /** The ordinals of the actions for whose steps the group is not looked up (see `leftOut`); null if there are none. */
   readonly except: ReadonlySet<number> | null;
-  /** The serial number of the last successor for which this group was looked up. Prevents a second look-up. */
-  seen: number;
-  /** The bits of a packed state that the group reads, or null; see search/bfs/recent-answers.ts. */
-  packed: Int32Array | null;
-}
-
-/** The groups that read the same fields of one slot. `bits` is the union of their `bits`. */
-interface Readers {
-  readonly projection: Projection;
-  bits: number;
-  readonly groups: CheckGroup[];
 }
 
 /** `reads`: the slots that the instance has ever read. */
@@ -60,10 +51,6 @@ type Member = CheckMember & { readonly reads: readonly number[] };
 
 export class CheckGroups {
   all: CheckGroup[] = [];
-  /** By slot: the groups that read it. */
-  readersAt: readonly (readonly Readers[])[] = [];
-  /** The bits of a packed state that any group reads, as pairs (word, mask). BatchChecks sets them after a barrier. */
-  read: readonly number[] = [];
   readonly #checks: Checks;
   readonly #kinds: readonly CheckKind[];
   readonly #isOfSteps: boolean;
@@ -108,20 +95,11 @@ export class CheckGroups {
     const old = this.#memoized;
     this.#memoized = new Map();
     this.all = [];
-    const readersAt = Array.from({ length: this.#checks.slotCount }, (): Readers[] => []);
-    for (const joined of byReads.values()) {
-      if (joined.length === 0) continue;
-      const group = this.#groupOf(joined, old);
-      this.all.push(group);
-      group.projections.forEach((projection, n) => {
-        addReader(readersAt[group.slots[n]], projection, group);
-      });
-    }
-    this.readersAt = readersAt;
+    for (const joined of byReads.values()) if (joined.length > 0) this.all.push(this.#groupOf(joined, old));
   }
 
   #groupOf(members: readonly Member[], old: ReadonlyMap<string, Memoized>): CheckGroup {
-    const { isClosed, slots, projections, known } = this.#memoizedFor(members, old);
+    const { isClosed, slots, projections, known, sources } = this.#memoizedFor(members, old);
     const checks = [...new Set(members.map(({ check }) => check))].map((check): GroupedCheck => {
       const own = members.filter((member) => member.check === check);
       const saves = own.length < members.length && slots.length > 1;
@@ -138,11 +116,10 @@ export class CheckGroups {
       slots,
       projections,
       known,
+      sources,
       checks,
       bits,
       except: this.#isOfSteps && except.size > 0 ? except : null,
-      seen: 0,
-      packed: null,
     };
   }
 
@@ -157,6 +134,7 @@ export class CheckGroups {
       slots,
       projections,
       known: new KeySet(Math.max(1, slots.length * (this.#isOfSteps ? 2 : 1))),
+      sources: [],
     };
     this.#memoized.set(key, memoized);
     return memoized;
@@ -166,15 +144,6 @@ export class CheckGroups {
 /** Returns the actions whose steps no group checks: exempt ones, and seen ones, whose label is not in a group's key. */
 function leftOut({ except, seen }: Check): number[] {
   return [...except, ...seen];
-}
-
-function addReader(all: Readers[], projection: Projection, group: CheckGroup): void {
-  const readers = all.find((one) => one.projection === projection);
-  if (readers === undefined) all.push({ projection, bits: group.bits, groups: [group] });
-  else {
-    readers.bits |= group.bits;
-    readers.groups.push(group);
-  }
 }
 
 /** Merges each group into a group that reads the same slots and one more, if there is one. This saves a look-up. */

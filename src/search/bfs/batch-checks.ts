@@ -3,17 +3,16 @@
  * the constraints; every step is checked. A property is skipped unless the step changed a slot that it reads.
  */
 
+import type { Batch } from "../../engine/loop/batch.ts";
 import type { Check } from "../../engine/properties/check.ts";
 import { type CheckGroup, CheckGroups } from "../../engine/properties/check-groups.ts";
 import type { Checks } from "../../engine/properties/checks.ts";
 import type { Findings } from "../../engine/properties/findings.ts";
 import type { StateSpace } from "../../engine/state-space.ts";
 import { isTemporal, TEMPORAL_KINDS } from "../../spec/model/definitions.ts";
+import { type AffectedGroups, createAffectedGroups } from "./affected-groups.ts";
 import { KnownAnswers } from "./known-answers.ts";
-import { RecentAnswers } from "./recent-answers.ts";
-
-/** Passed instead of an action when the check is about the successor state, not the step. */
-const OF_STATE = -1;
+import { createProjectedParts } from "./projected-parts.ts";
 
 /** Cache look-ups are queued. The queue is processed when it has this many entries, and at the end of a batch. */
 const WAITING_MAX = 32;
@@ -24,7 +23,14 @@ export class BatchChecks {
   readonly #findings: Findings;
   readonly #stateGroups: CheckGroups;
   readonly #stepGroups: CheckGroups;
-  readonly #recent: RecentAnswers;
+  /** All groups by their numbers in `#affected`: those of states, then those of steps. */
+  #groups: readonly CheckGroup[] = [];
+  readonly #projected = createProjectedParts();
+  #affected: AffectedGroups;
+  /** The batch for which `#affected` was created. */
+  #batch: Batch;
+  /** The objects from which `#affected` was last described. Each is replaced when its content changes. */
+  #described: readonly object[] = [];
   /** A bit set of all properties that are evaluated on states. It includes the next two bit sets. */
   #stateBits = 0;
   /** The premises and temporal properties, which belong to no group. */
@@ -32,16 +38,12 @@ export class BatchChecks {
   #stepBits = 0;
   /** The step properties that see the arguments of some action. */
   readonly #seeing: readonly Check[];
-  /** The indexes of the successors that `#checkStates` must check. */
-  #listed = new Int32Array(0);
   /** The queued cache look-ups. The next two arrays hold the group and the successor of each look-up. */
   readonly #waiting: KnownAnswers;
-  readonly #waitingGroups: CheckGroup[] = [];
+  readonly #waitingGroups = new Int32Array(WAITING_MAX);
   readonly #waitingSuccessors = new Int32Array(WAITING_MAX);
   /** The cache look-ups for the individual properties of one group. */
   readonly #ofMembers: KnownAnswers;
-  /** Counts calls of `#askGroups`. A group with `seen === #round` has already been looked up in the current call. */
-  #round = 0;
   /** The index of the successor that `space.loadStep` loaded last, or -1. */
   #loaded = -1;
 
@@ -52,17 +54,40 @@ export class BatchChecks {
     this.#seeing = checks.all.filter(({ seen }) => seen.size > 0);
     this.#stateGroups = new CheckGroups(checks, ["invariant", "step", "reachable"]);
     this.#stepGroups = new CheckGroups(checks, ["step"], true);
-    this.#recent = new RecentAnswers(space);
-    this.#waiting = new KnownAnswers(space, WAITING_MAX);
-    this.#ofMembers = new KnownAnswers(space, checks.all.length);
+    this.#batch = space.batch;
+    this.#affected = this.#createAffected();
+    this.#waiting = new KnownAnswers(space, this.#projected, WAITING_MAX);
+    this.#ofMembers = new KnownAnswers(space, this.#projected, checks.all.length);
+  }
+
+  #createAffected(): AffectedGroups {
+    // An instance of a step property is in two groups.
+    const groupsMax = 2 * this.#checks.all.reduce((sum, { instances }) => sum + instances.length, 0);
+    return createAffectedGroups(this.#space, this.#projected, groupsMax, (group, k) => this.#ask(group, k));
+  }
+
+  #refreshAffected(): void {
+    const { batch, table } = this.#space;
+    const sources = [batch, table.wordOf, this.#stateGroups.all, this.#stepGroups.all];
+    if (sources.every((source, n) => source === this.#described[n])) return;
+    this.#described = sources;
+    if (this.#batch !== batch) {
+      this.#batch = batch;
+      this.#affected = this.#createAffected();
+    }
+    this.#groups = [...this.#stateGroups.all, ...this.#stepGroups.all];
+    this.#projected.clear();
+    this.#affected.describe(this.#stateGroups.all, this.#stepGroups.all);
+    for (const group of this.#groups) {
+      this.#waiting.describe(group);
+      for (const { memoized } of group.checks) if (memoized !== null) this.#ofMembers.describe(memoized);
+    }
   }
 
   refresh(): void {
-    for (const groups of [this.#stateGroups, this.#stepGroups]) {
-      groups.refresh();
-      groups.read = this.#space.table.bitsOf(groups.all.flatMap(({ slots }) => [...slots])).flat();
-    }
-    this.#recent.refresh(this.#stateGroups.all, this.#stepGroups.all);
+    this.#stateGroups.refresh();
+    this.#stepGroups.refresh();
+    this.#refreshAffected();
     this.#otherBits = this.#checks.bitsOf("premise", ...TEMPORAL_KINDS);
     this.#stepBits = this.#checks.bitsOf("step");
     this.#stateBits = this.#checks.bitsOf("invariant", "reachable") | this.#stepBits | this.#otherBits;
@@ -82,17 +107,17 @@ export class BatchChecks {
   #checkStates(): void {
     const { count, concerned, isNew, outside } = this.#space.batch;
     const bits = this.#stateBits;
-    if (this.#listed.length < count) this.#listed = new Int32Array(2 * count);
-    const listed = this.#listed;
+    const { listed } = this.#affected;
     let end = 0;
     // This loop avoids a branch, because the processor could not predict it.
     for (let k = 0; k < count; k++) {
       listed[end] = k;
       end += (isNew[k] | outside[k]) & Number((concerned[k] & bits) !== 0);
     }
+    this.#affected.ask(end, false);
+    if (this.#otherBits === 0) return;
     for (let n = 0; n < end; n++) {
       const k = listed[n];
-      this.#askGroups(k, this.#stateGroups, concerned[k], OF_STATE);
       if ((concerned[k] & this.#otherBits) !== 0) this.#askOthers(k, concerned[k]);
     }
   }
@@ -108,13 +133,17 @@ export class BatchChecks {
     const space = this.#space;
     const bits = this.#stepBits;
     const always = bits & this.#checks.irreflexiveBits;
-    const { count, concerned: concernedBy } = space.batch;
+    const { count, concerned } = space.batch;
+    const { listed } = this.#affected;
+    let end = 0;
     for (let k = 0; k < count; k++) {
-      const concerned = concernedBy[k] & bits;
-      if ((concerned | always) === 0) continue;
+      listed[end] = k;
+      end += Number((concerned[k] & bits) !== 0);
+    }
+    this.#affected.ask(end, true);
+    if (always === 0) return;
+    for (let k = 0; k < count; k++) {
       const action = space.actionOf(k);
-      if (concerned !== 0) this.#askGroups(k, this.#stepGroups, concerned, action);
-      if (always === 0) continue;
       const { from, to } = this.#load(k);
       for (const check of this.#checks.all)
         if (check.kind === "step" && check.active && (check.bit & always) !== 0)
@@ -140,63 +169,29 @@ export class BatchChecks {
     return this.#space;
   }
 
-  /** Queues a cache look-up for each group of properties that depends on a field changed by step `k`. */
-  #askGroups(k: number, groups: CheckGroups, concerned: number, action: number): void {
-    const { parentValues, parentOf, words } = this.#space.batch;
-    const { table } = this.#space;
-    const { wordCount, valueCount, shiftOf, maskOf, slotAt } = table;
-    const { read } = groups;
-    const from = parentOf[k] * valueCount;
-    const round = ++this.#round;
-    for (let n = 0; n < read.length; n += 2) {
-      const word = read[n];
-      const before = parentValues[from + word];
-      const after = words[k * wordCount + word];
-      for (let difference = (before ^ after) & read[n + 1]; difference !== 0; ) {
-        const at = slotAt[32 * word + 31 - Math.clz32(difference)];
-        const shift = shiftOf[at];
-        const mask = maskOf[at];
-        difference &= ~(mask << shift);
-        const readers = groups.readersAt[at];
-        for (let r = 0; r < readers.length; r++) {
-          const { projection, bits, groups: reading } = readers[r];
-          if (
-            (bits & concerned) === 0 ||
-            projection.of((before >> shift) & mask) === projection.of((after >> shift) & mask)
-          )
-            continue;
-          for (let g = 0; g < reading.length; g++) {
-            const group = reading[g];
-            if (group.seen === round || (group.bits & concerned) === 0 || group.except?.has(action)) continue;
-            group.seen = round;
-            const { packed } = group;
-            if (packed === null || !this.#recent.holds(packed, k, action !== OF_STATE, false))
-              this.#ask(group, groups, k);
-          }
-        }
-      }
-    }
-  }
-
-  #ask(group: CheckGroup, groups: CheckGroups, k: number): void {
+  /** Queues the cache look-up of a group that depends on a field changed by step `k`. */
+  #ask(number: number, k: number): void {
+    const group = this.#groups[number];
+    if (group.except?.has(this.#space.actionOf(k))) return;
+    const isOfStep = number >= this.#stateGroups.all.length;
     const waiting = this.#waiting;
-    this.#waitingGroups[waiting.count] = group;
+    this.#waitingGroups[waiting.count] = number;
     this.#waitingSuccessors[waiting.count] = k;
-    waiting.add(group, k, groups === this.#stepGroups);
-    if (waiting.count === WAITING_MAX) this.#askWaiting(groups);
+    waiting.add(group, k, isOfStep);
+    if (waiting.count === WAITING_MAX) this.#askWaiting(isOfStep ? this.#stepGroups : this.#stateGroups);
   }
 
   #askWaiting(groups: CheckGroups): void {
     const waiting = this.#waiting;
     waiting.readAhead();
     for (let n = 0; n < waiting.count; n++) {
-      const group = this.#waitingGroups[n];
+      const number = this.#waitingGroups[n];
       const k = this.#waitingSuccessors[n];
       if (!waiting.isKnown(n)) {
-        if (!this.#askMembers(group, groups, k) || !groups.isCurrent) continue;
+        if (!this.#askMembers(this.#groups[number], groups, k) || !groups.isCurrent) continue;
         waiting.confirm(n);
       }
-      if (group.packed !== null) this.#recent.holds(group.packed, k, groups === this.#stepGroups, true);
+      this.#affected.confirm(number, k);
     }
     waiting.count = 0;
   }

@@ -3,44 +3,58 @@
 import type { KeySet } from "../../engine/key-set.ts";
 import type { Memoized } from "../../engine/properties/check-groups.ts";
 import type { StateSpace } from "../../engine/state-space.ts";
+import type { ProjectedParts } from "./projected-parts.ts";
 
 export class KnownAnswers {
   /** The number of look-ups that were added. BatchChecks resets it to 0 before it adds the next ones. */
   count = 0;
   readonly #space: StateSpace;
+  readonly #projected: ProjectedParts;
   /** For each look-up: the set to search, the key, and the hash of the key. */
   readonly #sets: KeySet[] = [];
   readonly #keys: Int32Array;
   readonly #hashes: Int32Array;
   readonly #stride: number;
 
-  constructor(space: StateSpace, capacity: number) {
+  constructor(space: StateSpace, projected: ProjectedParts, capacity: number) {
+    this.#projected = projected;
     this.#space = space;
     this.#stride = 2 * space.from.length;
     this.#keys = new Int32Array(capacity * this.#stride);
     this.#hashes = new Int32Array(capacity + 1);
   }
 
+  /** Fills `sources` with the word, shift, mask and column of each slot. Call it whenever one of these changes. */
+  describe({ slots, projections, sources }: Memoized): void {
+    const { wordOf, shiftOf, maskOf } = this.#space.table;
+    sources.length = 0;
+    for (const [n, at] of slots.entries())
+      sources.push(wordOf[at], shiftOf[at], maskOf[at], this.#projected.columnOf(projections[n]));
+  }
+
+  /** Writes the projections of the packed state at `base` to `#keys`, from `first` on. Returns their end. */
+  #project(sources: readonly number[], words: Int32Array, base: number, first: number): number {
+    const { project } = this.#projected;
+    const keys = this.#keys;
+    let end = first;
+    for (let at = 0; at < sources.length; at += 4)
+      keys[end++] = project(
+        sources[at + 3],
+        (words[base + sources[at]] >> sources[at + 1]) & sources[at + 2],
+      );
+    return end;
+  }
+
   /** Adds the look-up for successor `k`, or for the step to it. */
-  add({ slots, projections, isClosed, known }: Memoized, k: number, isOfStep: boolean): void {
+  add({ sources, isClosed, known }: Memoized, k: number, isOfStep: boolean): void {
     const { parentValues, parentOf, words, values } = this.#space.batch;
-    const { table } = this.#space;
-    const { wordCount, valueCount, wordOf, shiftOf, maskOf } = table;
+    const { wordCount, valueCount } = this.#space.table;
     const keys = this.#keys;
     const first = this.count * this.#stride;
-    const { length } = slots;
     const isCanonical = !isOfStep && isClosed;
-    const seen = isCanonical ? values : words;
     const base = k * (isCanonical ? valueCount : wordCount);
-    for (let n = 0; n < length; n++) {
-      const at = slots[n];
-      keys[first + n] = projections[n].of((seen[base + wordOf[at]] >> shiftOf[at]) & maskOf[at]);
-    }
-    for (let n = 0; isOfStep && n < length; n++) {
-      const at = slots[n];
-      const word = parentValues[parentOf[k] * valueCount + wordOf[at]];
-      keys[first + length + n] = projections[n].of((word >> shiftOf[at]) & maskOf[at]);
-    }
+    const end = this.#project(sources, isCanonical ? values : words, base, first);
+    if (isOfStep) this.#project(sources, parentValues, parentOf[k] * valueCount, end);
     this.#sets[this.count] = known;
     this.#hashes[this.count++] = known.hashOf(keys, first);
   }
