@@ -4,7 +4,7 @@ import type { Batch } from "../../src/engine/loop/batch.ts";
 import type { Projection } from "../../src/engine/parts/projection.ts";
 import type { CheckGroup } from "../../src/engine/properties/check-groups.ts";
 import type { StateTable } from "../../src/engine/state-table.ts";
-import { value } from "../../src/index.ts";
+import { type StateView, value } from "../../src/index.ts";
 import { createProjectedParts } from "../../src/search/bfs/projected-parts.ts";
 import { createRecentAnswers } from "../../src/search/bfs/recent-answers.ts";
 import { explore, modelOf } from "../support/engine.ts";
@@ -55,17 +55,20 @@ test("projections are right beyond the table's rows and columns, and after it is
   }
 });
 
-test.each([0, 31, 32, 69])("a violation is found in group %i of 70", (wrong) => {
+test.each([0, 31, 32, 63, 64])("a violation is found in group %i of 66", (wrong) => {
   const model = modelOf((m) => {
-    const cells = Array.from({ length: 70 }, (_, n) => m.cell(`cell${n}`, 0));
-    const all = { n: [...cells.keys()] };
-    m.action("Start", (s) =>
-      [1, 2, 3, 4, 5].map((to) => cells.reduce((next, cell) => next.set(cell, to), s)),
-    );
-    m.invariant("State", all, (s, { n }) => s.get(cells[n]) < 5 || n !== wrong);
-    m.stepProperty("Step", all, (s, next, { n }) => next.get(cells[n]) - s.get(cells[n]) < 5 || n !== wrong);
+    const cells = Array.from({ length: 12 }, (_, n) => m.cell(`cell${n}`, 0));
+    const pairs = cells.flatMap((cell, n) => cells.slice(0, n).map((other) => [cell, other]));
+    const all = { n: [...pairs.keys()] };
+    const sum = (s: StateView, n: number): number => s.get(pairs[n][0]) + s.get(pairs[n][1]);
+    m.action("Set", (s) => [1, 2, 3].map((to) => cells.reduce((next, cell) => next.set(cell, to), s)));
+    m.invariant("State", all, (s, { n }) => sum(s, n) < 6 || n !== wrong);
+    m.stepProperty("Step", all, (s, next, { n }) => sum(next, n) - sum(s, n) < 6 || n !== wrong);
   });
-  expect(explore(model).violations).toMatchObject([{ property: "State" }, { property: "Step" }]);
+  expect(explore(model, { keepGoing: true }).violations).toMatchObject([
+    { property: "State" },
+    { property: "Step" },
+  ]);
 });
 
 test("the last successor is checked, although the batch had to grow for it", () => {

@@ -37,7 +37,7 @@ export function createPackedRenaming(
   const permutations = new Array<CachedPermutation | null>(order).fill(null);
   const requestsMax = batch.capacity * names.nameCount;
   const own = {
-    /** By target slot, then by rank: 32 * word + shift of the slot whose part moves to the target. */
+    /** By target slot, then by rank: the slot whose part moves to the target. */
     sources: fixedWords(slotCount * order),
     /** By request: the successor, the rank, and the renamed part of the current slot. */
     successors: fixedWords(requestsMax),
@@ -55,13 +55,14 @@ export function createPackedRenaming(
     own.count = 0;
     if (described === table.wordOf) return;
     described = table.wordOf;
-    permutations.fill(null);
     own.fixedBits.fill(0);
     moving = [];
     const { wordOf, shiftOf, maskOf } = table;
     for (let at = 0; at < slotCount; at++) {
-      const isShared = transitions.model.variables[kindAt[at]].owners.length === 0;
-      const isFixed = maskOf[at] <= namelessUpTo[at] && (isShared || maskOf[at] === 0);
+      const { owners } = transitions.model.variables[kindAt[at]];
+      // Between two sets of ids, a renaming may move a part into a slot of another width; see `bitsAt`.
+      const staysEmpty = maskOf[at] === 0 && owners.every((set) => set === owners[0]);
+      const isFixed = maskOf[at] <= namelessUpTo[at] && (owners.length === 0 || staysEmpty);
       if (isFixed) own.fixedBits[wordOf[at]] |= maskOf[at] << shiftOf[at];
       else moving.push(at);
     }
@@ -71,7 +72,7 @@ export function createPackedRenaming(
     const permutation = canonicalizer.withSlots(names.permutationOf(rank));
     permutations[rank] = permutation;
     permutation.slots.forEach((to, at) => {
-      own.sources[to * order + rank] = 32 * table.wordOf[at] + table.shiftOf[at];
+      own.sources[to * order + rank] = at;
     });
   }
 
@@ -81,25 +82,26 @@ export function createPackedRenaming(
     own.ranks[own.count++] = rank;
   }
 
-  /** Fills `parts` with the part that each request puts into slot `to`. A part moves only between slots of equal width. */
+  /** Fills `parts` with the part that each request puts into slot `to`. */
   function renameInto(to: number, count: number): void {
-    const { words, maskOf } = batch;
+    const { words, wordOf, shiftOf, maskOf } = batch;
     const { sources, successors, ranks, parts } = own;
     const { wordCount } = table;
     const rankCount = order;
-    const mask = maskOf[to];
     const row = to * rankCount;
     const known = renamed[kindAt[to]];
     const knownParts = (known.length / rankCount) | 0;
     let missing = 0;
     for (let n = 0; n < count; n++) {
       const source = sources[row + ranks[n]];
-      parts[n] = (words[Math.imul(successors[n], wordCount) + (source >> 5)] >> (source & 31)) & mask;
+      parts[n] =
+        (words[Math.imul(successors[n], wordCount) + wordOf[source]] >> shiftOf[source]) & maskOf[source];
     }
     // This loop is short and has no unpredictable branch, so that its cache misses overlap.
     for (let n = 0; n < count; n++) {
       const part = parts[n];
       const under = (part < knownParts ? known[Math.imul(part, rankCount) + ranks[n]] : 0) - 1;
+      // If `under` is -1, this gives ~part.
       parts[n] = under ^ (part & (under >> 31));
       missing |= under;
     }
@@ -109,7 +111,7 @@ export function createPackedRenaming(
   /** Renames each part that `renameInto` has left as ~part. */
   function renameMissing(to: number, count: number): void {
     const { ranks, parts } = own;
-    const isNameless = batch.maskOf[to] <= namelessUpTo[to];
+    const isNameless = transitions.isBudget[to] === 1;
     for (let n = 0; n < count; n++)
       if (parts[n] < 0)
         parts[n] = isNameless
