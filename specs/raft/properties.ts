@@ -381,7 +381,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
           if (roleOf(s, i) !== "candidate") return true;
           const mayElect = (j: Node): boolean =>
             currentTerm(s, j) === term && [null, i].includes(voteOf(s, j));
-          return !isQuorum(s, i, mayElect) || nodes.every((j) => lastOf(term, logOf(s, j)) === -1);
+          return nodes.every((j) => lastOf(term, logOf(s, j)) === -1) || !isQuorum(s, i, mayElect);
         },
         {
           meaning:
@@ -448,6 +448,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
       (s, { i, j }) => {
         if (i === j || !isLeader(s, i) || currentTerm(s, i) !== currentTerm(s, j)) return true;
         const match = s.get(server, i).matchIndex.get(j)!;
+        if (match === 0) return true;
         const log = logOf(s, i);
         return match <= log.size && isPrefix(log.take(match), logOf(s, j));
       },
@@ -492,11 +493,11 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
       "FieldsOfRole",
       one,
       (s, { i }) => {
-        const { role, votesGranted, nextIndex, matchIndex, awaiting, commitSent } = s.get(server, i);
+        const { role, votesGranted } = s.get(server, i);
         if (role !== "candidate" && !votesGranted.isEmpty()) return false;
-        return (
-          role === "leader" || [nextIndex, matchIndex, awaiting, commitSent].every((all) => all.isEmpty())
-        );
+        if (role === "leader") return true;
+        const { nextIndex, matchIndex, awaiting, commitSent } = s.get(server, i);
+        return [nextIndex, matchIndex, awaiting, commitSent].every((all) => all.isEmpty());
       },
       { meaning: "only candidates store votesGranted; only leaders store nextIndex and similar fields" },
     );
@@ -532,7 +533,8 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
               message.term === term &&
               message.matchIndex !== null,
           );
-        return asked + answered <= (s.get(server, i).awaiting.has(j) ? 1 : 0);
+        const exchanges = asked + answered;
+        return exchanges === 0 || (s.get(server, i).awaiting.has(j) && exchanges === 1);
       },
       {
         meaning:

@@ -54,7 +54,7 @@ export const REVISIONS: readonly Revision[] = [
   { file: "raft/modules/snapshots.ts", before: "c199833ede6efcc4", after: "677969546d757647" },
   { file: "raft/modules/storage.ts", before: null, after: "40713684e2798ceb" },
   { file: "raft/modules/torn-writes.ts", before: null, after: "8caa5ae7a7072b5f" },
-  { file: "raft/properties.ts", before: "8cbeb8b164ade812", after: "b736ae28d80ad00e" },
+  { file: "raft/properties.ts", before: "8cbeb8b164ade812", after: "e3a3f898e866300a" },
   { file: "raft/protocol.ts", before: "fb3d85c9445206ab", after: "7895979a0860ddba" },
   { file: "raft/reductions.ts", before: "e173e97055cca929", after: "4d85b58ee834b4df" },
   { file: "raft/sending.ts", before: null, after: "39ed4c8d4fe3c828" },
