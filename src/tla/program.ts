@@ -14,6 +14,7 @@ import {
   unsupported,
   wrong,
 } from "./errors.ts";
+import { possibleForms } from "./json/possible-forms.ts";
 import type { DataFiles, Host } from "./library/native.ts";
 import { fileName } from "./parameters.ts";
 import { LIVE, Run } from "./run/run.ts";
@@ -140,6 +141,10 @@ export class Program {
       names: this.names,
       seed: input.seed ?? null,
       files: input.files ?? NO_FILES,
+      forms: possibleForms(
+        () => [...this.formulas, ...[this.alias, this.periodic].flatMap((one) => one?.term ?? [])],
+        (term) => plain.value(term)(NO_STATE, []),
+      ),
       variables: this.variables,
       run: this.run,
       print: (value) => (this.run.isLive ? input.print?.(textOf(value)) : this.run.onLostPrint()),
@@ -152,7 +157,7 @@ export class Program {
     const asked = new Set([this.init, ...this.modules.assumptions.map(({ term }) => term)]);
     this.drawsInSearch = drawsIn(this.formulas.filter((term) => !asked.has(term))).length > 0;
     const symmetry = this.drawsInSearch ? null : this.permutations;
-    const plain = new Compiler(host, this.variables, null);
+    const plain: Compiler = new Compiler(host, this.variables, null);
     this.symmetry = symmetry ? Symmetry.of(plain.value(symmetry.term)(NO_STATE, []), symmetry.place) : null;
     this.partialSymmetry = symmetry && this.symmetry === null ? symmetry.place : null;
     this.compiler = new Compiler(host, this.variables, this.symmetry);

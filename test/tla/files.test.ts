@@ -130,7 +130,7 @@ describe("writing", () => {
     ['ndJsonSerialize(F, <<[a |-> 1, b |-> 2], "c">>)', '{"a":1,"b":2}\n"c"\n'],
     ['CSVWrite("%2$s#%1$5s#%s%%", <<"s", {2, 4}>>, F)', 'old\n{2, 4}#  "s"#"s"%\n'],
     ['CSVWriteRecord([b |-> 1, a |-> "s"], ";", TRUE, F) /\\ CSVRecords(F) = 3', 'old\na;b\n"s";1\n'],
-    [`Serialize(ToJson([b |-> 1, a |-> 2]), F, ${text("")}).exitValue = 0`, '{"a":2,"b":1}'],
+    [`Serialize(ToJson([b |-> 1, a |-> 2]), F, ${text("")}).exitValue = 0`, '{"b":1,"a":2}'],
     [`Serialize(ToString(1..3), F, ${text('"APPEND"')}).exitValue = 0`, "old\n1..3"],
     [`Serialize("n", F, ${text('"WRITE"')}).exitValue = 0`, "nld\n"],
     [`Serialize("n", F, ${text('"CREATE_NEW"')}).exitValue = 1`, "old\n"],

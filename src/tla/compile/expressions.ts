@@ -4,6 +4,7 @@
  */
 
 import { type Place, unsupported } from "../errors.ts";
+import { originOf } from "../json/origin.ts";
 import { commutes, commutingChoiceIn } from "../library/any-order.ts";
 import type { Host } from "../library/native.ts";
 import { asMessage } from "../library/to-string.ts";
@@ -324,11 +325,12 @@ export class ExpressionWriter {
   }
 
   #native({ native, args, place }: TermOf<"native">): string {
-    const { run, messageAt, totalAt, effects } = native;
+    const { run, messageAt, originAt, totalAt, effects } = native;
     const codes = args.map((arg, at) =>
       arg.kind === "lambda" ? this.#code(arg) : this.result(at === messageAt ? asMessage(arg) : arg),
     );
     if (effects?.includes("level")) codes.push("s");
+    if (originAt !== undefined) codes.push(this.#unit.refer(originOf(args[originAt])));
     if (totalAt !== undefined) codes.push(String(args[0].kind === "lambda" && commutes(args[0], totalAt)));
     return `${this.#unit.refer(run)}.call(${this.#host(native.name, place)},${codes})`;
   }

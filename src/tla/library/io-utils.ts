@@ -3,9 +3,9 @@ import { BeyondLimits } from "../errors.ts";
 import { apply, fromEntries, itemsOf } from "../values/functions.ts";
 import { integer, type Result } from "../values/lazy.ts";
 import type { Value } from "../values/value.ts";
-import { MISSING, stringOf, tryToWrite, write, writing } from "./files.ts";
-import { jsonLines } from "./json.ts";
-import { type Host, having, type LibraryModule } from "./native.ts";
+import { MISSING, stringOf, tryToWrite, write } from "./files.ts";
+import { jsonLines, writingJson } from "./json.ts";
+import { type Host, having, type LibraryModule, type Origin } from "./native.ts";
 import { atoi } from "./numbers.ts";
 
 const OPEN_OPTIONS = ["WRITE", "CREATE", "CREATE_NEW", "APPEND", "TRUNCATE_EXISTING", "SYNC", "DSYNC"];
@@ -45,7 +45,7 @@ function deserialize(this: Host, name: Result, options: Result): Result {
     : failure("java.nio.charset.MalformedInputException: Input length = 1");
 }
 
-function serialize(this: Host, value: Result, name: Result, options: Result): Result {
+function serialize(this: Host, value: Result, name: Result, options: Result, origin: Origin): Result {
   const format = option(this, options, "format", ["TXT", "NDJSON"]);
   option(this, options, "charset", ["UTF-8"]);
   const given = itemsOf(apply(options, this.names.string("openOptions"))).map(stringOf);
@@ -53,7 +53,7 @@ function serialize(this: Host, value: Result, name: Result, options: Result): Re
     given.length === 0
       ? ["CREATE", "TRUNCATE_EXISTING"]
       : given.map((one) => among(OPEN_OPTIONS, "option", one));
-  if (format === "NDJSON") return write(this, name, jsonLines(value), opening);
+  if (format === "NDJSON") return write(this, name, jsonLines(this, value, origin), opening);
   const code = tryToWrite(this, name, stringOf(value), opening);
   return code === null
     ? outcome(this, "Finish writing to the file with success!")
@@ -72,7 +72,7 @@ export const IOUtils: LibraryModule = {
   },
   operators: {
     atoi,
-    Serialize: writing(0, serialize),
+    Serialize: writingJson(0, serialize),
     Deserialize: having(["read"], deserialize),
     zeroPadN(number, width) {
       return this.names.string(String(integer(number)).padStart(integer(width), "0"));

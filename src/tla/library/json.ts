@@ -1,15 +1,15 @@
 /** The module Json. Arrays are sequences, and objects are records. */
 import { fail } from "../errors.ts";
+import { EMPTY_OBJECT, JsonWriter } from "../json/text.ts";
 import { sharedFields } from "../values/code.ts";
 import { asMapping, fromEntries, itemsOf } from "../values/functions.ts";
 import { force, type Result } from "../values/lazy.ts";
 import type { Names } from "../values/names.ts";
 import { asSet } from "../values/sets.ts";
-import { textOf } from "../values/text.ts";
-import { Atom, FiniteSet, isString, Mapping, tupleOf, type Value } from "../values/value.ts";
-import { MISSING, parsed, stringOf, unreadable, write, writing } from "./files.ts";
-import { type Entry, type Host, having, type LibraryModule } from "./native.ts";
-import { texting } from "./to-string.ts";
+import { Mapping, tupleOf, type Value } from "../values/value.ts";
+import { MISSING, parsed, stringOf, unreadable, write } from "./files.ts";
+import { type Entry, type Host, having, type LibraryModule, type Native, type Origin } from "./native.ts";
+import { hasOpenPart, texting } from "./to-string.ts";
 
 /** Matches the strings, numbers and nulls in valid JSON. */
 const SCALARS = /"[^"\\]*(?:\\.[^"\\]*)*"|(-?\d+)(?:\.(\d+))?(?:[eE]([+-]?\d+))?|null/g;
@@ -65,7 +65,7 @@ function converted(names: Names, json: unknown): Value {
   const { keys, values } = fromEntries(
     Object.entries(json!).map(([key, one]) => [names.string(key), converted(names, one)]),
   );
-  return new Mapping(keys && sharedFields(names, keys), values);
+  return keys === null ? EMPTY_OBJECT : new Mapping(sharedFields(names, keys), values);
 }
 
 /** Returns the low 32 bits of the integer part of `digits * 10^exponent`. */
@@ -74,27 +74,27 @@ function lowBits(digits: bigint, exponent: number): number {
   return Number(BigInt.asIntN(32, exponent < 0 ? digits / power : digits * power));
 }
 
-/** Converts a value to JSON. Sets become arrays, and model values become strings. Non-string keys use TLA+ notation. */
-function jsonOf(value: Value): string {
-  if (value instanceof Atom) return JSON.stringify(value.text);
-  if (typeof value !== "object") return String(value);
-  if (value instanceof FiniteSet) return `[${value.members.map(jsonOf)}]`;
-  return value.keys === null ? `[${value.values.map(jsonOf)}]` : objectOf(value.keys, value.values);
+export function jsonLines(host: Host, sequence: Result, origin: Origin): string {
+  const texts = new JsonWriter(host, true).items(itemsOf(sequence), origin);
+  return texts.map((text) => `${text}\n`).join("");
 }
 
-function objectOf(keys: readonly Value[], values: readonly Value[]): string {
-  return `{${keys.map((key, at) => `${JSON.stringify(isString(key) ? key.text : textOf(key))}:${jsonOf(values[at])}`)}}`;
+/** Whether TLC's text depends on how a function was built: by the order of its keys, or by the text of a key. */
+function hasOpenKeys(value: Value): boolean {
+  const keys = value instanceof Mapping ? (value.keys ?? []) : [];
+  return keys.length > 1 || keys.some(hasOpenPart);
 }
 
-export function jsonLines(sequence: Result): string {
-  return itemsOf(sequence)
-    .map((item) => `${jsonOf(item)}\n`)
-    .join("");
+function converting(convert: (writer: JsonWriter, value: Value, origin: Origin) => string): Entry {
+  const text = (value: Result, host: Host, isMessage: boolean, origin: Origin): string =>
+    convert(new JsonWriter(host, isMessage), force(value), origin);
+  return { ...texting("ToJson", text, hasOpenKeys), originAt: 0 };
 }
 
-function converting(convert: (value: Value) => string): Entry {
-  const hasKeys = (value: Value): boolean => value instanceof Mapping && (value.keys?.length ?? 0) > 1;
-  return texting("ToJson", (value) => convert(force(value)), hasKeys);
+/** Like `writing`, for an operator whose last parameter is the Origin of the data. */
+export function writingJson(dataAt: number, run: Native["run"]): Entry {
+  const arities = Array<number>(run.length - 1).fill(0);
+  return { arities, run, effects: ["write", "ordered"], messageAt: dataAt, originAt: dataAt };
 }
 
 const REPLACING = ["DIRECTORIES", "CREATE", "TRUNCATE_EXISTING"];
@@ -102,17 +102,16 @@ const REPLACING = ["DIRECTORIES", "CREATE", "TRUNCATE_EXISTING"];
 export const Json: LibraryModule = {
   hastened: "ToJson ToJsonArray ToJsonObject JsonSerialize JsonDeserialize ndJsonSerialize ndJsonDeserialize",
   operators: {
-    ToJson: converting(jsonOf),
-    ToJsonArray: converting((value) => jsonOf(value instanceof Mapping ? value : force(asSet(value)))),
-    ToJsonObject: converting((value) => {
-      const { keys, values } = asMapping(value);
-      return objectOf(keys ?? [...values.keys()], values);
+    ToJson: converting((writer, value, origin) => writer.text(value, origin)),
+    ToJsonArray: converting((writer, value, origin) =>
+      writer.text(value instanceof Mapping ? value : force(asSet(value)), origin),
+    ),
+    ToJsonObject: converting((writer, value, origin) => writer.object(asMapping(value), origin)),
+    JsonSerialize: writingJson(1, function (name: Result, value: Result, origin: Origin) {
+      return write(this, name, new JsonWriter(this, true).text(asMapping(value), origin), REPLACING);
     }),
-    JsonSerialize: writing(1, function (name, value) {
-      return write(this, name, jsonOf(asMapping(value)), REPLACING);
-    }),
-    ndJsonSerialize: writing(1, function (name, value) {
-      return write(this, name, jsonLines(value), REPLACING);
+    ndJsonSerialize: writingJson(1, function (name: Result, value: Result, origin: Origin) {
+      return write(this, name, jsonLines(this, value, origin), REPLACING);
     }),
     JsonDeserialize: having(["read"], function (name) {
       return read(this, name, false);

@@ -35,10 +35,32 @@ export interface DataFiles {
   jsonMistake(text: string): string | null;
 }
 
+/** What an expression reveals about TLC's representation of its value. TLC's JSON text depends on that representation. */
+export interface Origin {
+  /**
+   * - `tuple`, `function`: the two representations of a sequence
+   * - `file`: unchanged data of a JSON file
+   * - `computed`: any representation, but not data of a file
+   */
+  readonly form: "tuple" | "function" | "file" | "computed" | "unknown";
+  /** The fields of a record in their written order, unless TLC is known to sort them. */
+  readonly fields?: readonly Value[];
+  part(key: Value): Origin;
+}
+
+/** The representations that can occur anywhere in a spec. */
+export interface PossibleForms {
+  /** Whether the spec may read `{}` from a JSON file. */
+  mayHaveEmptyObject(): boolean;
+  /** Whether the spec may build a sequence as a function on 1..n. */
+  mayHaveFunctionSequence(): boolean;
+}
+
 /** The services that a native operator can use through `this`. */
 export interface Host {
   readonly names: Names;
   readonly files: DataFiles;
+  readonly forms: PossibleForms;
   readonly variables: readonly Variable[];
   readonly run: Run;
   /** The random seed. Null if the specification mentions no random operator. */
@@ -72,6 +94,8 @@ export interface Native {
   readonly inMessage?: Native["run"];
   /** The position of an argument that is only printed. */
   readonly messageAt?: number;
+  /** The position of an argument whose Origin `run` gets as an extra argument. */
+  readonly originAt?: number;
   /**
    * For a fold: the position of the accumulator among the parameters of the fold's operator. `run` then gets an extra
    * argument, which is true if the operator's syntax shows that the order does not matter.

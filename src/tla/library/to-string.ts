@@ -11,21 +11,27 @@ import { expectOrder } from "../values/open-order.ts";
 import { Interval } from "../values/sets.ts";
 import { brief, textOf } from "../values/text.ts";
 import { FiniteSet, Mapping, type Value } from "../values/value.ts";
-import type { Entry, Host } from "./native.ts";
+import type { Host, Native } from "./native.ts";
 
 /** TLC may print a set with more members than this as `SUBSET S`, without listing them. */
 const WRITTEN_MAX = 127;
 
-/** Declares an operator like ToString. `isOpen` says whether TLC's text for a value depends on how it was built. */
-export function texting(
+/**
+ * Declares an operator like ToString. `isOpen` says whether TLC's text for a value depends on how it was built.
+ * `convert` also gets the extra argument that the compiler may pass.
+ */
+export function texting<Extra>(
   name: string,
-  convert: (value: Result) => string,
+  convert: (value: Result, host: Host, isMessage: boolean, extra: Extra) => string,
   isOpen: (value: FiniteSet | Mapping) => boolean,
-): Entry {
-  function inMessage(this: Host, value: Result): Result {
+): Omit<Native, "name"> {
+  function converted(host: Host, value: Result, isMessage: boolean, extra: Extra): Result {
     // Printing a model value's name breaks symmetry. `readsOrder` ignores a list of one value, so pass it twice.
-    this.readsOrder([force(value), force(value)]);
-    return this.names.string(convert(value));
+    host.readsOrder([force(value), force(value)]);
+    return host.names.string(convert(value, host, isMessage, extra));
+  }
+  function inMessage(this: Host, value: Result, extra: Extra): Result {
+    return converted(this, value, true, extra);
   }
   const expectOneText = (names: Names, value: Value): void => {
     if (!(value instanceof FiniteSet || value instanceof Mapping)) return;
@@ -37,9 +43,9 @@ export function texting(
     for (const one of value instanceof Mapping ? [...(value.keys ?? []), ...value.values] : value.members)
       expectOneText(names, one);
   };
-  function run(this: Host, value: Result): Result {
+  function run(this: Host, value: Result, extra: Extra): Result {
     if (!isWrittenInterval(value)) expectOneText(this.names, force(value));
-    return inMessage.call(this, value);
+    return converted(this, value, false, extra);
   }
   return { arities: [0], inMessage, run };
 }
@@ -51,13 +57,21 @@ function isWrittenInterval(value: Result): value is Interval {
 export const ToString = texting(
   "ToString",
   (value) => (isWrittenInterval(value) ? `${value.low}..${value.high}` : textOf(force(value))),
-  (value) => {
-    if (value instanceof Mapping)
-      return value.values.length > 1 && (value.keys ?? []).some((key) => typeof key !== "number");
-    const all = value.members;
-    return all.length > WRITTEN_MAX || (typeof all[0] === "number" && all.at(-1) === all[0] + all.length - 1);
-  },
+  hasOpenText,
 );
+
+function hasOpenText(value: FiniteSet | Mapping): boolean {
+  if (value instanceof Mapping)
+    return value.values.length > 1 && (value.keys ?? []).some((key) => typeof key !== "number");
+  const all = value.members;
+  return all.length > WRITTEN_MAX || (typeof all[0] === "number" && all.at(-1) === all[0] + all.length - 1);
+}
+
+/** Whether TLC can print a value, or a value inside it, in several ways. */
+export function hasOpenPart(value: Value): boolean {
+  if (!(value instanceof FiniteSet || value instanceof Mapping)) return false;
+  return hasOpenText(value) || (value instanceof Mapping ? value.values : value.members).some(hasOpenPart);
+}
 
 /** Rewrites a term that is only printed, so that the ToString and ToJson calls in the message accept any value. */
 export function asMessage(written: Term): Term {

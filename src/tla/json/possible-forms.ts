@@ -1,0 +1,61 @@
+/**
+ * Decides which representations a value of unknown origin can have in TLC. The answers come from the spec's text and
+ * files, and not from earlier evaluations, so all threads agree.
+ */
+import { attempt } from "../errors.ts";
+import { moduleThatDefines } from "../library/index.ts";
+import type { PossibleForms } from "../library/native.ts";
+import { isFunctionTerm } from "../terms/forms.ts";
+import { isFixed } from "../terms/level.ts";
+import { refusalOf } from "../terms/supported.ts";
+import { isOperation, type Term, termsIn } from "../terms/term.ts";
+import { FiniteSet, Mapping, type Value } from "../values/value.ts";
+import { readsJson } from "./origin.ts";
+import { EMPTY_OBJECT } from "./text.ts";
+
+type Evaluate = (constant: Term) => Value | null;
+
+/** These modules and operators create sequences only as tuples. */
+const TUPLE_MODULES = new Set(["Naturals", "Integers", "Sequences", "FiniteSets", "Json"]);
+const TUPLE_OPERATORS = new Set(["Print", "PrintT", "Assert", "ToString", "Serialize"]);
+
+export function possibleForms(formulas: () => Term[], constant: (term: Term) => Value): PossibleForms {
+  const evaluate: Evaluate = (term) => (refusalOf(term) ? null : attempt(() => constant(term), null));
+  const anywhere = (test: (term: Term, evaluate: Evaluate) => boolean): (() => boolean) => {
+    let answer: boolean | undefined;
+    return () => {
+      if (answer !== undefined) return answer;
+      // A constant that the test evaluates may ask the same question.
+      answer = true;
+      answer = termsIn(...formulas()).some((term) => test(term, evaluate));
+      return answer;
+    };
+  };
+  return {
+    mayHaveEmptyObject: anywhere(mayReadEmptyObject),
+    mayHaveFunctionSequence: anywhere(mayBuildFunctionSequence),
+  };
+}
+
+function mayReadEmptyObject(term: Term, evaluate: Evaluate): boolean {
+  if (term.kind !== "call" || !readsJson(term.definition.body)) return false;
+  const content = term.args.every(isFixed) ? evaluate(term) : null;
+  return content === null || hasEmptyObject(content);
+}
+
+function hasEmptyObject(value: Value): boolean {
+  return value === EMPTY_OBJECT || (value instanceof Mapping && value.values.some(hasEmptyObject));
+}
+
+function mayBuildFunctionSequence(term: Term, evaluate: Evaluate): boolean {
+  if (term.kind === "native") {
+    const { name } = term.native;
+    return !TUPLE_OPERATORS.has(name) && !TUPLE_MODULES.has(moduleThatDefines(name) ?? "");
+  }
+  const mayBeIndexes = (set: Term | null): boolean => {
+    const keys = set !== null && isFixed(set) ? evaluate(set) : null;
+    return !(keys instanceof FiniteSet) || keys.members.every((key, at) => key === at + 1);
+  };
+  if (isFunctionTerm(term)) return term.bounds.some(({ set }) => mayBeIndexes(set));
+  return isOperation(term, "functions") && mayBeIndexes(term.args[0]);
+}

@@ -1,0 +1,77 @@
+/**
+ * Writes values as JSON, as TLC does. Equal values can have different texts in TLC: an empty object from a file stays
+ * `{}`, and ToJsonObject distinguishes a tuple from a function on 1..n. dscheck's states keep no such difference, so
+ * the text follows from the value's Origin. If the origin leaves it open, the text is refused, or gets a warning.
+ */
+import { BeyondLimits } from "../errors.ts";
+import type { Host, Origin } from "../library/native.ts";
+import { positionOf } from "../values/functions.ts";
+import { textOf } from "../values/text.ts";
+import { Atom, FiniteSet, isString, Mapping, type Value } from "../values/value.ts";
+import { UNKNOWN } from "./origin.ts";
+
+/** The value of `{}` in a file. It equals `<<>>`, and keeps its identity only until it is stored in a state or set. */
+export const EMPTY_OBJECT = new Mapping(null, []);
+
+const OPEN_EMPTY =
+  "the JSON text of <<>> may differ from TLC's, which is {} if the value was an empty object in a JSON file, and [] otherwise. Convert the file's data directly, or write s \\o <<>> for a sequence s";
+const OPEN_SEQUENCE =
+  "ToJsonObject of this sequence may differ from TLC's, which is an object for a tuple, but an array for a function on 1..n. Use ToJson(s) for the array, or ToJsonObject(s \\o <<>>) for the object";
+
+export class JsonWriter {
+  readonly #host: Host;
+  readonly #isOutput: boolean;
+
+  /** `isOutput` is set if the text is only printed or written to a file. */
+  constructor(host: Host, isOutput: boolean) {
+    this.#host = host;
+    this.#isOutput = isOutput;
+  }
+
+  /** Sets become arrays, and model values become strings. Keys other than strings use TLA+ notation. */
+  text(value: Value, origin: Origin): string {
+    if (value instanceof Atom) return quoted(value.text);
+    if (typeof value !== "object") return String(value);
+    if (value instanceof FiniteSet) {
+      const ofMembers = origin.form === "computed" ? origin : UNKNOWN;
+      return `[${value.members.map((member) => this.text(member, ofMembers))}]`;
+    }
+    if (value.values.length === 0) return this.#empty(value, origin);
+    if (value.keys === null) return `[${this.items(value.values, origin)}]`;
+    const fields = (origin.fields ?? value.keys).map((key) => {
+      const text = this.text(value.values[positionOf(value, key)], origin.part(key));
+      return `${quoted(isString(key) ? key.text : textOf(key))}:${text}`;
+    });
+    return `{${fields}}`;
+  }
+
+  /** `origin` is that of the whole sequence. */
+  items(items: readonly Value[], origin: Origin): string[] {
+    return items.map((item, at) => this.text(item, origin.part(at + 1)));
+  }
+
+  /** Implements ToJsonObject, which numbers the items of a tuple from 0. */
+  object(value: Mapping, origin: Origin): string {
+    if (value.keys !== null || origin.form === "function") return this.text(value, origin);
+    const isTuple = origin.form === "tuple" || origin.form === "file";
+    if (!isTuple && this.#host.forms.mayHaveFunctionSequence()) this.#noteOpen(OPEN_SEQUENCE);
+    return `{${this.items(value.values, origin).map((text, at) => `"${at}":${text}`)}}`;
+  }
+
+  #empty(value: Mapping, { form }: Origin): string {
+    if (form !== "file" && form !== "unknown") return "[]";
+    const isObject = value === EMPTY_OBJECT;
+    if (form === "unknown" && (isObject || this.#host.forms.mayHaveEmptyObject())) this.#noteOpen(OPEN_EMPTY);
+    return isObject ? "{}" : "[]";
+  }
+
+  #noteOpen(message: string): void {
+    if (!this.#isOutput) throw new BeyondLimits(message);
+    this.#host.files.warn(`In printed or written output, ${message}`);
+  }
+}
+
+/** TLC also escapes Unicode's line and paragraph separators. */
+function quoted(text: string): string {
+  return JSON.stringify(text).replaceAll("\u2028", "\\u2028").replaceAll("\u2029", "\\u2029");
+}

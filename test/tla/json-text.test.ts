@@ -1,0 +1,81 @@
+/** JSON texts that depend on how TLC represents a value. The expected texts are TLC's. */
+import { expect, test } from "vitest";
+import type { DataFiles } from "../../src/tla/library/native.ts";
+import { Program } from "../../src/tla/program.ts";
+import { LIVE } from "../../src/tla/run/run.ts";
+import { isString, tupleOf } from "../../src/tla/values/value.ts";
+
+const { raw } = String;
+const FILES: Record<string, string> = {
+  object: '{"v":{}}',
+  array: '{"v":[]}',
+  mixed: raw`[{},[],"\u2028<"]`,
+};
+
+/** Evaluates an expression for `x = <<>>`. Returns its warnings, then its written text or string value. */
+function outputOf(expression: string, next = "x"): string[] {
+  const output: string[] = [];
+  const files: DataFiles = {
+    id: "",
+    read: (file) => ({ bytes: Buffer.from(FILES[file]!), text: FILES[file]!, values: new Map() }),
+    write(_, text) {
+      output.push(text);
+      return null;
+    },
+    warn: (message) => output.push(message),
+    jsonMistake: () => null,
+  };
+  const text = raw`---- MODULE M ----
+EXTENDS Naturals, Sequences, TLC, Json
+VARIABLE x
+Order == <<"a", "b">>
+E == JsonDeserialize("object")
+F == [i \in 1..2 |-> i]
+R == [b |-> 1, a |-> 2]
+Init == x = <<>>
+Next == x' = ${next}
+====`;
+  const config = { file: "M.cfg", text: "INIT Init NEXT Next" };
+  const program = new Program({ modules: [{ file: "M.tla", text }], config, files });
+  const evaluate = program.evaluator(program.expression({ file: "e", text: expression }));
+  const value = program.run.during(LIVE, () => evaluate([tupleOf([])], null));
+  return isString(value) ? [...output, value.text] : output;
+}
+
+test.each([
+  ["ToJson(E)", '{"v":{}}'],
+  [raw`ToJson(<<E.v, <<>>, [i \in {} |-> 1], E.v @@ E.v, E.v \o <<>>>>)`, "[{},[],[],[],[]]"],
+  [raw`ToJson([i \in 1..2 |-> E])`, '[{"v":{}},{"v":{}}]'],
+  ['ToJsonObject(JsonDeserialize("mixed"))', raw`{"0":{},"1":[],"2":"\u2028<"}`],
+  ["ToJsonObject(F)", "[1,2]"],
+  ["ToJsonObject([F EXCEPT ![1] = 3])", "[3,2]"],
+  ["ToJsonObject([<<1>> EXCEPT ![1] = 3])", '{"0":3}'],
+  ["ToJsonObject(1 :> 2)", "[2]"],
+  ["ToJsonObject(Tail(F))", '{"0":2}'],
+  [raw`ToJsonObject(x \o <<>>)`, "{}"],
+  ['JsonSerialize("out", E)', '{"v":{}}'],
+  ['ndJsonSerialize("out", <<R, [b |-> 1, a |-> 2]>>)', '{"a":2,"b":1}\n{"b":1,"a":2}\n'],
+])("%s is %j", (expression, text) => {
+  expect(outputOf(expression, "<<E, F>>")).toEqual([text]);
+});
+
+test.each([
+  ["ToJson(x)", 'JsonDeserialize("array").v', "[]"],
+  ["ToJsonObject(x)", raw`Append(x, [k \in {"a"} |-> 1 + 1])`, "{}"],
+])("%s has one text if x' = %s", (expression, next, text) => {
+  expect(outputOf(expression, next)).toEqual([text]);
+});
+
+test.each([
+  ["ToJson(x)", "E.v"],
+  ["ToJson(x)", "JsonDeserialize(ToString(x))"],
+  ["ToJsonObject(x)", "F"],
+  ["ToJsonObject(x)", "x @@ x"],
+])("%s is refused if x' = %s, but printed with a warning", (expression, next) => {
+  expect(() => outputOf(expression, next)).toThrow("may differ from TLC's");
+  expect(outputOf(`PrintT(${expression})`, next)).toEqual([expect.stringContaining("may differ from TLC's")]);
+});
+
+test("a key that TLC can print in two ways is refused", () => {
+  expect(() => outputOf("ToJson((1..2) :> 0)")).toThrow("in several ways");
+});
