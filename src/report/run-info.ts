@@ -1,6 +1,6 @@
 /** The plain data that reports need about a run, in addition to the SearchResult. */
 import type { AppliedFault, PropertyResult, Remark, SearchResult } from "../search/result.ts";
-import type { Place } from "../walk/trace.ts";
+import type { Place, Subformula } from "../walk/trace.ts";
 import { listed } from "./layout.ts";
 import type { Notation } from "./notation.ts";
 import type { TypeCheck } from "./type-check.ts";
@@ -9,6 +9,8 @@ import type { TypeCheck } from "./type-check.ts";
 export interface Declared {
   /** Set only for a TLA+ spec. */
   readonly notation?: Notation;
+  /** The initial predicate of a TLA+ spec. */
+  readonly initial?: Subformula;
   readonly idSets: readonly {
     readonly name: string;
     readonly ordered: boolean;

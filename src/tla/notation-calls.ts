@@ -84,7 +84,7 @@ function callOf(
 }
 
 /** Returns where a term begins. For an infix operation, `place` is the operator and not the start. */
-function startOf(term: Term): Place {
+export function startOf(term: Term): Place {
   const [first] = childrenOf(term);
   const { file, line, column } = term.place;
   const inner = first && startOf(first);

@@ -7,6 +7,7 @@ import { SEED } from "../spec/model/front-end.ts";
 import type { Model } from "../spec/model/model.ts";
 import type { ParameterValue } from "../spec/parameters.ts";
 import { BeyondLimits, FalseAssumption, isStackOverflow, TlaError, UndefinedName } from "./errors.ts";
+import { subformulasOf } from "./explain/subformulas.ts";
 import { mistakesIn } from "./mistakes.ts";
 import { TlaModel } from "./model/tla-model.ts";
 import { declareNotation } from "./notation.ts";
@@ -104,6 +105,7 @@ function declare(model: Model, program: Program, { modules, config }: TlaSources
     unused: [...mistakesIn(program, modules), ...trivial, ...unusedIn(program, config)],
     slips: tla.slips,
     encoding: tla.encoding,
+    subformulas: subformulasOf(tla),
     run: declareRun(tla),
   };
 }

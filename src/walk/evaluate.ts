@@ -11,10 +11,14 @@ import { type SeenStep, withStep } from "../spec/model/sees.ts";
 import { HIDDEN } from "../spec/values/value.ts";
 import { attemptedStep, boundText, callText } from "./step-text.ts";
 import { type Parts, readerOf, type Stepper } from "./stepper.ts";
+import { falseConjunctIn } from "./subformulas.ts";
 import type { ReadValue, Violation, ViolationKind } from "./trace.ts";
 
 export interface Failure
-  extends Pick<Violation, "instance" | "question" | "message" | "reads" | "location" | "failedStep"> {
+  extends Pick<
+    Violation,
+    "instance" | "question" | "message" | "reads" | "location" | "failedStep" | "falseConjunct"
+  > {
   readonly step: number;
   readonly kind: Exclude<ViolationKind, "scenario">;
   /** The name of the property, the name of the action that threw, or "deadlock". */
@@ -81,6 +85,7 @@ export function failedProperties(stepper: Stepper, path: Path): Failure[] {
         name,
         ...(question.kind === "constraint" || question.kind === "premise" ? { question: question.kind } : {}),
         instance: boundText(bound, question.of),
+        ...(kind === "invariant" && answer === false && falseConjunctIn(stepper, name, path.states.at(-1)!)),
         message: answer instanceof Error ? answer.message : "",
         reads: readValues(stepper, path.states, reads, kind === "step" ? "step" : "state"),
         location: (answer instanceof Error ? callSite(answer) : null) ?? location,

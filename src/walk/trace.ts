@@ -11,6 +11,12 @@ export interface Place {
   readonly column: number;
 }
 
+/** A part of a TLA+ formula. */
+export interface Subformula {
+  readonly text: string;
+  readonly location: Place;
+}
+
 export type Itf = null | boolean | number | string | readonly Itf[] | { readonly [field: string]: Itf };
 
 /** The value of each variable. A variable with owners is a `#map` from the owner (or a `#tup` of owners) to a value. */
@@ -46,6 +52,8 @@ export interface TraceStep {
   readonly actionName: string | null;
   /** Where the action is declared. */
   readonly location: Place | null;
+  /** In TLA+: the alternative that the step took inside its action, such as `A` in `(A \/ B) /\ C`. */
+  readonly innerAction?: Subformula;
   readonly arguments: Readonly<Record<string, Itf>>;
   readonly fault: boolean;
   /** Absent if the step is not a fault. */
@@ -225,6 +233,8 @@ export interface Violation {
   readonly failedStep?: AttemptedStep;
   /** The line that threw, or else the declaration of the property or action. */
   readonly location: Place | null;
+  /** In TLA+: the first false conjunct of the invariant. */
+  readonly falseConjunct?: Subformula;
   /** Set if the violated TLA+ formula constrains only initial states. `kind` is then `invariant`. */
   readonly isInitial?: true;
   /** Set by the ordered search if TLC would report this temporal formula's violation with an invariant's exit code. */

@@ -7,7 +7,7 @@ import { readPrinted } from "../../guard/printed.ts";
 import type { Declared } from "../../report/run-info.ts";
 import { RuleError } from "../../spec/errors.ts";
 import type { SourceLocation } from "../../spec/model/definitions.ts";
-import type { Place, TraceStep } from "../../walk/trace.ts";
+import type { Place, Subformula, TraceStep } from "../../walk/trace.ts";
 import { displayPath } from "../paths.ts";
 
 export interface Locator {
@@ -63,6 +63,11 @@ export function sourcePlace(
   return { ...at, file: displayPath(at.file) };
 }
 
+/** Formats the path for display. A location in TLA+ never refers to the bundle. */
+export function subformulaInSource({ text, location }: Subformula): Subformula {
+  return { text, location: { ...location, file: displayPath(location.file) } };
+}
+
 /** Maps the locations of all declared actions and properties from the bundle to the source files. */
 export function declaredInSource(declared: Declared, bundle: Pick<Locator, "locate">): Declared {
   const inSource = <T extends Declared["actions" | "properties"][number]>(one: T): T => ({
@@ -71,6 +76,7 @@ export function declaredInSource(declared: Declared, bundle: Pick<Locator, "loca
   });
   return {
     ...declared,
+    ...(declared.initial && { initial: subformulaInSource(declared.initial) }),
     actions: declared.actions.map(inSource),
     properties: declared.properties.map(inSource),
   };
@@ -81,6 +87,7 @@ export function stepsInSource(steps: readonly TraceStep[], bundle: Pick<Locator,
   return steps.map((step) => ({
     ...step,
     location: sourcePlace(step.location, bundle),
+    ...(step.innerAction && { innerAction: subformulaInSource(step.innerAction) }),
     ...(step.given && { given: stepsInSource(step.given, bundle) }),
   }));
 }

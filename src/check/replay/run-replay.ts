@@ -31,7 +31,7 @@ import { EXIT, UserError, wrongOption } from "../errors.ts";
 import { exitCodeOfError } from "../exit-code.ts";
 import { placeInSpec } from "../load/bundle.ts";
 import { type LoadedFile, loadSpec } from "../load/load-spec.ts";
-import { declaredInSource, sourcePlace, stepsInSource } from "../load/source-map.ts";
+import { declaredInSource, sourcePlace, stepsInSource, subformulaInSource } from "../load/source-map.ts";
 import { specPath } from "../load/spec-path.ts";
 import { restoredFiles, type TlaFiles } from "../load/tla-files.ts";
 import { optionWords, parameterWords } from "../options/option-table.ts";
@@ -252,7 +252,12 @@ function assembled(
   const ending: Violation =
     failed === undefined
       ? { ...scenarioOf(trace), property: goal ?? "", location: sourcePlace(goalAt, loaded.bundle) }
-      : { ...failed, trace, ...(found?.failedStep && { failedStep: found.failedStep }) };
+      : {
+          ...failed,
+          trace,
+          ...(found?.failedStep && { failedStep: found.failedStep }),
+          ...(found?.falseConjunct && { falseConjunct: subformulaInSource(found.falseConjunct) }),
+        };
   const result = resultOf(ending);
   return {
     report: {

@@ -24,7 +24,7 @@ import { type Bundle, bundleData } from "../load/bundle.ts";
 import { bundleSpec } from "../load/bundle-spec.ts";
 import { type VariablesRead, variablesRead } from "../load/content-hash.ts";
 import { fileWarnings } from "../load/data-files.ts";
-import { declaredInSource, sourcePlace, stepsInSource } from "../load/source-map.ts";
+import { declaredInSource, sourcePlace, stepsInSource, subformulaInSource } from "../load/source-map.ts";
 import { neverLoaded, strayError } from "../load/stray-error.ts";
 import { isTla } from "../load/tla-files.ts";
 import { commandFor } from "../options/check-words.ts";
@@ -221,6 +221,7 @@ function withSourcePlaces(
     ...violation,
     location: sourcePlace(violation.location, bundled) ?? declared.get(violation.property) ?? null,
     message: bundled.rewrite(violation.message),
+    ...(violation.falseConjunct && { falseConjunct: subformulaInSource(violation.falseConjunct) }),
     trace: stepsInSource(violation.trace, bundled),
   });
   const { failure, symmetryOff } = result;

@@ -180,6 +180,7 @@ export function declaredBy(model: Model): Declared {
     })),
     ...(frontEnd && {
       notation: { modelValues: frontEnd.modelValues },
+      ...(frontEnd.subformulas.initial && { initial: frontEnd.subformulas.initial }),
       idSets: frontEnd.idSets,
       variables: frontEnd.variables.map(({ name, owners }) => ({
         name,

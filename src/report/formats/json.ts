@@ -32,7 +32,7 @@ export type ReportedChange =
 
 /** A step of a trace. Step 0, the initial state, lacks the fields that describe an action. */
 export interface ReportedStep
-  extends Pick<TraceStep, "step" | "action" | "alias">,
+  extends Pick<TraceStep, "step" | "action" | "alias" | "innerAction">,
     Partial<
       Pick<TraceStep, "arguments" | "fault" | "relevant" | "operations" | (typeof MESSAGE_WORDS)[number]>
     > {
@@ -48,7 +48,7 @@ export interface ReportedStep
 /** The fields that describe a failure, in the reports of both checks and replays. */
 export type FailureFields = "property" | "question" | "instance" | "message" | "location" | "reads";
 
-export interface ReportedViolation extends Pick<Violation, "kind" | FailureFields> {
+export interface ReportedViolation extends Pick<Violation, "kind" | "falseConjunct" | FailureFields> {
   /** A one-line headline: the property, the number of steps, and the location. */
   readonly title: string;
   /** The spec's description of the property; may be empty. */
@@ -215,6 +215,7 @@ function reportedViolation(violation: Violation, run: RunInfo, fullStates: boole
     instance,
     message,
     location,
+    ...(violation.falseConjunct && { falseConjunct: violation.falseConjunct }),
     title: headline(violation),
     meaning: run.meanings[property] ?? "",
     story: storyOf(violation, run),
@@ -243,6 +244,7 @@ export function reportedStep(
   return {
     step: step.step,
     action: step.action,
+    ...(step.innerAction && { innerAction: step.innerAction }),
     arguments: step.arguments,
     fault: step.fault,
     ...(step.faultKind === undefined ? {} : { faultKind: step.faultKind }),

@@ -93,6 +93,12 @@ function linesOf(violation: Violation, run: TracedModel, options: TextOptions, o
   if (violation.kind !== "deadlock" && meaning !== undefined && meaning !== "")
     lines.push(...hangProse("  ", meaning, width));
   if (violation.message !== "") lines.push(...hangProse("  ", violation.message, width));
+  if (violation.falseConjunct !== undefined) {
+    const { text, location } = violation.falseConjunct;
+    lines.push(
+      ...hang("  ", `False conjunct: ${text} (${location.file}:${location.line}:${location.column})`, width),
+    );
+  }
   if (violation.trace.length === 0) return lines;
   lines.push("");
   if (run.startAfter !== undefined) {
@@ -249,11 +255,13 @@ function legend(
 /** Returns the marks, number and action of a step. */
 function headLines(step: TraceStep, isFirst: boolean, width: number): string[] {
   const mark = `${step.relevant && !isFirst ? "*" : " "}${step.fault ? "!" : " "}`;
-  const at = notation() === undefined ? null : step.location;
+  const { innerAction } = step;
+  const inner = innerAction === undefined ? "" : ` > ${innerAction.text}`;
+  const at = notation() === undefined ? null : (innerAction?.location ?? step.location);
   const place = at === null ? "" : `  (${at.file}:${at.line}:${at.column})`;
   return hang(
     `${mark} ${String(step.step).padStart(4)}  `,
-    cutShort(step.action ?? "initial state") + place,
+    cutShort(step.action ?? "initial state") + inner + place,
     width,
   );
 }

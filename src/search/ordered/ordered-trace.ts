@@ -37,7 +37,7 @@ function retraced(
   stepper: Stepper,
   steps: readonly TraceStep[],
   property: string,
-): Pick<Violation, "trace" | "reads"> {
+): Pick<Violation, "trace" | "reads" | "falseConjunct"> {
   const states: Parts[] = [];
   const trace = steps.map((step, at) => {
     const wanted = JSON.stringify(step.state);
@@ -54,9 +54,9 @@ function retraced(
     return { ...step, ...traceStep(stepper, at, made, parts) };
   });
   const actions = steps.slice(1).map(({ actionName }) => actionName!);
-  const reads =
+  const { reads = [], falseConjunct } =
     supposing(() => failedProperties(stepper, { states, actions, label: null }))?.find(
       ({ name }) => name === property,
-    )?.reads ?? [];
-  return { trace: withRelevance(trace, reads), reads };
+    ) ?? {};
+  return { trace: withRelevance(trace, reads), reads, ...(falseConjunct && { falseConjunct }) };
 }

@@ -28,6 +28,7 @@ import { type ReadBy, readValues } from "../../walk/evaluate.ts";
 import { givenBefore } from "../../walk/given-steps.ts";
 import { attemptedStep, boundText, callText } from "../../walk/step-text.ts";
 import { type Parts, Stepper, type Successor } from "../../walk/stepper.ts";
+import { falseConjunctIn } from "../../walk/subformulas.ts";
 import type { TraceStep, Violation } from "../../walk/trace.ts";
 import { traceStep, withRelevance } from "../../walk/trace-step.ts";
 import { withAllMessages } from "./all-messages.ts";
@@ -316,6 +317,7 @@ function describe(finding: Finding, context: TraceContext, { start, steps }: Pat
     message:
       error?.message ??
       (explain ? stepper.look(before, (s) => stepper.look(after, (t) => explain(s, t))) : ""),
+    ...(finding.kind === "invariant" && falseConjunctIn(stepper, finding.name, after)),
     trace: withRelevance(trace, reads),
     reads,
     ...(failure !== null &&

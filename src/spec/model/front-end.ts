@@ -50,6 +50,28 @@ export interface FrontEnd {
   readonly slips: Slips;
   readonly run: OfRun;
   readonly encoding: Encoding;
+  readonly subformulas: Subformulas;
+}
+
+/** A part of a formula, as a report names it. */
+export interface Subformula {
+  readonly text: string;
+  readonly location: SourceLocation;
+}
+
+/** Finds the parts of formulas that a report names. A state is given as its parts, by slot. */
+export interface Subformulas {
+  /** The initial predicate; null if the spec has only ASSUMEs. */
+  readonly initial: Subformula | null;
+  /** Returns the named alternative that a step took inside its action, or null. */
+  innerAction(
+    action: string,
+    bound: Readonly<Record<string, unknown>>,
+    before: readonly unknown[],
+    after: readonly unknown[],
+  ): Subformula | null;
+  /** Returns a false conjunct of an invariant that is false in `state`, or null. */
+  falseConjunct(invariant: string, state: readonly unknown[]): Subformula | null;
 }
 
 /**

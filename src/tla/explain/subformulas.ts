@@ -1,0 +1,37 @@
+/** Names the parts of a spec's formulas for reports. */
+import type { Subformula, Subformulas } from "../../spec/model/front-end.ts";
+import { Frame } from "../compile/frame.ts";
+import type { TlaModel } from "../model/tla-model.ts";
+import { isOperation, type Term } from "../terms/term.ts";
+import { falseConjunctOf } from "./false-conjunct.ts";
+import { innerActionOf } from "./inner-action.ts";
+import { isRepeatable, Probe } from "./probe.ts";
+
+export function subformulasOf(tla: TlaModel): Subformulas {
+  const { program } = tla;
+  const frameOf = (parts: readonly unknown[]): Frame => Frame.of(tla.join((slot) => parts[slot]));
+  return {
+    initial: program.init && initialOf(program.init),
+    innerAction(name, bound, before, after) {
+      const action = tla.actions.find((one) => one.name === name);
+      if (action === undefined || !isRepeatable(action.term)) return null;
+      const step = frameOf(before);
+      step.next = frameOf(after);
+      const row = action.parameters.map((parameter) => tla.fromStored(bound[parameter]));
+      return innerActionOf(action, new Probe(program, step).with(action.locals, row));
+    },
+    falseConjunct(name, state) {
+      const invariant = program.invariants.find((one) => one.name === name);
+      if (invariant === undefined || !isRepeatable(invariant.term)) return null;
+      return falseConjunctOf(invariant.term, name, new Probe(program, frameOf(state)));
+    },
+  };
+}
+
+/** Names the initial predicate after its first conjunct. As in TLC, a formula without a name is called `Action`. */
+function initialOf(init: Term): Subformula {
+  const first = isOperation(init, "and") ? init.args[0] : init;
+  return first.kind === "call"
+    ? { text: first.definition.name, location: first.definition.place }
+    : { text: "Action", location: first.place };
+}
