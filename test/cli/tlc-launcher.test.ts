@@ -28,7 +28,7 @@ describe.skipIf(process.platform === "win32")("the launcher", () => {
     chmodSync(scratch.write("real java/java", '#!/bin/sh\necho "$JAVA_HOME$*"\nexit 7\n'), 0o755);
     scratch.write(
       "my specs/M.tla",
-      '---- MODULE M ----\nEXTENDS TLC\nASSUME PrintT("hello")\nVARIABLE x\nInit == x = 0\nNext == x = 0 /\\ x\' = 1\n====\n',
+      '---- MODULE M ----\nEXTENDS TLC\nASSUME PrintT("hello")\nVARIABLE x\nInit == x = 0\nNext == x = 0 /\\ x\' = 1\nI == x = 0\n====\n',
     );
     scratch.write("my specs/M.cfg", "INIT Init NEXT Next");
   });
@@ -39,6 +39,14 @@ describe.skipIf(process.platform === "win32")("the launcher", () => {
   ])("runs dscheck for %s, with all output on standard output", (line, status) => {
     const stdout = expect.stringMatching(/^"hello"$.*^Verdict/ms);
     expect(java(`${line} 'my specs/M'`)).toMatchObject({ status, stdout, stderr: "" });
+  });
+
+  test("prints a violation once, so that a script can cut out its trace", () => {
+    scratch.write("I.cfg", "INIT Init NEXT Next INVARIANT I");
+    const { stdout } = java("tlc2.TLC -config I 'my specs/M' | grep -A 2 'Invariant .* is violated'");
+    expect(stdout).toBe(
+      "Error: Invariant I is violated.\nError: The behavior up to this point is:\nState 1: <Initial predicate>\n",
+    );
   });
 
   test.each([

@@ -91,8 +91,9 @@ test("the command of VS Code gets modules, steps, coverage and an end", () => {
   const flags = "-tool -modelcheck -fp 7 -dumptrace tlc t.tlc -workers 1 -coverage 1 -difftrace";
   const { stdout } = tlc("P == x = 0", "INVARIANT P", ...flags.split(" "));
   expect(codesIn(stdout).replaceAll(" 2200", "")).toBe(
-    "2187 2220 2219 2185 2189 2190 2110 2121 2217 2217 2201 2772 2202 2199 2194 2186",
+    "2187 2220 2219 2185 2189 2190 2110 2121 2217 2217 2201 2773 2772 2202 2199 2194 2186",
   );
+  expect(stdout).toContain("\n<Init line 5, col 1 to line 5, col 1 of module M>: 1:1\n");
   expect(stdout).toContain(`\nParsing file ${scratch.directory}`);
   expect(stdout).toContain(`\n2: <${FLIP}>\n/\\ x = 1\n\n`);
   expect(stdout).toContain(`\n<${FLIP.replace("(1)", "")}>: 1:1\n`);

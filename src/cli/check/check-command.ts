@@ -16,6 +16,8 @@ import { reportTargets, type Target, writeReports } from "./report-files.ts";
 
 /** Supplies text that goes to standard output ahead of the report. */
 export interface RunningLog {
+  /** Set if the log has the counterexamples and the coverage, so that the report needs only its summary. */
+  readonly replacesDetails: boolean;
   /** Returns "" if there is nothing to print. */
   progress(now: Progress): string;
   beforeReport(checked: FinishedRun): string;
@@ -91,7 +93,8 @@ export async function runAndReport(
   const input = { ...checked, coverage: given.flags.has("coverage"), verbose: given.flags.has("verbose") };
   const printed = await writeReports(targets, input);
   const { textOfRun } = await import("../../report/formats/kinds.ts");
-  const style = { paint: paint(), width: width(), quiet, recipes: documentPath("RECIPES.md") };
+  const isSummary = quiet || log?.replacesDetails === true;
+  const style = { paint: paint(), width: width(), quiet: isSummary, recipes: documentPath("RECIPES.md") };
   if (log !== undefined) await print(log.beforeReport(checked));
   await print((json ? jsonText(checked.report) : await textOfRun(input, style)) + printed);
   return checked;

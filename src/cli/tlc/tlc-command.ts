@@ -62,6 +62,7 @@ function styleOf(line: readonly string[]): OutputStyle {
   const variables = words.has("-difftrace") ? "changed" : "all";
   return {
     isTool,
+    isLaunched: process.env.DSCHECK_LAUNCHER === "java",
     isSimulation: words.has("-simulate"),
     hasCoverage: words.has("-coverage"),
     variables: words.has("--quiet") && !isTool ? "none" : variables,

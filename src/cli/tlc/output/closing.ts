@@ -2,7 +2,7 @@
 import { EXIT } from "../../../check/errors.ts";
 import type { FinishedRun } from "../../../check/run/in-this-process.ts";
 import { inNotation } from "../../../report/notation.ts";
-import { isComplete } from "../../../report/run-info.ts";
+import { type Declared, isComplete } from "../../../report/run-info.ts";
 import type { SearchResult } from "../../../search/result.ts";
 import { failureMessages, ownWording, violationHeadings, violationMessages } from "./errors.ts";
 import { CODE, error, info, type Message, type OutputStyle, timestamp } from "./message.ts";
@@ -23,8 +23,8 @@ function outcomeMessages({ run, result }: FinishedRun, exitCode: number, style: 
   const errors = [
     ...inNotation(run, () => result.violations.flatMap((one) => violationMessages(one, run, style))),
     ...(result.untraced ?? []).flatMap((one) => violationHeadings(one, style)),
-    // An editor would show a repeated error as two errors.
-    ...(style.isTool ? [] : result.violations.flatMap((one) => ownWording(one, run))),
+    // An editor or a script for TLC would take a repeated error for two errors.
+    ...(style.isTool || style.isLaunched ? [] : result.violations.flatMap((one) => ownWording(one, run))),
     ...failureMessages(result),
   ];
   if (errors.length > 0) return errors;
@@ -51,9 +51,18 @@ function coverageMessages({ run, result }: FinishedRun): Message[] {
       CODE.coverageStart,
       `The coverage statistics at ${timestamp()} (states that enable the action:steps)`,
     ),
+    ...initialCoverage(run.declared, result),
     ...actions,
     info(CODE.coverageEnd, "End of statistics."),
   ];
+}
+
+/** As in TLC, both numbers count the generated initial states, including duplicates. */
+function initialCoverage({ initial }: Declared, { states, coverage }: SearchResult): Message[] {
+  if (initial === undefined) return [];
+  const stepCount = Object.values(coverage.actions).reduce((sum, { generated }) => sum + generated, 0);
+  const count = states.generated - stepCount;
+  return [info(CODE.initialCoverage, `${actionLabel(initial.text, initial.location)}: ${count}:${count}`)];
 }
 
 function countMessages({ states, sampled, stopped, failure }: SearchResult): Message[] {

@@ -40,6 +40,7 @@ export const CODE = {
   parserStart: 2220,
   lasso: 2264,
   actionCoverage: 2772,
+  initialCoverage: 2773,
   parsingFailed: 3002,
 } as const;
 
@@ -59,6 +60,8 @@ export interface Message {
 export interface OutputStyle {
   /** `-tool`: each message stands between two markers with its code. */
   readonly isTool: boolean;
+  /** Set for scripts that expect TLC. They count or cut out violations, so each one is printed in TLC's form only. */
+  readonly isLaunched?: boolean;
   readonly isSimulation: boolean;
   readonly hasCoverage: boolean;
   /** Which variables each state of a trace shows. With "none", there is no trace. */

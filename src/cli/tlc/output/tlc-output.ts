@@ -37,6 +37,10 @@ export class TlcOutput implements RunningLog {
     this.#modules = modules;
   }
 
+  get replacesDetails(): boolean {
+    return this.#style.isLaunched === true;
+  }
+
   progress(now: Progress): string {
     const messages = [...this.#start(), ...this.#initialStates(now.levels)];
     const isDeciding = now.isDeciding === true;
