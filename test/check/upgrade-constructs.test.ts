@@ -13,11 +13,12 @@ import { ROOT } from "../cli/binary.ts";
 
 interface Stored extends Partial<Evidence["search"]["model"]> {
   readonly words?: readonly string[];
+  readonly tla?: string;
   /** The depth of the first check's violation, plus 1. */
   readonly found?: number;
 }
 
-function subjects(code: string, { words = [], found = 0, ...given }: Stored = {}): string[] {
+function subjects(code: string, { words = [], found = 0, tla, ...given }: Stored = {}): string[] {
   const model = {
     sets: [],
     variables: [],
@@ -32,7 +33,7 @@ function subjects(code: string, { words = [], found = 0, ...given }: Stored = {}
   return correctionsSince(13, {
     search: { model, tables },
     words,
-    tla: null,
+    tla: tla ?? null,
     module: new ParsedModule(code, []),
   });
 }
@@ -52,6 +53,8 @@ test.each<[subject: string, code: string, stored: Stored]>([
   ["own faults", 'const options = { fault: "amnesia" };', CRASHES],
   ["own faults", 's.asFault("restart");', CRASHES],
   ["Raft modules", RAFT + REBOOT, { limits: ["restart"] }],
+  ["ToJson", "", { tla: "ToJsonObject(x)" }],
+  ["ToJson", "", { tla: "ToJson(JsonDeserialize(f))" }],
   ["one-way", "", { words: ["--faults", "loss=1,oneWayPartition=2"] }],
   ["clients", "", { ...MONITOR, actions: ["LosePower"] }],
   ["arrange", "m.initial((s, order) => s); m.startAfter(steps);", {}],

@@ -14,6 +14,7 @@ export const OF_ENGINE_14: readonly Correction[] = [
   { subject: "sort() of ordered ids", affects: sortsIdsByName },
   { subject: "networks and m.linearizable in a refinement", affects: refinesNetworkOrOperations },
   { subject: "the data that a driver receives", affects: ({ module }) => calls(module, /^implementation$/) },
+  { subject: "the text of ToJson", affects: convertsToOtherJson },
   { subject: "false violations", affects: mayHaveFalseViolation },
 ];
 
@@ -48,6 +49,11 @@ function hasOwnRestartInRaft(evidence: Evidence): boolean {
 /** A budget in the spec's code is not seen here. Such a search restarts when it loads, because its model has a new action. */
 function hasOverlappingCuts({ words }: Evidence): boolean {
   return words.some((word) => Number(/\boneWayPartition=(\d+)/.exec(word)?.[1]) > 1);
+}
+
+/** The text has changed for ToJsonObject, and for the data of a JSON file. */
+function convertsToOtherJson({ tla }: Evidence): boolean {
+  return tla !== null && (/ToJsonObject/.test(tla) || (/ToJson/.test(tla) && /JsonDeserialize/.test(tla)));
 }
 
 function restartsClients(evidence: Evidence): boolean {
