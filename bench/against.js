@@ -26,7 +26,9 @@ import { describeRevision, withRevision } from "./revision.js";
 export async function compareWith(repository, revision, options, signal) {
   const { runs } = options;
   const contests = CASES.filter(({ name }) => name.startsWith(options.only))
-    .flatMap((one) => contestsOf(one, options))
+    .flatMap((one) =>
+      contestsOf(one, options).map((contest) => ({ ...contest, exitCode: one.exitCode ?? 0 })),
+    )
     .map((contest) => ({ ...contest, pairs: /** @type {Pair[]} */ ([]) }));
   if (contests.length === 0)
     throw new BenchError(`nothing to run; the cases are ${CASES.map(({ name }) => `"${name}"`).join(", ")}`);
@@ -35,9 +37,9 @@ export async function compareWith(repository, revision, options, signal) {
     const start = performance.now();
     try {
       for (let run = 1; run <= runs; run++) {
-        for (const { label, commands, pairs } of contests) {
-          const before = await runOnce("old", tree, commands.old, signal);
-          const now = await runOnce("new", repository, commands.new, signal);
+        for (const { label, commands, exitCode, pairs } of contests) {
+          const before = await runOnce("old", tree, commands.old, { exitCode, signal });
+          const now = await runOnce("new", repository, commands.new, { exitCode, signal });
           pairs.push({ old: before, new: now });
           console.error(`${label}: ${before.wallSeconds.toFixed(1)} s, ${now.wallSeconds.toFixed(1)} s`);
         }
@@ -55,12 +57,12 @@ export async function compareWith(repository, revision, options, signal) {
  * @param {Side} side
  * @param {string} tree
  * @param {readonly string[]} words
- * @param {AbortSignal} signal
+ * @param {{ exitCode: number, signal: AbortSignal }} options
  */
-async function runOnce(side, tree, words, signal) {
+async function runOnce(side, tree, words, { exitCode, signal }) {
   const command = ["bin/dscheck.js", ...words, "--format", "json"];
   const run = await measuredRun([process.execPath, ...command], { cwd: tree, signal });
-  if (run.code !== 0)
+  if (run.code !== exitCode)
     throw new BenchError(
       `the ${side} tree ended with code ${run.code}: ${command.join(" ")}; --${side}="WORDS" adds words for it alone`,
     );

@@ -5,6 +5,7 @@
  * Each tree runs its own specs, and defaults may differ between them: a case names every parameter that decides how
  * much there is to do. What one tree alone can be told goes into `old` or `new`.
  */
+import { fileURLToPath } from "node:url";
 
 /** @typedef {"old" | "new"} Side */
 /** @typedef {{ readonly wallSeconds?: number, readonly cpuSeconds?: number }} Targets least old over new time */
@@ -19,6 +20,7 @@
  * @property {readonly string[]} [old] more words for the other revision alone
  * @property {readonly string[]} [new] more words for this tree alone
  * @property {Readonly<Record<string, Targets>>} targets by the number of workers, or "any"
+ * @property {number} [exitCode] the expected one, if it is not 0
  * @property {boolean} [sharesCores] decides itself how many workers there are
  */
 
@@ -35,6 +37,12 @@ const RAFT = {
   lemmas: true,
   ghosts: true,
 };
+
+/** The exit code of a check that a limit has stopped. */
+const STOPPED = 152;
+
+/** Both trees check this tree's copy of the spec, which the other revision may lack. @param {string} name */
+const ownSpec = (name) => fileURLToPath(new URL(`audit/${name}`, import.meta.url));
 
 /** @type {readonly Case[]} */
 export const CASES = [
@@ -78,6 +86,38 @@ export const CASES = [
     command: ["specs/raft.ts", "--quiet"],
     parameters: { ...RAFT, nodes: 3 },
     quick: { requests: 0 },
+    targets: {},
+  },
+  {
+    name: "audit: hotstuff",
+    command: [ownSpec("hotstuff-249.ts"), "--quiet"],
+    parameters: { fixed: true },
+    targets: {},
+  },
+  {
+    name: "audit: etcd",
+    command: [ownSpec("etcd-14890.ts"), "--quiet"],
+    parameters: { fixed: true, clients: 5, writes: 3, breaks: 2 },
+    targets: {},
+  },
+  {
+    name: "audit: raft, 7 nodes",
+    command: ["specs/raft.ts", "--quiet", "--max-depth", "13"],
+    parameters: { ...RAFT, nodes: 7 },
+    exitCode: STOPPED,
+    targets: {},
+  },
+  {
+    name: "audit: zab, 5 nodes",
+    command: ["specs/zab.ts", "--quiet"],
+    parameters: { nodes: 5 },
+    targets: {},
+  },
+  {
+    name: "audit: dqlite, 5 nodes",
+    command: ["specs/dqlite.ts", "--quiet", "--max-depth", "15"],
+    parameters: { nodes: 5 },
+    exitCode: STOPPED,
     targets: {},
   },
   {
