@@ -29,7 +29,7 @@ import type { Addressed, Bound } from "../../spec/state/variables.ts";
 import { withNames } from "../../spec/values/ids.ts";
 import { show } from "../../spec/values/show.ts";
 import { Unordered } from "../../spec/values/unordered.ts";
-import { argumentsOf } from "../../spec/values/value.ts";
+import { argumentsOf, argumentsWith } from "../../spec/values/value.ts";
 import { type Copies, copyOf } from "../identity/copies.ts";
 import { haveSameOutcomes } from "../identity/outcomes.ts";
 import { call, evaluate, evaluateValue, readsOrder, Thrown } from "./call-frame.ts";
@@ -224,7 +224,8 @@ function computedBindings(
   source: ObservedSource,
   entry: unknown,
 ): Record<string, unknown>[] {
-  let rows = [argumentsOf(bound)];
+  if (action.computed.length === 0) return [argumentsOf(bound)];
+  let rows = [bound];
   for (const { name, values } of action.computed) {
     const state = new State(source);
     const range: unknown =
@@ -232,7 +233,9 @@ function computedBindings(
     if (!isSeveral(range))
       throw new RuleError(`the range of its parameter ${name} must be a set or list, got ${show(range)}`);
     const members = Unordered.itemsOf(range);
-    rows = rows.flatMap((row) => members.map((member) => argumentsOf({ ...row, [name]: member })));
+    const longer: Record<string, unknown>[] = [];
+    for (const row of rows) for (const member of members) longer.push(argumentsWith(row, name, member));
+    rows = longer;
   }
   return rows;
 }

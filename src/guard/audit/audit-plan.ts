@@ -67,7 +67,8 @@ export class AuditPlan {
   /** The plan's shared table; see COUNTED and AUDITED. */
   readonly #counts: Int32Array;
   readonly #counterCount: number;
-  readonly #isFull: boolean;
+  /** Whether every evaluation gets the full audit. */
+  readonly isFull: boolean;
   /** Whether evaluations that are not chosen go unaudited. */
   readonly isSample: boolean;
   readonly verified: Verified;
@@ -82,7 +83,7 @@ export class AuditPlan {
     this.#engine = engine;
     this.#counts = memory.tables.subarray(spareTables, spareTables + AuditPlan.tableWords(model));
     this.#counterCount = TOTALS + functionCount(model);
-    this.#isFull = options.isFull;
+    this.isFull = options.isFull;
     this.isSample = options.isSample;
     this.verified = new Verified(memory.audited.subarray(AUDITED_SLOTS));
   }
@@ -115,7 +116,7 @@ export class AuditPlan {
     const isCounted = hasRoom && of < this.#engine.model.actions.length;
     if (isCounted && this.#isNew(content ^ Math.imul(of + 1, 0x9e3779b1)))
       Atomics.add(this.#counts, COUNTED, 1);
-    if (!this.#isFull && !evaluation.readsOrder && !this.#isInShare(evaluation)) return false;
+    if (!this.isFull && !evaluation.readsOrder && !this.#isInShare(evaluation)) return false;
     if (hasRoom && this.#isNew(content ^ Math.imul(of + 1, 0x85ebca6b) ^ 1)) {
       Atomics.add(this.#counts, AUDITED + (isCounted ? 0 : 1), 1);
       Atomics.add(this.#counts, AUDITED + TOTALS + of, 1);

@@ -15,19 +15,23 @@
  * renaming that reverses the order of all ids. If the evaluation traverses a Set or Map, or there is no symmetry, it is
  * also repeated on reversed collections. If a result differs, the full audit follows.
  *
+ * Three rules save repetitions. docs/ARCHITECTURE.md ("Renamings that the audit skips") has their arguments.
+ * - An evaluation passes if it is a renaming of one that has passed the same audit, and has the renamed result.
+ * - Of the renamings that differ only in the order of alike ids, one is tried (renamings/alike-ids.ts).
+ * - If nothing suggests that an evaluation can see the order of ids, rotations replace the swaps.
+ *
  * Spec errors are reported when the level ends (engine/evaluation/spec-errors.ts).
  */
 
 import { readsOrder, watchingOrder } from "../../engine/evaluation/call-frame.ts";
 import type { Instance } from "../../engine/evaluation/instances.ts";
-import { type Read, Recorder } from "../../engine/evaluation/observe.ts";
+import type { Read } from "../../engine/evaluation/observe.ts";
 import { memoizesCalls } from "../../engine/evaluation/recorded-calls.ts";
 import type { SpecErrors } from "../../engine/evaluation/spec-errors.ts";
 import type { Asked } from "../../engine/ignore/ignored.ts";
-import { avalanche } from "../../engine/parts/words.ts";
 import type { CheckEvaluation } from "../../engine/properties/checks.ts";
 import { splittingOf } from "../../engine/split/split-model.ts";
-import { allRenamingsOf, RenamedInstances, Renaming, swapsOf } from "../../engine/symmetry/renamings.ts";
+import { RenamedInstances, type Renaming } from "../../engine/symmetry/renamings.ts";
 import type { ActionEvaluation } from "../../engine/transitions/action-evaluations.ts";
 import { AsymmetryError, impure, type OrderSite } from "../../spec/errors.ts";
 import { type Id, membersOf, nameOfId } from "../../spec/values/ids.ts";
@@ -36,23 +40,12 @@ import { type AuditPlan, functionCount } from "./audit-plan.ts";
 import { AuditedAction } from "./audited-action.ts";
 import { auditedAnswer } from "./audited-answer.ts";
 import { auditedAppend } from "./audited-append.ts";
-import type {
-  AuditContext,
-  AuditedEvaluation,
-  RenamedEvaluation,
-  RepeatableEvaluation,
-  Whole,
-} from "./audited-evaluation.ts";
+import type { AuditContext, AuditedEvaluation, RepeatableEvaluation, Whole } from "./audited-evaluation.ts";
 import { auditedIgnoring } from "./audited-ignoring.ts";
 import { plainAudit } from "./plain-audit.ts";
-
-/**
- * All renamings are tried if there are at most this many, otherwise each swap of two members. The limit is higher for
- * evaluations that read the order of ids, because they may single out several ids at once.
- */
-const ORDER_MAX = 24;
-const ORDER_MAX_OF_PICKED = 720;
-const ORDER_MAX_OF_TLA = 5040; // above it, the search turns SYMMETRY off instead of trusting a sample
+import { classesOf } from "./renamings/alike-ids.ts";
+import { AuditRenamings } from "./renamings/audit-renamings.ts";
+import { FurtherReads } from "./renamings/further-reads.ts";
 
 /** How many evaluations of each function are repeated at the end: the first ones, and those with the least hash. */
 const SAVED_FIRST = 8;
@@ -60,23 +53,17 @@ const SAVED_LEAST = 8;
 
 const NOTHING: readonly Read[] = [];
 
-/**
- * Returns the renamings to try, starting with the identity. `ofOrder` asks for more than the swaps of two ids, for
- * evaluations that read the order of ids: they may be asymmetric only under a permutation of three or more ids.
- */
-function auditRenamings({ model, parts: { names } }: AuditContext, ofOrder: boolean): Renaming[] {
-  const orderMax = model.frontEnd === null ? ORDER_MAX_OF_PICKED : ORDER_MAX_OF_TLA;
-  if (names.order <= (ofOrder ? orderMax : ORDER_MAX)) return allRenamingsOf(model, names);
-  const same = { rank: 0, to: names.positionOf };
-  const swaps = [new Renaming(model, names, same), ...swapsOf(model, names, false)];
-  if (!ofOrder) return swaps;
-  // There are too many renamings to try all, so add a fixed pseudo-random sample to the swaps.
-  const left = Math.max(0, ORDER_MAX_OF_PICKED - swaps.length);
-  const ranks = Array.from({ length: left }, (_, n) => 1 + ((avalanche(n + 1) >>> 0) % (names.order - 1)));
-  return [...swaps, ...ranks.map((rank) => new Renaming(model, names, names.permutationOf(rank)))];
-}
+/** The audits that an evaluation can pass. Each has its own entries among the verified evaluations. */
+const PASSED = { short: 0, full: 1, fullWithOrder: 2 } as const;
+const PASSED_COUNT = Object.keys(PASSED).length;
 
-type Plan = Pick<AuditPlan, "isChosen" | "isSample" | "verified">;
+type Plan = Pick<AuditPlan, "isChosen" | "isFull" | "isSample" | "verified">;
+
+/** An evaluation under a renaming, with the hash of its renamed input. */
+interface Form {
+  readonly renaming: Renaming;
+  readonly input: number;
+}
 
 /** Two members of an id set that a function treats differently. */
 interface Different {
@@ -91,11 +78,7 @@ export class Audit {
   readonly #context: AuditContext;
   readonly #plan: Plan;
   readonly #specErrors: SpecErrors;
-  readonly #renamings: readonly Renaming[];
-  /** The renamings for evaluations that read the order of ids; computed on first use. */
-  #renamingsOfOrder: readonly Renaming[] | null = null;
-  /** Reverses the order of each set of interchangeable ids; null without symmetry. */
-  readonly #reversal: Renaming | null;
+  readonly #renamings: AuditRenamings;
   readonly #renamedInstances: readonly RenamedInstances<Instance>[];
   /** For each function of the spec: the evaluations to repeat at the end of the search. */
   readonly #saved: RepeatableEvaluation[][];
@@ -103,10 +86,7 @@ export class Audit {
   constructor(context: AuditContext, plan: Plan, specErrors: SpecErrors) {
     const { model, parts, transitions } = context;
     this.#context = context;
-    this.#renamings = auditRenamings(context, model.picksByOrder);
-    const { names } = parts;
-    const to = names.positionOf.map((position, name) => names.sizes[names.setOf[name]] - 1 - position);
-    this.#reversal = names.order > 1 ? new Renaming(model, names, { rank: names.rank(to), to }) : null;
+    this.#renamings = new AuditRenamings(model, parts.names);
     this.#plan = plan;
     this.#specErrors = specErrors;
     this.#saved = Array.from({ length: functionCount(model) }, () => []);
@@ -115,7 +95,7 @@ export class Audit {
       return new RenamedInstances(`action ${action.name}`, instances, parts);
     });
     this.plain = plainAudit(context, this.#renamedInstances, () =>
-      !this.isActive ? [] : this.#hasTooManyRenamings ? null : this.#renamingsForOrder,
+      !this.isActive ? [] : this.#renamings.areTooMany ? null : this.#renamings.forOrder,
     );
   }
 
@@ -183,31 +163,53 @@ export class Audit {
   }
 
   #audit<Made>(evaluation: AuditedEvaluation<Made>, readsOrder: boolean): readonly Read[] {
-    if (readsOrder && this.#hasTooManyRenamings) return this.#refuseUntested(evaluation);
+    if (readsOrder && this.#renamings.areTooMany) return this.#refuseUntested(evaluation);
     const { of, places, content } = evaluation;
+    const { verified, isSample } = this.#plan;
     const isChosen = this.#plan.isChosen({ of, places, content, readsOrder });
-    if (!isChosen && (this.#plan.isSample || this.#passesShortAudit(evaluation))) return NOTHING;
-    const renamings = readsOrder ? this.#renamingsForOrder : this.#renamings;
-    const renamed: RenamedEvaluation<Made>[] = [];
-    if (this.#isVerified(evaluation, renamings, renamed)) return NOTHING;
-    if (!evaluation.isRepeatable()) {
-      this.#refuseImpure(evaluation);
+    if (!isChosen && isSample) return NOTHING;
+    const passed = readsOrder ? PASSED.fullWithOrder : isChosen ? PASSED.full : PASSED.short;
+    const key = PASSED_COUNT * of + passed;
+    const forms: Form[] = [];
+    let agrees: boolean | null = null;
+    for (const renaming of this.#lookedUpUnder(evaluation, readsOrder)) {
+      const input = evaluation.under(renaming).input();
+      forms.push({ renaming, input });
+      agrees = verified.agrees(key, input, () => evaluation.describeUnder(renaming));
+      if (agrees !== null) break;
+    }
+    const store = ({ renaming, input }: Form): void =>
+      verified.add(key, input, evaluation.describeUnder(renaming));
+    if (agrees === true) {
+      if (forms.length > 1) store(forms[0]);
       return NOTHING;
     }
-    this.#save(evaluation);
-    const beyond = this.#auditRenamed(evaluation, renamings, renamed, readsOrder);
-    if (beyond === null || beyond.length > 0) return beyond ?? NOTHING;
-    for (const [at, one] of renamed.entries())
-      this.#plan.verified.add(of, one.input(), evaluation.describeUnder(renamings[at]));
-    return NOTHING;
+    let beyond: readonly Read[] | null = NOTHING;
+    if (agrees === null && isChosen) beyond = this.#auditFully(evaluation, readsOrder, false);
+    else if (agrees === false || !this.#passesShortAudit(evaluation))
+      beyond = this.#auditFully(evaluation, readsOrder, true);
+    if (beyond?.length === 0) forms.forEach(store);
+    return beyond ?? NOTHING;
+  }
+
+  /**
+   * Returns the renamings under which an evaluation is looked up and stored as verified. Sorting the ids gives most
+   * renamings of an evaluation the same form. If tied signatures prevent that, each form is audited.
+   */
+  #lookedUpUnder<Made>(evaluation: AuditedEvaluation<Made>, readsOrder: boolean): readonly Renaming[] {
+    const renamings = this.#renamings;
+    // Such a function may see an order unnoticed, and gets only the swaps. So one renaming must not vouch for all.
+    const needsOwnSwaps =
+      this.#plan.isFull && !readsOrder && !renamings.areFew && !this.#context.model.picksByOrder;
+    return needsOwnSwaps ? renamings.usual : [renamings.sorting(evaluation.signatures)];
   }
 
   #passesShortAudit<Made>(evaluation: AuditedEvaluation<Made>): boolean {
-    if (this.#reversal !== null) {
-      const renamed = evaluation.under(this.#reversal);
+    const { reversal, identity } = this.#renamings;
+    if (reversal !== null) {
+      const renamed = evaluation.under(reversal);
       const { made: again, isFreeOfOrder } = watchingOrder(renamed.make);
-      if (again === null || renamed.describe(again.made) !== evaluation.describeUnder(this.#renamings[0]))
-        return false;
+      if (again === null || renamed.describe(again.made) !== evaluation.describeUnder(identity)) return false;
       // The renamed evaluation has also tested purity, unless it traversed a Set or Map, whose order could matter.
       // Traversals of split variables are not detected, so a model with split variables always takes the test below.
       if (isFreeOfOrder && splittingOf(this.#context.model).splits.size === 0) return true;
@@ -216,37 +218,69 @@ export class Audit {
   }
 
   /**
-   * Returns whether the evaluation, under some renaming, is already verified with the same result. Appends each
-   * renamed evaluation to `renamed`. If this returns false, `renamed` has one entry for every renaming.
+   * Returns the reads that only the repetitions made, mapped back to the original's ids; or null if the spec was
+   * refused. `isSuspect`: the result differs from that of another evaluation, so no renaming is skipped.
    */
-  #isVerified<Made>(
+  #auditFully<Made>(
     evaluation: AuditedEvaluation<Made>,
-    renamings: readonly Renaming[],
-    renamed: RenamedEvaluation<Made>[],
-  ): boolean {
-    const { verified } = this.#plan;
-    for (const [at, renaming] of renamings.entries()) {
-      const one = evaluation.under(renaming);
-      renamed.push(one);
-      const agrees = verified.agrees(evaluation.of, one.input(), () => evaluation.describeUnder(renaming));
-      if (agrees === null) continue;
-      if (agrees) {
-        if (at > 0) verified.add(evaluation.of, renamed[0].input(), evaluation.describeUnder(renamings[0]));
-        return true;
-      }
-      for (const other of renamings.slice(at + 1)) renamed.push(evaluation.under(other));
-      return false;
+    readsOrder: boolean,
+    isSuspect: boolean,
+  ): readonly Read[] | null {
+    if (!evaluation.isRepeatable()) return this.#refuseImpure(evaluation);
+    this.#save(evaluation);
+    const { model, parts, transitions } = this.#context;
+    const renamings = this.#renamings;
+    const further = new FurtherReads(parts, evaluation.reads);
+    // A loop over a split Map may exit early, so also record the entries that it reads in the opposite order.
+    if (transitions.values.isSplit && (readsOrder || memoizesCalls(model)))
+      further.note(evaluation.reversedReads?.() ?? [], renamings.identity);
+    let odd = isSuspect ? renamings.reversal : null;
+    const fewer = isSuspect ? null : this.#fewerRenamings(evaluation, readsOrder);
+    if (fewer !== null) {
+      const found = this.#firstOdd(evaluation, fewer, further);
+      if (found === "impure") return this.#refuseImpure(evaluation);
+      if (found === null) return further.reads;
+      odd = found;
     }
-    return false;
+    const all = readsOrder || isSuspect ? renamings.forOrder : renamings.usual;
+    return this.#auditRenamed(evaluation, odd === null ? all : renamings.including(all, odd), further);
   }
 
-  get #hasTooManyRenamings(): boolean {
-    return this.#context.model.frontEnd !== null && this.#context.parts.names.order > ORDER_MAX_OF_TLA;
+  /** Returns the renamings that suffice if each gives the renamed result without further reads; or null. */
+  #fewerRenamings<Made>(
+    evaluation: AuditedEvaluation<Made>,
+    readsOrder: boolean,
+  ): readonly Renaming[] | null {
+    const { model, parts } = this.#context;
+    const renamings = this.#renamings;
+    if (renamings.areFew || model.picksByOrder) return null;
+    if (!readsOrder) return this.#plan.isFull ? null : renamings.rotations;
+    const input = evaluation.under(renamings.identity).input();
+    const result = evaluation.describeUnder(renamings.identity);
+    const classes = classesOf(parts.names, (a, b) => {
+      const swap = renamings.of(parts.names.swap(a, b).to);
+      return evaluation.under(swap).input() === input && evaluation.describeUnder(swap) === result;
+    });
+    return renamings.upToAlike(classes);
   }
 
-  get #renamingsForOrder(): readonly Renaming[] {
-    this.#renamingsOfOrder ??= auditRenamings(this.#context, true);
-    return this.#renamingsOfOrder;
+  /** Returns the first renaming that gives another result or makes further reads; null if there is none. */
+  #firstOdd<Made>(
+    evaluation: AuditedEvaluation<Made>,
+    [identity, ...others]: readonly Renaming[],
+    further: FurtherReads,
+  ): Renaming | "impure" | null {
+    const own = evaluation.describeUnder(identity);
+    for (const renaming of others) {
+      const renamed = evaluation.under(renaming);
+      const again = renamed.make();
+      if (again === null) return renaming;
+      const text = renamed.describe(again.made);
+      // The caller repeats this renaming, and would miss a difference that occurs only once.
+      if (text !== own) return renamed.describe(renamed.make()!.made) === text ? renaming : "impure";
+      if (further.note(again.reads, renaming.inverse)) return renaming;
+    }
+    return null;
   }
 
   /** Saves an evaluation for `repeat`. A full list keeps its first entries, and those with the least hashes. */
@@ -271,31 +305,11 @@ export class Audit {
   #auditRenamed<Made>(
     evaluation: AuditedEvaluation<Made>,
     renamings: readonly Renaming[],
-    renamed: readonly RenamedEvaluation<Made>[],
-    readsOrder: boolean,
+    further: FurtherReads,
   ): readonly Read[] | null {
-    const [same, ...others] = renamed as [RenamedEvaluation<Made>, ...RenamedEvaluation<Made>[]];
-    const own = same.describe(evaluation.made);
+    const [same, ...others] = renamings.map((renaming) => evaluation.under(renaming));
+    const own = evaluation.describeUnder(renamings[0]);
     const known = new Map([[same.input(), evaluation.made]]);
-    const read = new Recorder();
-    for (const { side, slot, field } of evaluation.reads) read.note(side, slot, field);
-    const beyond = new Recorder();
-    /** Notes the reads of a renamed evaluation that the original did not make. Returns whether there were any. */
-    const noteUnread = (reads: readonly Read[], renaming: Renaming): boolean => {
-      const { parts } = this.#context;
-      const unread = reads
-        .map(({ side, slot, field }) => ({
-          side,
-          slot: renaming.slots[slot],
-          field: parts.renameField(parts.kindAt[slot], field, renaming),
-        }))
-        .filter((one) => !read.has(one));
-      for (const { side, slot, field } of unread) beyond.note(side, slot, field);
-      return unread.length > 0;
-    };
-    // A loop over a split Map may exit early, so also record the entries that it reads in the opposite order.
-    if (this.#context.transitions.values.isSplit && (readsOrder || memoizesCalls(this.#context.model)))
-      noteUnread(evaluation.reversedReads?.() ?? [], renamings[0]);
     let ownWhole: Whole | null | undefined;
     for (const [at, other] of others.entries()) {
       const { inverse } = renamings[at + 1];
@@ -303,7 +317,7 @@ export class Audit {
       let made = known.get(input);
       if (made === undefined) {
         const again = other.make();
-        const readMore = noteUnread(again?.reads ?? [], inverse);
+        const readMore = further.note(again?.reads ?? [], inverse);
         made = again?.made;
         if (made !== undefined && !readMore) known.set(input, made);
       }
@@ -313,8 +327,8 @@ export class Audit {
       if (whole !== null && ownWhole !== null && whole.text === ownWhole.text) {
         // This instance is not symmetric by itself, but all instances together are. That may change with any value that
         // one of the instances reads, so add the reads of all instances to the cache key.
-        noteUnread(ownWhole.reads, renamings[0]);
-        noteUnread(whole.reads, inverse);
+        further.note(ownWhole.reads, renamings[0]);
+        further.note(whole.reads, inverse);
         continue;
       }
       // An impure function also gives different results under renamings, so purity is tested first.
@@ -326,14 +340,15 @@ export class Audit {
       else this.#refuseAsymmetric(evaluation, different, [...sites]);
       return null;
     }
-    return beyond.reads;
+    return further.reads;
   }
 
-  #refuseImpure(evaluation: RepeatableEvaluation): void {
+  #refuseImpure(evaluation: RepeatableEvaluation): null {
     this.#specErrors.note(
       2 * evaluation.of,
       impure(evaluation.name, evaluation.impurity, evaluation.culprit),
     );
+    return null;
   }
 
   /** Refuses an evaluation that cannot be audited. It is repeated only to find the constructs that read an order. */

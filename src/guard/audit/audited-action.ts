@@ -4,12 +4,11 @@ import { boundValue, type Instance } from "../../engine/evaluation/instances.ts"
 import type { Read } from "../../engine/evaluation/observe.ts";
 import type { StepLabel } from "../../engine/evaluation/step-label.ts";
 import { mapped } from "../../engine/mapped.ts";
-import { avalanche } from "../../engine/parts/words.ts";
+import { avalanche, equalWords } from "../../engine/parts/words.ts";
 import { KEY_OF_ENTRY } from "../../engine/split/key-reads.ts";
 import type { RenamedInstances, Renaming } from "../../engine/symmetry/renamings.ts";
 import type { ActionEvaluation, ObservedValues } from "../../engine/transitions/action-evaluations.ts";
 import { EvaluationError, IMPURITY, RuleError } from "../../spec/errors.ts";
-import { addTo } from "../../util/maps.ts";
 import {
   type AuditContext,
   type AuditedEvaluation,
@@ -31,12 +30,14 @@ export class AuditedAction implements AuditedEvaluation<ActionEvaluation> {
   readonly made: ActionEvaluation;
   readonly places: number;
   readonly content: number;
+  readonly signatures: Int32Array;
   readonly #context: AuditContext;
   readonly #renamed: RenamedInstances<Instance>;
   readonly #instance: Instance;
   readonly #message: number;
   #ids: Int32Array;
   readonly #isFairAlone: boolean;
+  #text: string | null = null;
   #effect: string | null = null;
   #inputHash: InputHash | null = null;
 
@@ -67,6 +68,7 @@ export class AuditedAction implements AuditedEvaluation<ActionEvaluation> {
     const { slot } = instance;
     if (message >= 0) pattern.addPart(parts.messageKindAt(slot), message, slot, 1);
     this.content = pattern.hash;
+    this.signatures = pattern.signatures;
   }
 
   #hashOfWrites(): number {
@@ -89,14 +91,15 @@ export class AuditedAction implements AuditedEvaluation<ActionEvaluation> {
 
   isRepeatable(): boolean {
     return (
-      this.hasSameEffectAgain() &&
-      this.#describe(this.#again("reversed"), this.#ids, null) === this.#describe(this.made, this.#ids, null)
+      this.hasSameEffectAgain() && this.#describe(this.#again("reversed"), this.#ids, null) === this.#ownText
     );
   }
 
   hasSameEffectAgain(): boolean {
+    const again = this.#again("whole, reversed");
+    if (haveSameWrites(again, this.made)) return true;
     this.#effect ??= this.#effectOf(this.made);
-    return this.#effectOf(this.#again("whole, reversed")) === this.#effect;
+    return this.#effectOf(again) === this.#effect;
   }
 
   #again(values: ObservedValues): ActionEvaluation {
@@ -150,7 +153,12 @@ export class AuditedAction implements AuditedEvaluation<ActionEvaluation> {
   }
 
   describeUnder(renaming: Renaming): string {
-    return this.#describe(this.made, this.#ids, renaming);
+    return renaming.rank === 0 ? this.#ownText : this.#describe(this.made, this.#ids, renaming);
+  }
+
+  get #ownText(): string {
+    this.#text ??= this.#describe(this.made, this.#ids, null);
+    return this.#text;
   }
 
   #instanceUnder(renaming: Renaming): Instance | null {
@@ -192,37 +200,47 @@ export class AuditedAction implements AuditedEvaluation<ActionEvaluation> {
     ids: Int32Array,
     renaming: Renaming | null,
   ): string {
-    const texts = evaluations.flatMap(({ outcomes, readsOrder }) =>
-      mapped(
-        outcomes,
-        ({ steps, fault, argument, label }) =>
+    const texts: string[] = [];
+    for (const { outcomes, readsOrder } of evaluations)
+      for (const { steps, fault, argument, label } of outcomes)
+        texts.push(
           `${fault} ${this.#processUnder(argument, renaming)}${this.#labelUnder(label, renaming)} ${this.#stepsUnder(steps, readsOrder, ids, renaming)}`,
-      ),
-    );
-    return texts.sort().join(";");
+        );
+    return texts.length === 1 ? texts[0] : texts.sort().join(";");
   }
 
   #stepsUnder(steps: Int32Array, readsOrder: boolean, ids: Int32Array, renaming: Renaming | null): string {
-    const { parts, transitions } = this.#context;
-    const recorded = readsOrder ? transitions.recordedOften(steps) : null;
-    const bySlot = new Map<number, number[]>();
-    for (let n = 0; n < steps.length; n += 2) addTo(bySlot, steps[n], steps[n + 1]);
-    const texts = mapped([...bySlot], ([slot, codes]): readonly [number, string] => {
-      const to = renaming === null ? slot : renaming.slots[slot];
-      const part = (id: number): number =>
-        renaming === null ? id : parts.rename(parts.kindAt[slot], id, renaming);
-      // This slot is a history whose old value is in the cache key. So it suffices to compare its new value.
-      if (recorded?.has(slot) === true) return [to, this.#madeOf(ids[slot], codes, part)];
-      const renamed = mapped(codes, (code) => {
-        if (code < 0) return -1 - part(-1 - code);
-        return renaming === null ? code : parts.renameOperation(code, renaming, renaming.slots);
-      });
-      return [to, this.#inAnyOrder(slot, renamed).join()];
-    });
-    return texts
-      .sort(([a], [b]) => a - b)
-      .map(([slot, what]) => `${slot}:${what}`)
-      .join(" ");
+    const order = bySlot(steps, renaming);
+    let recorded: ReadonlySet<number> | undefined;
+    let text = "";
+    for (let at = 0; at < order.length; ) {
+      const slot = steps[order[at]];
+      const codes = [steps[order[at++] + 1]];
+      while (at < order.length && steps[order[at]] === slot) codes.push(steps[order[at++] + 1]);
+      if (readsOrder && codes.length > 1) recorded ??= this.#context.transitions.recordedOften(steps);
+      // A recorded slot is a history whose old value is in the cache key. So it suffices to compare its new value.
+      const what = recorded?.has(slot)
+        ? this.#madeOf(ids[slot], codes, (part) => this.#partUnder(slot, part, renaming))
+        : this.#codesUnder(slot, codes, renaming);
+      text += `${renaming === null ? slot : renaming.slots[slot]}:${what} `;
+    }
+    return text;
+  }
+
+  #codesUnder(slot: number, codes: readonly number[], renaming: Renaming | null): string {
+    if (codes.length === 1) return `${this.#codeUnder(slot, codes[0], renaming)}`;
+    const renamed = mapped(codes, (code) => this.#codeUnder(slot, code, renaming));
+    return this.#inAnyOrder(slot, renamed).join();
+  }
+
+  #codeUnder(slot: number, code: number, renaming: Renaming | null): number {
+    if (code < 0) return -1 - this.#partUnder(slot, -1 - code, renaming);
+    return renaming === null ? code : this.#context.parts.renameOperation(code, renaming, renaming.slots);
+  }
+
+  #partUnder(slot: number, part: number, renaming: Renaming | null): number {
+    const { parts } = this.#context;
+    return renaming === null ? part : parts.rename(parts.kindAt[slot], part, renaming);
   }
 
   /** Applies operations in sequence to the value with the id `before`, and describes the result. */
@@ -245,7 +263,6 @@ export class AuditedAction implements AuditedEvaluation<ActionEvaluation> {
    * messages of an unordered link or different keys of a bucket. No operation moves across a `clear`.
    */
   #inAnyOrder(slot: number, codes: number[]): readonly number[] {
-    if (codes.length === 1) return codes;
     const { parts, model } = this.#context;
     const { role, isBucket } = model.variables[parts.kindAt[slot]];
     if (role === "budget") return codes.sort((a, b) => a - b);
@@ -280,4 +297,34 @@ export class AuditedAction implements AuditedEvaluation<ActionEvaluation> {
       reads: [...links, ...evaluations.flatMap(({ reads }) => reads)],
     };
   }
+}
+
+/** Returns the offsets of the writes in `steps`, sorted by renamed slot. The writes to one slot keep their order. */
+function bySlot(steps: Int32Array, renaming: Renaming | null): number[] {
+  const slotAt = (n: number): number => (renaming === null ? steps[n] : renaming.slots[steps[n]]);
+  const order: number[] = [];
+  // Insertion sort is faster than the built-in sort, because most outcomes have only a few writes.
+  for (let n = 0; n < steps.length; n += 2) {
+    let at = order.length;
+    for (; at > 0 && slotAt(order[at - 1]) > slotAt(n); at--) order[at] = order[at - 1];
+    order[at] = n;
+  }
+  return order;
+}
+
+/** Whether two evaluations list the same operations in the same order, and so have the same effect. */
+function haveSameWrites(one: ActionEvaluation, other: ActionEvaluation): boolean {
+  return (
+    one.boundsHit === other.boundsHit &&
+    (one.error === null) === (other.error === null) &&
+    one.outcomes.length === other.outcomes.length &&
+    one.outcomes.every(({ steps, fault }, at) => {
+      const theirs = other.outcomes[at];
+      return (
+        fault === theirs.fault &&
+        steps.length === theirs.steps.length &&
+        equalWords(steps, 0, theirs.steps, steps.length)
+      );
+    })
+  );
 }

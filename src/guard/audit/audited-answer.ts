@@ -38,6 +38,7 @@ export function auditedAnswer(
     made: answer,
     places: avalanche(places ^ textOf(answer).length ^ (((instance.label?.ordinal ?? -1) + 1) << 8)),
     content: pattern.hash,
+    signatures: pattern.signatures,
     save() {
       const saved = before.slice();
       after = before === after ? saved : after.slice();

@@ -39,6 +39,7 @@ export function auditedAppend(
     made,
     places: 0,
     content: pattern.hash,
+    signatures: pattern.signatures,
     isRepeatable: () => parts.operations.apply(operation, part, true) === made,
     under(renaming) {
       const append = parts.renameOperation(operation, renaming, renaming.slots);

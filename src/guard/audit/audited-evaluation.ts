@@ -53,6 +53,8 @@ export interface RepeatableEvaluation {
 export interface AuditedEvaluation<Made> extends RepeatableEvaluation {
   readonly reads: readonly Read[];
   readonly made: Made;
+  /** See `NamePattern.signatures`. */
+  readonly signatures: Int32Array;
   /** A cheaper but weaker form of `isRepeatable`. Only actions have it. */
   hasSameEffectAgain?(): boolean;
   /** Returns the reads of the evaluation when unordered collections are filled in the opposite order. */
@@ -102,12 +104,11 @@ export function inputHashOf(
     for (const { slot: from, side, position: ownPosition, part: own } of places) {
       const slot = renaming.slots[from];
       const kind = kindAt[from];
-      const part = parts.rename(kind, own, renaming);
       const position =
         ownPosition >= KEY_POSITION && parts.isBucket(kind)
           ? KEY_POSITION + parts.rename(parts.keyKindOf(kind), ownPosition - KEY_POSITION, renaming)
           : ownPosition;
-      const id = position < 0 ? part : parts.member(kind, part, position);
+      const id = renamedMember(parts, kind, own, position, renaming);
       const place = side + 2 * (slot + kindAt.length * (position + 1));
       // The hash is a sum, because evaluations may read the same slots in different orders.
       const found = avalanche(Math.imul(place, 0x85ebca6b) ^ avalanche(id));
@@ -116,6 +117,22 @@ export function inputHashOf(
     }
     return wideHash(high, low);
   };
+}
+
+/** Returns the member at `position` of the renamed part, or that part itself if `position` is -1. */
+function renamedMember(
+  parts: PartStore,
+  kind: number,
+  part: number,
+  position: number,
+  renaming: Renaming,
+): number {
+  const { form, members } = parts.kinds[kind];
+  // A field keeps its position, so the other fields need no renaming.
+  if (position >= 0 && form === "fields")
+    return parts.rename(members, parts.member(kind, part, position), renaming);
+  const renamed = parts.rename(kind, part, renaming);
+  return position < 0 ? renamed : parts.member(kind, renamed, position);
 }
 
 /** Returns a 53-bit hash of two numbers. */

@@ -24,6 +24,7 @@ export function auditedIgnoring(
     made: isIgnored,
     places: 0,
     content: pattern.hash,
+    signatures: pattern.signatures,
     isRepeatable: () => ignored.askAgain(link, message, receiver) === isIgnored,
     under(renaming) {
       const renamedMessage = parts.renameMessage(slot, message, renaming);

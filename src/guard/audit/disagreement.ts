@@ -20,7 +20,12 @@ class DisagreementError extends Error {
  * throws, because the search is wrong or the audit cannot see the cause.
  */
 export function settle(disagreement: Disagreement, context: AuditContext, specErrors: SpecErrors): void {
-  const all = { isChosen: () => true, isSample: false, verified: new Verified(new Int32Array(2)) };
+  const all = {
+    isChosen: () => true,
+    isFull: true,
+    isSample: false,
+    verified: new Verified(new Int32Array(2)),
+  };
   new Audit(context, all, specErrors).auditState(disagreement.ids);
   if (specErrors.first === null) throw new DisagreementError(disagreement);
 }

@@ -11,17 +11,18 @@ import { type Id, isId } from "../../spec/values/ids.ts";
 
 export class NamePattern {
   readonly #parts: PartStore;
-  readonly #sums: Int32Array;
+  /** By scalarset member: a hash of how it occurs in the input. A renaming only permutes these hashes. */
+  readonly signatures: Int32Array;
   #nameless = 0;
 
   constructor(parts: PartStore) {
     this.#parts = parts;
-    this.#sums = new Int32Array(parts.names.nameCount);
+    this.signatures = new Int32Array(parts.names.nameCount);
   }
 
   /** Adds the occurrences of scalarset members in a value. `salt` is a hash of the variable and field that hold it. */
   addPart(kind: number, id: number, slot: number, salt: number): void {
-    const nameless = this.#parts.addPattern(kind, id, slot, salt, this.#sums);
+    const nameless = this.#parts.addPattern(kind, id, slot, salt, this.signatures);
     this.#nameless = (this.#nameless + nameless) | 0;
   }
 
@@ -35,11 +36,11 @@ export class NamePattern {
     Object.values(bound).forEach((value, at) => {
       if (!isId(value) || !names.sets.some(({ name }) => name === value.set)) return;
       const name = names.nameOf(value as Id);
-      this.#sums[name] = (this.#sums[name] + avalanche(at + 1)) | 0;
+      this.signatures[name] = (this.signatures[name] + avalanche(at + 1)) | 0;
     });
   }
 
   get hash(): number {
-    return avalanche(this.#sums.reduce((hash, sum) => (hash + avalanche(sum)) | 0, this.#nameless));
+    return avalanche(this.signatures.reduce((hash, sum) => (hash + avalanche(sum)) | 0, this.#nameless));
   }
 }

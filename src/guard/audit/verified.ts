@@ -1,6 +1,6 @@
 /**
- * The evaluations that are known to be symmetric, in a cache that all workers share. An evaluation is added, with all
- * its renamings, if the audit passed and no renaming read additional slots.
+ * The evaluations that are known to be symmetric, in a cache that all workers share. An evaluation is added, in a
+ * renamed form, if the audit passed and no renaming read additional slots.
  *
  * A slot has two words: a hash of the function and its input, and a hash of these and the result. No `Atomics` are
  * needed: if two writes mix, the second word matches no result, and the evaluation is audited again.

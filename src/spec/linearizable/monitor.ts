@@ -12,6 +12,7 @@ import { AssertionFailure, orFailedAssertion, RuleError } from "../errors.ts";
 import { asValue } from "../state/messages.ts";
 import { formDifferences } from "../values/forms.ts";
 import type { Id } from "../values/ids.ts";
+import { inAnyOrder } from "../values/order-reads.ts";
 import { refuseLookalikes } from "../values/record-types.ts";
 import { show } from "../values/show.ts";
 import { changed, isValueObject, value } from "../values/value.ts";
@@ -149,16 +150,17 @@ function closure(
   return all.filter((one) => !isCovered(one, all));
 }
 
+/** The caller collects the successors in a Set, so only `apply` can make the monitor depend on an order. */
 function successors(object: AnyObject, open: Monitor["open"], one: Candidate): Candidate[] {
   const made: Candidate[] = [];
-  for (const [client, operation] of open) {
+  for (const [client, operation] of inAnyOrder(open)) {
     if (one.results.has(client)) continue;
     const effect = applied(object, one.value, operation);
     if (effect === null) continue;
     const [next, result] = effect;
     made.push(changed(one, { value: next, results: one.results.set(client, asValue(result)) }));
   }
-  for (const [operation, count] of one.late) {
+  for (const [operation, count] of inAnyOrder(one.late)) {
     const late = count === 1 ? one.late.delete(operation) : one.late.set(operation, count - 1);
     const effect = applied(object, one.value, operation);
     if (effect !== null) made.push(changed(one, { value: effect[0], late }));

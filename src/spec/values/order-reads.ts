@@ -19,6 +19,14 @@ export function noteOrderRead(site?: OrderSite): void {
   if (site !== undefined) sites.value?.add(site);
 }
 
+/** Lists the members of a collection, and notes no read. The caller's result must not depend on their order. */
+export function inAnyOrder<T>(members: Iterable<T>): T[] {
+  const { wasRead } = orderReads;
+  const all = [...members];
+  orderReads.wasRead = wasRead;
+  return all;
+}
+
 const sites = new Scoped<Set<OrderSite> | null>(null);
 
 /** Calls `run`, and adds to `into` the TLA+ constructs that read an order during the call. */

@@ -115,3 +115,12 @@ export function argumentsOf(fields: Readonly<Record<string, unknown>>): Record<s
   // Use a literal, because assigning the fields would go through the prototype's proxy, six times slower.
   return { __proto__: ARGUMENTS, ...fields };
 }
+
+/** Like `argumentsOf`, with one more field. */
+export function argumentsWith(
+  fields: Readonly<Record<string, unknown>>,
+  name: string,
+  given: unknown,
+): Record<string, unknown> {
+  return { __proto__: ARGUMENTS, ...fields, [name]: given };
+}

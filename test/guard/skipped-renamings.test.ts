@@ -1,0 +1,115 @@
+/** The audit skips renamings that can show nothing new. Each spec here is asymmetric under only a few renamings. */
+import { Set } from "immutable";
+import { expect, test } from "vitest";
+import { ScalarsetMembers } from "../../src/engine/symmetry/permutation.ts";
+import { arrangementCount, arrangements } from "../../src/guard/audit/renamings/alike-ids.ts";
+import { type Model, type ModelValue, value } from "../../src/index.ts";
+import { Unordered } from "../../src/spec/values/unordered.ts";
+import { explore, modelOf } from "../support/engine.ts";
+
+type Node = ModelValue<"node">;
+
+const ASYMMETRIC = /is not symmetric: it treats \w+ and \w+ differently/;
+
+const search = (declare: (m: Model) => void) =>
+  explore(modelOf(declare), { deadlock: false, secondOpinion: false });
+
+/** Declares nodes that take the tickets 1 to `count`, one after the other. The other nodes keep 0. */
+function tickets(m: Model, size: number, count: number) {
+  const nodes = m.scalarset("node", size);
+  const ticket = m.perNode("ticket", nodes, 0);
+  const taken = m.cell("taken", 0);
+  m.action("Take", { i: nodes }, (s, { i }) => {
+    const next = s.get(taken) + 1;
+    return next <= count && s.get(ticket, i) === 0 && s.set(ticket, i, next).set(taken, next);
+  });
+  return { nodes, ticket };
+}
+
+test("the arrangements are exactly the permutations that keep alike ids in order", () => {
+  const model = modelOf((m) => {
+    tickets(m, 5, 1);
+    m.scalarset("client", 3);
+  });
+  const names = new ScalarsetMembers(model.idSets, true);
+  const classes = [[0, 3], [1, 2, 4], [5, 7], [6]];
+  const expected = Array.from({ length: names.order }, (_, rank) => names.permutationOf(rank))
+    .filter(({ to }) => classes.every((ids) => ids.every((id, at) => at === 0 || to[ids[at - 1]] < to[id])))
+    .map(({ rank }) => rank);
+  const ranks = arrangements(names, classes).map((to) => names.rank(to));
+  expect(ranks[0]).toBe(0);
+  expect(ranks.sort((a, b) => a - b)).toEqual(expected);
+  expect(arrangementCount(names, classes)).toBe(30);
+});
+
+test.each(["02010", "30102", "24031", "0301020", "2000301"])(
+  "an invariant that fails only for the tickets %s is refused",
+  (bad) => {
+    const declare = (text: string) => (m: Model) => {
+      const { nodes, ticket } = tickets(m, bad.length, bad.replaceAll("0", "").length);
+      m.invariant("Other", (s) => nodes.reduce((all, i) => all + s.get(ticket, i), "") !== text);
+    };
+    expect(() => search(declare(bad))).toThrow(ASYMMETRIC);
+    expect(search(declare("")).violations).toEqual([]);
+  },
+);
+
+test.each([0, 1, 2, 3, 4])("ids that differ only in the result are not alike: position %i", (at) => {
+  const declare = (m: Model): void => {
+    const nodes = m.scalarset("node", 5);
+    const picked = m.cell<Node | null>("picked", null);
+    m.action("Pick", (s) => s.set(picked, nodes[at]));
+  };
+  expect(() => search(declare)).toThrow(ASYMMETRIC);
+});
+
+test.each([0, 1, 2, 3])("ids whose slots only a renaming reads are not alike: position %i", (at) => {
+  const declare = (m: Model): void => {
+    const { nodes, ticket } = tickets(m, 5, 2);
+    m.invariant("Apart", (s) => s.get(ticket, nodes[at]) !== 1 || s.get(ticket, nodes[at + 1]) !== 2);
+  };
+  expect(() => search(declare)).toThrow(ASYMMETRIC);
+});
+
+test.each([0, 1, 2, 3, 4])("the rotations find an id that was picked unnoticed: position %i", (at) => {
+  const declare = (m: Model): void => {
+    const nodes = m.scalarset("node", 5);
+    const leader = m.cell<Node | null>("leader", null);
+    m.action("Lead", { i: nodes }, (s, { i }) => s.set(leader, i));
+    m.invariant("Other", (s) => s.get(leader) !== Unordered.itemsOf(nodes)[at]);
+  };
+  expect(() => search(declare)).toThrow(ASYMMETRIC);
+});
+
+test("an error that `some` reaches only in some orders is refused", () => {
+  const declare = (m: Model): void => {
+    const { nodes, ticket } = tickets(m, 5, 3);
+    const isFree = (number: number): boolean => {
+      if (number === 2) throw new Error("second");
+      return number === 0;
+    };
+    m.invariant("Free", (s) => nodes.some((i) => isFree(s.get(ticket, i))));
+  };
+  expect(() => search(declare)).toThrow(ASYMMETRIC);
+});
+
+test("a sequential object that reads the order of ids gets all renamings", () => {
+  const declare = (m: Model): void => {
+    const nodes = m.scalarset("node", 5);
+    const ops = m.linearizable("Linearizable", {
+      initial: Set<Node>(),
+      apply: (all: Set<Node>, { i }: { i: Node }) => [
+        all.add(i),
+        all.has(nodes[1]) && all.has(nodes[4]) && i === nodes[2],
+      ],
+    });
+    const hasCalled = m.perNode("hasCalled", nodes, false);
+    const calls = m.budget("calls", 3);
+    m.action(
+      "Call",
+      { i: nodes },
+      (s, { i }) => !s.get(hasCalled, i) && ops.call(s.spend(calls), i, value({ i })).set(hasCalled, i, true),
+    );
+  };
+  expect(() => search(declare)).toThrow(ASYMMETRIC);
+});
