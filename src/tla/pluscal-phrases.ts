@@ -3,7 +3,7 @@
  * the translator may rewrite it, and each phrase must occur in the translation. White space, parentheses, primes and
  * `[self]` are ignored.
  */
-import { cached } from "../util/maps.ts";
+import { cached, firstByKey } from "../util/maps.ts";
 
 const TOKEN = /"(?:\\.|[^"\n])*"|\[\s*self\s*\]|:=|\|\||[<>=/]=|\|->|<<|>>|\\\/|\/\\|\\[a-zA-Z]+|\w+|\S/g;
 const SYNONYMS: ReadonlyMap<string, string> = new Map([
@@ -26,7 +26,8 @@ export function missingPhrase(algorithm: string, translation: string): string | 
   const starts = new Map<string, number[]>();
   for (const [at, token] of known.entries()) cached(starts, stemOf(token), () => []).push(at);
   // The translator leaves out the labels and `while TRUE` if it needs no pc.
-  const missing = phrasesOf(withMacrosExpanded(tokensOf(algorithm)), known.includes("pc")).find(
+  const phrases = phrasesOf(withMacrosExpanded(tokensOf(algorithm)), known.includes("pc"));
+  const missing = firstByKey(phrases, (phrase) => phrase.join(" ")).find(
     (phrase) => !["", "TRUE"].includes(phrase.join("")) && !occursIn(known, starts, phrase),
   );
   return missing?.join(" ") ?? null;

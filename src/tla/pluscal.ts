@@ -10,8 +10,16 @@ import type { SourceText } from "./sources.ts";
 const ALGORITHM = /--(?:fair\s+)?algorithm\s+\w+/;
 const TRANSLATION = /^.*\bBEGIN +TRANSLATION\b(.*)\n((?:.*\n)*?).*\bEND +TRANSLATION\b/m;
 
+/** A thread declares its model more than once. */
+const remarks = new WeakMap<SourceText, Remark | null>();
+
 /** Returns a warning about a module's algorithm. Returns null if there is no algorithm or no problem. */
-export function pluscalRemark({ file, text: given }: SourceText): Remark | null {
+export function pluscalRemark(source: SourceText): Remark | null {
+  if (!remarks.has(source)) remarks.set(source, remarkAbout(source));
+  return remarks.get(source)!;
+}
+
+function remarkAbout({ file, text: given }: SourceText): Remark | null {
   const whole = given.replaceAll("\r\n", "\n");
   const start = Math.max(0, whole.search(/-{4,}\s*MODULE\b/));
   const end = whole.slice(start).search(/^={4,}/m);
@@ -50,7 +58,7 @@ function codeOf(text: string): string {
   const isBraced = /^\s*\{/.test(text);
   let [code, comments, braces] = ["", 0, 0];
   for (const [token] of text.matchAll(
-    /\(\*|\*\)|\\\*(?:(?!\*\)).)*|"(?:\\.|[^"\n*])*"|end\s+algorithm|[\s\S]/g,
+    /\(\*|\*\)|\\\*(?:(?!\*\)).)*|"(?:\\.|[^"\n*])*"|end\s+algorithm| +|[\s\S]/g,
   )) {
     if (token === "(*") comments++;
     else if (token === "*)") comments--;
@@ -68,7 +76,7 @@ function crc32(text: string): number {
   let sum = ~0;
   for (const byte of new TextEncoder().encode(text)) {
     sum ^= byte;
-    for (let bit = 0; bit < 8; bit++) sum = (sum >>> 1) ^ (sum & 1 ? 0xedb88320 : 0);
+    for (let bit = 0; bit < 8; bit++) sum = (sum >>> 1) ^ (-(sum & 1) & 0xedb88320);
   }
   return ~sum >>> 0;
 }

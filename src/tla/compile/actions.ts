@@ -15,6 +15,7 @@ import { capturedBy, factsOf, isFixed, isRecursive, LEVEL } from "../terms/level
 import { sharingIn, unrepresentedIn } from "../terms/shared-variables.ts";
 import { expand, unfold } from "../terms/substitute.ts";
 import {
+  isLargerThan,
   isOperation,
   type Local,
   localsOf,
@@ -32,6 +33,11 @@ const BY_ARGUMENT =
   "an assignment in an argument of a RECURSIVE operator is not supported; assign the variable before the call";
 const OPEN_STEP =
   "reading an unassigned variable in an operand of \\cdot is not supported; assign every variable in each operand, or add UNCHANGED";
+
+/** A branch of an action with more subterms than this is compiled only when an evaluation reaches it. */
+const INLINED_BRANCH_MAX = 150;
+/** The same limit for the code that only tests a branching conjunct. That code rarely runs. */
+const INLINED_TEST_MAX = 12;
 
 export function expressionWriter(unit: Unit): ExpressionWriter {
   return new ExpressionWriter(unit, (term) => {
@@ -101,6 +107,17 @@ export class ActionWriter {
 
   #test(term: Term, then: string): string {
     return `if(${this.#of.truth(term)}){${then}}`;
+  }
+
+  /** Like `write`, for a disjunct or for an arm of an IF or a CASE. */
+  #branch(term: Term, then: string): string {
+    if (!this.#defers(term, INLINED_BRANCH_MAX)) return this.write(term, then);
+    return `if(${this.#unit.deferred(term, this.#mode, `s,n,()=>{${then}}`)})return true;`;
+  }
+
+  /** A separate function could not call the code in `#functions`, so their bodies stay in one piece. */
+  #defers(term: Term, sizeMax: number): boolean {
+    return this.#functions.size === 0 && isLargerThan(term, sizeMax);
   }
 
   /** Whether a term may have several solutions, each of which counts as a generated state. */
@@ -205,10 +222,10 @@ export class ActionWriter {
   /** Returns code that evaluates `condition`. If it is true, the code only tests `term`; otherwise it solves `term`. */
   #unless(condition: string, term: Term, then: string): string {
     if (!this.#branches(term)) return this.write(term, then);
-    return this.#hoisting(
-      then,
-      (go) => `if(${condition}){${this.#test(term, go)}}else{${this.write(term, go)}}`,
-    );
+    const holds = this.#defers(term, INLINED_TEST_MAX)
+      ? this.#unit.deferred(term, "truth")
+      : this.#of.truth(term);
+    return this.#hoisting(then, (go) => `if(${condition}){if(${holds}){${go}}}else{${this.write(term, go)}}`);
   }
 
   /** Solves a conjunction. The generated functions are not nested, because V8 parses nesting in quadratic time. */
@@ -238,15 +255,17 @@ if(forAll(${rows},(${row},${go})=>{const[${names}]=${row};${body}},()=>{${then}}
       case "and":
         return this.#conjunction(args, then);
       case "or":
-        return this.#hoisting(then, (go) => args.map((arg) => this.write(arg, go)).join(""));
+        return this.#hoisting(then, (go) => args.map((arg) => this.#branch(arg, go)).join(""));
       case "=>":
         return this.#hoisting(then, (go) => `${this.#test(a, this.write(b, go))}else{${go}}`);
       case "if":
       case "case":
         return this.#hoisting(then, (go) => {
           const { arms, other } = armsOf(term);
-          const tests = arms.map(([condition, arm]) => `${this.#test(condition, this.write(arm, go))}else `);
-          return `${tests.join("")}{${other === null ? this.#of.failure(term, NO_ARM) : this.write(other, go)}}`;
+          const tests = arms.map(
+            ([condition, arm]) => `${this.#test(condition, this.#branch(arm, go))}else `,
+          );
+          return `${tests.join("")}{${other === null ? this.#of.failure(term, NO_ARM) : this.#branch(other, go)}}`;
         });
       case "=":
       case "\\in":

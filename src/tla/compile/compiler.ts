@@ -22,7 +22,7 @@ import { tupleOf, type Value } from "../values/value.ts";
 import { ActionWriter, expressionWriter } from "./actions.ts";
 import { Frame, NO_STATE } from "./frame.ts";
 import type { Continuation } from "./runtime.ts";
-import { type Linker, type Mode, Unit } from "./unit.ts";
+import { type Linker, type Mode, type Purpose, Unit } from "./unit.ts";
 
 /** `values` holds the values of the free locals. */
 export type Compiled<T> = (state: Frame, values: readonly Value[]) => T;
@@ -49,6 +49,7 @@ export class Compiler implements Linker {
   readonly #symmetry: Symmetry | null;
   readonly #operators = new WeakMap<Definition, Code>();
   readonly #actions: { readonly definition: Definition; readonly mode: Mode; readonly code: Code }[] = [];
+  readonly #subterms = new WeakMap<Term, Map<Purpose, Code>>();
   readonly #constants = new WeakMap<Term, Constant>();
   readonly #formulas = new WeakMap<Term, { readonly key: readonly unknown[]; readonly run: unknown }>();
   #tracing: Compiler | null = null;
@@ -162,28 +163,41 @@ export class Compiler implements Linker {
 
   operator(definition: Definition): Code {
     return cached(this.#operators, definition, () =>
-      this.#lazily(definition, "s", (unit) => `return ${expressionWriter(unit).operator(definition)}`),
+      this.#lazily(
+        inputsOf(definition),
+        "s",
+        (unit) => `return ${expressionWriter(unit).operator(definition)}`,
+      ),
     );
   }
 
   action(definition: Definition, mode: Mode): Code {
     const known = this.#actions.find((one) => one.definition === definition && one.mode === mode);
     if (known !== undefined) return known.code;
-    const code = this.#lazily(definition, "s,n,then", (unit) =>
+    const code = this.#lazily(inputsOf(definition), "s,n,then", (unit) =>
       new ActionWriter(unit, mode).write(definition.body, "if(then())return true;"),
     );
     this.#actions.push({ definition, mode, code });
     return code;
   }
 
-  #lazily(definition: Definition, first: string, write: (unit: Unit) => string): Code {
+  subterm(term: Term, purpose: Purpose): Code {
+    const known = cached(this.#subterms, term, () => new Map<Purpose, Code>());
+    return cached(known, purpose, () => {
+      const free = [...factsOf(term).free];
+      if (typeof purpose === "string")
+        return this.#lazily(free, "s", (unit) => `return ${expressionWriter(unit)[purpose](term)}`);
+      return this.#lazily(free, "s,n,then", (unit) =>
+        new ActionWriter(unit, purpose).write(term, "if(then())return true;"),
+      );
+    });
+  }
+
+  #lazily(locals: readonly Local[], first: string, write: (unit: Unit) => string): Code {
     const code: Code = {
       run: (...args) => {
         const unit = new Unit(this);
-        code.run = unit.finish(
-          `${first},${unit.names([...capturedBy(definition), ...definition.parameters])}`,
-          write(unit),
-        );
+        code.run = unit.finish(`${first},${unit.names(locals)}`, write(unit));
         return code.run(...args);
       },
     };
@@ -213,6 +227,10 @@ export class Compiler implements Linker {
       result,
     );
   }
+}
+
+function inputsOf(definition: Definition): Local[] {
+  return [...capturedBy(definition), ...definition.parameters];
 }
 
 /** Returns statements that declare a term's free locals: those in `given`, and those defined by enclosing LETs. */

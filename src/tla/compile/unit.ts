@@ -5,6 +5,7 @@
 
 import { cached } from "../../util/maps.ts";
 import type { Host } from "../library/native.ts";
+import { factsOf } from "../terms/level.ts";
 import type { Definition, Local, Term, Variable } from "../terms/term.ts";
 import { RUNTIME } from "./runtime.ts";
 
@@ -17,6 +18,9 @@ export interface Mode {
   readonly own: readonly Variable[];
 }
 
+/** What the code of a subterm gives: its solutions in a Mode, or its truth value. */
+export type Purpose = Mode | "truth";
+
 export interface Linker {
   readonly host: Host;
   readonly variables: readonly Variable[];
@@ -27,6 +31,8 @@ export interface Linker {
   operator(definition: Definition): object;
   /** Returns an object with `run(state, target, continuation, ...captured, ...arguments)`. */
   action(definition: Definition, mode: Mode): object;
+  /** Returns an object with `run(state, ...free)` or, for a Mode, `run(state, target, continuation, ...free)`. */
+  subterm(term: Term, purpose: Purpose): object;
   /** Returns an object with `get()`. */
   constant(term: Term): object;
 }
@@ -55,6 +61,12 @@ export class Unit {
 
   names(locals: readonly Local[]): string {
     return locals.map((local) => this.name(local)).join();
+  }
+
+  /** Returns a call of a separate function for `term`, which is compiled when it is first called. */
+  deferred(term: Term, purpose: Purpose, first = "s"): string {
+    const code = this.refer(this.linker.subterm(term, purpose));
+    return `${code}.run(${first},${this.names([...factsOf(term).free])})`;
   }
 
   fresh(): string {

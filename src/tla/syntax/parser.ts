@@ -1,4 +1,5 @@
 /** Parses the declarations and definitions of a module. Skips proofs. */
+import { cached } from "../../util/maps.ts";
 import { Cursor } from "./cursor.ts";
 import { ExpressionReader, isOperator } from "./expressions.ts";
 import { type SourceText, type Token, tokensOf, tokensOfModule } from "./lexer.ts";
@@ -13,7 +14,13 @@ export interface ParsedFile {
   readonly imports: readonly Name[];
 }
 
+const parsedFiles = new WeakMap<SourceText, ParsedFile>();
+
 export function parseModule(source: SourceText): ParsedFile {
+  return cached(parsedFiles, source, () => parsed(source));
+}
+
+function parsed(source: SourceText): ParsedFile {
   const tokens = tokensOfModule(source);
   const parser = new Parser(tokens);
   const module = parser.wholeModule();

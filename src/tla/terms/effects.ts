@@ -1,10 +1,21 @@
 /** Finds the operators with effects, such as TLCGet and Print, in formulas. */
 import type { OfRun } from "../../spec/model/ordered.ts";
+import { cached } from "../../util/maps.ts";
 import type { Effect, Native } from "../library/native.ts";
 import { factsOf } from "./level.ts";
 import { childrenOf, type Term, termsIn } from "./term.ts";
 
 export type Use = OfRun["order"];
+
+const known = new WeakMap<Term, ReadonlySet<Effect>>();
+
+/** Returns all effects in a formula. Loading asks for many kinds of effects, and a large spec is slow to traverse. */
+function effectsIn(formula: Term): ReadonlySet<Effect> {
+  return cached(known, formula, () => {
+    const natives = termsIn(formula).filter((term) => term.kind === "native");
+    return new Set(natives.flatMap(({ native }) => native.effects ?? []));
+  });
+}
 
 /**
  * Returns the first use of an operator that has one of `effects`, or null. With `isRepeated`, ignores uses inside
@@ -17,6 +28,7 @@ export function useOf(
   outside?: Native,
 ): Use {
   const roots = formulas.flatMap((one) => (one === null ? [] : "term" in one ? one.term : one));
+  if (!roots.some((root) => effects.some((one) => effectsIn(root).has(one)))) return null;
   const terms = new Set(isRepeated ? roots : termsIn(...roots));
   for (const term of terms) {
     if (isRepeated && (!factsOf(term).hasEffect || (term.kind === "native" && term.native === outside)))

@@ -167,6 +167,13 @@ export function childrenOf(term: Term): readonly Term[] {
   }
 }
 
+/** Whether a term has more than `count` subterms. It takes time in proportion to `count`, however large the term is. */
+export function isLargerThan(term: Term, count: number): boolean {
+  const found = [term];
+  for (const one of found) for (const child of childrenOf(one)) if (found.push(child) > count) return true;
+  return false;
+}
+
 export function localsOf(term: Term): readonly Local[] {
   switch (term.kind) {
     case "binder":
