@@ -20,6 +20,9 @@ import { isListable, sizeOf } from "../values/sets.ts";
 import type { Symmetry } from "../values/symmetry.ts";
 import { tupleOf, type Value } from "../values/value.ts";
 import { ActionWriter, expressionWriter } from "./actions.ts";
+import { isCacheable } from "../cache/cacheable.ts";
+import { Caches, ExpressionCache } from "../cache/expression-cache.ts";
+import type { ExpressionWriter } from "./expressions.ts";
 import { Frame, NO_STATE } from "./frame.ts";
 import type { Continuation } from "./runtime.ts";
 import { type Linker, type Mode, type Purpose, Unit } from "./unit.ts";
@@ -52,12 +55,14 @@ export class Compiler implements Linker {
   readonly #subterms = new WeakMap<Term, Map<Purpose, Code>>();
   readonly #constants = new WeakMap<Term, Constant>();
   readonly #formulas = new WeakMap<Term, { readonly key: readonly unknown[]; readonly run: unknown }>();
+  readonly #caches: Caches;
   #tracing: Compiler | null = null;
 
   constructor(host: Host, variables: readonly Variable[], symmetry: Symmetry | null, isTraced = false) {
     this.host = host;
     this.variables = variables;
     this.#symmetry = symmetry;
+    this.#caches = new Caches(variables);
     this.isTraced = isTraced;
   }
 
@@ -163,45 +168,48 @@ export class Compiler implements Linker {
 
   operator(definition: Definition): Code {
     return cached(this.#operators, definition, () =>
-      this.#lazily(
-        inputsOf(definition),
-        "s",
-        (unit) => `return ${expressionWriter(unit).operator(definition)}`,
-      ),
+      this.#evaluating(definition.body, inputsOf(definition), (writer) => writer.operator(definition)),
     );
   }
 
   action(definition: Definition, mode: Mode): Code {
     const known = this.#actions.find((one) => one.definition === definition && one.mode === mode);
     if (known !== undefined) return known.code;
-    const code = this.#lazily(inputsOf(definition), "s,n,then", (unit) =>
-      new ActionWriter(unit, mode).write(definition.body, "if(then())return true;"),
-    );
+    const code = this.#solving(definition.body, inputsOf(definition), mode);
     this.#actions.push({ definition, mode, code });
     return code;
   }
 
   subterm(term: Term, purpose: Purpose): Code {
     const known = cached(this.#subterms, term, () => new Map<Purpose, Code>());
-    return cached(known, purpose, () => {
-      const free = [...factsOf(term).free];
-      if (typeof purpose === "string")
-        return this.#lazily(free, "s", (unit) => `return ${expressionWriter(unit)[purpose](term)}`);
-      return this.#lazily(free, "s,n,then", (unit) =>
-        new ActionWriter(unit, purpose).write(term, "if(then())return true;"),
-      );
-    });
+    const free = [...factsOf(term).free];
+    return cached(known, purpose, () =>
+      typeof purpose === "string"
+        ? this.#evaluating(term, free, (writer) => writer[purpose](term))
+        : this.#solving(term, free, purpose),
+    );
   }
 
-  #lazily(locals: readonly Local[], first: string, write: (unit: Unit) => string): Code {
-    const code: Code = {
-      run: (...args) => {
-        const unit = new Unit(this);
-        code.run = unit.finish(`${first},${unit.names(locals)}`, write(unit));
-        return code.run(...args);
-      },
-    };
+  #evaluating(term: Term, locals: readonly Local[], write: (writer: ExpressionWriter) => string): Code {
+    const code = lazily(() => {
+      const unit = new Unit(this, term);
+      const names = unit.names(locals);
+      let value = write(expressionWriter(unit));
+      if (!this.isTraced && isCacheable(term, locals)) {
+        const cache = unit.refer(new ExpressionCache(this.#caches, code));
+        value = `(--${cache}.pause<0?${cache}.get(s,[${names}]):null)??(${value})`;
+      }
+      return unit.finish(`s,${names}`, `return ${value}`);
+    });
     return code;
+  }
+
+  #solving(term: Term, locals: readonly Local[], mode: Mode): Code {
+    return lazily(() => {
+      const unit = new Unit(this);
+      const body = new ActionWriter(unit, mode).write(term, "if(then())return true;");
+      return unit.finish(`s,n,then,${unit.names(locals)}`, body);
+    });
   }
 
   constant(written: Term): Constant {
@@ -227,6 +235,16 @@ export class Compiler implements Linker {
       result,
     );
   }
+}
+
+function lazily(compile: () => Code["run"]): Code {
+  const code: Code = {
+    run(...args) {
+      code.run = compile();
+      return code.run(...args);
+    },
+  };
+  return code;
 }
 
 function inputsOf(definition: Definition): Local[] {

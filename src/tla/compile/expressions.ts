@@ -26,40 +26,16 @@ import {
   type Definition,
   isOperation,
   type Local,
-  type Operator,
   type Term,
   type TermOf,
 } from "../terms/term.ts";
 import { sharedFields } from "../values/code.ts";
 import { hasSymmetric, isString } from "../values/value.ts";
+import { isCacheable } from "../cache/cacheable.ts";
+import { BOOLEAN, CALLED, formOf, SEPARATE, SPACES, WRITTEN_OUT } from "./operators.ts";
 import { Candidates } from "./runtime.ts";
 import { type Condition, sieveOf } from "./sieve.ts";
 import type { Unit } from "./unit.ts";
-
-const CALLED: Partial<Record<Operator, string>> = {
-  "=": "equals",
-  "#": "!equals",
-  "\\in": "isIn",
-  "\\notin": "!isIn",
-  "\\subseteq": "isSubset",
-  "\\cup": "union",
-  "\\cap": "intersection",
-  "\\": "difference",
-  SUBSET: "new PowerSet",
-  DOMAIN: "domain",
-  functions: "functionsFrom",
-};
-
-const BOOLEAN: ReadonlySet<string> = new Set(
-  "and or ~ => <=> = # \\in \\notin \\subseteq \\A \\E".split(" "),
-);
-const WRITTEN_OUT: ReadonlySet<string> = new Set([...BOOLEAN, "set", "map", "CHOOSE"]);
-/** The sets that may be too large to list at once; see `streamed`. */
-const SPACES: ReadonlySet<string> = new Set(["SUBSET", "functions", "records", "product"]);
-
-function formOf(term: Term): string {
-  return term.kind === "operator" ? term.operator : term.kind === "binder" ? term.binder : "";
-}
 
 export class ExpressionWriter {
   readonly #unit: Unit;
@@ -79,10 +55,16 @@ export class ExpressionWriter {
 
   /** Returns code that evaluates to a Result, which may be lazy. */
   result(term: Term): string {
+    if (SEPARATE.has(formOf(term)) && this.#mayCache(term)) return this.#unit.deferred(term, "result");
     if (!isFixed(term)) return this.computed(term);
     const plain = meant(term);
     if (plain.kind === "value" && !hasSymmetric(plain.value)) return this.#unit.refer(plain.value);
     return this.traced(term, `${this.#unit.refer(this.#unit.linker.constant(plain))}.get()`);
+  }
+
+  #mayCache(term: Term): boolean {
+    const { root, linker } = this.#unit;
+    return term !== root && !linker.isTraced && !this.#lazy.has(term) && isCacheable(term);
   }
 
   /** Returns code that evaluates to a Value, which is never lazy. */
@@ -151,7 +133,7 @@ export class ExpressionWriter {
     for (const bound of term.bounds) {
       const [all, at] = [this.#unit.fresh(), this.#unit.fresh()];
       const isSpace = bound.set !== null && SPACES.has(formOf(meant(bound.set)));
-      const listed = `${isSpace ? "streamed" : "members"}(${this.#set(term, bound)})`;
+      const listed = `${isSpace ? "streamed" : "members"}(${this.#set(term, bound, !isSpace)})`;
       sets += `const ${all}=${this.traced(bound.set ?? term, listed)};`;
       loops = isSpace
         ? `for(const ${at} of ${all}){${this.#binding(bound, at)}${loops}}`
@@ -232,7 +214,8 @@ export class ExpressionWriter {
     return isTuple ? `const[${names}]=unpack(${value},${locals.length});` : `const ${names}=${value};`;
   }
 
-  #set(term: TermOf<"binder">, bound: Bound): string {
+  /** With `isListed`, the caller lists all members at once. The list can be cached, although a lazy set cannot. */
+  #set(term: TermOf<"binder">, bound: Bound, isListed = false): string {
     const { set, locals } = bound;
     const { name } = locals[0];
     if (set === null)
@@ -241,7 +224,8 @@ export class ExpressionWriter {
         `an unbounded ${term.binder} ${name} cannot be evaluated; write ${name} \\in S, or override the enclosing definition in the .cfg file`,
       );
     const sieve = this.#sieve(term, bound);
-    return sieve === null ? this.result(set) : `sift(${this.result(set)},${sieve})`;
+    if (sieve !== null) return `sift(${this.result(set)},${sieve})`;
+    return isListed && this.#mayCache(set) ? this.#unit.deferred(set, "value") : this.result(set);
   }
 
   /**

@@ -3,6 +3,8 @@ import { noteOrderRead } from "../../spec/values/order-reads.ts";
 import { fail, NoValue } from "../errors.ts";
 import type { Variable } from "../terms/term.ts";
 import { equals, Lazy, noting, type Result } from "../values/lazy.ts";
+import type { Value } from "../values/value.ts";
+import { addWork } from "../values/work.ts";
 
 /** Marks a variable of the next state as unchanged, without reading its value. */
 export const KEPT = Symbol("kept");
@@ -13,6 +15,21 @@ export type Assigned = Result | typeof KEPT;
 export const LEVEL_INDEX = -1;
 
 export type Load = (index: number) => Result;
+
+/** The code of a definition that depends only on the state. */
+export interface Memoized {
+  run(frame: Frame): Result;
+}
+
+export interface Watcher {
+  notePart(part: number, value: Value): void;
+}
+
+/** The parts of a state. Each read is reported to `watcher`. */
+export interface WatchedParts {
+  watcher: Watcher | null;
+  read(part: number): Value;
+}
 
 export class Unassigned extends NoValue {}
 
@@ -33,9 +50,18 @@ export class Frame {
   declare known: Map<object, Result> | null;
   /** Whether the search caches the evaluation under the parts that it reads, so that each avoided read saves work. */
   declare isObserved: boolean;
+  /** Whether expressions may reuse their values from other states; see cache/expression-cache.ts. */
+  declare isCaching: boolean;
+  /** The source of this state's proxies for split variables, if there are any. */
+  declare parts: WatchedParts | null;
+  /** If set, `memoized` takes its values from this function. */
+  declare definitions: ((code: Memoized) => Result) | null;
 
   constructor(load: Load | null, missing = 0) {
     this.isObserved = false;
+    this.isCaching = false;
+    this.parts = null;
+    this.definitions = null;
     this.values = [];
     this.load = load;
     this.next = null;
@@ -48,7 +74,9 @@ export class Frame {
   }
 
   static of(values: readonly Result[], level = 1): Frame {
-    return new Frame((index) => (index === LEVEL_INDEX ? level : values[index]));
+    const frame = new Frame((index) => (index === LEVEL_INDEX ? level : values[index]));
+    frame.isCaching = true;
+    return frame;
   }
 
   /** Returns TLCGet("level"): 1 in an initial state, and 0 while an initial state is being built. */
@@ -147,10 +175,10 @@ export class Frame {
   }
 
   /** Evaluates a definition that depends only on this state. Memoizes the value, unless the state is being built. */
-  memoized(code: { run(frame: Frame): Result }): Result {
+  memoized(code: Memoized): Result {
     if (this.load === null) return code.run(this);
     this.known ??= new Map();
-    const value = this.known.get(code) ?? code.run(this);
+    const value = this.known.get(code) ?? this.definitions?.(code) ?? code.run(this);
     this.known.set(code, value);
     return value;
   }
@@ -176,6 +204,7 @@ export class Thunk {
   declare value: Result;
   /** Set only in a constant. A lazy constant keeps its thunks, so their values outlive the evaluation; see `noting`. */
   declare readsOrder: boolean;
+  declare isRepeated: boolean;
 
   constructor(compute: (frame: Frame) => Result, isUnprimed: boolean) {
     this.compute = compute;
@@ -185,11 +214,13 @@ export class Thunk {
     this.retractions = 0;
     this.value = false;
     this.readsOrder = false;
+    this.isRepeated = false;
   }
 
   /** Disables memoization, so that each use evaluates the thunk again. */
   repeated(): this {
-    return Object.assign(this, { isValid: () => false });
+    this.isRepeated = true;
+    return this;
   }
 
   isKnown(frame: Frame): boolean {
@@ -208,7 +239,8 @@ export class Thunk {
   }
 
   get(frame: Frame): Result {
-    if (!this.isValid(frame)) {
+    if (this.isRepeated || !this.isValid(frame)) {
+      addWork(1);
       this.value = frame === NO_STATE ? noting(this, () => this.compute(frame)) : this.compute(frame);
       this.frame = frame;
       this.retractions = frame.retractions;

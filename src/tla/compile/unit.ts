@@ -18,8 +18,8 @@ export interface Mode {
   readonly own: readonly Variable[];
 }
 
-/** What the code of a subterm gives: its solutions in a Mode, or its truth value. */
-export type Purpose = Mode | "truth";
+/** What the code of a subterm gives: its solutions in a Mode, or as for that method of ExpressionWriter. */
+export type Purpose = Mode | "truth" | "value" | "result";
 
 export interface Linker {
   readonly host: Host;
@@ -41,11 +41,14 @@ const RUNTIME_NAMES = new RegExp(`\\b(?:${Object.keys(RUNTIME).join("|")})\\b`, 
 
 export class Unit {
   readonly linker: Linker;
+  /** The expression for which this is the separate function, if there is one. */
+  readonly root: Term | null;
   readonly #objects = new Map<unknown, string>();
   readonly #locals = new Map<Local, string>();
   #count = 0;
 
-  constructor(linker: Linker) {
+  constructor(linker: Linker, root: Term | null = null) {
+    this.root = root;
     this.linker = linker;
   }
 

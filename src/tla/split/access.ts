@@ -9,7 +9,7 @@
 
 import { State, type StateView } from "../../spec/state/state.ts";
 import type { Id } from "../../spec/values/ids.ts";
-import { type Assigned, Frame, KEPT, LEVEL_INDEX } from "../compile/frame.ts";
+import { type Assigned, Frame, KEPT, LEVEL_INDEX, type Watcher } from "../compile/frame.ts";
 import { BeyondLimits, NoValue } from "../errors.ts";
 import { force, type Result } from "../values/lazy.ts";
 import { tolerantly } from "../values/order.ts";
@@ -59,10 +59,13 @@ export class Access implements Parts {
   declare readonly known: Value[] | null;
   /** Indexes of the variables that are assumed, but not yet proven, to have no fallback value. -1 means all. */
   declare readonly supposed: number[];
+  declare watcher: Watcher | null;
 
   constructor(layout: Layout, state: Reader, isCareful: boolean) {
     this.frame = new Frame((index) => this.load(index));
     this.frame.isObserved = true;
+    this.frame.parts = this;
+    this.watcher = null;
     this.layout = layout;
     this.state = state;
     this.store = state.isPlain === true ? UNCONVERTED : layout.store;
@@ -104,6 +107,7 @@ export class Access implements Parts {
     }
     const value = this.store.decode(stored);
     this.known?.push(number, value);
+    this.watcher?.notePart(number, value);
     return value;
   }
 
@@ -172,6 +176,9 @@ export function accessing<T>(
   for (let isCareful = false; ; isCareful = true) {
     const first = new Access(layout, readerOf(layout, before), isCareful);
     const second = after && new Access(layout, readerOf(layout, after), isCareful);
+    // The cross-check and the full audit are not plain, so they test the results of the caches. In a step, a look-up
+    // could prove an assumption that an evaluation would not, because the next state reads parts without `load`.
+    first.frame.isCaching = first.state.isPlain === true && after === null;
     first.frame.next = second && ((isCareful ? null : changesFrom(first, second, after)) ?? second.frame);
     try {
       const result = run(first);

@@ -197,6 +197,14 @@ class KeyedView extends FunctionView {
     return other instanceof KeyedView ? equalChanges(this, other) : null;
   }
 
+  override originIn(parts: object | null): object | null {
+    return this.parts === parts && this.changes === UNCHANGED ? this.split : null;
+  }
+
+  override unread(): Result {
+    return viewOf(this.split, this.parts);
+  }
+
   item(at: number): Result {
     this.items[at] ??= viewOf(this.split.children[at], this.parts);
     return this.items[at];
@@ -238,6 +246,10 @@ class Contents {
 
   item(bucket: number): Value {
     return this.changes[bucket] ?? this.parts.read(this.split.parts[bucket]);
+  }
+
+  originIn(parts: object | null): object | null {
+    return this.parts === parts && this.changes === UNCHANGED ? this.split : null;
   }
 
   /** Returns a copy in which `change` is applied to the bucket of `member`. */
@@ -283,6 +295,14 @@ class MembersView extends LazySet {
     return other instanceof MembersView && this.isVariable && other.isVariable
       ? equalChanges(this.contents, other.contents)
       : null;
+  }
+
+  override originIn(parts: object | null): object | null {
+    return this.isVariable ? this.contents.originIn(parts) : null;
+  }
+
+  override unread(): Result {
+    return collectionOf(this.contents);
   }
 
   setAt(bucket: number): Result {
@@ -345,6 +365,14 @@ class EntriesView extends FunctionView {
 
   override equals(other: Lazy): boolean | null {
     return other instanceof EntriesView ? equalChanges(this.contents, other.contents) : null;
+  }
+
+  override originIn(parts: object | null): object | null {
+    return this.contents.originIn(parts);
+  }
+
+  override unread(): Result {
+    return collectionOf(this.contents);
   }
 
   override get isBag(): boolean {

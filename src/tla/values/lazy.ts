@@ -30,6 +30,16 @@ export abstract class Lazy {
   get isView(): boolean {
     return false;
   }
+
+  /** For a proxy that reads `parts` and has no changes, returns an object that identifies what it stands for. */
+  originIn(_parts: object | null): object | null {
+    return null;
+  }
+
+  /** For a proxy with an origin, returns an equal proxy that has not read any part yet. */
+  unread(): Result {
+    return this as Lazy as Result;
+  }
 }
 
 export abstract class LazySet extends Lazy {

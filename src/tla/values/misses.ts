@@ -6,7 +6,11 @@ import type { Place } from "../errors.ts";
 
 let misses: Place[] | null = null;
 
+/** Counts the misses in this thread, including those that are not collected. */
+export let missCount = 0;
+
 export function missed(place: Place): void {
+  missCount++;
   if (misses?.includes(place) === false) misses.push(place);
 }
 

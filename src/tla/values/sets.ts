@@ -5,6 +5,7 @@ import { BeyondLimits, NoValue } from "../errors.ts";
 import { expected, force, isSet, LazySet, noting, type Result } from "./lazy.ts";
 import { compare, isUntyped, search, setOf } from "./order.ts";
 import { Atom, FiniteSet, type Value } from "./value.ts";
+import { addWork } from "./work.ts";
 
 /** The most members that a set may have to be listed. Listing a larger set would exhaust a thread's memory. */
 const LISTED_MAX = 10_000_000;
@@ -93,8 +94,9 @@ export function asSet(set: Result): FiniteSet | LazySet {
 }
 
 export function members(set: Result): readonly Value[] {
-  if (set instanceof FiniteSet) return set.members;
-  return set instanceof LazySet ? set.force().members : expected("a set", set);
+  const listed = set instanceof FiniteSet ? set : set instanceof LazySet ? set.force() : expected("a set", set);
+  addWork(listed.members.length);
+  return listed.members;
 }
 
 /** Like `members`, but a large set of subsets or functions is not held in memory. */
@@ -120,7 +122,7 @@ function isAmong(member: Result, sorted: readonly Value[]): boolean {
 }
 
 export function sizeOf(set: Result): number {
-  return set instanceof LazySet ? set.size : members(set).length;
+  return set instanceof FiniteSet ? set.members.length : (asSet(set) as LazySet).size;
 }
 
 export function isListable(set: Result): boolean {
@@ -229,7 +231,10 @@ export function difference(a: Result, b: Result): Result {
 
 function passing(all: Iterable<Value>, test: (member: Value) => boolean): Value[] {
   const some: Value[] = [];
-  for (const member of all) if (test(member)) some.push(member);
+  for (const member of all) {
+    addWork(1);
+    if (test(member)) some.push(member);
+  }
   return some;
 }
 
