@@ -1,5 +1,7 @@
 /** Finds the operators that return only some of their possible values. A verdict does not cover the other values. */
+
 import { fileName } from "./parameters.ts";
+import { useOf } from "./terms/effects.ts";
 import { type Term, type TermOf, termsIn } from "./terms/term.ts";
 
 type Call = TermOf<"call">;
@@ -10,6 +12,7 @@ const OF_APALACHE: Readonly<Record<string, string>> = {
 };
 
 export function drawsIn(terms: readonly Term[]): Call[] {
+  if (useOf(terms, ["draw"]) === null) return [];
   return callsIn(terms).filter(
     ({ definition: { body } }) => body.kind === "native" && body.native.effects?.includes("draw"),
   );

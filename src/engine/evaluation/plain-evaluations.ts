@@ -123,9 +123,11 @@ export class PlainEvaluations {
   ): PlainEvaluation<number[][]> {
     const reads: number[] = [];
     const state = this.#ofAction.stateOf(ids, reads, renaming);
-    const result = plainly("action", action.name, () =>
-      [...statesIn(action.run(state, bound))].map((next) => this.#stepsTo(next)),
-    );
+    const result = plainly("action", action.name, () => {
+      const outcomes: number[][] = [];
+      for (const next of statesIn(action.run(state, bound))) outcomes.push(this.#stepsTo(next));
+      return outcomes;
+    });
     return { result, reads, readsOrder: readsOrder() };
   }
 

@@ -9,29 +9,33 @@ const CACHED_BYTES_MAX = 2 ** 24;
 /** Estimated overhead of a cached value, in bytes. */
 const VALUE_BYTES = 32;
 
+/** The number of recently read parts that are kept for each slot. A power of 2. */
+const RECENT = 64;
+
 export class PlainParts {
   readonly #parts: PartStore;
   readonly #encoding: Encoding;
   readonly #values = new PartCache<unknown>(CACHED_BYTES_MAX);
   /** By hash: the last value with that hash, and its id. */
   readonly #ids = new PartCache<{ readonly value: unknown; readonly id: number }>(CACHED_BYTES_MAX);
-  /** By slot: the part that was read last, and its value. Consecutive evaluations mostly read the same state. */
+  /** By slot and by the low bits of an id: the part that was read last, and its value. */
   readonly #lastIds: Int32Array;
   readonly #lastValues: unknown[];
 
   constructor(parts: PartStore, encoding: Encoding) {
     this.#parts = parts;
     this.#encoding = encoding;
-    this.#lastIds = new Int32Array(parts.kindAt.length).fill(-1);
-    this.#lastValues = Array.from(parts.kindAt, () => null);
+    this.#lastIds = new Int32Array(RECENT * parts.kindAt.length).fill(-1);
+    this.#lastValues = Array.from(this.#lastIds, () => null);
   }
 
   valueOf(slot: number, id: number): unknown {
-    if (this.#lastIds[slot] !== id) {
-      this.#lastValues[slot] = this.#decoded(slot, id);
-      this.#lastIds[slot] = id;
+    const at = RECENT * slot + (id & (RECENT - 1));
+    if (this.#lastIds[at] !== id) {
+      this.#lastValues[at] = this.#decoded(slot, id);
+      this.#lastIds[at] = id;
     }
-    return this.#lastValues[slot];
+    return this.#lastValues[at];
   }
 
   #decoded(slot: number, id: number): unknown {

@@ -1,7 +1,7 @@
 /** Computes what the VIEW of a TLA+ spec shows of a state. Each worker has its own caches. */
 import type { Engine } from "../../engine/engine.ts";
 import { PartCache } from "../../engine/parts/part-cache.ts";
-import { hashOfText } from "../../engine/parts/words.ts";
+import { avalanche, hashOfText } from "../../engine/parts/words.ts";
 import { EvaluationError, messageOf } from "../../spec/errors.ts";
 import type { View } from "../../spec/model/front-end.ts";
 import { cached } from "../../util/maps.ts";
@@ -16,10 +16,15 @@ export interface Item {
   readonly hash: number;
 }
 
+/** An item, with the ids in the slots that it was computed from. */
+interface Known extends Item {
+  readonly ids: readonly number[];
+}
+
 export function viewKeys({ parts, checks }: Pick<Engine, "parts" | "checks">, view: View) {
   const { hidden, shared, items } = view;
-  /** By item, then by the ids in the slots that the item reads. */
-  const known = new PartCache<Item, string>(CACHED_MAX);
+  /** By item, then by a hash of the ids in the slots that the item reads. */
+  const known = new PartCache<Known>(CACHED_MAX);
   const shownOfShared = new Map<number, number>();
   /** For each slot that the VIEW hides: the id of a placeholder value that contains no scalarset member. */
   let blanks: readonly number[] | null = null;
@@ -41,11 +46,12 @@ export function viewKeys({ parts, checks }: Pick<Engine, "parts" | "checks">, vi
   function itemsIn(ids: Int32Array): Item[] {
     return items.map(({ slots }, at) => {
       if (slots === null) return evaluated(at, ids);
-      const key = keyOf(slots, ids);
+      const key = hashOf(slots, ids);
       let item = known.get(at, key);
-      if (item === undefined) {
-        item = evaluated(at, ids);
-        known.put(at, key, item, item.text.length + ENTRY_SIZE);
+      if (item === undefined || !isFor(item, slots, ids)) {
+        const { text, hash } = evaluated(at, ids);
+        item = { text, hash, ids: slots.map((slot) => ids[slot]) };
+        known.put(at, key, item, item.text.length + 4 * slots.length + ENTRY_SIZE);
       }
       return item;
     });
@@ -68,9 +74,14 @@ export function viewKeys({ parts, checks }: Pick<Engine, "parts" | "checks">, vi
   }
 }
 
-/** Returns a text that is equal only for states with the same parts in `slots`. */
-function keyOf(slots: readonly number[], ids: Int32Array): string {
-  let key = "";
-  for (const slot of slots) key += String.fromCharCode(ids[slot] & 0xffff, ids[slot] >>> 16);
-  return key;
+/** Hashes the ids in `slots` to 30 bits, which V8 stores as a small integer. */
+function hashOf(slots: readonly number[], ids: Int32Array): number {
+  let hash = 1;
+  for (let at = 0; at < slots.length; at++) hash = avalanche(hash ^ ids[slots[at]]);
+  return hash >>> 2;
+}
+
+function isFor(known: Known, slots: readonly number[], ids: Int32Array): boolean {
+  for (let at = 0; at < slots.length; at++) if (known.ids[at] !== ids[slots[at]]) return false;
+  return true;
 }

@@ -21,7 +21,8 @@ export function digestOf(key: Key): Key {
 /** Stricter than equality, because ToString and the refusals of open-order.ts can distinguish equal sets. */
 export function matches(a: Key, b: Key): boolean {
   if (a === b) return true;
-  if (a instanceof Mapping) return b instanceof Mapping && allMatch(a.values, b.values) && allMatch(a.keys, b.keys);
+  if (a instanceof Mapping)
+    return b instanceof Mapping && allMatch(a.values, b.values) && allMatch(a.keys, b.keys);
   if (a instanceof FiniteSet)
     return b instanceof FiniteSet && allMatch(a.members, b.members) && UNSORTED.get(a) === UNSORTED.get(b);
   if (!(a instanceof Interval && b instanceof Interval)) return false;
@@ -49,6 +50,7 @@ export function wordsIn(key: Key, wordsMax: number): number {
 
 function wordsInAll(items: readonly Value[], wordsMax: number): number {
   let words = COLLECTION_WORDS;
-  for (let at = 0; at < items.length && words <= wordsMax; at++) words += wordsIn(items[at], wordsMax - words);
+  for (let at = 0; at < items.length && words <= wordsMax; at++)
+    words += wordsIn(items[at], wordsMax - words);
   return words;
 }

@@ -44,7 +44,7 @@ export class Recording implements Watcher {
   }
 
   evaluate(variables: readonly Variable[], run: (frame: Frame, args: Argument[]) => Result): Result {
-    const frame = new Frame((index) => this.#take(variables[index]));
+    const frame = new Frame((index) => this.#take(variables[index]), 0, variables.length);
     frame.isObserved = this.#frame.isObserved;
     frame.isCaching = true;
     frame.parts = this.#frame.parts;

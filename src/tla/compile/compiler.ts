@@ -5,6 +5,8 @@
 import type { OrderSite } from "../../spec/errors.ts";
 import { collectingOrderSites, noteOrderRead, takeOrderRead } from "../../spec/values/order-reads.ts";
 import { cached } from "../../util/maps.ts";
+import { isCacheable } from "../cache/cacheable.ts";
+import { Caches, ExpressionCache } from "../cache/expression-cache.ts";
 import { attempt, fail, isStackOverflow, NoValue, type Place, TooDeep } from "../errors.ts";
 import type { Host } from "../library/native.ts";
 import { appliesItself, isFunctionTerm } from "../terms/forms.ts";
@@ -20,8 +22,6 @@ import { isListable, sizeOf } from "../values/sets.ts";
 import type { Symmetry } from "../values/symmetry.ts";
 import { tupleOf, type Value } from "../values/value.ts";
 import { ActionWriter, expressionWriter } from "./actions.ts";
-import { isCacheable } from "../cache/cacheable.ts";
-import { Caches, ExpressionCache } from "../cache/expression-cache.ts";
 import type { ExpressionWriter } from "./expressions.ts";
 import { Frame, NO_STATE } from "./frame.ts";
 import type { Continuation } from "./runtime.ts";

@@ -3,6 +3,7 @@
  * a `let` holds a Thunk, and a parameter may hold either. An operator is a function whose first argument is the state.
  */
 
+import { isCacheable } from "../cache/cacheable.ts";
 import { type Place, unsupported } from "../errors.ts";
 import { originOf } from "../json/origin.ts";
 import { commutes, commutingChoiceIn } from "../library/any-order.ts";
@@ -31,7 +32,6 @@ import {
 } from "../terms/term.ts";
 import { sharedFields } from "../values/code.ts";
 import { hasSymmetric, isString } from "../values/value.ts";
-import { isCacheable } from "../cache/cacheable.ts";
 import { BOOLEAN, CALLED, formOf, SEPARATE, SPACES, WRITTEN_OUT } from "./operators.ts";
 import { Candidates } from "./runtime.ts";
 import { type Condition, sieveOf } from "./sieve.ts";
@@ -230,7 +230,7 @@ export class ExpressionWriter {
 
   /**
    * Returns the code of a filter for set members, or null if there is no filter (see sieve.ts). The code is the list of
-   * the arguments of `filterOf` in runtime.ts.
+   * the arguments of `LabelFilter` in runtime.ts.
    */
   #sieve(term: TermOf<"binder">, bound: Bound): string | null {
     const { level, carried } = factsOf(bound.set!);
@@ -296,8 +296,9 @@ export class ExpressionWriter {
       }
       case "except": {
         const old = factsOf(term.body).free.has(term.old) ? unit.name(term.old) : "";
+        const update = unit.refer({ place: term.place, usesOld: old !== "" });
         const path = term.path.map((key) => this.value(key));
-        return `except(${this.result(term.base)},[${path}],(${old})=>${this.result(term.body)},${unit.refer(term.place)})`;
+        return `except(${this.result(term.base)},[${path}],(${old})=>${this.result(term.body)},${update})`;
       }
       case "binder":
         return this.#binder(term);

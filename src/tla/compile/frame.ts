@@ -2,6 +2,7 @@
 import { noteOrderRead } from "../../spec/values/order-reads.ts";
 import { fail, NoValue } from "../errors.ts";
 import type { Variable } from "../terms/term.ts";
+import { blanks } from "../values/blanks.ts";
 import { equals, Lazy, noting, type Result } from "../values/lazy.ts";
 import type { Value } from "../values/value.ts";
 import { addWork } from "../values/work.ts";
@@ -57,12 +58,12 @@ export class Frame {
   /** If set, `memoized` takes its values from this function. */
   declare definitions: ((code: Memoized) => Result) | null;
 
-  constructor(load: Load | null, missing = 0) {
+  constructor(load: Load | null, missing = 0, variableCount = Math.max(0, missing)) {
     this.isObserved = false;
     this.isCaching = false;
     this.parts = null;
     this.definitions = null;
-    this.values = [];
+    this.values = blanks(variableCount);
     this.load = load;
     this.next = null;
     this.before = null;
@@ -74,7 +75,7 @@ export class Frame {
   }
 
   static of(values: readonly Result[], level = 1): Frame {
-    const frame = new Frame((index) => (index === LEVEL_INDEX ? level : values[index]));
+    const frame = new Frame((index) => (index === LEVEL_INDEX ? level : values[index]), 0, values.length);
     frame.isCaching = true;
     return frame;
   }
@@ -113,7 +114,7 @@ export class Frame {
 
   get(variable: Variable): Result {
     const value = this.values[variable.index];
-    if (value !== undefined) return value === KEPT ? this.before!.get(variable) : value;
+    if (value !== undefined) return typeof value === "symbol" ? this.before!.get(variable) : value;
     if (this.load === null)
       throw new Unassigned(
         `${variable.name}${this.before === null ? "" : "'"} is used before it is given a value`,
@@ -147,9 +148,13 @@ export class Frame {
 
   /** Solves UNCHANGED. Returns false if a variable has already changed. Adds the indexes it assigns to `assigned`. */
   keepAll(variables: readonly Variable[], assigned: number[]): boolean {
-    for (const variable of variables) {
-      if (this.values[variable.index] === undefined) {
-        this.assign(variable.index, KEPT);
+    const { values } = this;
+    for (let at = 0; at < variables.length; at++) {
+      const variable = variables[at];
+      if (values[variable.index] === undefined) {
+        values[variable.index] = KEPT;
+        this.missing--;
+        this.#touch();
         assigned.push(variable.index);
       } else if (!this.before!.keeps(variable)) return false;
     }

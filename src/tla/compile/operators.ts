@@ -28,4 +28,3 @@ export const SEPARATE: ReadonlySet<string> = new Set(["\\A", "\\E", "map", "func
 export function formOf(term: Term): string {
   return term.kind === "operator" ? term.operator : term.kind === "binder" ? term.binder : "";
 }
-

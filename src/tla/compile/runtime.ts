@@ -1,7 +1,6 @@
 /** The functions and classes that generated code may call. The code refers to them by their names in RUNTIME. */
 
 import { noteOrderRead } from "../../spec/values/order-reads.ts";
-import { cached } from "../../util/maps.ts";
 import { attempt, BeyondLimits, fail, NoValue, type Place } from "../errors.ts";
 import type { Host } from "../library/native.ts";
 import type { Variable } from "../terms/term.ts";
@@ -122,22 +121,46 @@ export class Candidates extends WeakMap<readonly Mapping[], readonly number[]> {
   readsOrder = false;
 }
 
-/** `constant` tests only the first conditions of `decide`, whose results are the same in every evaluation. */
-function filterOf(decide: Decide, constant: Decide, known: Candidates): Filter {
-  return {
-    decide: (label) => attempt(() => decide(label), null),
-    candidates(labels) {
-      const mayPass = (at: number): boolean => attempt(() => constant(labels[at]), null) !== false;
-      if (known.readsOrder) noteOrderRead();
-      return cached(known, labels, () =>
-        noting(known, () => [...[...labels.keys()].filter(mayPass), labels.length]),
-      );
-    },
-  };
+/** `constant` tests only the first conditions of `whole`, whose results are the same in every evaluation. */
+class LabelFilter implements Filter {
+  declare readonly whole: Decide;
+  declare readonly constant: Decide;
+  declare readonly known: Candidates;
+
+  constructor(whole: Decide, constant: Decide, known: Candidates) {
+    this.whole = whole;
+    this.constant = constant;
+    this.known = known;
+  }
+
+  decide(label: Mapping): boolean | null {
+    return decided(this.whole, label);
+  }
+
+  candidates(labels: readonly Mapping[]): readonly number[] {
+    if (this.known.readsOrder) noteOrderRead();
+    return this.known.get(labels) ?? this.findCandidates(labels);
+  }
+
+  findCandidates(labels: readonly Mapping[]): readonly number[] {
+    const mayPass = (at: number): boolean => decided(this.constant, labels[at]) !== false;
+    const found = noting(this.known, () => [...[...labels.keys()].filter(mayPass), labels.length]);
+    this.known.set(labels, found);
+    return found;
+  }
+}
+
+function decided(decide: Decide, label: Mapping): boolean | null {
+  try {
+    return decide(label);
+  } catch (error) {
+    if (error instanceof NoValue) return null;
+    throw error;
+  }
 }
 
 function sift(set: Result, decide: Decide, constant: Decide, known: Candidates): Result {
-  return set instanceof LazySet ? set.sifted(filterOf(decide, constant, known)) : set;
+  return set instanceof LazySet ? set.sifted(new LabelFilter(decide, constant, known)) : set;
 }
 
 function select(
@@ -147,7 +170,7 @@ function select(
   known: Candidates,
   test: (member: Value) => boolean,
 ): Result {
-  const lazy = set instanceof LazySet ? set.selected(filterOf(decide, constant, known), test) : null;
+  const lazy = set instanceof LazySet ? set.selected(new LabelFilter(decide, constant, known), test) : null;
   return lazy ?? filter(set, test);
 }
 

@@ -143,7 +143,7 @@ export const SequencesExt: LibraryModule = {
     RemoveFirst: (s, gone) => withoutFirst(s, (item) => equals(item, gone)),
     RemoveFirstMatch: taking([0, 1], (s, test) => withoutFirst(s, (item) => truth(test(item)))),
     ReplaceAll: (s, old, by) => tupleOf(itemsOf(s).map((item) => (equals(item, old) ? force(by) : item))),
-    ReplaceAt: (s, at, item) => except(s, [force(at)], () => item, null),
+    ReplaceAt: (s, at, item) => except(s, [force(at)], () => item, { place: null, usesOld: false }),
     SelectInSeq: taking([0, 1], (s, test) => itemsOf(s).findIndex((item) => truth(test(item))) + 1),
     SelectLastInSeq: taking([0, 1], (s, test) => itemsOf(s).findLastIndex((item) => truth(test(item))) + 1),
     SelectInSubSeq: selecting("findIndex"),

@@ -62,7 +62,7 @@ export class Access implements Parts {
   declare watcher: Watcher | null;
 
   constructor(layout: Layout, state: Reader, isCareful: boolean) {
-    this.frame = new Frame((index) => this.load(index));
+    this.frame = new Frame((index) => this.load(index), 0, layout.splits.length);
     this.frame.isObserved = true;
     this.frame.parts = this;
     this.watcher = null;
@@ -118,7 +118,7 @@ export class Access implements Parts {
     let fallbacks = this.fallbacks?.toArray() ?? null;
     for (let index = 0; index < splits.length; index++) {
       const value = values[index]!;
-      if (value === KEPT) continue;
+      if (typeof value === "symbol") continue;
       const count = writes.length;
       if (addWrites(splits[index], value, this, writes)) {
         if (fallbacks !== null) fallbacks[index] = null;
@@ -132,12 +132,12 @@ export class Access implements Parts {
     // because the audit compares the writes in a state with those in a permuted copy. The two evaluations may read
     // different parts, so they would drop different writes.
     return {
-      writes: this.known === null ? writes : writes.filter((write) => !this.wasRead(write)),
+      writes: this.known === null ? writes : writes.filter((write) => !this.wasRead(write[0], write[1])),
       fallbacks,
     };
   }
 
-  wasRead([part, value]: Write): boolean {
+  wasRead(part: number, value: Value): boolean {
     const known = this.known!;
     for (let at = 0; at < known.length; at += 2) if (known[at] === part) return known[at + 1] === value;
     return false;

@@ -57,7 +57,8 @@ export class Store {
   }
 
   decode(stored: unknown): Value {
-    if (typeof stored === "string") return this.cached(stored, () => valueOfCode(stored, this.#names));
+    if (typeof stored === "string")
+      return this.cached(stored, () => valueOfCode(stored, this.#names, this.#shared));
     if (typeof stored !== "object") return stored as number | boolean;
     if (isId(stored)) return this.atomOf(stored.set, indexOfId(stored));
     let value = this.#ofObjects.get(stored!);
@@ -68,6 +69,9 @@ export class Store {
     }
     return value;
   }
+
+  /** Equal members of different parts become one object, which is hashed once and compared by identity. */
+  readonly #shared = (code: string, value: Value): Value => this.cached(code, () => value);
 
   #structure(value: FiniteSet | Mapping): object {
     if (value instanceof FiniteSet) return ImmutableSet(value.members.map((member) => this.encode(member)));

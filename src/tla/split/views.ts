@@ -2,6 +2,8 @@
  * Lazy proxies for split variables. A proxy reads a part only when its value is needed, and stores changes separately.
  * So `[x EXCEPT ![i] = 0]` reads nothing, and assigning it to x' writes one part.
  */
+
+import { blanks } from "../values/blanks.ts";
 import { domain, entriesOf, fromEntries, lookUp, positionOf, put } from "../values/functions.ts";
 import { equals, type Filter, force, Lazy, LazyFunction, LazySet, type Result } from "../values/lazy.ts";
 import { isTolerant, setOf } from "../values/order.ts";
@@ -52,11 +54,17 @@ export const nothingJoined = (): Joined => ({ items: [], value: false });
 function joinedOnce<T extends Value>(last: Joined, items: readonly Value[], join: () => T): T {
   // An evaluation must fail on incomparable members, so it cannot reuse a value that was joined for printing.
   if (isTolerant.value) return join();
-  if (items.length !== last.items.length || items.some((item, at) => item !== last.items[at])) {
+  if (!areIdentical(items, last.items)) {
     last.value = join();
     last.items = items;
   }
   return last.value as T;
+}
+
+function areIdentical(some: readonly Value[], others: readonly Value[]): boolean {
+  if (some.length !== others.length) return false;
+  for (let at = 0; at < some.length; at++) if (some[at] !== others[at]) return false;
+  return true;
 }
 
 export function viewOf(split: Split, parts: Parts): Result {
@@ -89,14 +97,7 @@ export function changedView(
 /** Appends the writes that store `value` in a variable's parts. Returns false if `value` does not fit `split`. */
 export function addWrites(split: Split, value: Result, parts: Parts | null, writes: Write[]): boolean {
   if (split.kind === "whole") return writes.push([split.part, force(value)]) > 0;
-  if (split.kind === "keyed") {
-    const write = (item: Result | undefined, at: number): boolean =>
-      item === undefined || addWrites(split.children[at], item, parts, writes);
-    if (value instanceof KeyedView && value.split === split && value.parts === parts)
-      return value.changes.every(write);
-    const whole = force(value);
-    return hasKeysOf(split.example, whole) && whole.values.every(write);
-  }
+  if (split.kind === "keyed") return addKeyedWrites(split, value, parts, writes);
   const contents =
     value instanceof EntriesView || (value instanceof MembersView && value.isVariable)
       ? value.contents
@@ -105,10 +106,27 @@ export function addWrites(split: Split, value: Result, parts: Parts | null, writ
     contents?.split === split && contents.parts === parts
       ? contents.changes
       : distributed(split, force(value));
-  changes?.forEach((content, at) => {
+  if (changes === null) return false;
+  for (let at = 0; at < changes.length; at++) {
+    const content = changes[at];
     if (content !== undefined) writes.push([split.parts[at], content]);
-  });
-  return changes !== null;
+  }
+  return true;
+}
+
+function addKeyedWrites(split: Keyed, value: Result, parts: Parts | null, writes: Write[]): boolean {
+  let items: readonly (Result | undefined)[];
+  if (value instanceof KeyedView && value.split === split && value.parts === parts) items = value.changes;
+  else {
+    const whole = force(value);
+    if (!hasKeysOf(split.example, whole)) return false;
+    items = whole.values;
+  }
+  for (let at = 0; at < items.length; at++) {
+    const item = items[at];
+    if (item !== undefined && !addWrites(split.children[at], item, parts, writes)) return false;
+  }
+  return true;
 }
 
 function distributed({ collection, buckets, parts }: Sorted, value: Value): Value[] | null {
@@ -136,8 +154,13 @@ export function slice(set: Result, buckets: Buckets, example: Value): Result {
   return new FiniteSet(members(set).filter((member) => buckets.of(member) === bucket));
 }
 
-function changedAt<T>(changes: readonly (T | undefined)[], at: number, value: T): (T | undefined)[] {
-  const copy = changes.slice();
+function changedAt<T>(
+  changes: readonly (T | undefined)[],
+  count: number,
+  at: number,
+  value: T,
+): (T | undefined)[] {
+  const copy = changes === UNCHANGED ? blanks<T>(count) : changes.slice();
   copy[at] = value;
   return copy;
 }
@@ -168,7 +191,7 @@ class KeyedView extends FunctionView {
   declare readonly parts: Parts;
   /** The changed values, indexed by the position of their key. */
   declare readonly changes: readonly (Result | undefined)[];
-  declare items: (Result | undefined)[];
+  declare items: (Result | undefined)[] | null;
   declare written: Mapping | null;
 
   constructor(split: Keyed, parts: Parts, changes: readonly (Result | undefined)[]) {
@@ -176,7 +199,7 @@ class KeyedView extends FunctionView {
     this.split = split;
     this.parts = parts;
     this.changes = changes;
-    this.items = changes.slice();
+    this.items = null;
     this.written = null;
   }
 
@@ -206,6 +229,8 @@ class KeyedView extends FunctionView {
   }
 
   item(at: number): Result {
+    this.items ??=
+      this.changes === UNCHANGED ? blanks<Result>(this.split.children.length) : this.changes.slice();
     this.items[at] ??= viewOf(this.split.children[at], this.parts);
     return this.items[at];
   }
@@ -215,7 +240,7 @@ class KeyedView extends FunctionView {
     return new KeyedView(
       this.split,
       this.parts,
-      changedAt(this.changes, positionOf(this.split.example, key), kept),
+      changedAt(this.changes, this.split.children.length, positionOf(this.split.example, key), kept),
     );
   }
 
@@ -258,7 +283,7 @@ class Contents {
     return new Contents(
       this.split,
       this.parts,
-      changedAt(this.changes, bucket, force(change(this.item(bucket)))),
+      changedAt(this.changes, this.split.parts.length, bucket, force(change(this.item(bucket)))),
     );
   }
 }
@@ -319,14 +344,12 @@ class MembersView extends LazySet {
     const { labels, numbers } = contents.split.buckets;
     const items: Value[] = [];
     for (const bucket of this.only ?? filter?.candidates(labels) ?? numbers) {
-      const content =
-        bucket === labels.length || filter?.decide(labels[bucket]) !== false
-          ? contents.item(bucket)
-          : EMPTY_SET;
-      if (membersIn(content).length > 0) items.push(content);
+      if (bucket < labels.length && filter?.decide(labels[bucket]) === false) continue;
+      const content = contents.item(bucket);
+      if ((content instanceof Mapping ? content.values : members(content)).length > 0) items.push(content);
     }
     if (items.length < 2) return new FiniteSet(membersIn(items[0] ?? EMPTY_SET));
-    return joinedOnce(contents.split.members, items, () => setOf(items.flatMap(membersIn)));
+    return joinedOnce(contents.split.members, items, () => setOf(membersInAll(items)));
   }
 
   override selected(filter: Filter, test: (member: Value) => boolean): Result {
@@ -404,9 +427,22 @@ class EntriesView extends FunctionView {
     const { contents } = this;
     if (this.written !== null) return this.written;
     const items = contents.split.parts.map((_, bucket) => contents.item(bucket) as Mapping);
-    this.written = joinedOnce(contents.split.whole, items, () => fromEntries(items.flatMap(entriesOf)));
+    this.written = joinedOnce(contents.split.whole, items, () => joinedEntries(items));
     return this.written;
   }
+}
+
+function joinedEntries(contents: readonly Mapping[]): Mapping {
+  const all: (readonly [Value, Value])[] = [];
+  for (const content of contents)
+    if (content.values.length > 0) for (const entry of entriesOf(content)) all.push(entry);
+  return fromEntries(all);
+}
+
+function membersInAll(contents: readonly Value[]): Value[] {
+  const all: Value[] = [];
+  for (const content of contents) for (const member of membersIn(content)) all.push(member);
+  return all;
 }
 
 /** Returns the members of a bucket that is a set, or the keys of a bucket that is a function. */

@@ -70,7 +70,12 @@ export function sharedFields({ fieldLists }: Names, fields: readonly Value[]): r
   return cached(fieldLists, listed("", fields, ""), () => fields);
 }
 
-export function valueOfCode(code: string, names: Names): Value {
+/** `share` may replace each decoded collection by an equal one. */
+export function valueOfCode(
+  code: string,
+  names: Names,
+  share = (_code: string, value: Value): Value => value,
+): Value {
   let at = 0;
   const number = (): number => {
     let sum = 0;
@@ -96,7 +101,7 @@ export function valueOfCode(code: string, names: Names): Value {
   /** Caches a collection's code, because a step usually changes few members, and encodes the others again. */
   const coded = (start: number, value: FiniteSet | Mapping): Value => {
     value.code = code.slice(start, at);
-    return value;
+    return start === 0 ? value : share(value.code, value);
   };
   const read = (): Value => {
     switch (code[at++]) {

@@ -60,8 +60,8 @@ export function functionOn(set: Result, rule: (key: Value) => Result): Result {
 
 export function tabulate(set: Result, rule: (key: Value) => Result): Mapping {
   const keys = members(set);
-  const values: Value[] = [];
-  for (const key of keys) values.push(force(rule(key)));
+  const values = keys.slice();
+  for (let at = 0; at < keys.length; at++) values[at] = force(rule(keys[at]));
   return mappingOf(keys, values);
 }
 
@@ -78,17 +78,24 @@ export function entriesOf(f: Mapping): (readonly [Value, Value])[] {
   return keysOf(f).map((key, at) => [key, f.values[at]]);
 }
 
+export interface Update {
+  readonly place: Place | null;
+  /** Whether the new value mentions `@`. */
+  readonly usesOld: boolean;
+}
+
 /**
- * Returns `[f EXCEPT !path = change(@)]`. If `change` declares no parameter, the old value is not read. For a key
+ * Returns `[f EXCEPT !path = change(@)]`. Unless `usesOld` is set, the old value is not read. For a key
  * outside the domain, returns `f` unchanged and reports a miss at `place`.
  */
 export function except(
   f: Result,
   path: readonly Value[],
   change: (old: Result) => Result,
-  place: Place | null,
+  update: Update,
   from = 0,
 ): Result {
+  const { place, usesOld } = update;
   const key = path[from];
   const isLast = from === path.length - 1;
   if (f instanceof Mapping) {
@@ -97,14 +104,14 @@ export function except(
     const at = positionOf(f, key);
     if (at < 0) return unchanged(f, place);
     const values = f.values.slice();
-    values[at] = force(isLast ? change(values[at]) : except(values[at], path, change, place, from + 1));
+    values[at] = force(isLast ? change(values[at]) : except(values[at], path, change, update, from + 1));
     return new Mapping(f.keys, values);
   }
   if (!(f instanceof LazyFunction)) return expected("a function", f);
   if (!f.hasKey(key))
-    return f instanceof DefinedFunction ? unchanged(f, place) : except(f.force(), path, change, place, from);
-  if (isLast) return f.with(key, change(change.length === 0 ? false : f.at(key)!));
-  return f.with(key, except(f.at(key)!, path, change, place, from + 1));
+    return f instanceof DefinedFunction ? unchanged(f, place) : except(f.force(), path, change, update, from);
+  if (isLast) return f.with(key, change(usesOld ? f.at(key)! : false));
+  return f.with(key, except(f.at(key)!, path, change, update, from + 1));
 }
 
 function unchanged(f: Result, place: Place | null): Result {
@@ -127,10 +134,13 @@ export function put(f: Result, key: Value, value: Value | undefined): Result {
 
 /** Returns `f @@ g`. */
 export function merge(f: Result, g: Result): Result {
-  if (f instanceof Mapping && (!(g instanceof Mapping) || g.values.length > f.values.length))
-    return entriesOf(f).reduce<Result>((all, [key, value]) => put(all, key, value), g);
-  const added = entriesOf(asMapping(g)).filter(([key]) => lookUp(f, key) === undefined);
-  return added.reduce<Result>((all, [key, value]) => put(all, key, value), f);
+  const addsToG = f instanceof Mapping && (!(g instanceof Mapping) || g.values.length > f.values.length);
+  const added = asMapping(addsToG ? f : g);
+  const keys = keysOf(added);
+  let all = addsToG ? g : f;
+  for (let at = 0; at < keys.length; at++)
+    if (addsToG || lookUp(f, keys[at]) === undefined) all = put(all, keys[at], added.values[at]);
+  return all;
 }
 
 /** A DefinedFunction empties its cache of computed values when the cache reaches this size. */

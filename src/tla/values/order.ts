@@ -75,12 +75,20 @@ export function same(a: Value, b: Value): boolean {
 export function areSame(some: readonly Value[] | null, others: readonly Value[] | null): boolean {
   if (some === others) return true;
   if (some === null || others === null || some.length !== others.length) return false;
-  for (let at = 0; at < some.length; at++) if (!same(some[at], others[at])) return false;
+  for (let at = 0; at < some.length; at++)
+    if (some[at] !== others[at] && !same(some[at], others[at])) return false;
   return true;
 }
 
+/** Up to this length, a scan by identity is faster than a few comparisons of functions. */
+const SCANNED_MAX = 32;
+
 /** Returns the index of a value in a sorted list. If it is absent, returns `~i`, where i is the insertion point. */
 export function search(sorted: readonly Value[], value: Value): number {
+  if (value instanceof Mapping && sorted.length <= SCANNED_MAX) {
+    const at = sorted.indexOf(value);
+    if (at >= 0) return at;
+  }
   let low = 0;
   for (let high = sorted.length; low < high; ) {
     const middle = (low + high) >>> 1;

@@ -94,7 +94,8 @@ export function asSet(set: Result): FiniteSet | LazySet {
 }
 
 export function members(set: Result): readonly Value[] {
-  const listed = set instanceof FiniteSet ? set : set instanceof LazySet ? set.force() : expected("a set", set);
+  const listed =
+    set instanceof FiniteSet ? set : set instanceof LazySet ? set.force() : expected("a set", set);
   addWork(listed.members.length);
   return listed.members;
 }
