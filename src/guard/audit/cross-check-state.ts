@@ -26,6 +26,8 @@ export interface Reached {
   readonly ids: Int32Array;
   readonly isInside: boolean;
   readonly state: number;
+  /** Whether the search may have skipped this step as idle. It may then have stored the state at any depth. */
+  readonly mayBeSkipped: boolean;
 }
 
 interface StateCheckOptions {
@@ -100,14 +102,15 @@ export class StateCheck {
       const next = this.values.idsOf(successor.parts, from, ids);
       const isInside = this.meetsConstraints(next);
       const state = isInside ? this.values.find(next) : -1;
-      if (state < 0 && this.#maySkip(successor, ids, next)) continue;
+      const mayBeSkipped = this.#maySkip(successor, ids, next);
+      if (state < 0 && mayBeSkipped) continue;
       if (isInside && state < 0)
         return this.disagreementIn(
           `${successor.text} leads to a state that the search did not find`,
           from,
           ids,
         );
-      reached.push({ successor, ids: next, isInside, state });
+      reached.push({ successor, ids: next, isInside, state, mayBeSkipped });
     }
     return reached;
   }

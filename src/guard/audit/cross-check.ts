@@ -162,7 +162,8 @@ class CrossCheck {
       const from = this.#values.valuesOf(ids);
       const seen = this.#check.expand(from, ids);
       if ("what" in seen) return seen;
-      const inside = seen.filter(({ isInside }) => isInside);
+      // A skipped step may lead to the last level of an incomplete search, whose successors are not stored.
+      const inside = seen.filter((next) => next.isInside && (this.#options.isComplete || !next.mayBeSkipped));
       if (inside.length === 0) break;
       if (step === 0) successors = inside.map(({ state }) => state);
       const next = inside[this.#below(inside.length)];
