@@ -25,6 +25,7 @@ import type { Instance } from "../evaluation/instances.ts";
 import type { SpecErrors } from "../evaluation/spec-errors.ts";
 import { isRead } from "../ignore/ignore-off.ts";
 import { RESTART_PLACE } from "../ignore/ignore-watch.ts";
+import { NOTE_TAGS } from "../parts/note-tags.ts";
 import type { AskedCheck, Checks, Path } from "../properties/checks.ts";
 import { coverageOf } from "../store/memory.ts";
 import {
@@ -37,8 +38,8 @@ import {
 import { FewerMessages } from "./fewer-messages.ts";
 import { changesNothing } from "./no-change.ts";
 
-/** Tags of notes (see `saveNote`), each followed by an action's ordinal. `m.ignore` and monitors use other tags. */
-const NOTE = { changesLinks: -20, sendsOnce: -21 } as const;
+/** Tags of notes (see `saveNote`), each followed by an action's ordinal. */
+const NOTE = NOTE_TAGS.idleSteps;
 
 /** Sorts before the reasons to switch `m.ignore` off, which the restarted search finds again. */
 const OFF_PLACE = RESTART_PLACE - 2;

@@ -8,6 +8,7 @@ import type { IgnoreOff } from "../../spec/state/ignoring.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 import type { Basis } from "../basis.ts";
 import type { SpecErrors } from "../evaluation/spec-errors.ts";
+import { NOTE_TAGS } from "../parts/note-tags.ts";
 import type { Checks } from "../properties/checks.ts";
 import { type ActionEvaluation, writesOf } from "../transitions/action-evaluations.ts";
 import type { Transitions } from "../transitions/transitions.ts";
@@ -27,8 +28,8 @@ import {
 } from "./ignore-off.ts";
 import type { IgnoredMessages } from "./ignored.ts";
 
-/** Tags a note (see `saveNote`): "this action changes this network". The audit and the learner use other tags. */
-const CHANGES_LINKS = -5;
+/** Tags a note (see `saveNote`): "this action changes this network". */
+const CHANGES_LINKS = NOTE_TAGS.ignoreWatch.changesLinks;
 
 /** The sort position of a reason to restart. It precedes all spec errors, which the restarted search finds again. */
 export const RESTART_PLACE = -2;

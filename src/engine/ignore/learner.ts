@@ -17,6 +17,7 @@ import { RuleError } from "../../spec/errors.ts";
 import type { Learned } from "../../spec/state/ignoring.ts";
 import type { Engine } from "../engine.ts";
 import { KeySet } from "../key-set.ts";
+import { NOTE_TAGS } from "../parts/note-tags.ts";
 import { ROW } from "../parts/part-table.ts";
 import { avalanche } from "../parts/words.ts";
 import { type Renaming, swapsOf } from "../symmetry/renamings.ts";
@@ -32,7 +33,7 @@ const TYPES_FROM_ROUND = 3;
 const EARLY_ROUNDS_MAX = 8;
 
 /** The tags of notes (see `saveNote`): [change, slot, after, before] and [drop, ordinal of the link, message, value]. */
-const NOTE = { change: -6, drop: -7 } as const;
+const NOTE = NOTE_TAGS.learner;
 
 /** Ends a search that must be repeated with `learned`. */
 export class RoundRefuted extends RuleError {

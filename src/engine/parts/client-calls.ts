@@ -8,10 +8,11 @@ import type { Model } from "../../spec/model/model.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 import { recordTypeOf } from "../../spec/values/record-types.ts";
 import { isValueObject } from "../../spec/values/value.ts";
+import { NOTE_TAGS } from "./note-tags.ts";
 import type { PartValues } from "./part-values.ts";
 
-/** Tags a note (see `saveNote`). The monitor's ordinal and the code points of a type follow. `m.ignore` uses other tags. */
-const NOTE = { open: -20, returned: -21 } as const;
+/** Tags a note (see `saveNote`). The monitor's ordinal and the code points of a type follow. */
+const NOTE = NOTE_TAGS.clientCalls;
 
 /** The fields that may hold the type of an operation. */
 const TYPE_FIELDS = ["type", "kind", "op"];

@@ -269,7 +269,7 @@ export class PartTable {
     return this.#internContent(this.kinds[this.changesKind], 2 * count + 1);
   }
 
-  /** Interns `words` as a "note", so that checkpoints include them. */
+  /** Interns `words` as a "note", so that checkpoints include them. Declare its first word in note-tags.ts. */
   saveNote(words: readonly number[]): void {
     this.internWords(this.kinds[this.notesKind], words);
   }

@@ -1,5 +1,6 @@
 /** Lists the messages of a network for ignored-audit.ts, each with the reasons why an action must consume it. */
 import type { IgnoredMessages, Link } from "../../engine/ignore/ignored.ts";
+import { NOTE_TAGS } from "../../engine/parts/note-tags.ts";
 import type { PartStore } from "../../engine/parts/part-store.ts";
 import type { Renaming } from "../../engine/symmetry/renamings.ts";
 import { locateMessage } from "../../spec/state/messages.ts";
@@ -32,7 +33,7 @@ interface Waiting {
  * - `network`: a network that an action reads
  * - `sentOnce`: a message that is sent with `sendOnce` by an outcome that also does something else
  */
-export const NOTE = { state: -1, look: -2, network: -3, sentOnce: -4 } as const;
+export const NOTE = NOTE_TAGS.ignoreAudit;
 
 /** Returns all messages ever made for a network and their renamings, grouped by receiver's slot and sorted by text. */
 export function sentOn(
