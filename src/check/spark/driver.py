@@ -54,8 +54,6 @@ class Driver:
         settings = SparkConf().setAppName(asked["name"])
         # One host may hold a whole run of known levels. Spark would make all tasks that read the run wait for that host.
         settings.setIfMissing("spark.shuffle.reduceLocality.enabled", "false")
-        # Blocks are already compact.
-        settings.setIfMissing("spark.shuffle.compress", "false")
         self.context = SparkContext.getOrCreate(settings)
         self.context.setLogLevel("ERROR")
         self.hadoop_path = self.context._jvm.org.apache.hadoop.fs.Path
