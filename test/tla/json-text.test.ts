@@ -28,7 +28,7 @@ function outputOf(expression: string, next = "x"): string[] {
   const text = raw`---- MODULE M ----
 EXTENDS Naturals, Sequences, TLC, Json
 VARIABLE x
-Order == <<"a", "b">>
+Order == [a |-> 0, b |-> 0]
 E == JsonDeserialize("object")
 F == [i \in 1..2 |-> i]
 R == [b |-> 1, a |-> 2]
