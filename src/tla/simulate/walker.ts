@@ -9,13 +9,15 @@ import type { Frame } from "../compile/frame.ts";
 import { valuesIn } from "../model/sample.ts";
 import type { TlaModel } from "../model/tla-model.ts";
 import { Checks, emptyResult } from "../run/checks.ts";
-import { type Move, movesOf } from "../run/moves.ts";
+import type { Move } from "../run/moves.ts";
 import { OrderedGraph } from "../run/ordered-graph.ts";
 import { LIVE } from "../run/run.ts";
 import { frameOf, type Node, pathTo } from "../run/seen.ts";
 import { useOf } from "../terms/effects.ts";
 import { LEVEL } from "../terms/level.ts";
+import { type Candidate, type Choice, choicesOf } from "./choices.ts";
 import { Dice, stridesFor } from "./dice.ts";
+import { Inputs } from "./inputs.ts";
 import { walkedOf } from "./merge.ts";
 import { exchangeRegisters, readsAllRegisters } from "./registers.ts";
 import { writeWalk } from "./walk-file.ts";
@@ -29,7 +31,9 @@ export class Walker {
   readonly #result: OrderedResult;
   readonly #checks: Checks;
   readonly #dice: Dice;
-  readonly #moves: readonly Move[];
+  readonly #choices: readonly Choice[];
+  /** For each invariant, the inputs of its last evaluation. */
+  readonly #checkedBy: readonly Inputs[];
   readonly #strides: readonly number[];
   readonly #starts: readonly Node[];
   readonly #sharesRegisters: boolean;
@@ -39,6 +43,8 @@ export class Walker {
   /** The move that is being tried, and its successors within the constraints. */
   #move: Move | null = null;
   #successors: Node[] = [];
+  /** The actions that were found enabled in this step. */
+  #enabled: string[] = [];
   #stepCount = 0;
   #walkCount = 0;
   #longest = 0;
@@ -52,8 +58,9 @@ export class Walker {
     this.#result = emptyResult(tla, false);
     this.#checks = new Checks(tla, options, this.#result);
     this.#dice = new Dice(walks.seed, team.worker);
-    this.#moves = movesOf(tla);
-    this.#strides = stridesFor(this.#moves.length);
+    this.#choices = choicesOf(tla);
+    this.#checkedBy = this.#checks.tests.states.map(({ term }) => new Inputs(term));
+    this.#strides = stridesFor(this.#choices.length);
     const { counts } = this.#result;
     run.counts = Object.assign(counts, { traces: 0 });
     run.now = Date.now();
@@ -146,39 +153,50 @@ export class Walker {
 
   /** Returns null if the walk ends in `node`. */
   #successorOf(node: Node): Node | null {
-    const moves = this.#moves;
-    const { counts, actions } = this.#result;
+    const choices = this.#choices;
     const stride = this.#dice.pick(this.#strides);
-    const enabled: string[] = [];
+    this.#enabled = [];
     this.#successors = [];
-    let at = this.#dice.below(moves.length);
-    for (let left = moves.length; left > 0; left--, at = (at + stride) % moves.length) {
-      const before = counts.generated;
-      if (!this.#tryMove(node, at)) continue;
-      const { name } = moves[at].action;
-      actions[name].generated += counts.generated - before;
-      if (!enabled.includes(name)) actions[name].enabled++;
-      enabled.push(name);
-      if (this.#checks.isOver) return null;
+    let at = this.#dice.below(choices.length);
+    for (let left = choices.length; left > 0; left--, at = (at + stride) % choices.length) {
+      for (const move of choices[at]) {
+        if (move.disabledBy.areSameIn(node.values)) continue;
+        this.#tryMove(node, move);
+        if (this.#checks.isOver) return null;
+      }
       if (this.#successors.length > 0) return this.#dice.pick(this.#successors);
     }
-    if (enabled.length === 0 && this.#options.deadlock)
+    if (this.#enabled.length === 0 && this.#options.deadlock)
       this.#checks.note({ kind: "deadlock", property: "deadlock" }, node);
     return null;
   }
 
-  /** Adds the successors by one move. Returns false if the move is disabled. */
-  #tryMove(node: Node, at: number): boolean {
-    const move = this.#moves[at];
-    const { counts } = this.#result;
+  /** Adds the successors by one move, and counts them. */
+  #tryMove(node: Node, move: Candidate): void {
+    const { counts, actions } = this.#result;
     const before = counts.generated;
+    const frame = frameOf(node);
     this.#move = move;
     try {
-      move.solve(frameOf(node), move.row, this.#add);
-      return counts.generated > before;
+      move.solve(frame, move.row, this.#add);
+      if (counts.generated === before) return move.disabledBy.record(node.values, frame);
     } catch (error) {
       this.#checks.noteFailed(move, node, error);
-      return true;
+    }
+    const { name } = move.action;
+    actions[name].generated += counts.generated - before;
+    if (this.#enabled.includes(name)) return;
+    actions[name].enabled++;
+    this.#enabled.push(name);
+  }
+
+  #checkInvariants(node: Node): void {
+    const tests = this.#checks.tests.states;
+    for (let at = 0; at < tests.length; at++) {
+      if (this.#checkedBy[at].areSameIn(node.values)) continue;
+      const frame = frameOf(node);
+      this.#checks.check([tests[at]], frame, node, { kind: "invariant" });
+      this.#checkedBy[at].record(node.values, frame);
     }
   }
 
@@ -202,7 +220,7 @@ export class Walker {
     counts.generated++;
     if (step === null) counts.initial++;
     else this.#options.team.publish(counts.generated, this.#longest);
-    checks.check(tests.states, state, node, { kind: "invariant" });
+    this.#checkInvariants(node);
     if (step !== null) checks.check(tests.steps, step, node, { kind: "step" });
     else checks.check(tests.initial, state, node, { kind: "invariant", isInitial: true });
     if (checks.isOver) return true;

@@ -289,7 +289,8 @@ class Instance implements Environment {
       scope.add(unit, { kind: "local", local });
       return [local];
     } else {
-      const meaning = this.#all.meaningOf({ name, place, parameters, body }, unit, "defined");
+      const isOfInstance = this.#substitute !== null;
+      const meaning = this.#all.meaningOf({ name, place, parameters, body, isOfInstance }, unit, "defined");
       // Record the operator as built in. If the configuration replaces an operator that this one uses, the built-in
       // code would ignore the replacement. configure.ts then refuses this operator.
       if (body.kind === "native" && module !== null && !LIBRARY.get(module.name)?.isStandard)

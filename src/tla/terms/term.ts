@@ -29,6 +29,8 @@ export interface Local {
 export interface Definition {
   readonly name: string;
   readonly place: Place;
+  /** Whether the definition belongs to an instantiated module. */
+  readonly isOfInstance?: boolean;
   parameters: readonly Local[];
   /** Does not change after the specification is loaded. */
   body: Term;

@@ -12,10 +12,17 @@ import { Atom, FiniteSet, keysOf, Mapping, mappingOf, type Value } from "./value
 
 /** Up to this many keys, a linear scan by identity finds a string or model value faster than a binary search. */
 const SCANNED_MAX = 16;
+/** Among at most this many keys, a record or tuple is first looked for by its identity. */
+const IDENTIFIED_MAX = 256;
 
 /** Returns the index of a key in a function, or a negative number if the key is not in the domain. */
 export function positionOf({ keys, values }: Mapping, key: Value): number {
   if (keys === null) return typeof key === "number" && key <= values.length ? key - 1 : -1;
+  if (key instanceof Mapping && keys.length <= IDENTIFIED_MAX) {
+    // A key such as a message usually comes from the function's own domain, and comparing records is slow.
+    const at = keys.indexOf(key);
+    if (at >= 0) return at;
+  }
   if (keys.length > SCANNED_MAX || !(key instanceof Atom)) return search(keys, key);
   for (let at = 0; at < keys.length; at++) if (keys[at] === key) return at;
   return -1;
