@@ -115,3 +115,49 @@ Next == \E n \in 1..4 : n < 4 /\ x' = n /\ TLCSet(n, TLCGet(n) + 1)
 Eighths == PrintT([n \in 1..3 |-> (TLCGet(n) + 500) \div 1000])`;
   expect(simulate("num=80", definitions, "POSTCONDITION Eighths").stderr).toBe("<<3, 2, 3>>\n");
 });
+
+fullTest.each([
+  ["a call with a variable as argument", "Both(x)"],
+  ["an instance", "Other!Both(0)"],
+])("%s is one action, whose successors are all generated", (_, next) => {
+  const both = String.raw`Both(v) == x' = v \/ x' = 1`;
+  scratch.write("Two.tla", `---- MODULE Two ----\nVARIABLE x\n${both}\n====\n`);
+  const { stdout } = simulate("num=1 -depth 5", `Other == INSTANCE Two\n${both}\nNext == ${next}`);
+  expect(stdout).toContain("The number of states generated: 21\n");
+});
+
+test("no skipped evaluation hides a change that a formula reads indirectly", () => {
+  const conditions = {
+    Defined: "IsLate",
+    DefinedAgain: String.raw`y = "" /\ IsLate`,
+    Enabled: String.raw`ENABLED (x = 3 /\ y' = y)`,
+    Kept: String.raw`ENABLED (x' = 3 /\ UNCHANGED x)`,
+    Level: 'TLCGet("level") = 4',
+    Register: "TLCGet(1) = 3",
+    Drawn: "RandomElement(1..50) = 1",
+  };
+  const names = Object.keys(conditions);
+  const definitions = Object.entries(conditions).map(
+    ([name, condition]) => String.raw`Not${name} == ~(${condition})
+On${name} == (${condition}) /\ y' = "${name}" /\ x' = 9
+Never${name} == x = 9 => y # "${name}"`,
+  );
+  scratch.write(
+    "Hide.tla",
+    String.raw`---- MODULE Hide ----
+EXTENDS Naturals, TLC
+VARIABLES x, y
+ASSUME TLCSet(1, 0)
+IsLate == \E n \in {3} : x = n
+${definitions.join("\n")}
+Init == x = 0 /\ y = ""
+Next == (x < 5 /\ x' = x + 1 /\ y' = y /\ TLCSet(1, x)) \/ ${names.map((name) => `On${name}`).join(" \\/ ")}
+====
+`,
+  );
+  const invariants = names.flatMap((name) => [`Not${name}`, `Never${name}`]).sort();
+  scratch.write("Hide.cfg", `INIT Init NEXT Next INVARIANT ${invariants.join(" ")}`);
+  const line = "tlc -simulate num=500 -depth 6 -seed 1 -continue -deadlock Hide";
+  const { stdout } = dscheck(line.split(" "), scratch.directory);
+  expect(stdout.match(/(?<=^Error: Invariant )\w+/gm)?.sort()).toEqual(invariants);
+});
