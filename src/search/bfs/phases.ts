@@ -180,7 +180,8 @@ export function endIfSlow(context: WorkerContext, depth: number): void {
     return;
   const width = context.engine.memory.levels[2 * depth + 1];
   const states = () => context.statesAt(depth, Number.POSITIVE_INFINITY);
-  const plans = finerPlans(context.engine, { width, states }, splitFrom);
+  const statesBefore = () => context.statesAt(Math.max(0, depth - 1), Number.POSITIVE_INFINITY);
+  const plans = finerPlans(context.engine, { width, states, statesBefore }, splitFrom);
   if (plans !== null) throw new SplitWanted(plans);
 }
 

@@ -12,6 +12,7 @@ import {
   planForEachNode,
   UNSPLIT,
 } from "../../engine/split/plan.ts";
+import { isPlainMap } from "../../engine/split/split.ts";
 import { RuleError } from "../../spec/errors.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 
@@ -35,6 +36,8 @@ export interface Level {
   readonly width: number;
   /** The array is reused for each state. */
   readonly states: () => Iterable<Int32Array>;
+  /** The states of the previous level, or the initial states again. */
+  readonly statesBefore: () => Iterable<Int32Array>;
 }
 
 /**
@@ -79,11 +82,26 @@ export function finerPlans(engine: Engine, level: Level, valuesMin: number): Pla
     const states = differingIn(level, slotsOf(one), Math.min(SAMPLES_MAX, combinations([one])));
     const samples = [...new Set(states.flatMap((ids) => one.slots.map(values.whole(ids))))];
     const plan = one.role === "cell" ? planFor(samples, model.idSets) : planForEachNode(samples);
+    if (plan.by === "key" && gainsKeys(engine, level, one, plan.keys.length)) continue;
     if (finenessOf(plan) > finenessOf(values.plans[one.ordinal] ?? UNSPLIT)) finer.set(one, plan);
   }
   if (finer.size === 0 || differingIn(level, [...finer.keys()].flatMap(slotsOf), least).length < least)
     return null;
   return { ...values.plans, ...Object.fromEntries([...finer].map(([{ ordinal }, plan]) => [ordinal, plan])) };
+}
+
+/** Whether a Map had fewer keys in each state of the previous level. Its next key would undo a split by fixed keys. */
+function gainsKeys(
+  { values }: Engine,
+  level: Level,
+  { firstSlot }: StateVariable,
+  keyCount: number,
+): boolean {
+  for (const ids of level.statesBefore()) {
+    const map = values.whole(ids)(firstSlot);
+    if (!isPlainMap(map) || map.size >= keyCount) return false;
+  }
+  return true;
 }
 
 /** Throws a RuleError if splitting variables may have changed the findings. Runs in the serial section. */
