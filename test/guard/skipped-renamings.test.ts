@@ -3,7 +3,7 @@ import { Set } from "immutable";
 import { expect, test } from "vitest";
 import { ScalarsetMembers } from "../../src/engine/symmetry/permutation.ts";
 import { arrangementCount, arrangements } from "../../src/guard/audit/renamings/alike-ids.ts";
-import { type Model, type ModelValue, value } from "../../src/index.ts";
+import { type Model, type ModelValue, register, value } from "../../src/index.ts";
 import { Unordered } from "../../src/spec/values/unordered.ts";
 import { explore, modelOf } from "../support/engine.ts";
 
@@ -110,6 +110,18 @@ test("a sequential object that reads the order of ids gets all renamings", () =>
       { i: nodes },
       (s, { i }) => !s.get(hasCalled, i) && ops.call(s.spend(calls), i, value({ i })).set(hasCalled, i, true),
     );
+  };
+  expect(() => search(declare)).toThrow(ASYMMETRIC);
+});
+
+test("a register is audited once the spec replaces one of its functions", () => {
+  const declare = (m: Model): void => {
+    const nodes = m.scalarset("node", 3);
+    const object = register<Node | null>(null);
+    const ops = m.linearizable("Linearizable", object);
+    Object.assign(object, { apply: (old: unknown) => [old, nodes[0]] });
+    const calls = m.budget("calls", 1);
+    m.action("Call", { i: nodes }, (s, { i }) => ops.call(s.spend(calls), i, { type: "read" }));
   };
   expect(() => search(declare)).toThrow(ASYMMETRIC);
 });

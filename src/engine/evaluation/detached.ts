@@ -12,7 +12,13 @@ export function detachedArgument(
   argument: unknown,
   source: ObservedSource,
 ): unknown {
-  return computed.length === 0 || members !== undefined ? argument : detached(argument, source);
+  if (members !== undefined) return argument;
+  // If a range threw, the argument lacks the computed parameters.
+  const bound = argument as Record<string, unknown>;
+  const holdsProxy = computed.some(
+    ({ name }) => Object.hasOwn(bound, name) && holdsProxyOf(source, bound[name]),
+  );
+  return holdsProxy ? detached(argument, source) : argument;
 }
 
 /**

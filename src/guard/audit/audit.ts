@@ -15,7 +15,7 @@
  * renaming that reverses the order of all ids. If the evaluation traverses a Set or Map, or there is no symmetry, it is
  * also repeated on reversed collections. If a result differs, the full audit follows.
  *
- * Three rules save repetitions. docs/ARCHITECTURE.md ("Renamings that the audit skips") has their arguments.
+ * Three rules shorten the full audit. docs/ARCHITECTURE.md ("Renamings that the audit skips") says why.
  * - An evaluation passes if it is a renaming of one that has passed the same audit, and has the renamed result.
  * - Of the renamings that differ only in the order of alike ids, one is tried (renamings/alike-ids.ts).
  * - If nothing suggests that an evaluation can see the order of ids, rotations replace the swaps.
@@ -52,10 +52,6 @@ const SAVED_FIRST = 8;
 const SAVED_LEAST = 8;
 
 const NOTHING: readonly Read[] = [];
-
-/** The audits that an evaluation can pass. Each has its own entries among the verified evaluations. */
-const PASSED = { short: 0, full: 1, fullWithOrder: 2 } as const;
-const PASSED_COUNT = Object.keys(PASSED).length;
 
 type Plan = Pick<AuditPlan, "isChosen" | "isFull" | "isSample" | "verified">;
 
@@ -120,6 +116,9 @@ export class Audit {
   }
 
   afterAppend(operation: number, slot: number, part: number, history: number): void {
+    const { model, parts } = this.#context;
+    // Such an append runs no code of the spec. The event was audited with the action that recorded it.
+    if (!this.#plan.isFull && model.isBuiltInMonitor.get(model.variables[parts.kindAt[slot]])?.()) return;
     if (this.isActive)
       this.#audit(auditedAppend(this.#context, operation, slot, part, history), readsOrder());
   }
@@ -165,11 +164,16 @@ export class Audit {
   #audit<Made>(evaluation: AuditedEvaluation<Made>, readsOrder: boolean): readonly Read[] {
     if (readsOrder && this.#renamings.areTooMany) return this.#refuseUntested(evaluation);
     const { of, places, content } = evaluation;
-    const { verified, isSample } = this.#plan;
-    const isChosen = this.#plan.isChosen({ of, places, content, readsOrder });
-    if (!isChosen && isSample) return NOTHING;
-    const passed = readsOrder ? PASSED.fullWithOrder : isChosen ? PASSED.full : PASSED.short;
-    const key = PASSED_COUNT * of + passed;
+    if (this.#plan.isChosen({ of, places, content, readsOrder }))
+      return this.#auditUnlessVerified(evaluation, readsOrder);
+    if (this.#plan.isSample || this.#passesShortAudit(evaluation)) return NOTHING;
+    return this.#auditFully(evaluation, readsOrder, true) ?? NOTHING;
+  }
+
+  #auditUnlessVerified<Made>(evaluation: AuditedEvaluation<Made>, readsOrder: boolean): readonly Read[] {
+    const { verified } = this.#plan;
+    // An evaluation that reads no order gets fewer renamings, so it must not vouch for one that does.
+    const key = 2 * evaluation.of + Number(readsOrder);
     const forms: Form[] = [];
     let agrees: boolean | null = null;
     for (const renaming of this.#lookedUpUnder(evaluation, readsOrder)) {
@@ -184,10 +188,7 @@ export class Audit {
       if (forms.length > 1) store(forms[0]);
       return NOTHING;
     }
-    let beyond: readonly Read[] | null = NOTHING;
-    if (agrees === null && isChosen) beyond = this.#auditFully(evaluation, readsOrder, false);
-    else if (agrees === false || !this.#passesShortAudit(evaluation))
-      beyond = this.#auditFully(evaluation, readsOrder, true);
+    const beyond = this.#auditFully(evaluation, readsOrder, agrees === false);
     if (beyond?.length === 0) forms.forEach(store);
     return beyond ?? NOTHING;
   }

@@ -16,6 +16,7 @@ import {
   type MonitorEvent,
   monitorAfter,
 } from "./monitor.ts";
+import { isBuiltIn } from "./objects.ts";
 
 /**
  * Marks the operations of clients in actions. Each method returns the next state. A client is an id or any other state
@@ -49,6 +50,7 @@ export function addLinearizable(
     monitorAfter(object, monitor, event),
   );
   model.monitors.add(history.kind);
+  model.isBuiltInMonitor.set(history.kind, () => isBuiltIn(object));
   const test = (s: StateView): boolean => isLinearizable(s.get(history));
   const premise = (s: StateView): boolean => s.get(history).hasReturned;
   const whyVacuous = "no operation ever returns";

@@ -31,11 +31,30 @@ export type KeyValueOperation<Key, T> = RegisterOperation<T | null> & { readonly
 
 const isReadOnly = ({ type }: RegisterOperation<unknown>): boolean => type === "read";
 
+/** The `apply` functions of this file's objects. */
+const builtIn = new WeakSet<object>();
+
+function asBuiltIn<T, Operation, Result>(
+  object: SequentialObject<T, Operation, Result>,
+): SequentialObject<T, Operation, Result> {
+  builtIn.add(object.apply);
+  return object;
+}
+
+/** Whether an object has only this file's functions. They are pure, and only store values and test their equality. */
+export function isBuiltIn(object: { readonly apply: object; readonly isReadOnly?: object }): boolean {
+  return builtIn.has(object.apply) && object.isReadOnly === isReadOnly;
+}
+
 /** Returns a register with the operations `read`, `write` and `cas`. */
 export function register<T = unknown>(
   initial: NoInfer<T>,
 ): SequentialObject<T, RegisterOperation<T>, T | "ok" | boolean> {
-  return { initial, apply: (value, operation) => applyToRegister(value, operation, []), isReadOnly };
+  return asBuiltIn({
+    initial,
+    apply: (value, operation) => applyToRegister(value, operation, []),
+    isReadOnly,
+  });
 }
 
 /** Returns a store with a register for each `key`. A key that is absent has the value null. */
@@ -44,14 +63,14 @@ export function keyValueStore<Key = unknown, T = unknown>(): SequentialObject<
   KeyValueOperation<Key, T>,
   T | null | "ok" | boolean
 > {
-  return {
+  return asBuiltIn({
     initial: ImmutableMap(),
     apply(store, operation) {
       const [next, result] = applyToRegister(store.get(operation?.key, null), operation, ["key"]);
       return [next === null ? store.delete(operation.key) : store.set(operation.key, next), result];
     },
     isReadOnly,
-  };
+  });
 }
 
 const FIELDS = new Map([

@@ -48,6 +48,8 @@ export class Declarations {
   readonly variables: StateVariable[] = [];
   /** The history variables of `m.linearizable`, which traces do not show. @internal */
   readonly monitors = new Set<StateVariable>();
+  /** For each monitor: a test of whether appending to it calls no code of the spec. @internal */
+  readonly isBuiltInMonitor = new Map<StateVariable, () => boolean>();
   /** @internal */
   readonly bounds: Bound[] = [];
   /** @internal */
