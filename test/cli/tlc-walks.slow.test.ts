@@ -134,7 +134,7 @@ test("no skipped evaluation hides a change that a formula reads indirectly", () 
     Kept: String.raw`ENABLED (x' = 3 /\ UNCHANGED x)`,
     Level: 'TLCGet("level") = 4',
     Register: "TLCGet(1) = 3",
-    Drawn: "RandomElement(1..50) = 1",
+    Drawn: String.raw`y = "" /\ RandomElement(1..50) = 1`,
   };
   const names = Object.keys(conditions);
   const definitions = Object.entries(conditions).map(
