@@ -9,6 +9,7 @@ const { raw } = String;
 const FILES: Record<string, string> = {
   object: '{"v":{}}',
   array: '{"v":[]}',
+  log: '[{"n":1,"v":[]},{"n":2,"v":{}}]',
   mixed: raw`[{},[],"\u2028<"]`,
 };
 
@@ -30,6 +31,7 @@ EXTENDS Naturals, Sequences, TLC, Json
 VARIABLE x
 Order == [a |-> 0, b |-> 0]
 E == JsonDeserialize("object")
+Log == JsonDeserialize("log")
 F == [i \in 1..2 |-> i]
 R == [b |-> 1, a |-> 2]
 Init == x = <<>>
@@ -61,6 +63,9 @@ test.each([
 
 test.each([
   ["ToJson(x)", 'JsonDeserialize("array").v', "[]"],
+  ["ToJson(x)", "LET N(line) == line.n IN Append(x, N(Log[Len(Log)]))", "[]"],
+  ["ToJson(x)", raw`IF "v" \in DOMAIN E /\ E.v = x THEN Log[1].v ELSE x`, "[]"],
+  ["ToJsonObject(x)", 'Append(x, TLCGet("level") + TLCGet(1))', "{}"],
   ["ToJsonObject(x)", raw`Append(x, [k \in {"a"} |-> 1 + 1])`, "{}"],
 ])("%s has one text if x' = %s", (expression, next, text) => {
   expect(outputOf(expression, next)).toEqual([text]);
@@ -68,12 +73,21 @@ test.each([
 
 test.each([
   ["ToJson(x)", "E.v"],
+  ["ToJson(x)", "LET V(line) == line.v IN V(Log[Len(x)])"],
+  ["ToJson(x)", "LET e == IF x = x THEN E ELSE x IN e.v"],
+  ["ToJson(x)", "LET Of(G(_)) == G(E) IN Of(LAMBDA e : e.v)"],
+  ["ToJson(x)", "Head(Tail(Log)).v"],
   ["ToJson(x)", "JsonDeserialize(ToString(x))"],
   ["ToJsonObject(x)", "F"],
   ["ToJsonObject(x)", "x @@ x"],
 ])("%s is refused if x' = %s, but printed with a warning", (expression, next) => {
   expect(() => outputOf(expression, next)).toThrow("may differ from TLC's");
   expect(outputOf(`PrintT(${expression})`, next)).toEqual([expect.stringContaining("may differ from TLC's")]);
+});
+
+test("a cached quantifier distinguishes {} from []", () => {
+  const isArray = raw`LET v == Log[1 + n \div 400].v IN \A i \in 1..50 : ToJson(v) = "[]"`;
+  expect(outputOf(raw`ToString(\A n \in Len(x)..400 : ${isArray})`)).toEqual(["FALSE"]);
 });
 
 test("a key that TLC can print in two ways is refused", () => {

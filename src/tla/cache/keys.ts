@@ -1,4 +1,5 @@
 /** The keys under which a cache stores a result. Inputs with matching keys are interchangeable in every expression. */
+import { EMPTY_OBJECT } from "../json/text.ts";
 import { hashOf } from "../values/hash.ts";
 import { Lazy, type Result } from "../values/lazy.ts";
 import { Interval, UNSORTED } from "../values/sets.ts";
@@ -18,9 +19,10 @@ export function digestOf(key: Key): Key {
   return key instanceof Interval ? (key.low << 12) ^ key.high : key;
 }
 
-/** Stricter than equality, because ToString and the refusals of open-order.ts can distinguish equal sets. */
+/** Stricter than equality, because ToString, ToJson and the refusals of open-order.ts can distinguish equal values. */
 export function matches(a: Key, b: Key): boolean {
   if (a === b) return true;
+  if (a === EMPTY_OBJECT || b === EMPTY_OBJECT) return false;
   if (a instanceof Mapping)
     return b instanceof Mapping && allMatch(a.values, b.values) && allMatch(a.keys, b.keys);
   if (a instanceof FiniteSet)

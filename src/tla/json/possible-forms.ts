@@ -5,46 +5,53 @@
 import { attempt } from "../errors.ts";
 import { moduleThatDefines } from "../library/index.ts";
 import type { PossibleForms } from "../library/native.ts";
+import { EXIT, GET_REGISTER, GETTERS, SET_REGISTER } from "../run/operators.ts";
 import { isFunctionTerm } from "../terms/forms.ts";
 import { isFixed } from "../terms/level.ts";
 import { refusalOf } from "../terms/supported.ts";
 import { isOperation, type Term, termsIn } from "../terms/term.ts";
-import { FiniteSet, Mapping, type Value } from "../values/value.ts";
+import { FiniteSet, type Value } from "../values/value.ts";
+import { Escapes } from "./escape.ts";
 import { readsJson } from "./origin.ts";
-import { EMPTY_OBJECT } from "./text.ts";
 
 type Evaluate = (constant: Term) => Value | null;
 
 /** These modules and operators create sequences only as tuples. */
 const TUPLE_MODULES = new Set(["Naturals", "Integers", "Sequences", "FiniteSets", "Json"]);
-const TUPLE_OPERATORS = new Set(["Print", "PrintT", "Assert", "ToString", "Serialize"]);
+const TUPLE_OPERATORS = new Set([
+  ..."Print PrintT Assert ToString Serialize Deserialize CSVWrite JavaTime atoi".split(" "),
+  ...[GET_REGISTER, SET_REGISTER, EXIT].map(({ name }) => name),
+  ...[...GETTERS].flatMap(([key, { name }]) => (key.startsWith("all") ? [] : name)),
+]);
 
 export function possibleForms(formulas: () => Term[], constant: (term: Term) => Value): PossibleForms {
   const evaluate: Evaluate = (term) => (refusalOf(term) ? null : attempt(() => constant(term), null));
-  const anywhere = (test: (term: Term, evaluate: Evaluate) => boolean): (() => boolean) => {
+  const anywhere = (test: (terms: readonly Term[]) => boolean): (() => boolean) => {
     let answer: boolean | undefined;
     return () => {
       if (answer !== undefined) return answer;
       // A constant that the test evaluates may ask the same question.
       answer = true;
-      answer = termsIn(...formulas()).some((term) => test(term, evaluate));
+      answer = test(termsIn(...formulas()));
       return answer;
     };
   };
   return {
-    mayHaveEmptyObject: anywhere(mayReadEmptyObject),
-    mayHaveFunctionSequence: anywhere(mayBuildFunctionSequence),
+    mayHaveEmptyObject: anywhere((terms) => mayUseEmptyObject(terms, evaluate)),
+    mayHaveFunctionSequence: anywhere((terms) =>
+      terms.some((term) => mayBuildFunctionSequence(term, evaluate)),
+    ),
   };
 }
 
-function mayReadEmptyObject(term: Term, evaluate: Evaluate): boolean {
-  if (term.kind !== "call" || !readsJson(term.definition.body)) return false;
-  const content = term.args.every(isFixed) ? evaluate(term) : null;
-  return content === null || hasEmptyObject(content);
-}
-
-function hasEmptyObject(value: Value): boolean {
-  return value === EMPTY_OBJECT || (value instanceof Mapping && value.values.some(hasEmptyObject));
+function mayUseEmptyObject(terms: readonly Term[], evaluate: Evaluate): boolean {
+  let escapes: Escapes | undefined;
+  return terms.some((term) => {
+    if (term.kind !== "call" || !readsJson(term.definition.body)) return false;
+    const content = term.args.every(isFixed) ? evaluate(term) : null;
+    escapes ??= new Escapes(terms);
+    return content === null || escapes.from(term, content);
+  });
 }
 
 function mayBuildFunctionSequence(term: Term, evaluate: Evaluate): boolean {

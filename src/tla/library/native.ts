@@ -50,7 +50,7 @@ export interface Origin {
 
 /** The representations that can occur anywhere in a spec. */
 export interface PossibleForms {
-  /** Whether the spec may read `{}` from a JSON file. */
+  /** Whether the spec may use a `{}` of a JSON file. */
   mayHaveEmptyObject(): boolean;
   /** Whether the spec may build a sequence as a function on 1..n. */
   mayHaveFunctionSequence(): boolean;
