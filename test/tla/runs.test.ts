@@ -53,14 +53,14 @@ test.each([
   expect(checked(RUNS[name]!).inOrder).toBe(construct);
 });
 
-test("a depth-first search is refused if a bound on the level may hide a violation", () => {
+test("a depth-first search is repeated by levels if a bound on the level may hide a violation", () => {
   // The search reaches 4 by the path 0, 2, 3, 4 first. Only the path 0, 1, 4 reaches 6 within the bound.
   const definitions = raw`Short == TLCGet("level") <= 4 Low == x < 6 Seen == <<x, y, TLCGet("level")>>
 Next == y' = y /\ x' \in CASE x = 0 -> {1, 2} [] x = 1 -> {4} [] OTHER -> {x + 1}`;
   const codeOf = (config: string, isDepthFirst: boolean) =>
     checked(ring(definitions, `CONSTRAINT Short INVARIANT Low ${config}`), { isDepthFirst }).code;
   expect(codeOf("", false)).toBe(12);
-  expect(() => codeOf("", true)).toThrow(/may have hidden a violation/);
+  expect(codeOf("", true)).toBe(12);
   expect(codeOf("VIEW Seen", true)).toBe(12);
 });
 

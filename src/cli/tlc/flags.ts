@@ -47,6 +47,7 @@ const IGNORED: readonly (readonly [RegExp, string])[] = [
   [/^-Dtlc2\.(TLC\.(ide|progressInterval)|tool\.ModelChecker\.BAQueue)=/, OF_JVM],
   [/^-Dtlc2\.tool\.queue\./, OF_JVM],
   [/^-Dtlc2\.tool\.Simulator\.extendedStatistics\b/, "dscheck collects no extended statistics"],
+  [/^-Dtlc2\.value\.Values\.width=/, "dscheck has its own layout for printed values"],
   [/^-cleanup$/, "dscheck removes its own files when a search ends"],
   [/^-(nowarning|terse)$/, "dscheck always prints warnings, and prints values in full"],
   [/^-maxSetSize$/, "dscheck has its own limit on the size of a set"],

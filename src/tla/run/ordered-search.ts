@@ -15,7 +15,7 @@ import { searchedIn } from "../program.ts";
 import { useOf } from "../terms/effects.ts";
 import { LEVEL } from "../terms/level.ts";
 import { Checks, emptyResult } from "./checks.ts";
-import { expectLevelUnused } from "./depth-first.ts";
+import { mustRepeatByLevels } from "./depth-first.ts";
 import { type Move, movesOf } from "./moves.ts";
 import { OrderedGraph } from "./ordered-graph.ts";
 import { registerOrderIn } from "./register-order.ts";
@@ -26,9 +26,11 @@ import { StateDump } from "./state-dump.ts";
 export function searchInOrder(tla: TlaModel, options: OrderedOptions): OrderedResult {
   const { run, symmetry } = tla.program;
   const { registers, mustExit } = run;
-  const searched = (isSymmetric: boolean): OrderedResult | null => {
-    Object.assign(run, { registers, mustExit, counterexample: [], now: Date.now() });
-    return run.during(LIVE, () => new OrderedSearch(tla, options, isSymmetric).search());
+  const searched = (isSymmetric: boolean, isDepthFirst = options.isDepthFirst): OrderedResult | null => {
+    Object.assign(run, { registers, mustExit, counterexample: [], trace: null, now: Date.now() });
+    const search = () => new OrderedSearch(tla, { ...options, isDepthFirst }, isSymmetric).search();
+    const result = run.during(LIVE, search);
+    return result === "needs-levels" ? searched(isSymmetric, false) : result;
   };
   // If the spec turns out to be asymmetric, the search restarts without symmetry. A restart would repeat the spec's
   // prints and writes, so a spec that has any uses symmetry only if the option is "trusted".
@@ -71,7 +73,7 @@ class OrderedSearch {
   }
 
   /** Runs the search. Returns null if the spec turns out to be asymmetric, so that symmetry must not be applied. */
-  search(): OrderedResult | null {
+  search(): OrderedResult | "needs-levels" | null {
     const { compiler, init, run } = this.#tla.program;
     const result = this.#result;
     takeOrderRead();
@@ -82,8 +84,8 @@ class OrderedSearch {
     });
     this.#dump?.end();
     if (this.#isAsymmetric) return null;
-    if (this.#hasShorterPath && result.end === null && !this.#checks.isOver)
-      expectLevelUnused(this.#tla.program, result.cutting);
+    const hasWrongLevels = this.#hasShorterPath && result.end === null && !this.#checks.isOver;
+    if (hasWrongLevels && mustRepeatByLevels(this.#tla.program, result.cutting)) return "needs-levels";
     const hasGraph =
       !this.#checks.isOver && !result.findings.some(({ kind }) => /error|assertion/.test(kind));
     if (hasGraph && (result.end === null || result.end === "exit")) this.#decide(this.#graph);

@@ -42,6 +42,34 @@ test("a stopped search claims no complete level", () => {
   expect(stdout).not.toMatch(/Outlook|complete/);
 });
 
+test("a search that must be repeated by levels warns, but never writes a file twice", () => {
+  scratch.write(
+    "Hop.tla",
+    String.raw`---- MODULE Hop ----
+EXTENDS Naturals, TLC, CSV
+VARIABLE x
+Init == x = 0
+Next == x' = x + 3 \/ x' = x + 1
+Short == TLCGet("level") < 9
+Logged == CSVWrite("%1$s", <<x>>, "hop.csv")
+====`,
+  );
+  const run = (config: string) => {
+    scratch.write("Hop.cfg", `INIT Init NEXT Next CONSTRAINT Short ${config}`);
+    return dscheck(["tlc", DEQUE, "Hop"], scratch.directory);
+  };
+  expect(run("").stdout).toMatch(/repeated breadth-first.*43 states generated, 21 distinct/s);
+  expect(run("INVARIANT Logged")).toMatchObject({
+    code: 150,
+    stdout: expect.stringContaining("remove StateDeque"),
+  });
+});
+
+test("a width for printed values is ignored with a note", () => {
+  const flag = "-Dtlc2.value.Values.width=200";
+  expect(translate([flag, "Bits"]).ignored.has(flag)).toBe(true);
+});
+
 test.each([
   "--max-depth 3",
   "--disk=kept",
