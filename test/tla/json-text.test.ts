@@ -14,7 +14,7 @@ const FILES: Record<string, string> = {
 };
 
 /** Evaluates an expression for `x = <<>>`. Returns its warnings, then its written text or string value. */
-function outputOf(expression: string, next = "x"): string[] {
+function outputOf(expression: string, next = "x", warmUps = 0): string[] {
   const output: string[] = [];
   const files: DataFiles = {
     id: "",
@@ -32,6 +32,7 @@ VARIABLE x
 Order == [a |-> 0, b |-> 0]
 E == JsonDeserialize("object")
 Log == JsonDeserialize("log")
+Line == Log[2 - Len(x)]
 F == [i \in 1..2 |-> i]
 R == [b |-> 1, a |-> 2]
 Init == x = <<>>
@@ -40,6 +41,7 @@ Next == x' = ${next}
   const config = { file: "M.cfg", text: "INIT Init NEXT Next" };
   const program = new Program({ modules: [{ file: "M.tla", text }], config, files });
   const evaluate = program.evaluator(program.expression({ file: "e", text: expression }));
+  for (let count = 0; count < warmUps; count++) evaluate([tupleOf([0])], null);
   const value = program.run.during(LIVE, () => evaluate([tupleOf([])], null));
   return isString(value) ? [...output, value.text] : output;
 }
@@ -63,6 +65,7 @@ test.each([
 
 test.each([
   ["ToJson(x)", 'JsonDeserialize("array").v', "[]"],
+  ["ToJson(x)", "Print(ToJson([e |-> E, x |-> x]), x)", "[]"],
   ["ToJson(x)", "LET N(line) == line.n IN Append(x, N(Log[Len(Log)]))", "[]"],
   ["ToJson(x)", raw`IF "v" \in DOMAIN E /\ E.v = x THEN Log[1].v ELSE x`, "[]"],
   ["ToJsonObject(x)", 'Append(x, TLCGet("level") + TLCGet(1))', "{}"],
@@ -73,6 +76,7 @@ test.each([
 
 test.each([
   ["ToJson(x)", "E.v"],
+  ["ToJson(x)", "[e |-> E].e.v"],
   ["ToJson(x)", "LET V(line) == line.v IN V(Log[Len(x)])"],
   ["ToJson(x)", "LET e == IF x = x THEN E ELSE x IN e.v"],
   ["ToJson(x)", "LET Of(G(_)) == G(E) IN Of(LAMBDA e : e.v)"],
@@ -86,8 +90,7 @@ test.each([
 });
 
 test("a cached quantifier distinguishes {} from []", () => {
-  const isArray = raw`LET v == Log[1 + n \div 400].v IN \A i \in 1..50 : ToJson(v) = "[]"`;
-  expect(outputOf(raw`ToString(\A n \in Len(x)..400 : ${isArray})`)).toEqual(["FALSE"]);
+  expect(outputOf(raw`ToString(\A i \in 1..50 : ToJson(Line.v) = "[]")`, "x", 300)).toEqual(["FALSE"]);
 });
 
 test("a key that TLC can print in two ways is refused", () => {

@@ -1,11 +1,14 @@
 /**
- * Follows the data of a JSON file through a spec. An empty object *escapes* if it may become part of another value or
- * of a state. One that stays in a field which the spec ignores cannot affect any JSON text.
+ * Follows the data of a JSON file through a spec. An empty object *escapes* if it may reach a state, a set or another
+ * place where it can lose its identity. If none escapes, every other `<<>>` has the text `[]`.
  */
 import { cached } from "../../util/maps.ts";
 import { childrenOf, isOperation, type Local, type Term } from "../terms/term.ts";
 import { keysOf, Mapping, type Value } from "../values/value.ts";
 import { EMPTY_OBJECT } from "./text.ts";
+
+/** Stands for any record or tuple that the spec builds around an empty object. */
+const WRAPPED = new Mapping(null, [EMPTY_OBJECT]);
 
 export class Escapes {
   /** For a term or a parameter: the terms and parameters that may have its value. */
@@ -31,11 +34,12 @@ export class Escapes {
   }
 
   #through(user: Term, source: Term | Local, data: Mapping): boolean {
-    if (user.kind === "native") return user.native.name !== "Len";
+    if (user.kind === "native") return user.native.name !== "Len" && user.native.originAt === undefined;
+    if (isOperation(user, "record") || isOperation(user, "tuple")) return this.from(user, WRAPPED);
     if (isOperation(user, "DOMAIN") || isOperation(user, "#")) return false;
     // The right side of an equation may be assigned to a variable.
     if (isOperation(user, "=")) return user.args[1] === source;
-    if (!isOperation(user, "apply") || user.args[1] === source) return true;
+    if (!isOperation(user, "apply") || user.args[1] === source || data === WRAPPED) return true;
     const key = user.args[1];
     return keysOf(data).some(
       (one, at) => (key.kind !== "value" || key.value === one) && this.from(user, data.values[at]),
