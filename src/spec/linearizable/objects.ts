@@ -35,7 +35,7 @@ const isReadOnly = ({ type }: RegisterOperation<unknown>): boolean => type === "
 const builtIn = new WeakSet<object>();
 
 function asBuiltIn<T, Operation, Result>(
-  object: SequentialObject<T, Operation, Result>,
+  object: NoInfer<SequentialObject<T, Operation, Result>>,
 ): SequentialObject<T, Operation, Result> {
   builtIn.add(object.apply);
   return object;
