@@ -32,7 +32,7 @@ VARIABLE x
 Order == [a |-> 0, b |-> 0]
 E == JsonDeserialize("object")
 Log == JsonDeserialize("log")
-Line == Log[2 - Len(x)]
+Field == Log[2 - Len(x)].v
 F == [i \in 1..2 |-> i]
 R == [b |-> 1, a |-> 2]
 Init == x = <<>>
@@ -90,7 +90,7 @@ test.each([
 });
 
 test("a cached quantifier distinguishes {} from []", () => {
-  expect(outputOf(raw`ToString(\A i \in 1..50 : ToJson(Line.v) = "[]")`, "x", 300)).toEqual(["FALSE"]);
+  expect(outputOf(raw`ToString(\A i \in 1..50 : ToJson(Field) = "[]")`, "x", 300)).toEqual(["FALSE"]);
 });
 
 test("a key that TLC can print in two ways is refused", () => {
