@@ -125,3 +125,63 @@ test("a register is audited once the spec replaces one of its functions", () => 
   };
   expect(() => search(declare)).toThrow(ASYMMETRIC);
 });
+
+/** The tickets are in one Map, so no renaming reads further slots. `factor` varies the stored representative. */
+function failingPair(factor: number, some: (nodes: Unordered<Node>, test: (i: Node) => boolean) => boolean) {
+  return (m: Model): void => {
+    const nodes = m.scalarset("node", 5);
+    const ticket = m.cell(
+      "ticket",
+      nodes.toMap(() => 0),
+    );
+    m.action("Take", { i: nodes }, (s, { i }) => {
+      const all = s.get(ticket);
+      const next = all.count((number) => number > 0) + 1;
+      return next <= 2 && all.get(i) === 0 && s.set(ticket, all.set(i, next * factor));
+    });
+    m.invariant("SomePair", (s) =>
+      some(nodes, (i) =>
+        some(nodes.others(i), (j) => {
+          if (s.get(ticket).get(i) === factor && s.get(ticket).get(j) === 2 * factor) throw new Error("pair");
+          return true;
+        }),
+      ),
+    );
+  };
+}
+
+test.each<[string, Parameters<typeof failingPair>[1]]>([
+  ["some", (nodes, passes) => nodes.some(passes)],
+  ["every", (nodes, passes) => !nodes.every((i) => !passes(i))],
+  ["Set.some", (nodes, passes) => nodes.toSet().some(passes)],
+  ["Map.every", (nodes, passes) => !nodes.toMap(() => 0).every((_, i) => !passes(i))],
+])("an error that a nested %s reaches for only one pair of ids is refused", (_, some) => {
+  for (let factor = 1; factor <= 6; factor++)
+    expect(() => search(failingPair(factor, some))).toThrow(ASYMMETRIC);
+});
+
+test("an error that no renaming reaches is not reported", () => {
+  const declare = (m: Model): void => {
+    tickets(m, 5, 1);
+    const isFirst = (number: number): boolean => {
+      if (number > 1) throw new Error("later");
+      return true;
+    };
+    m.invariant("First", () => Set([1, 2]).some(isFirst));
+  };
+  expect(search(declare).violations).toEqual([]);
+});
+
+test("the audit does not try all paths of a backtracking search", () => {
+  let calls = 0;
+  const canOrder = (left: Set<number>): boolean => {
+    calls++;
+    return left.isEmpty() || left.some((one) => canOrder(left.delete(one)));
+  };
+  const declare = (m: Model): void => {
+    tickets(m, 5, 1);
+    m.invariant("Ordered", () => canOrder(Set([1, 2, 3, 4, 5, 6, 7, 8, 9])));
+  };
+  expect(search(declare).violations).toEqual([]);
+  expect(calls).toBeLessThan(10_000);
+});

@@ -33,7 +33,8 @@ import type { CheckEvaluation } from "../../engine/properties/checks.ts";
 import { splittingOf } from "../../engine/split/split-model.ts";
 import { RenamedInstances, type Renaming } from "../../engine/symmetry/renamings.ts";
 import type { ActionEvaluation } from "../../engine/transitions/action-evaluations.ts";
-import { AsymmetryError, impure, type OrderSite } from "../../spec/errors.ts";
+import { AsymmetryError, impure, type OrderSite, RuleError } from "../../spec/errors.ts";
+import { withoutEarlyStops } from "../../spec/values/early-stops.ts";
 import { type Id, membersOf, nameOfId } from "../../spec/values/ids.ts";
 import { collectingOrderSites } from "../../spec/values/order-reads.ts";
 import { type AuditPlan, functionCount } from "./audit-plan.ts";
@@ -188,7 +189,8 @@ export class Audit {
       if (forms.length > 1) store(forms[0]);
       return NOTHING;
     }
-    const beyond = this.#auditFully(evaluation, readsOrder, agrees === false);
+    const isSuspect = agrees === false || (!readsOrder && this.#mayHideError(evaluation));
+    const beyond = this.#auditFully(evaluation, readsOrder, isSuspect);
     if (beyond?.length === 0) forms.forEach(store);
     return beyond ?? NOTHING;
   }
@@ -205,12 +207,32 @@ export class Audit {
     return needsOwnSwaps ? renamings.usual : [renamings.sorting(evaluation.signatures)];
   }
 
+  /** Whether `some` or `every` stopped before an error, which the rotations and swaps might not reach. */
+  #mayHideError<Made>(evaluation: AuditedEvaluation<Made>): boolean {
+    const { areFew, identity } = this.#renamings;
+    return !areFew && !this.#agreesWithoutStops(evaluation, identity);
+  }
+
+  /** A difference is only a suspicion: it may come from a member that no renaming lets the spec reach. */
+  #agreesWithoutStops<Made>(evaluation: AuditedEvaluation<Made>, renaming: Renaming): boolean {
+    const renamed = evaluation.under(renaming);
+    const own = evaluation.describeUnder(this.#renamings.identity);
+    try {
+      const again = withoutEarlyStops(renamed.make);
+      return again !== null && renamed.describe(again.made) === own;
+    } catch (error) {
+      if (error instanceof RuleError) return false;
+      throw error;
+    }
+  }
+
   #passesShortAudit<Made>(evaluation: AuditedEvaluation<Made>): boolean {
-    const { reversal, identity } = this.#renamings;
+    const { reversal } = this.#renamings;
     if (reversal !== null) {
-      const renamed = evaluation.under(reversal);
-      const { made: again, isFreeOfOrder } = watchingOrder(renamed.make);
-      if (again === null || renamed.describe(again.made) !== evaluation.describeUnder(identity)) return false;
+      const { made: agrees, isFreeOfOrder } = watchingOrder(() =>
+        this.#agreesWithoutStops(evaluation, reversal),
+      );
+      if (!agrees) return false;
       // The renamed evaluation has also tested purity, unless it traversed a Set or Map, whose order could matter.
       // Traversals of split variables are not detected, so a model with split variables always takes the test below.
       if (isFreeOfOrder && splittingOf(this.#context.model).splits.size === 0) return true;

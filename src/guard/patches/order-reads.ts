@@ -19,6 +19,7 @@ import {
   Seq,
   Stack,
 } from "immutable";
+import { mustTestAll } from "../../spec/values/early-stops.ts";
 import { orderReads } from "../../spec/values/order-reads.ts";
 
 let isWatching = false;
@@ -52,6 +53,10 @@ export function watchOrderReads(): void {
   for (const prototype of [ImmutableSet.prototype, ImmutableMap.prototype] as object[])
     for (const name of methodsOf(prototype))
       if (!free.has(String(name))) wrap(prototype, name, isFreeAsWhole(prototype, name) ? ignoring : noting);
+  for (const { prototype } of [ImmutableSet, ImmutableMap]) {
+    wrap(prototype, "some", (original) => testingAll(original, true));
+    wrap(prototype, "every", (original) => testingAll(original, false));
+  }
   // Every traversal of a Map or a Set ends up calling one of these two methods.
   for (const name of ["__iterate", "__iterator"]) wrap(ImmutableMap.prototype, name, counting);
   // `toJS` is patched separately, because it traverses nested Sets and Maps through a private method.
@@ -67,6 +72,20 @@ function notingTraversals(original: Method): Method {
     const result = original.call(this);
     orderReads.wasRead ||= orderReads.traversalCount !== before;
     return result;
+  };
+}
+
+/** Wraps a method that stops at the answer `decisive`, so that the audit can make it test all members. */
+function testingAll(original: Method, decisive: boolean): Method {
+  return function (test, self) {
+    if (!mustTestAll(this) || typeof test !== "function" || isOrdered(this as unknown))
+      return original.call(this, test, self);
+    let answer = !decisive;
+    original.call(this, (...given: unknown[]) => {
+      if (Boolean(Reflect.apply(test, self, given)) === decisive) answer = decisive;
+      return !decisive;
+    });
+    return answer;
   };
 }
 

@@ -13,6 +13,7 @@
  */
 import { Map as ImmutableMap, Set as ImmutableSet, is, isSet } from "immutable";
 import { RuleError } from "../errors.ts";
+import { mustTestAll } from "./early-stops.ts";
 import { noteOrderRead } from "./order-reads.ts";
 import { INSPECT } from "./printing.ts";
 
@@ -131,12 +132,20 @@ export class Unordered<T> extends Array<T> {
   override every(test: Called<T, boolean>, self?: unknown): boolean;
   override every(test: Called<T, boolean>, self?: unknown): boolean {
     const ask = Unordered.#caller(this, test, self);
-    return Unordered.itemsOf(this).every((item, at) => isYes(ask(item, at), "every", test));
+    const passes = (item: T, at: number): boolean => isYes(ask(item, at), "every", test);
+    const items = Unordered.itemsOf(this);
+    return Unordered.#stopsEarly(this) ? items.every(passes) : items.map(passes).every(Boolean);
   }
 
   override some(test: Called<T, boolean>, self?: unknown): boolean {
     const ask = Unordered.#caller(this, test, self);
-    return Unordered.itemsOf(this).some((item, at) => isYes(ask(item, at), "some", test));
+    const passes = (item: T, at: number): boolean => isYes(ask(item, at), "some", test);
+    const items = Unordered.itemsOf(this);
+    return Unordered.#stopsEarly(this) ? items.some(passes) : items.map(passes).some(Boolean);
+  }
+
+  static #stopsEarly<T>(all: Unordered<T>): boolean {
+    return !mustTestAll(all) || behind(all).#origin === "ordered";
   }
 
   /** Returns the number of items that pass the test. */
