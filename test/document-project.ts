@@ -14,7 +14,8 @@ const TYPESCRIPT = join(ROOT, "node_modules/typescript/bin/tsc");
 const VITEST = join(ROOT, "node_modules/vitest/vitest.mjs");
 
 /** Commands that run only in the full form of the tests. */
-const COSTLY = /^specs\/raft.ts --nodes 5$|^reproduce mallory-11$|^longest-log.ts --set/;
+const COSTLY =
+  /^specs\/raft.ts --nodes 5$|^reproduce mallory-11$|^longest-log.ts --|start=partition|restart=0$/;
 
 /** The directory of the project in which `dscheck ci` runs. */
 const GATE = "gate";

@@ -1,5 +1,6 @@
 /** The default text report: its size, its order, and what it must never hide. */
 import { afterAll, describe, expect, test } from "vitest";
+import { fullTest } from "../support/full.ts";
 import { dscheck, Scratch, specText } from "./binary.ts";
 
 const scratch = new Scratch();
@@ -114,7 +115,7 @@ describe("reproduce", () => {
     expect(JSON.parse(dscheck(["reproduce", "rd-9688", "--format", "json"]).stdout).runs).toHaveLength(4);
   });
 
-  test("shows the four runs of mallory-11 in at most 200 lines", { timeout: 600_000 }, () => {
+  fullTest("shows the four runs of mallory-11 in at most 200 lines", { timeout: 600_000 }, () => {
     const { stdout } = dscheck(["reproduce", "mallory-11"]);
     expect(stdout.match(/^Verdict {3}VIOLATED/gm)).toHaveLength(4);
     expect(stdout.replaceAll(/\s+/g, " ")).toMatch(

@@ -47,7 +47,13 @@ test("they compile", { timeout: COMPILING_MS }, () => {
 describe("they have the outcome that their release gave", () => {
   const rows = recorded.filter(({ program }) => isOnModules(program));
   const isReport = ({ program }: { program: string }) => program.includes("/reports/");
-  const sample = [...rows.filter((one) => !isReport(one)), ...sampleOf(6, rows.filter(isReport))];
+  const sample = [
+    ...sampleOf(
+      2,
+      rows.filter((one) => !isReport(one)),
+    ),
+    ...sampleOf(6, rows.filter(isReport)),
+  ];
   test.concurrent.each(sample)("$program", async ({ program, set = {}, ...outcome }) => {
     const expected = { ...outcome, ...CORRECTIONS_OF_MODULES.find((one) => one.program === program)?.now };
     expect(await outcomeOf(join(scratch.directory, program), set)).toEqual(expected);

@@ -1,6 +1,7 @@
 /**
  * A sample of `dscheck suite`, for .ci/run; the nightly workflow runs all rows. It leaves out rows with many states. Of the
- * others it has the first for each spec and expected outcome, and all whose numbers come from a publication, TLC or a formula.
+ * others it has a row for every second pair of a spec and an expected outcome, and all rows
+ * whose numbers come from a publication, TLC or a formula.
  */
 import { processorCount } from "../../dist/check/system/processors.js";
 import { readBugs, recordedCheck } from "../../dist/cli/bugs/registry.js";
@@ -17,7 +18,8 @@ const small = [...(await readManifest()), ...published].filter(
 );
 const kindOf = ({ spec, expect = "holds" }) => `${spec} ${expect}`;
 const isFirstOfKind = (row) => row === small.find((other) => kindOf(other) === kindOf(row));
-const rows = small.filter((row) => INDEPENDENT.includes(row.origin) || isFirstOfKind(row));
+const sample = small.filter(isFirstOfKind).filter((_, at) => at % 2 === 0);
+const rows = small.filter((row) => INDEPENDENT.includes(row.origin) || sample.includes(row));
 
 const colours = paint();
 console.log(suiteHeader());
