@@ -18,7 +18,7 @@ export interface Mode {
   readonly own: readonly Variable[];
 }
 
-/** What the code of a subterm gives: its solutions in a Mode, or as for that method of ExpressionWriter. */
+/** A compiled subterm either lists its solutions in a Mode, or is written by the named method of ExpressionWriter. */
 export type Purpose = Mode | "truth" | "value" | "result";
 
 export interface Linker {

@@ -35,7 +35,7 @@ export interface DataFiles {
   jsonMistake(text: string): string | null;
 }
 
-/** What an expression reveals about TLC's representation of its value. TLC's JSON text depends on that representation. */
+/** TLC's representation of a value, as far as its expression shows it. TLC's JSON text depends on that representation. */
 export interface Origin {
   /**
    * - `tuple`, `function`: the two representations of a sequence
