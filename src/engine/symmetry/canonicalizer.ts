@@ -32,8 +32,7 @@ export interface CachedPermutation extends Permutation {
 export class Canonicalizer {
   readonly nameCount: number;
   readonly #parts: PartStore;
-  /** A cache for TLA+ specs, whose signatures are slow to compute; else null. */
-  readonly #coloured: ColouredSignatures | null;
+  readonly #coloured: ColouredSignatures;
   readonly #model: Model;
   readonly #starts: number[];
   readonly #sizes: number[];
@@ -55,7 +54,7 @@ export class Canonicalizer {
     const { names } = parts;
     this.#model = model;
     this.#parts = parts;
-    this.#coloured = model.frontEnd && new ColouredSignatures(parts);
+    this.#coloured = new ColouredSignatures(parts);
     this.nameCount = names.nameCount;
     this.#starts = [...names.starts];
     this.#sizes = [...names.sizes];
@@ -283,14 +282,9 @@ export class Canonicalizer {
   }
 
   #breaker(ids: Int32Array): TieBreaker {
-    const { kindAt } = this.#parts;
     return new TieBreaker(
       {
-        sign: (colours, into) => {
-          if (this.#coloured !== null) return this.#coloured.add(ids, colours, into);
-          for (let slot = 0; slot < ids.length; slot++)
-            this.#parts.signColoured(kindAt[slot], ids[slot], slot, colours, into);
-        },
+        sign: (colours, into) => this.#coloured.add(ids, colours, into),
         isInterchangeable: (a, b) => this.#interchangeable(ids, a, b),
         arranged: (order) => {
           const state = new Int32Array(ids.length);
