@@ -41,7 +41,7 @@ type Copied = Required<
   Pick<SearchResult, "levels" | "properties" | "bounds" | "reached" | "symmetry" | "whyNever">
 > &
   Required<Pick<SearchResult, "slowVariables" | "crowdedVariables" | "splitVariables" | "wholeReaders">> &
-  Pick<SearchResult, "assumed" | "ignoreLearned" | "inOrder" | "specWarnings">;
+  Pick<SearchResult, "assumed" | "ignoreLearned" | "inOrder" | "isDepthFirst" | "specWarnings">;
 
 /** The data that the serial section sends to the main thread. */
 export interface Outcomes extends StateCounts, Copied {

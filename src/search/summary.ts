@@ -38,7 +38,8 @@ export function resultOf(
   const { walks } = options;
   const [first] = violations;
   const isCutShort = first !== undefined && first.kind !== "temporal" && !options.keepGoing;
-  const depth = isCutShort && !options.isDepthFirst ? first.trace.length - 1 : counted.depth;
+  const { isDepthFirst } = outcomes ?? options;
+  const depth = isCutShort && !isDepthFirst ? first.trace.length - 1 : counted.depth;
   const states = { generated, distinct, queued, boundTerminal, depth };
   return {
     verdict: failure !== null ? "failed" : verdictOf(outcomes, violations, stop),
@@ -67,7 +68,7 @@ export function resultOf(
     ...(outcomes?.assumed?.length ? { assumed: outcomes.assumed } : {}),
     ...(outcomes?.ignoreLearned && { ignoreLearned: outcomes.ignoreLearned }),
     ...(outcomes?.inOrder && { inOrder: outcomes.inOrder }),
-    ...(options.isDepthFirst && generated > 0 && { isDepthFirst: true }),
+    ...(isDepthFirst && generated > 0 && { isDepthFirst: true }),
     seconds,
     memory: {
       peakBytes,

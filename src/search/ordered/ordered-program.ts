@@ -16,6 +16,9 @@ import { violationOf } from "./ordered-trace.ts";
 /** A Map holds at most 2 ** 24 entries. This limit leaves room for the successors of the last expanded state. */
 const STATES_MAX = 15_000_000;
 
+/** Why a search is ordered if it only repeats a depth-first search. */
+const REPEATED = { name: 'TLCGet("level")', location: null };
+
 /** Returns the option or construct that requires the ordered search, or null. */
 export function orderOf(
   { frontEnd }: Model,
@@ -68,7 +71,9 @@ export function searchInOrder(engine: Engine, options: SearchOptions): OrderedRe
 export function reportOf(engine: Engine, options: SearchOptions, found: OrderedResult): OrderedReport {
   const { model } = engine;
   const { control } = engine.memory;
-  const [order, walks] = [orderOf(model, options), options.walks];
+  const { walks } = options;
+  const isDepthFirst = found.isDepthFirst === true;
+  const order = orderOf(model, { ...options, isDepthFirst }) ?? REPEATED;
   const { counts, levels, end } = found;
   if ((counts.traces ?? counts.distinct) === 0 && found.findings.length === 0)
     throw new SpecError("no state is explored: no state satisfies the initial predicate and the constraints");
@@ -96,7 +101,7 @@ export function reportOf(engine: Engine, options: SearchOptions, found: OrderedR
   };
   const cause = found.asymmetry
     ? `${found.asymmetry.construct} may distinguish the members of a symmetry set; use --trust-symmetry to apply SYMMETRY anyway`
-    : `the spec uses ${order!.name}. For such a spec, dscheck applies SYMMETRY only if no temporal property is checked. If the spec prints output or writes data, you must also pass --trust-symmetry`;
+    : `the spec uses ${order.name}. For such a spec, dscheck applies SYMMETRY only if no temporal property is checked. If the spec prints output or writes data, you must also pass --trust-symmetry`;
   const message = `SYMMETRY is not applied, so the search may count more states than TLC: ${cause}`;
   const lacksSymmetry = !walks && base.symmetry.length > 0 && !found.isSymmetric;
   const outcomes: Outcomes = {
@@ -105,7 +110,8 @@ export function reportOf(engine: Engine, options: SearchOptions, found: OrderedR
     levels,
     isSampled,
     actions: found.actions,
-    inOrder: order!.name,
+    inOrder: order.name,
+    ...(isDepthFirst && { isDepthFirst }),
     hasFindings: found.findings.length > 0,
     generated: counts.generated,
     distinct: counts.distinct,
@@ -121,11 +127,11 @@ export function reportOf(engine: Engine, options: SearchOptions, found: OrderedR
     specWarnings: lacksSymmetry
       ? [
           ...base.specWarnings,
-          { kind: "field", name: "SYMMETRY", message, location: found.asymmetry?.place ?? order!.location },
+          { kind: "field", name: "SYMMETRY", message, location: found.asymmetry?.place ?? order.location },
         ]
       : base.specWarnings,
     ...(end === "periodic" && {
-      failure: { kind: "condition", message: "_PERIODIC is false", action: null, location: order!.location },
+      failure: { kind: "condition", message: "_PERIODIC is false", action: null, location: order.location },
     }),
   };
   return { outcomes, violations: found.findings.map((finding) => violationOf(model, finding)) };

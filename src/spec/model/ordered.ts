@@ -72,6 +72,8 @@ export interface OrderedResult {
   /** The constraints that have rejected a state or a step. */
   readonly cutting: Set<string>;
   readonly isSymmetric: boolean;
+  /** False also if a depth-first search had to be repeated breadth-first. */
+  readonly isDepthFirst?: boolean;
   /** The asymmetric construct, such as CHOOSE, that made the search restart without symmetry; or null. */
   readonly asymmetry: OrderSite | null;
   /** The number of steps in the longest random walk. */

@@ -1,24 +1,68 @@
-/** The limit of a depth-first search: the level of a state need not be its distance from an initial state. */
+/** The limits of a depth-first search: neither the level nor the diameter measures the distance from an initial state. */
 import { UnsupportedError } from "../../spec/errors.ts";
 import { type Program, searchedIn } from "../program.ts";
-import { useOf } from "../terms/effects.ts";
+import { type Use, useOf } from "../terms/effects.ts";
+import { type Term, termsIn } from "../terms/term.ts";
+import { GETTERS } from "./operators.ts";
+
+/** What a complete depth-first search has observed. */
+interface Observed {
+  /** The names of the constraints that rejected something. */
+  readonly cutting: ReadonlySet<string>;
+  /** Whether a stored state was reached again at a lower level. */
+  readonly hasShorterPath: boolean;
+}
+
+/** An operator through which a bound may have cut off states that are within the bound. */
+interface Doubt {
+  readonly use: NonNullable<Use>;
+  readonly reason: string;
+  readonly remedy: string;
+}
 
 /**
- * Decides whether a search that stored some state at too high a level must be repeated breadth-first, and warns if so.
- * A bound on the level may have cut off states within the bound. `cutting` names the constraints that rejected
- * something. A spec that writes files is refused instead, because it would write them twice.
+ * Decides whether a depth-first search must be repeated breadth-first, and warns if so. A spec that writes files is
+ * refused instead, because it would write them twice.
  */
-export function mustRepeatByLevels(program: Program, cutting: ReadonlySet<string>): boolean {
-  const { next, invariants, properties, constraints, actionConstraints } = program;
-  const bounds = [...constraints, ...actionConstraints].filter(({ name }) => cutting.has(name));
-  const use = useOf([next, ...invariants, ...properties, ...bounds], ["level"]);
-  if (use === null) return false;
-  const cause = `${use.name} may have hidden a violation, because the depth-first search reached a state by a longer path before a shorter one`;
-  const remedy = 'remove StateDeque, or use the VIEW <<vars, TLCGet("level")>>';
+export function mustRepeatByLevels(program: Program, observed: Observed): boolean {
+  const doubt = doubtAbout(program, observed);
+  if (doubt === null) return false;
+  const { use, reason, remedy } = doubt;
+  const cause = `${use.name} may have hidden a violation, because ${reason}`;
   if (useOf(searchedIn(program), ["write"], true))
     throw new UnsupportedError(`${cause}; ${remedy}`, use.location);
   program.compiler.host.files.warn(
     `The search and its prints were repeated breadth-first. ${cause}. To search only once, ${remedy}`,
   );
   return true;
+}
+
+function doubtAbout(program: Program, { cutting, hasShorterPath }: Observed): Doubt | null {
+  const { next, invariants, properties, constraints, actionConstraints } = program;
+  const bounds = [...constraints, ...actionConstraints].filter(({ name }) => cutting.has(name));
+  const diameter = diameterIn(program, [...(next === null ? [] : [next]), ...bounds.map(({ term }) => term)]);
+  if (diameter !== null)
+    return {
+      use: diameter,
+      reason: "in a depth-first search, the first long path raises the diameter for all later states",
+      remedy: "remove StateDeque",
+    };
+  const level = hasShorterPath ? useOf([next, ...invariants, ...properties, ...bounds], ["level"]) : null;
+  if (level === null) return null;
+  return {
+    use: level,
+    reason: "the depth-first search reached a state by a longer path before a shorter one",
+    remedy: 'remove StateDeque, or use the VIEW <<vars, TLCGet("level")>>',
+  };
+}
+
+/** Finds TLCGet("diameter"), or TLCGet("stats") together with the name of that field. */
+function diameterIn({ names }: Program, formulas: readonly Term[]): Use {
+  const terms = termsIn(...formulas);
+  const hasField = terms.some((term) => term.kind === "value" && term.value === names.string("diameter"));
+  const getters = (hasField ? ["diameter", "stats"] : ["diameter"]).map((key) => GETTERS.get(key));
+  for (const term of terms)
+    if (term.kind === "native" && getters.includes(term.native))
+      return { name: term.native.name, location: term.place };
+  return null;
 }

@@ -30,7 +30,8 @@ export function searchInOrder(tla: TlaModel, options: OrderedOptions): OrderedRe
     Object.assign(run, { registers, mustExit, counterexample: [], trace: null, now: Date.now() });
     const search = () => new OrderedSearch(tla, { ...options, isDepthFirst }, isSymmetric).search();
     const result = run.during(LIVE, search);
-    return result === "needs-levels" ? searched(isSymmetric, false) : result;
+    if (result === "needs-levels") return searched(isSymmetric, false);
+    return result && { ...result, isDepthFirst };
   };
   // If the spec turns out to be asymmetric, the search restarts without symmetry. A restart would repeat the spec's
   // prints and writes, so a spec that has any uses symmetry only if the option is "trusted".
@@ -84,8 +85,9 @@ class OrderedSearch {
     });
     this.#dump?.end();
     if (this.#isAsymmetric) return null;
-    const hasWrongLevels = this.#hasShorterPath && result.end === null && !this.#checks.isOver;
-    if (hasWrongLevels && mustRepeatByLevels(this.#tla.program, result.cutting)) return "needs-levels";
+    const mayHaveMissed = this.#options.isDepthFirst && result.end === null && !this.#checks.isOver;
+    const observed = { cutting: result.cutting, hasShorterPath: this.#hasShorterPath };
+    if (mayHaveMissed && mustRepeatByLevels(this.#tla.program, observed)) return "needs-levels";
     const hasGraph =
       !this.#checks.isOver && !result.findings.some(({ kind }) => /error|assertion/.test(kind));
     if (hasGraph && (result.end === null || result.end === "exit")) this.#decide(this.#graph);

@@ -65,6 +65,28 @@ Logged == CSVWrite("%1$s", <<x>>, "hop.csv")
   });
 });
 
+test.each(['TLCGet("diameter")', 'TLCGet("stats").diameter'])(
+  "a bound on %s hides no violation",
+  (diameter) => {
+    scratch.write(
+      "Fork.tla",
+      String.raw`---- MODULE Fork ----
+EXTENDS Integers, TLC
+VARIABLE x
+Init == x = 0
+Next == (x <= 0 /\ x' = x - 1) \/ (x >= 0 /\ x' = x + 1)
+Short == ${diameter} < 9
+Near == x # -4
+====`,
+    );
+    scratch.write("Fork.cfg", "INIT Init NEXT Next CONSTRAINT Short INVARIANT Near");
+    const { code, stdout } = dscheck(["tlc", DEQUE, "Fork"], scratch.directory);
+    expect(code).toBe(12);
+    expect(stdout).toContain("repeated breadth-first");
+    expect(stdout).toMatch(/^Order +one worker/m);
+  },
+);
+
 test("a width for printed values is ignored with a note", () => {
   const flag = "-Dtlc2.value.Values.width=200";
   expect(translate([flag, "Bits"]).ignored.has(flag)).toBe(true);
