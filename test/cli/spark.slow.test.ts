@@ -45,6 +45,7 @@ test.skipIf(NO_SPARK).each(
       153,
       "spark-submit was not found; run this command on a machine where Spark is installed, or set SPARK_HOME",
     ],
+    [[JUGS, "--master", "local", "--storage", "file:///levels[1]"], 151, "use a path without them"],
   ]),
 )("%j", (words, code, message) => {
   const ran = dscheck(["spark", ...words, "--quiet"], undefined, {

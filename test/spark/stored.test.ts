@@ -17,9 +17,8 @@ beforeAll(async () => {
 afterAll(() => spark?.end());
 
 /** Returns the URL of a copy, whose last commit has the fields `changed`. */
-function copy(changed: object = {}): string {
-  // Hadoop takes a comma as the end of a path, unless it is escaped.
-  const storage = `${spark.storage()},copy`;
+function copy(changed: object = {}, suffix = ""): string {
+  const storage = spark.storage() + suffix;
   cpSync(STORED, fileURLToPath(storage), { recursive: true });
   const file = join(fileURLToPath(storage), "committed/000005");
   const commit = JSON.parse(readFileSync(file, "utf8"));
@@ -29,9 +28,14 @@ function copy(changed: object = {}): string {
   return storage;
 }
 
-test("the search continues, and resumes again with levels of both formats", async () => {
+// Colons and commas have a meaning in the paths of Hadoop.
+test.each(["", "T12:30,copy"])("the search continues twice in a path that ends in %j", async (suffix) => {
   const depths: number[] = [];
-  const watch = { storage: copy(), partitions: null, onLevel: (depth: number) => depths.push(depth) };
+  const watch = {
+    storage: copy({}, suffix),
+    partitions: null,
+    onLevel: (depth: number) => depths.push(depth),
+  };
   await spark.check(RAFT, upTo(100), watch);
   const { states, levels, properties } = await inMemory(RAFT, { set: { maxElections: 2 }, maxDepth: 8 });
   const found = await spark.check(RAFT, upTo(400), watch);

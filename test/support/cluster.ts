@@ -21,7 +21,7 @@ export interface Tasks {
 }
 
 class ClusterHere implements Cluster {
-  readonly levels: Uint8Array[][] = [];
+  readonly levels: (readonly Found[])[] = [];
   readonly #make: () => Expander;
   readonly #tasks: Tasks;
   #kept: Expander | null = null;
@@ -46,7 +46,7 @@ class ClusterHere implements Cluster {
   }
 
   async begin(blocks: readonly Found[]): Promise<void> {
-    this.levels.push(blocks.map(({ block }) => block));
+    this.levels.push(blocks);
   }
 
   async commit(_: Progressed): Promise<void> {}
@@ -54,7 +54,7 @@ class ClusterHere implements Cluster {
   async expand(level: Level): Promise<{ counted: Counted[]; stateCount: number }> {
     const { partitions, blockStates } = this.#tasks;
     const merges = Array.from({ length: partitions }, () => new Merge());
-    const counted = this.levels[level.depth]!.map((block) => {
+    const counted = this.levels[level.depth]!.map(({ block }) => {
       const found = this.#expander.expand([block], level, partitions);
       for (;;) {
         const { done, value } = found.next();
@@ -62,14 +62,16 @@ class ClusterHere implements Cluster {
         merges[value.partition]!.add(value.block);
       }
     });
-    for (const block of this.levels.flat()) for (const merge of merges) merge.remove(block);
-    const made = merges.flatMap((merge) => [...merge.finish(blockStates)]);
-    this.levels.push(made.map(({ block }) => block));
+    for (const { partition, block } of this.levels.flat()) merges[partition]!.remove(block);
+    const made = merges.flatMap((merge, partition) =>
+      Array.from(merge.finish(blockStates), (one) => ({ ...one, partition })),
+    );
+    this.levels.push(made);
     return { counted, stateCount: made.reduce((sum, { stateCount }) => sum + stateCount, 0) };
   }
 
   async mark(level: Level, target: number, above: readonly Marked[]): Promise<Marked[]> {
-    return this.levels[level.depth]!.flatMap((block) => [
+    return this.levels[level.depth]!.flatMap(({ block }) => [
       ...this.#expander.mark([block], level, target, above),
     ]);
   }

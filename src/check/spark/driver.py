@@ -14,8 +14,9 @@ import os
 import socket
 import sys
 import tarfile
+import tempfile
 
-from pyspark import SparkConf, SparkContext
+from pyspark import SparkConf, SparkContext, SparkFiles
 from pyspark.sql import SparkSession
 
 import expanding
@@ -28,6 +29,8 @@ SHUFFLED_MIN = 2**20
 
 # This many runs of known levels are joined into a longer run.
 RUNS_JOINED = 8
+
+PARQUET_SCHEMA = "partition int, block binary"
 
 
 def partition_of(key):
@@ -57,28 +60,42 @@ class Driver:
         self.context = SparkContext.getOrCreate(settings)
         self.context.setLogLevel("ERROR")
         self.hadoop_path = self.context._jvm.org.apache.hadoop.fs.Path
+        self.send_package(asked)
+
+    def send_package(self, asked):
+        """Sends dscheck, unless an earlier command in this session has. Executors cannot replace it."""
+        archive = "%s-%s" % (expanding.PACKAGE, asked["build"])
+        sent = self.context._jsc.sc().listArchives().mkString(" ")
+        if archive in sent:
+            return
+        if "/" + expanding.PACKAGE in sent:
+            raise RuntimeError("this session has run another build of dscheck or Node.js; restart the session")
         for module in (expanding.__file__, os.path.abspath(__file__)):
             self.context.addPyFile(module)
-        self.send(expanding.PACKAGE, asked)
+        self.send(archive, expanding.PACKAGE, asked["files"])
 
-    def send(self, name, asked):
-        """Sends files as an archive. Executors fetch it lazily, so it must exist until the command ends."""
-        archive = os.path.join(asked["scratch"], name + ".tar")
+    def send(self, name, directory, files):
+        """Sends files as an archive. Every new executor fetches it, so it must exist until the session ends."""
+        archive = os.path.join(tempfile.mkdtemp(dir=SparkFiles.getRootDirectory()), name + ".tar")
         with tarfile.open(archive, "w", format=tarfile.GNU_FORMAT) as tar:
-            for file, name_there in asked["files"]:
+            for file, name_there in files:
                 tar.add(os.path.realpath(file), name_there)
-        self.context.addArchive(archive + "#" + name)
+        self.context.addArchive(archive + "#" + directory)
 
     def open(self, asked):
         """Starts or resumes a search."""
         self.search = asked["search"]
-        self.send(self.search, asked)
+        self.send(self.search, self.search, asked["files"])
         self.storage = asked["storage"].rstrip("/")
         self.file_system = self.files("").getFileSystem(self.context._jsc.hadoopConfiguration())
         self.runs = {}
         commits = self.last_commits()
         # The first levels are in Parquet if the search began in format 1 (src/formats.ts).
         self.parquet_levels = commits[-1].get("parquetLevels", commits[-1]["depth"] + 1) if commits else 0
+        # Hadoop cannot read pickled rows from a path with one of these characters, so such a search stays in Parquet.
+        self.needs_parquet = any(character in self.files("").toUri().getPath() for character in ":,")
+        if self.needs_parquet and commits and self.parquet_levels <= commits[-1]["depth"]:
+            raise RuntimeError("cannot read the search in %s; move it to a path without : or ," % self.storage)
         return {"commits": commits, "parallelism": self.context.defaultParallelism}
 
     def path(self, depth):
@@ -90,17 +107,19 @@ class Driver:
         pickled = ["%06d" % depth for depth in depths if depth >= self.parquet_levels]
         found = []
         if parquet:
-            table = SparkSession.builder.getOrCreate().read.schema("partition int, block binary").parquet(*parquet)
+            table = SparkSession.builder.getOrCreate().read.schema(PARQUET_SCHEMA).parquet(*parquet)
             found.append(table.where("partition >= 0").rdd.map(lambda row: (row.partition, bytes(row.block))))
         if pickled:
-            # Outside braces, Hadoop takes a comma as the end of a path.
-            directory = self.storage.replace(",", "{\\,}")
-            found.append(self.context.pickleFile("%s/levels/{%s}" % (directory, ",".join(pickled)), 1))
+            found.append(self.context.pickleFile("%s/levels/{%s}" % (self.storage, ",".join(pickled)), 1))
         return found[0] if len(found) == 1 else self.context.union(found)
 
     def write(self, rows, depth):
         self.file_system.delete(self.files("levels/%06d" % depth), True)
-        rows.saveAsPickleFile(self.path(depth), 1)
+        if self.needs_parquet:
+            SparkSession.builder.getOrCreate().createDataFrame(rows, PARQUET_SCHEMA).write.parquet(self.path(depth))
+            self.parquet_levels = depth + 1
+        else:
+            rows.saveAsPickleFile(self.path(depth), 1)
 
     def last_commits(self):
         """Returns up to two commits, in the order of their depths."""
@@ -171,13 +190,7 @@ class Driver:
         self.write(merged, len(widths))
         # Spark never frees an accumulator.
         collected, summaries.value = summaries.value, {}
-        if len(collected) != partitions:
-            raise RuntimeError("the counts of a task were lost; run the same command again to resume")
-        return {
-            "states": sum(summary["states"] for summary in collected.values()),
-            "known": sum(summary["known"] for summary in collected.values()),
-            "counted": collected[0]["counted"],
-        }
+        return expanding.totals(collected, partitions)
 
     def mark(self, level, target, above):
         search = self.search

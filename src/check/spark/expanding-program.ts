@@ -12,9 +12,9 @@ import type { Spec } from "../../spec/define-spec.ts";
 import { SpecError } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
-import { hideHugePages } from "../system/huge-pages.ts";
 import { inPresentFormat } from "./blocks/format-1.ts";
 import { type Counted, NOTHING } from "./counts.ts";
+import { type SentEnvironment, useEnvironment } from "./environment.ts";
 import { Expander, type Level, type Marked } from "./expander.ts";
 import { type Frame, frameOf, LENGTHS_BYTES, lengthsIn } from "./frames.ts";
 import { layoutOf, reserveTables } from "./level-tables.ts";
@@ -28,8 +28,7 @@ export interface Job {
   readonly bundle: string;
   /** The result of `layoutOf` on the user's machine. */
   readonly layout: string;
-  /** The environment variables that a TLA+ spec reads, as on the user's machine; null if a variable is not set. */
-  readonly environment: readonly (readonly [name: string, value: string | null])[];
+  readonly environment: SentEnvironment;
 }
 
 type Task =
@@ -98,10 +97,7 @@ let model: Model | null = null;
 let expander: Expander | null = null;
 
 async function begin(): Promise<void> {
-  hideHugePages(process.env);
-  for (const [name, value] of job.environment)
-    if (value === null) delete process.env[name];
-    else process.env[name] = value;
+  useEnvironment(job.environment);
   beginSpecThread(callMemory(1), 0);
   const { default: spec } = (await import(SPEC.href)) as { readonly default: Spec };
   model = spec.instantiate(job.parameters).switchIgnoreOff(job.options.ignoreOff);

@@ -28,7 +28,7 @@ STACK = "--stack-size=3904"
 HUGE_PAGES = "glibc.malloc.hugetlb"
 
 # The kinds of rows. A row is (partition, (kind, bytes)). Each partition receives its KNOWN rows last.
-REPORT, FOUND, KNOWN = range(3)
+REPORT, FAILED, FOUND, KNOWN = range(4)
 
 LENGTHS = struct.Struct("<II")
 
@@ -149,6 +149,8 @@ def expand(search, blocks, level, partitions):
     for head, data in _answers(search, task, (({}, block) for block in blocks)):
         if "done" in head:
             yield 0, (REPORT, json.dumps(head["done"]).encode())
+            if head["done"]["failure"] is not None:
+                yield from ((partition, (FAILED, b"")) for partition in range(partitions))
         else:
             yield head["partition"], (FOUND, data)
 
@@ -165,12 +167,15 @@ def as_known(search, rows):
 
 def merge(search, partition, rows, summaries):
     """Yields a partition's rows of the next level: the successors not seen before. Adds its counts to `summaries`."""
-    summary = {"states": 0, "known": 0, "counted": []}
+    summary = {"states": 0, "known": 0, "counted": [], "failed": False}
 
     def given():
         for _, (kind, data) in rows:
             if kind == REPORT:
                 summary["counted"].append(json.loads(data))
+                continue
+            if kind == FAILED:
+                summary["failed"] = True
                 continue
             if kind == KNOWN:
                 summary["known"] += BLOCK_HEAD.unpack_from(data)[0]
@@ -181,6 +186,20 @@ def merge(search, partition, rows, summaries):
             summary["states"] += head["states"]
             yield partition, data
     summaries.add({partition: summary})
+
+
+def totals(summaries, partitions):
+    """Returns the counts of a level, given the summaries of `merge` by partition."""
+    if len(summaries) != partitions:
+        raise RuntimeError("the counts of a task were lost; run the same command again to resume")
+    # Partitions may read different attempts of a task. If only one attempt failed, its readers lack successors.
+    if not summaries[0]["failed"] and any(summary["failed"] for summary in summaries.values()):
+        raise RuntimeError("one attempt of a repeated task failed, probably at --max-memory; run again to resume")
+    return {
+        "states": sum(summary["states"] for summary in summaries.values()),
+        "known": sum(summary["known"] for summary in summaries.values()),
+        "counted": summaries[0]["counted"],
+    }
 
 
 def mark(search, blocks, level, target, above):

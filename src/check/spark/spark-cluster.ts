@@ -1,4 +1,5 @@
 /** Implements Cluster for one search, by requests to a Spark driver. */
+import { randomUUID } from "node:crypto";
 import { FORMATS } from "../../formats.ts";
 import { EXIT, UserError, wrongOption } from "../errors.ts";
 import type { Found } from "./blocks/exchange.ts";
@@ -39,9 +40,6 @@ function expectResumable(
     );
 }
 
-/** Counts the searches of this process, to give each a unique name on the cluster. */
-let count = 0;
-
 /**
  * Opens the search in `storage`. `files` are the spec and the job, which the cluster's processes need. `parallelism` is
  * the number of tasks that Spark runs at a time. Throws a UserError if `storage` holds another search.
@@ -54,9 +52,9 @@ export async function openCluster(
 ): Promise<Cluster & { readonly parallelism: number }> {
   const opened = await driver.ask<{ readonly commits: readonly Committed[]; readonly parallelism: number }>({
     do: "open",
-    search: `dscheck-search-${++count}`,
+    // Executors keep a spec by this name for the whole Spark session, which may serve several commands.
+    search: `dscheck-search-${randomUUID()}`,
     storage: storage.url,
-    scratch: driver.scratch,
     files,
   });
   const { about, schema } = now;

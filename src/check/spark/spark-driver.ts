@@ -8,6 +8,7 @@ import { createServer, type Socket } from "node:net";
 import { delimiter, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { EXIT, oneLine, UserError } from "../errors.ts";
+import { hashOf, toolHash } from "../load/content-hash.ts";
 import { removeDirectory, temporaryDirectory } from "../system/temporary-directory.ts";
 import { type Frame, frameOf, LENGTHS_BYTES, lengthsIn } from "./frames.ts";
 
@@ -58,8 +59,8 @@ export const DIST_URL = new URL("dist/", PACKAGE_URL);
 export const IMMUTABLE_URL = import.meta.resolve("immutable/dist/immutable.es.js");
 
 export class SparkDriver {
-  /** The directory for files that are sent to the cluster. */
-  readonly scratch = temporaryDirectory("dscheck-spark");
+  /** The directory for the socket, and for testing a copy of Node.js. */
+  readonly #scratch = temporaryDirectory("dscheck-spark");
   /** The spark-submit process; null if the driver runs in the user's own Spark session. */
   readonly #child: ChildProcess | null;
   readonly #log: string[] = [];
@@ -71,8 +72,8 @@ export class SparkDriver {
 
   constructor({ master, settings, node }: DriverOptions) {
     // Test `node` only if it is the running binary. A binary that the user named may be for another kind of machine.
-    if (node === process.execPath) expectPortable(node, this.scratch);
-    const path = master.startsWith(SESSION) ? master.slice(SESSION.length) : join(this.scratch, "socket");
+    if (node === process.execPath) expectPortable(node, this.#scratch);
+    const path = master.startsWith(SESSION) ? master.slice(SESSION.length) : join(this.#scratch, "socket");
     const ended = (why: string): void => {
       server.close();
       this.#ended ??= new UserError(EXIT.system, why);
@@ -123,7 +124,7 @@ export class SparkDriver {
       [immutable, "node_modules/immutable/dist/immutable.es.js"],
       [join(dirname(immutable), "../package.json"), "node_modules/immutable/package.json"],
     ];
-    await this.ask({ name, scratch: this.scratch, files });
+    await this.ask({ name, build: hashOf(toolHash() + realpathSync(node)), files });
   }
 
   /** Sends a request and returns the answer. Throws a UserError if Spark fails, or has ended. */
@@ -167,7 +168,7 @@ export class SparkDriver {
       await exited;
       clearTimeout(timer);
     }
-    removeDirectory(this.scratch);
+    removeDirectory(this.#scratch);
   }
 }
 
@@ -181,7 +182,10 @@ function whyEnded(code: number | null, log: string): string {
 /** Returns the line of a Python or Java traceback that names the error. */
 function lineOf(error: string): string {
   const lines = error.split("\n").map((line) => line.trim());
-  return lines.find((line) => /^(?:\w+\.)*\w*(?:Error|Exception): /.test(line)) ?? lines[0];
+  const isError = (line: string): boolean => /^(?:\w+\.)*\w*(?:Error|Exception): /.test(line);
+  // Python puts a colon before the outermost exception of Java. The last cause is the most specific one.
+  const ofJava = lines.map((line) => line.replace(/^(?:Caused by)?: /, ""));
+  return lines.find(isError) ?? ofJava.findLast(isError) ?? lines[0];
 }
 
 /** Returns the path of spark-submit. Throws a UserError if there is none. */

@@ -4,18 +4,17 @@
  */
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
-import { environmentReads } from "../../guard/patches/environment-reads.ts";
 import type { SearchHooks, SearchOptions, SearchResult, UnloadedSpec } from "../../search/result.ts";
 import { searchedSpec } from "../checkpoints/same-spec.ts";
 import { EXIT, UserError } from "../errors.ts";
 import { SpecThread } from "../load/spec-thread.ts";
-import { isTla } from "../load/tla-files.ts";
 import type { SearchWith } from "../run/in-this-process.ts";
 import type { CheckRequest } from "../run/prepare.ts";
 import { removeDirectory, temporaryDirectory } from "../system/temporary-directory.ts";
 import { presentSpec } from "../upgrade/evidence.ts";
 import { type AskCoordinator, resultOnCluster, searchOn } from "./cluster-search.ts";
 import { type Progressed, progressOf } from "./counts.ts";
+import { environmentToSend } from "./environment.ts";
 import type { Job } from "./expanding-program.ts";
 import { type ClusterStorage, openCluster } from "./spark-cluster.ts";
 import { DIST_URL, type DriverOptions, IMMUTABLE_URL, type SentFiles, SparkDriver } from "./spark-driver.ts";
@@ -80,8 +79,8 @@ export async function searched(
     const driver = await begun(`dscheck ${ask.file}`);
     const about = await searchedSpec(resolve(ask.file), ask.bundle, ask.options);
     const bundle = ask.bundle.file;
-    const names = isTla(ask.file) ? environmentReads(bundle) : [];
-    const environment = names.map((name) => [name, process.env[name] ?? null] as const);
+    const mentioned = about.environment.map(([name]) => name);
+    const environment = environmentToSend(bundle, mentioned);
     const files = filesOf(scratch, { parameters, options, bundle, layout, environment });
     const askCoordinator = ((name, ...given) => thread.call("ask", name, ...given)) as AskCoordinator;
     const now = { ...presentSpec(about, ask.bundle), schema: await askCoordinator("schema") };

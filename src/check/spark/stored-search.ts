@@ -3,6 +3,7 @@ import { isDeepStrictEqual } from "node:util";
 import { STATS } from "../../engine/store/memory.ts";
 import { ENGINE, FORMATS } from "../../formats.ts";
 import { differenceFrom, type SearchedSpec } from "../checkpoints/same-spec.ts";
+import { isTla } from "../load/tla-files.ts";
 import { correctionsSince } from "../upgrade/corrections.ts";
 import { evidenceFrom, type PresentSpec } from "../upgrade/evidence.ts";
 import { withRevisions } from "../upgrade/revisions.ts";
@@ -45,6 +46,11 @@ export function obstacleTo(committed: Committed, now: PresentSearch): Obstacle |
     return ofOtherBuild(committed, "whose states may be affected by later corrections");
   const difference = differenceFrom(about, now.about);
   if (difference !== null || about.tool === now.about.tool) return difference;
+  if (format === 1 && !isTla(about.path) && about.environment.length > 0)
+    return [
+      `was written by dscheck ${about.version}, which did not send the environment variable ${about.environment[0][0]} to the executors`,
+      "resume with the original installation if they have the same value",
+    ];
   const { stats, notes } = progressed;
   if (
     stats.length !== now.schema.statCount ||

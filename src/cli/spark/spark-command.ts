@@ -53,6 +53,10 @@ function sparkOptions({ values }: Arguments): { spark: DriverOptions; storage: C
     throw wrongOption(
       `--storage ${url}: expected a URL that every machine can access, such as hdfs:///dscheck, s3://bucket/dscheck or file:/shared/dscheck`,
     );
+  if (/[[{\\]/.test(url.replace(/^[^/]*\/\/[^/]*/, "")))
+    throw wrongOption(
+      `--storage ${url}: Spark takes [, { and \\ as part of a pattern; use a path without them`,
+    );
   const [partitions = null] = values.get("partitions") ?? [];
   if (partitions !== null && !/^[1-9]\d{0,5}$/.test(partitions))
     throw wrongOption(`--partitions: expected a whole number from 1 to 999999, got ${partitions}`);
