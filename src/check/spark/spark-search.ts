@@ -5,8 +5,8 @@
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import type { SearchHooks, SearchOptions, SearchResult, UnloadedSpec } from "../../search/result.ts";
-import { searchedSpec } from "../checkpoints/same-spec.ts";
-import { EXIT, UserError } from "../errors.ts";
+import { IMPORT_DATA, readerOf, searchedSpec } from "../checkpoints/same-spec.ts";
+import { EXIT, UserError, wrongOption } from "../errors.ts";
 import { SpecThread } from "../load/spec-thread.ts";
 import type { SearchWith } from "../run/in-this-process.ts";
 import type { CheckRequest } from "../run/prepare.ts";
@@ -76,8 +76,11 @@ export async function searched(
     // Warn now, and not only in the report: without symmetry, the search may take days longer.
     if (symmetryOff !== null) process.stderr.write(`dscheck: ${symmetryOff.message}\n`);
     onLoaded?.(loadInfo);
-    const driver = await begun(`dscheck ${ask.file}`);
     const about = await searchedSpec(resolve(ask.file), ask.bundle, ask.options);
+    // An executor may find other data, or none, and would then search another model.
+    const reader = readerOf(about);
+    if (reader !== null) throw wrongOption(`Spark is not supported for a spec ${reader}; ${IMPORT_DATA}`);
+    const driver = await begun(`dscheck ${ask.file}`);
     const bundle = ask.bundle.file;
     const mentioned = about.environment.map(([name]) => name);
     const environment = environmentToSend(bundle, mentioned);
