@@ -8,10 +8,16 @@ import { displayPath, slashed } from "../check/paths.ts";
 
 /** Returns the absolute path of the packaged spec named `word`; null if there is none, or `word` is a local file. */
 export function packagedSpec(word: string): string | null {
-  const [, name] = /^(?:\.\/)?(?:specs\/)?((?:[\w-]+\/)?[\w-]+)(?:\.ts)?$/.exec(slashed(word)) ?? [];
-  if (name === undefined || existsSync(word)) return null;
-  const found = [`${name}.ts`, `classic/${name}.ts`].map((file) => fileURLToPath(new URL(file, SPECS)));
+  if (existsSync(word)) return null;
+  const found = candidatesFor(slashed(word)).map((file) => fileURLToPath(new URL(file, SPECS)));
   return found.find((path) => existsSync(path)) ?? null;
+}
+
+/** Returns the paths that `word` may mean, relative to the package's folder of specs. */
+function candidatesFor(word: string): string[] {
+  if (/^(?:\.\/)?examples(?:\/[\w-]+)+\.(?:ts|tla)$/.test(word)) return [`../${word}`];
+  const [, name] = /^(?:\.\/)?(?:specs\/)?((?:[\w-]+\/)?[\w-]+)(?:\.ts)?$/.exec(word) ?? [];
+  return name === undefined ? [] : [`${name}.ts`, `classic/${name}.ts`];
 }
 
 /**

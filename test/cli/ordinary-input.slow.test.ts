@@ -108,3 +108,9 @@ test("a spec of the package by its name, where there is no such file", () => {
   scratch.write("specs/raft.ts", SPEC);
   expect(run("describe", "specs/raft.ts").stdout).toMatch(/^é/);
 });
+
+test("the README's TLA+ example also runs outside a clone", () => {
+  const { stdout, stderr } = run("examples/tla/Lock.tla");
+  expect(stderr).toContain("examples/tla/Lock.tla does not exist; using the packaged spec");
+  expect(stdout).toMatch(/^Verdict +VIOLATED/m);
+});
