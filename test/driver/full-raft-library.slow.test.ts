@@ -140,6 +140,21 @@ describe("a write that is reported just before a crash in the same step", () => 
   });
 });
 
+describe("the entries that are read just before a crash in the same step", () => {
+  const set = "nodes=1 crashAfter=1 reads=1";
+
+  fullTest("must survive", () => {
+    expect(search({ bug: "reads-before-disk", set }).text).toContain(
+      "VIOLATED: invariant ReportsCommittedWrites",
+    );
+  });
+
+  fullTest("raise no alarm if they are on the disk", () => {
+    const { code, text } = search({ bug: "writes-after-read", set });
+    expect(code, text).toBe(0);
+  });
+});
+
 describe("the command", () => {
   test("names the properties, goals and budgets that tested nothing", () => {
     const hello = '{"inputs":["start","timeout","propose","forget"]}';

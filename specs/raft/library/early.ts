@@ -116,17 +116,25 @@ function declareReportedWrites(m: Model, system: System): void {
   const { plan, nodes, cluster } = system;
   const { reported } = system.observer;
   if (!plan.checks("ReportsCommittedWrites") || reported === null || plan.limit("propose") === 0) return;
-  const isDurable = (s: StateView, write: number): boolean => {
-    const holders = [...nodes].filter((i) => cluster.view(s, i).log.some(({ value }) => value === write));
+  const isDurable = (s: StateView, isHeldIn: (log: RaftView["log"]) => boolean): boolean => {
+    const holders = [...nodes].filter((i) => isHeldIn(cluster.view(s, i).log));
     if (!hasFirstMembers(s, system)) return holders.length > 0;
     return 2 * holders.filter((i) => plan.voters.includes(i.number)).length > plan.voters.length;
   };
   m.invariant(
     "ReportsCommittedWrites",
-    (s) =>
-      s.get(reported.early).isEmpty() && s.get(reported.beforeCrash).every((write) => isDurable(s, write)),
+    (s) => {
+      const index = s.get(reported.readBeforeCrash);
+      return (
+        s.get(reported.early).isEmpty() &&
+        s
+          .get(reported.beforeCrash)
+          .every((write) => isDurable(s, (log) => log.some(({ value }) => value === write))) &&
+        (index === 0 || isDurable(s, (log) => log.size >= index))
+      );
+    },
     {
-      meaning: "a node reports the success of a write only after that write is committed",
+      meaning: "a node reports the success of a write, or shows an entry to a read, only after its commit",
       premise: (s) => s.get(reported.hasAny),
     },
   );

@@ -47,6 +47,8 @@ interface Reported {
   readonly early: History<Set<number>, number>;
   /** The node crashed later in the same step, so no view shows whether it had committed these writes. */
   readonly beforeCrash: History<Set<number>, number>;
+  /** The highest index of a read that was answered in such a step, if no view shows that index as committed. */
+  readonly readBeforeCrash: History<number, number>;
 }
 
 export function declareObserver(m: Model, nodes: IdSet<Node>, plan: Plan): Observer {
@@ -85,6 +87,9 @@ function declareReported(m: Model): Reported {
     hasAny: m.history("hasReported", false, () => true),
     early: writes("reportedEarly"),
     beforeCrash: writes("reportedBeforeCrash"),
+    readBeforeCrash: m.history<number, number>("readBeforeCrash", 0, (highest, index) =>
+      Math.max(highest, index),
+    ),
   };
 }
 
@@ -139,13 +144,14 @@ function withOutput(s: State, observer: Observer, step: Step, output: Output): S
 /** The client has its answer, although the view after the crash may lack the entries that the answer refers to. */
 function withOutputAtCrash(s: State, observer: Observer, step: Step, output: Output): State {
   const views = [step.before, step.after];
+  const { reported } = observer;
   if ("restarted" in output) return s;
   if ("read" in output) {
     // Entries that neither view has committed may differ from those that the client has read.
     const after = views.find(({ commit }) => output.index <= commit);
-    return after === undefined ? s : withOutput(s, observer, { ...step, after }, output);
+    if (after !== undefined) return withOutput(s, observer, { ...step, after }, output);
+    return reported === null ? s : s.record(reported.readBeforeCrash, output.index);
   }
-  const { reported } = observer;
   if (!("write" in output) || reported === null) return withOutput(s, observer, step, output);
   const client = output.write;
   const next = s.record(reported.hasAny, null).record(reported.beforeCrash, client);
