@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import type { CheckReport } from "../../src/report/formats/json.ts";
+import { fullTest } from "../support/full.ts";
 import { dscheck, Scratch } from "./binary.ts";
 
 const COUNTERS = "test/fixtures/counters.ts";
@@ -201,7 +202,7 @@ describe("output", () => {
   });
 });
 
-test("the same for every number of workers, from run to run", () => {
+fullTest("the same for every number of workers, from run to run", () => {
   for (const words of [
     [COUNTERS, "--nodes", "3", "--set", "limit=3", "--faults", "crash=1"],
     [COUNTERS, "--set", "bug=invariant", "--continue"],

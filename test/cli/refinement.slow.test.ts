@@ -1,5 +1,6 @@
 /** `dscheck diff --refines` as a user runs it: verdicts, the engine's reductions, replay and `dscheck ci`. */
 import { afterAll, expect, test } from "vitest";
+import { fullTest } from "../support/full.ts";
 import { dscheck, Scratch } from "./binary.ts";
 
 const scratch = new Scratch();
@@ -124,7 +125,7 @@ test("a step that a bound blocks is named, and the counterexample can be replaye
   }
 });
 
-test("ci caches a refinement until the abstract spec or the map changes", () => {
+fullTest("ci caches a refinement until the abstract spec or the map changes", () => {
   scratch.write(
     "ci/dscheck.config.ts",
     `import { defineConfig } from "dscheck";

@@ -1,5 +1,6 @@
 /** `--simulate`: which searches it makes, what it tells, and that the same seed finds the same. */
 import { afterAll, expect, test } from "vitest";
+import { fullTest } from "../support/full.ts";
 import { dscheck, Scratch } from "./binary.ts";
 
 const scratch = new Scratch();
@@ -53,7 +54,7 @@ test.each([
   expect(code).toBe(151);
 });
 
-test("--vary finds figure 8 beyond the default budgets, and its command gives the same trace", () => {
+fullTest("--vary finds figure 8 beyond the default budgets, and its command gives the same trace", () => {
   const words =
     "specs/raft.ts --set bug=commit-old-term --property StateMachineSafety --simulate --vary --max-seconds 150 --format json";
   const report = JSON.parse(dscheck(words.split(" ")).stdout);

@@ -36,7 +36,7 @@ test("a step property sees the arguments of a walk's steps", () => {
   expect(violations).toMatchObject([{ kind: "step", property: "FewTicks", steps: 20 }]);
 });
 
-test("--continue reports each different crash once", () => {
+fullTest("--continue reports each different crash once", () => {
   const { violations } = check("panics", ["--simulate", "--continue", "--max-states", "1000"]);
   expect(violations).toMatchObject([
     { property: "NoCrash", steps: 2, message: "the library crashed: poked at 1" },

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { SearchOptions, SearchResult } from "../../src/search/result.ts";
 import cases from "../fixtures/engine-cases.ts";
 import { type BundledSpec, bundled, bundledText, explore } from "../support/engine.ts";
-import { IS_FULL, inFullForm } from "../support/full.ts";
+import { fullTest, IS_FULL, inFullForm } from "../support/full.ts";
 
 let spec: BundledSpec;
 beforeAll(async () => {
@@ -51,7 +51,7 @@ describe("every number of workers", () => {
     },
   );
 
-  test("counts right when nothing can be remembered", async () => {
+  fullTest("counts right when nothing can be remembered", async () => {
     const size = 30;
     const { states, violations } = await searched(
       "one-cell",
@@ -69,7 +69,7 @@ describe("every number of workers", () => {
     ]);
   });
 
-  test("finds the same orbits and prints the same trace with full mailboxes", async () => {
+  fullTest("finds the same orbits and prints the same trace with full mailboxes", async () => {
     const options = { symmetry: true, keepGoing: true, deadlock: false };
     const result = await searched("mailboxes", 3, options, [1, 2, 4, 4]);
     const model = cases.instantiate({ case: "mailboxes", size: 3 });
