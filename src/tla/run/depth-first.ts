@@ -37,17 +37,25 @@ export function mustRepeatByLevels(program: Program, observed: Observed): boolea
   return true;
 }
 
-function doubtAbout(program: Program, { cutting, hasShorterPath }: Observed): Doubt | null {
+/** Returns the formulas that decided which states were explored or tested, directly or through a register. */
+function decidingIn(program: Program, cutting: Observed["cutting"]): Term[] {
   const { next, invariants, properties, constraints, actionConstraints } = program;
   const bounds = [...constraints, ...actionConstraints].filter(({ name }) => cutting.has(name));
-  const diameter = diameterIn(program, [...(next === null ? [] : [next]), ...bounds.map(({ term }) => term)]);
+  const direct = [next, ...invariants, ...properties, ...bounds];
+  const writers = useOf(direct, ["get"]) ? searchedIn(program).filter((one) => useOf([one], ["set"])) : [];
+  return [...direct, ...writers].flatMap((one) => (one === null ? [] : "term" in one ? one.term : one));
+}
+
+function doubtAbout(program: Program, { cutting, hasShorterPath }: Observed): Doubt | null {
+  const deciding = decidingIn(program, cutting);
+  const diameter = diameterIn(program, deciding);
   if (diameter !== null)
     return {
       use: diameter,
       reason: "in a depth-first search, the first long path raises the diameter for all later states",
-      remedy: "remove StateDeque",
+      remedy: 'remove StateDeque, or call TLCSet("exit", TRUE) once a log is matched',
     };
-  const level = hasShorterPath ? useOf([next, ...invariants, ...properties, ...bounds], ["level"]) : null;
+  const level = hasShorterPath ? useOf(deciding, ["level"]) : null;
   if (level === null) return null;
   return {
     use: level,

@@ -5,6 +5,7 @@ import { afterAll, expect, test } from "vitest";
 import { translate } from "../../../src/cli/tlc/flags.ts";
 import { withJavaOptions } from "../../../src/cli/tlc/java-options.ts";
 import { dscheck, Scratch } from "../../cli/binary.ts";
+import { fullTest } from "../../support/full.ts";
 
 const QUEUE = "-Dtlc2.tool.queue.IStateQueue";
 const DEQUE = `${QUEUE}=StateDeque`;
@@ -86,6 +87,26 @@ Near == x # -4
     expect(stdout).toMatch(/^Order +one worker/m);
   },
 );
+
+for (const config of ["CONSTRAINT Finite INVARIANT NearAtFirst", "CONSTRAINT Noted Short INVARIANT Near"])
+  fullTest(`the diameter hides no violation with ${config}`, () => {
+    scratch.write(
+      "Late.tla",
+      String.raw`---- MODULE Late ----
+EXTENDS Integers, TLC
+VARIABLE x
+Init == x = 0
+Next == (x <= 0 /\ x' = x - 1) \/ (x >= 0 /\ x' = x + 1)
+Finite == x \in -20..20
+Noted == TLCSet(1, TLCGet("diameter"))
+Short == TLCGet(1) < 9
+Near == x # -4
+NearAtFirst == TLCGet("diameter") < 9 => Near
+====`,
+    );
+    scratch.write("Late.cfg", `INIT Init NEXT Next ${config}`);
+    expect(dscheck(["tlc", DEQUE, "Late"], scratch.directory).code).toBe(12);
+  });
 
 test("a width for printed values is ignored with a note", () => {
   const flag = "-Dtlc2.value.Values.width=200";
