@@ -149,6 +149,12 @@ describe("the entries that are read just before a crash in the same step", () =>
     );
   });
 
+  fullTest("must survive in a check without writes too", () => {
+    expect(search({ bug: "reads-before-disk", set: `${set} writes=0` }).text).toContain(
+      "VIOLATED: invariant ReportsCommittedWrites",
+    );
+  });
+
   fullTest("raise no alarm if they are on the disk", () => {
     const { code, text } = search({ bug: "writes-after-read", set });
     expect(code, text).toBe(0);

@@ -115,7 +115,9 @@ function declareWritesOnce(m: Model, { plan, nodes, cluster }: System): void {
 function declareReportedWrites(m: Model, system: System): void {
   const { plan, nodes, cluster } = system;
   const { reported } = system.observer;
-  if (!plan.checks("ReportsCommittedWrites") || reported === null || plan.limit("propose") === 0) return;
+  const hasWrites = plan.limit("propose") > 0;
+  const hasReadsAtCrash = plan.limit("read") > 0 && plan.limit("crashAfter") > 0;
+  if (!plan.checks("ReportsCommittedWrites") || reported === null || !(hasWrites || hasReadsAtCrash)) return;
   const isDurable = (s: StateView, isHeldIn: (log: RaftView["log"]) => boolean): boolean => {
     const holders = [...nodes].filter((i) => isHeldIn(cluster.view(s, i).log));
     if (!hasFirstMembers(s, system)) return holders.length > 0;
@@ -135,7 +137,7 @@ function declareReportedWrites(m: Model, system: System): void {
     },
     {
       meaning: "a node reports the success of a write, or shows an entry to a read, only after its commit",
-      premise: (s) => s.get(reported.hasAny),
+      ...(hasWrites && { premise: (s: StateView) => s.get(reported.hasAny) }),
     },
   );
 }

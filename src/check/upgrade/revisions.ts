@@ -29,7 +29,7 @@ export const REVISIONS: readonly Revision[] = [
   { file: "raft/handlers.ts", before: null, after: "55f69250b9c0e6eb" },
   { file: "raft/library.ts", before: "31857d542d1ed491", after: "5b63a4321d8f32d6" },
   { file: "raft/library/clients.ts", before: null, after: "9229635b1183b2e7" },
-  { file: "raft/library/early.ts", before: null, after: "fe2a9e64b706d9b2" },
+  { file: "raft/library/early.ts", before: null, after: "f03d8703794896ff" },
   { file: "raft/library/faults.ts", before: null, after: "0a7159451d24b3fb" },
   { file: "raft/library/goals.ts", before: null, after: "4970bbac4aefbbda" },
   { file: "raft/library/inputs.ts", before: null, after: "59fef2f25158af4a" },
