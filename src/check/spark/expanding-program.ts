@@ -97,6 +97,8 @@ let model: Model | null = null;
 let expander: Expander | null = null;
 
 async function begin(): Promise<void> {
+  // Standard output carries the frames. The Python worker would take a spec's text for a length, and wait forever.
+  Object.defineProperty(process, "stdout", { get: () => process.stderr });
   useEnvironment(job.environment);
   beginSpecThread(callMemory(1), 0);
   const { default: spec } = (await import(SPEC.href)) as { readonly default: Spec };
