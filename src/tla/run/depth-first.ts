@@ -2,7 +2,7 @@
 import { UnsupportedError } from "../../spec/errors.ts";
 import { type Program, searchedIn } from "../program.ts";
 import { type Use, useOf } from "../terms/effects.ts";
-import { type Term, termsIn } from "../terms/term.ts";
+import { childrenOf, type Term } from "../terms/term.ts";
 import { GETTERS } from "./operators.ts";
 
 /** What a complete depth-first search has observed. */
@@ -66,11 +66,30 @@ function doubtAbout(program: Program, { cutting, hasShorterPath }: Observed): Do
 
 /** Finds TLCGet("diameter"), or TLCGet("stats") together with the name of that field. */
 function diameterIn({ names }: Program, formulas: readonly Term[]): Use {
-  const terms = termsIn(...formulas);
+  const terms = termsOutsideOutput(formulas);
   const hasField = terms.some((term) => term.kind === "value" && term.value === names.string("diameter"));
   const getters = (hasField ? ["diameter", "stats"] : ["diameter"]).map((key) => GETTERS.get(key));
   for (const term of terms)
     if (term.kind === "native" && getters.includes(term.native))
       return { name: term.native.name, location: term.place };
   return null;
+}
+
+/** Like `termsIn`, but omits what is only printed or logged, because that bounds nothing. */
+function termsOutsideOutput(formulas: readonly Term[]): Term[] {
+  const all = new Set(formulas);
+  for (const term of all) {
+    if (isOutput(term) && useOf([term], ["set"]) === null) continue;
+    for (const child of childrenOf(term)) all.add(child);
+    if (term.kind === "call") all.add(term.definition.body);
+    if (term.kind === "local" && term.local.meaning !== null) all.add(term.local.meaning);
+  }
+  return [...all];
+}
+
+/** Whether a term is a call of PrintT or CSVWrite, which are always TRUE. A recursive definition may call only itself. */
+function isOutput(term: Term): boolean {
+  const bodies = new Set([term]);
+  for (const one of bodies) if (one.kind === "call") bodies.add(one.definition.body);
+  return [...bodies].some((one) => one.kind === "native" && ["PrintT", "CSVWrite"].includes(one.native.name));
 }

@@ -108,6 +108,23 @@ NearAtFirst == TLCGet("diameter") < 9 => Near
     expect(dscheck(["tlc", DEQUE, "Late"], scratch.directory).code).toBe(12);
   });
 
+fullTest("a search that only prints and logs the diameter is not repeated", () => {
+  scratch.write(
+    "Shown.tla",
+    String.raw`---- MODULE Shown ----
+EXTENDS Naturals, TLC, CSV
+VARIABLE x
+Init == x = 0
+Next == x' = 1 - x /\ PrintT(TLCGet("stats").diameter)
+Logged == CSVWrite("%1$s", <<TLCGet("diameter")>>, "shown.csv")
+====`,
+  );
+  scratch.write("Shown.cfg", "INIT Init NEXT Next INVARIANT Logged");
+  const { code, stdout } = dscheck(["tlc", DEQUE, "Shown"], scratch.directory);
+  expect(code, stdout).toBe(0);
+  expect(stdout).toMatch(/^Order +depth-first/m);
+});
+
 test("a width for printed values is ignored with a note", () => {
   const flag = "-Dtlc2.value.Values.width=200";
   expect(translate([flag, "Bits"]).ignored.has(flag)).toBe(true);
