@@ -1,6 +1,6 @@
 /**
  * Where TLA2TOOLS is the path of TLC's jar, the recorded results are compared with TLC's again; `-u` records them anew. The
- * expressions need the community modules too: COMMUNITY_MODULES is their class path, with Apalache's `src/tla`.
+ * expressions and some models need the community modules too: COMMUNITY_MODULES is their class path, with Apalache's `src/tla`.
  * ONLY_NEW=1 skips recorded models and corners.
  */
 
@@ -38,6 +38,14 @@ function java(files: Record<string, string>, ...words: string[]): { status: numb
 
 const TLC = ["tlc2.TLC", "-noGenerateSpecTE", "M"];
 
+/** Whether a case cannot run without COMMUNITY_MODULES. It then keeps its recorded result, and the log names it. */
+function lacksModule(name: string, stdout: string): boolean {
+  const [, missing] = /Cannot find source file for module (\w+)/.exec(stdout) ?? [];
+  if (missing === undefined || COMMUNITY_MODULES !== undefined) return false;
+  console.log(`"${name}" is skipped: it needs ${missing} from COMMUNITY_MODULES.`);
+  return true;
+}
+
 async function expectRecorded(name: string, entries: readonly (readonly unknown[])[]): Promise<void> {
   await expect(`${JSON.stringify(Object.fromEntries(entries), null, 2)}\n`).toMatchFileSnapshot(
     `recorded/${name}.json`,
@@ -53,6 +61,7 @@ describe.runIf(TLA2TOOLS !== undefined)(
       const results = Object.entries(MODELS).map(([name, one]) => {
         if (name in before) return [name, before[name]];
         const { status, stdout } = java(filesOf(one), ...TLC);
+        if (lacksModule(name, stdout)) return [name, recorded("models")[name]];
         const [, generated, distinct] = /^(\d+) states generated, (\d+) distinct/m.exec(stdout) ?? [];
         expect(generated, stdout).toBeDefined();
         const steps = (stdout.match(/^State \d+:/gm)?.length ?? 1) - 1;
@@ -71,6 +80,7 @@ describe.runIf(TLA2TOOLS !== undefined)(
         if (name in before) return [name, before[name]];
         const queue = one.isDepthFirst ? ["-Dtlc2.tool.queue.IStateQueue=StateDeque"] : [];
         const { status, stdout } = java(filesOf(one), ...queue, ...TLC);
+        if (lacksModule(name, stdout)) return [name, recorded("runs")[name]];
         const [, generated, distinct] = /^(\d+) states generated, (\d+) distinct/m.exec(stdout) ?? [];
         return [name, summaryOf(status!, `${generated} generated, ${distinct} distinct`, stdout.split("\n"))];
       });
