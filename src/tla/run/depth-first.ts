@@ -5,7 +5,7 @@ import { type Use, useOf } from "../terms/effects.ts";
 import { childrenOf, type Term } from "../terms/term.ts";
 import { GETTERS } from "./operators.ts";
 
-/** What a complete depth-first search has observed. */
+/** OrderedSearch records these facts during a depth-first search, and passes them when its stack is empty. */
 interface Observed {
   /** The names of the constraints that rejected something. */
   readonly cutting: ReadonlySet<string>;
