@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { translate } from "../../../src/cli/tlc/flags.ts";
 import { withJavaOptions } from "../../../src/cli/tlc/java-options.ts";
-import { dscheck, Scratch } from "../../cli/binary.ts";
+import { dscheck, type Ran, Scratch } from "../../cli/binary.ts";
 import { fullTest } from "../../support/full.ts";
 
 const QUEUE = "-Dtlc2.tool.queue.IStateQueue";
@@ -66,47 +66,42 @@ Logged == CSVWrite("%1$s", <<x>>, "hop.csv")
   });
 });
 
-test.each(['TLCGet("diameter")', 'TLCGet("stats").diameter'])(
-  "a bound on %s hides no violation",
-  (diameter) => {
-    scratch.write(
-      "Fork.tla",
-      String.raw`---- MODULE Fork ----
+/** Searches two paths from one state. The violation is on the path that the search takes last. */
+function searchFork(definitions: string, config: string): Ran {
+  scratch.write(
+    "Fork.tla",
+    String.raw`---- MODULE Fork ----
 EXTENDS Integers, TLC
 VARIABLE x
 Init == x = 0
 Next == (x <= 0 /\ x' = x - 1) \/ (x >= 0 /\ x' = x + 1)
-Short == ${diameter} < 9
 Near == x # -4
+${definitions}
 ====`,
-    );
-    scratch.write("Fork.cfg", "INIT Init NEXT Next CONSTRAINT Short INVARIANT Near");
-    const { code, stdout } = dscheck(["tlc", DEQUE, "Fork"], scratch.directory);
+  );
+  scratch.write("Fork.cfg", `INIT Init NEXT Next ${config}`);
+  return dscheck(["tlc", DEQUE, "Fork"], scratch.directory);
+}
+
+test.each(['TLCGet("diameter")', 'TLCGet("stats").diameter'])(
+  "a bound on %s hides no violation",
+  (diameter) => {
+    const { code, stdout } = searchFork(`Short == ${diameter} < 9`, "CONSTRAINT Short INVARIANT Near");
     expect(code).toBe(12);
     expect(stdout).toContain("repeated breadth-first");
     expect(stdout).toMatch(/^Order +one worker/m);
   },
 );
 
-for (const config of ["CONSTRAINT Finite INVARIANT NearAtFirst", "CONSTRAINT Noted Short INVARIANT Near"])
-  fullTest(`the diameter hides no violation with ${config}`, () => {
-    scratch.write(
-      "Late.tla",
-      String.raw`---- MODULE Late ----
-EXTENDS Integers, TLC
-VARIABLE x
-Init == x = 0
-Next == (x <= 0 /\ x' = x - 1) \/ (x >= 0 /\ x' = x + 1)
-Finite == x \in -20..20
-Noted == TLCSet(1, TLCGet("diameter"))
-Short == TLCGet(1) < 9
-Near == x # -4
-NearAtFirst == TLCGet("diameter") < 9 => Near
-====`,
-    );
-    scratch.write("Late.cfg", `INIT Init NEXT Next ${config}`);
-    expect(dscheck(["tlc", DEQUE, "Late"], scratch.directory).code).toBe(12);
-  });
+fullTest.each([
+  [
+    "CONSTRAINT Finite INVARIANT NearAtFirst",
+    'Finite == x \\in -20..20 NearAtFirst == TLCGet("diameter") < 9 => Near',
+  ],
+  ["CONSTRAINT Noted Short INVARIANT Near", 'Noted == TLCSet(1, TLCGet("diameter")) Short == TLCGet(1) < 9'],
+])("the diameter hides no violation with %s", (config, definitions) => {
+  expect(searchFork(definitions, config).code).toBe(12);
+});
 
 fullTest("a search that only prints and logs the diameter is not repeated", () => {
   scratch.write(
