@@ -8,9 +8,9 @@ import { join } from "node:path";
 import { expect } from "vitest";
 import type { CheckReport } from "../src/report/formats/json.ts";
 import { cleanEnvironment, dscheck, ROOT, Scratch } from "./cli/binary.ts";
+import { COMPILER } from "./support/compiler.ts";
 import { IS_FULL } from "./support/full.ts";
 
-const TYPESCRIPT = join(ROOT, "node_modules/typescript/bin/tsc");
 const VITEST = join(ROOT, "node_modules/vitest/vitest.mjs");
 
 /** Commands that run only in the full form of the tests. */
@@ -73,11 +73,11 @@ export class DocumentProject {
       types: [],
     };
     this.write("tsconfig.json", JSON.stringify({ compilerOptions: options, include: ["*.ts"] }));
-    return this.#run(TYPESCRIPT, ["-p", "."]).output;
+    return this.#run([...COMPILER, "-p", "."]).output;
   }
 
   test(): { readonly status: number | null; readonly output: string } {
-    return this.#run(VITEST, ["run", "--root", ".", "--testTimeout", "60000"]);
+    return this.#run([VITEST, "run", "--root", ".", "--testTimeout", "60000"]);
   }
 
   /** The JSON report of a check. */
@@ -110,11 +110,8 @@ export class DocumentProject {
     return existsSync(join(directory, first)) ? directory : ROOT;
   }
 
-  #run(
-    script: string,
-    words: readonly string[],
-  ): { readonly status: number | null; readonly output: string } {
-    const { status, stdout, stderr } = spawnSync(process.execPath, [script, ...words], {
+  #run(words: readonly string[]): { readonly status: number | null; readonly output: string } {
+    const { status, stdout, stderr } = spawnSync(process.execPath, words, {
       cwd: this.#scratch.directory,
       env: { ...cleanEnvironment(), NO_COLOR: "1" },
       encoding: "utf8",

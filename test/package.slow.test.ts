@@ -7,9 +7,9 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { ROOT, Scratch, usersEnvironment } from "./cli/binary.ts";
+import { COMPILER } from "./support/compiler.ts";
 import { fullTest } from "./support/full.ts";
 
-const TYPESCRIPT = join(ROOT, "node_modules/typescript/bin/tsc");
 const INSTALL_MS = 180_000;
 /** Made by src/viewer/build.js and src/immutable-types.js, not by the compiler. */
 const BUNDLED = [
@@ -189,7 +189,7 @@ test("installing it installs nothing that only its development needs", () => {
 });
 
 fullTest("its types are accepted without skipping those of libraries, and refuse what is wrong", () => {
-  const { status, stdout } = ran(process.execPath, [TYPESCRIPT, "-p", "."]);
+  const { status, stdout } = ran(process.execPath, [...COMPILER, "-p", "."]);
   expect(stdout).toBe("");
   expect(status).toBe(0);
 });

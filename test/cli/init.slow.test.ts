@@ -14,12 +14,12 @@ import {
 import { delimiter, join } from "node:path";
 import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
 import { parse } from "yaml";
+import { COMPILER } from "../support/compiler.ts";
 import { fullTest, IS_FULL } from "../support/full.ts";
 import { install } from "../support/install.mjs";
 import { dscheck, type Ran, ROOT, Scratch, usersEnvironment } from "./binary.ts";
 import { PACKED, WRITTEN } from "./written-project.ts";
 
-const TYPESCRIPT = join(ROOT, "node_modules/typescript/bin/tsc");
 const INSTALL_MS = 180_000;
 
 let scratch = new Scratch();
@@ -72,7 +72,7 @@ fullTest(
     const project = at("project");
     expect(dscheck(["init", "project"], scratch.directory).code).toBe(0);
     expect(ran(project, "npm", "install", ...QUIET)).toMatchObject({ code: 0, stderr: "" });
-    expect(ran(project, process.execPath, TYPESCRIPT, "-p", ".")).toEqual({
+    expect(ran(project, process.execPath, ...COMPILER, "-p", ".")).toEqual({
       code: 0,
       stdout: "",
       stderr: "",

@@ -111,6 +111,9 @@ describe("reproduce", () => {
     expect(stdout.match(/^\w+(?= {2})/gm)?.slice(0, 3)).toEqual(["Symptom", "Cause", "Repair"]);
     expect(stdout.match(/^Verdict +\w+/gm)).toEqual(["Verdict   VIOLATED", "Verdict   HOLDS"]);
     expect(linesOf(stdout).at(-1)).toBe("To see 2 more runs: npx dscheck reproduce rd-9688 --all");
+  });
+
+  fullTest("shows every run with --all, and in JSON", () => {
     expect(dscheck(["reproduce", "rd-9688", "--all"]).stdout.match(/^Verdict/gm)).toHaveLength(4);
     expect(JSON.parse(dscheck(["reproduce", "rd-9688", "--format", "json"]).stdout).runs).toHaveLength(4);
   });

@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { check } from "../../dist/index.js";
 import { ROOT } from "../cli/binary.ts";
+import { COMPILER } from "../support/compiler.ts";
 
 export const HERE = join(ROOT, "test/compat");
 export const COMPILING_MS = 300_000;
@@ -36,6 +37,5 @@ export async function outcomeOf(file: string, set: Values): Promise<Outcome> {
 
 /** Returns what the compiler prints for the tsconfig.json of a folder. */
 export function compile(folder: string): string {
-  const compiler = join(ROOT, "node_modules/typescript/bin/tsc");
-  return spawnSync(process.execPath, [compiler, "-p", "."], { cwd: folder, encoding: "utf8" }).stdout;
+  return spawnSync(process.execPath, [...COMPILER, "-p", "."], { cwd: folder, encoding: "utf8" }).stdout;
 }

@@ -8,15 +8,15 @@ import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
+import { COMPILER } from "../support/compiler.ts";
 import { fullTest } from "../support/full.ts";
 
 const ROOT = fileURLToPath(new URL("../../", import.meta.url));
 const FIXTURES = join(ROOT, "test/fixtures/types");
-const TSC = join(ROOT, "node_modules/typescript/bin/tsc");
 const ANNOUNCED = /^( *)\/\/ @ts-expect-error (.+)$/;
 
 function compile(project: string) {
-  const given = [TSC, "--noEmit", "--pretty", "false", "-p", project];
+  const given = [...COMPILER, "--noEmit", "--pretty", "false", "-p", project];
   const { status, stdout, stderr } = spawnSync(process.execPath, given, { cwd: ROOT, encoding: "utf8" });
   return { status, output: stdout + stderr };
 }

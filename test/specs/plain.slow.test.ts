@@ -56,7 +56,7 @@ fullTest.each([
   expect(checked(file, `${bounds} --property ${property}`).violations[0]?.property).toBe(property);
 });
 
-test.each(["raft", ...inFullForm(["zab"])])("init copies plain %s", (protocol) => {
+fullTest.each(["raft", "zab"])("init copies plain %s", (protocol) => {
   const { stdout } = dscheck(["init", protocol, "--pattern", protocol], scratch.directory);
   expect(stdout).toMatch(new RegExp(`npx dscheck specs/${protocol}.ts +check the spec`));
   expect(readFileSync(join(scratch.directory, protocol, `specs/${protocol}.ts`), "utf8")).toBe(

@@ -75,7 +75,10 @@ test("every directory is tried, and every difference is of one", () => {
     for (const release of releases) expect(existsSync(join(HERE, release, stored))).toBe(true);
 });
 
-describe.each(VERSIONS)("%s", (version) => {
+/** The first and the last release, format 1 and the present format. */
+const SAMPLE = ["8f02618", "1ed564e", "fbedefea", PRESENT];
+
+describe.each(IS_FULL ? VERSIONS : SAMPLE)("%s", (version) => {
   test.each(["scenario.yaml", "violated.json", "trace.itf.json"])("%s is replayed", (file) => {
     open(version, file);
     const { code, stdout, stderr } = run("replay", file, "--format", "json");

@@ -34,7 +34,7 @@ test("a checkpoint of the ordered search is refused, and ci runs it each time wi
   });
   const { stderr } = run(RUNS["a register counts the evaluations of a constraint"]!);
   expect(stderr).toBe('<<"out", 19>>\n');
-  expect(dscheck(["init"], scratch.directory).code).toBe(0);
+  scratch.write("dscheck.config.ts", 'export default { checks: [{ spec: "M.tla" }] };');
   for (const _ of [1, 2])
     expect(dscheck(["ci"], scratch.directory)).toMatchObject({
       code: 0,

@@ -43,7 +43,7 @@ test("IOEnv has the variables that the spec names, and ci does not take the resu
     "INVARIANT Low",
   );
   expect(distinct(run(sized, JSON_FORMAT))).toBe(2);
-  expect(dscheck(["init"], scratch.directory).code).toBe(0);
+  scratch.write("dscheck.config.ts", 'export default { checks: [{ spec: "M.tla" }] };');
   expect(dscheck(["ci"], scratch.directory, { TOP: "4" }).code).toBe(0);
   expect(dscheck(["ci"], scratch.directory, { TOP: "5" })).toMatchObject({
     code: 1,
