@@ -14,8 +14,9 @@ import (
 
 // A network is a transport in memory. It can lose messages, and deliver one late.
 type network struct {
-	handlers sync.Map
-	isLost   atomic.Pointer[func(pb.Message) bool]
+	// Both map an address to its handler. A host panics if it gets a message while NewNodeHost still builds it.
+	starting, handlers sync.Map
+	isLost             atomic.Pointer[func(pb.Message) bool]
 }
 
 func (n *network) lose(isLost func(pb.Message) bool) { n.isLost.Store(&isLost) }
@@ -42,8 +43,14 @@ func (n *network) deliverLate(m pb.Message) {
 }
 
 func (n *network) Create(host config.NodeHostConfig, handler raftio.MessageHandler, _ raftio.ChunkHandler) raftio.ITransport {
-	n.handlers.Store(host.RaftAddress, handler)
+	n.starting.Store(host.RaftAddress, handler)
 	return n
+}
+
+// connect lets a host receive messages.
+func (n *network) connect(address string) {
+	handler, _ := n.starting.LoadAndDelete(address)
+	n.handlers.Store(address, handler)
 }
 
 func (n *network) Validate(string) bool { return true }

@@ -51,6 +51,7 @@ func (s *server) start() {
 		NodeHostDir: "/data", RaftAddress: address(s.config.NodeID), RTTMillisecond: uint64(tick.Milliseconds()),
 		Expert: config.ExpertConfig{FS: s.disk.MemFS, LogDBFactory: s.disk, TransportFactory: s.network, LogDB: database},
 	}))
+	s.network.connect(address(s.config.NodeID))
 	newList := func(_, _ uint64) statemachine.IStateMachine { return &list{} }
 	check(s.StartCluster(s.voters, len(s.voters) == 0, newList, s.config))
 }
