@@ -290,3 +290,7 @@ Next == \/ n < 2 /\ n' = n + 1 /\ sent' = sent \cup {Variant("Ask", [id |-> n])}
   "an integer overflows": counters(raw`Next == x' = 1000 * (x + 1) /\ y' = y`),
   "an assertion fails": counters(raw`Next == Assert(x < 2, "too far") /\ Up /\ y' = y`),
 };
+
+/** A dscheck.config.ts for the files of a case. `dscheck init` would take seconds to pack dscheck. */
+export const CI_CONFIG = `import { defineConfig } from "dscheck";
+export default defineConfig({ checks: [{ spec: "M.tla" }] });`;

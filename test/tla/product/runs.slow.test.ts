@@ -1,7 +1,7 @@
 /** The commands on specs whose formulas read or change the run. */
 import { afterAll, expect, test } from "vitest";
 import { dscheck, type Ran, Scratch } from "../../cli/binary.ts";
-import { filesOf, type TlaCase } from "../models.ts";
+import { CI_CONFIG, filesOf, type TlaCase } from "../models.ts";
 import { RUNS, ring } from "../runs.ts";
 
 const { raw } = String;
@@ -34,7 +34,7 @@ test("a checkpoint of the ordered search is refused, and ci runs it each time wi
   });
   const { stderr } = run(RUNS["a register counts the evaluations of a constraint"]!);
   expect(stderr).toBe('<<"out", 19>>\n');
-  scratch.write("dscheck.config.ts", 'export default { checks: [{ spec: "M.tla" }] };');
+  scratch.write("dscheck.config.ts", CI_CONFIG);
   for (const _ of [1, 2])
     expect(dscheck(["ci"], scratch.directory)).toMatchObject({
       code: 0,

@@ -1,7 +1,7 @@
 /** Specs that depend on the options or the environment of a run. */
 import { afterAll, expect, test } from "vitest";
 import { dscheck, type Ran, Scratch } from "../../cli/binary.ts";
-import { counters, filesOf, type TlaCase } from "../models.ts";
+import { CI_CONFIG, counters, filesOf, type TlaCase } from "../models.ts";
 
 const { raw } = String;
 const scratch = new Scratch();
@@ -43,7 +43,7 @@ test("IOEnv has the variables that the spec names, and ci does not take the resu
     "INVARIANT Low",
   );
   expect(distinct(run(sized, JSON_FORMAT))).toBe(2);
-  scratch.write("dscheck.config.ts", 'export default { checks: [{ spec: "M.tla" }] };');
+  scratch.write("dscheck.config.ts", CI_CONFIG);
   expect(dscheck(["ci"], scratch.directory, { TOP: "4" }).code).toBe(0);
   expect(dscheck(["ci"], scratch.directory, { TOP: "5" })).toMatchObject({
     code: 1,
