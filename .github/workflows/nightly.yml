@@ -76,7 +76,7 @@ jobs:
   # Every small row of the manifest against the reference search.
   manifest:
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 120
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6

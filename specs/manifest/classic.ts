@@ -1,6 +1,6 @@
 /** Recorded checks of the models in specs/classic, except Zab (see zab.ts). */
 import type { RecordedCheck } from "dscheck";
-import { MEASURED } from "./origins.ts";
+import { CONFIRMED, MEASURED } from "./origins.ts";
 
 export const classicChecks: readonly RecordedCheck[] = [
   {
@@ -412,7 +412,7 @@ export const classicChecks: readonly RecordedCheck[] = [
     spec: "classic/abd.ts",
     parameters: { linearizable: false },
     counts: { distinct: 8952, generated: 37105, depth: 18 },
-    ...MEASURED,
+    ...CONFIRMED,
   },
   {
     spec: "classic/abd.ts",
@@ -443,7 +443,7 @@ export const classicChecks: readonly RecordedCheck[] = [
     parameters: { bug: "no-write-back" },
     expect: "violated:Linearizable",
     counts: { traceLength: 10 },
-    origin: "recorded",
+    origin: "reference",
     source: "dscheck 0.2.0",
   },
   {

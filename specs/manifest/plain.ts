@@ -5,13 +5,13 @@ export const plainChecks: readonly RecordedCheck[] = [
   {
     spec: "plain/raft.ts",
     counts: { distinct: 3449, generated: 9972, depth: 23 },
-    origin: "recorded",
+    origin: "reference",
     source: "the counts of raft.ts",
   },
   {
     spec: "plain/zab.ts",
     counts: { distinct: 2558, generated: 5532, depth: 27 },
-    origin: "recorded",
+    origin: "reference",
     source: "the counts of zab.ts",
   },
 ];

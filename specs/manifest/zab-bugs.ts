@@ -59,13 +59,16 @@ const BUGS: Readonly<Record<Exclude<Bug, "none">, Shown>> = {
 /** A search for a longer trace is too slow for every run of `dscheck suite`. */
 const SMALL_STEPS_MAX = 17;
 
+/** The rows with longer traces have too many states for the reference search. */
+const CONFIRMED_STEPS_MAX = 20;
+
 function rowOf(bug: string, bounds: Shown["bounds"], [property, steps]: Failure): RecordedCheck {
   return {
     spec: "zab.ts",
     parameters: { ...bounds, bug },
     expect: `violated:${property}`,
     counts: { traceLength: steps },
-    origin: "recorded",
+    origin: steps <= CONFIRMED_STEPS_MAX ? "reference" : "recorded",
     source: "dscheck 0.4.0",
     small: steps <= SMALL_STEPS_MAX,
   };

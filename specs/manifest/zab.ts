@@ -169,21 +169,21 @@ export const zabChecks: readonly RecordedCheck[] = [
     spec: "zab.ts",
     parameters: { nodes: 3, unreduced: "all" },
     counts: { distinct: 4259, generated: 10553, depth: 30 },
-    origin: "recorded",
+    origin: "reference",
     source: "dscheck 0.4.0",
   },
   {
     spec: "zab.ts",
     parameters: { nodes: 2, restart: 1, unreduced: "all" },
     counts: { distinct: 2662, generated: 4896, depth: 31 },
-    origin: "recorded",
+    origin: "reference",
     source: "dscheck 0.4.0",
   },
   {
     spec: "zab.ts",
     parameters: { nodes: 2 },
     counts: { distinct: 143, generated: 180, depth: 20 },
-    origin: "recorded",
+    origin: "reference",
     source: "dscheck 0.4.0",
   },
   {
@@ -191,7 +191,7 @@ export const zabChecks: readonly RecordedCheck[] = [
     parameters: { nodes: 3, split: true },
     expect: "violated:NoSurprise",
     counts: { traceLength: 16 },
-    origin: "recorded",
+    origin: "reference",
     source: "dscheck 0.4.0",
   },
   {
