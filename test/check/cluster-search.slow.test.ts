@@ -8,10 +8,10 @@ import cases, { CASE_NAMES } from "../fixtures/engine-cases.ts";
 import lateReads from "../fixtures/late-reads.ts";
 import needsIgnored from "../fixtures/needs-ignored.ts";
 import { declareTable } from "../fixtures/random-spec.ts";
+import { searchableTable } from "../support/all-outside.ts";
 import { exploreOnCluster, type Tasks } from "../support/cluster.ts";
 import { type Explored, explore, modelOf } from "../support/engine.ts";
 import { IS_FULL } from "../support/full.ts";
-import { table } from "../support/tables.ts";
 
 /** All but what depends on where the states are, on who was asked what, on all values at once, and causes. */
 function lasting(explored: Explored): unknown {
@@ -64,7 +64,7 @@ test("random specs, with and without symmetry, ending at the first violation and
   timeout: 600_000,
 }, async () => {
   await fc.assert(
-    fc.asyncProperty(table, fc.boolean(), async (given, isWarm) => {
+    fc.asyncProperty(searchableTable, fc.boolean(), async (given, isWarm) => {
       const model = modelOf((m) => declareTable(m, given));
       for (const symmetry of [true, false])
         for (const keepGoing of [true, false]) {

@@ -7,6 +7,7 @@ import { expect, test } from "vitest";
 import { RuleError } from "../../src/spec/errors.ts";
 import type { Model } from "../../src/spec/model/model.ts";
 import { declareTable, type Table } from "../fixtures/random-spec.ts";
+import { REFUSAL } from "../support/all-outside.ts";
 import { explore, modelOf } from "../support/engine.ts";
 import { oracleOf } from "../support/oracle.ts";
 import { MORE, parameters, STATES_MAX, TIMEOUT_MS } from "../support/random-runs.ts";
@@ -32,7 +33,12 @@ test("agrees with the reference search on counts by depth, violations and reacha
       const model = modelOf((m) => declareTable(m, JSON.parse(text) as Table));
       const { depthMax } = oracleOf(model, STATES_MAX);
       const reference = referenceRun(model, depthMax);
-      const outcomes = explore(model, { symmetry: false, depthMax, audit: false, secondOpinion: false });
+      const search = () => explore(model, { symmetry: false, depthMax, audit: false, secondOpinion: false });
+      if (reference.distinctByDepth.every((count) => count === 0) && reference.violated.size === 0) {
+        expect(search).toThrow(REFUSAL);
+        return;
+      }
+      const outcomes = search();
       const depths = reference.distinctByDepth.length;
       expect(outcomes.levels.slice(0, depths)).toEqual(depths === 0 ? [] : reference.distinctByDepth);
       expect(outcomes.generated).toBe(reference.generatedByDepth.reduce((sum, n) => sum + n, 0));

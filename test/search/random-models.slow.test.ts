@@ -10,6 +10,7 @@ import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { declareTable, type Table } from "../fixtures/random-spec.ts";
 import { expectOutcomes, expectResult, expectTraces } from "../support/agreement.ts";
+import { isRefused, REFUSAL } from "../support/all-outside.ts";
 import { type BundledSpec, bundled, explore, modelOf } from "../support/engine.ts";
 import { IS_FULL } from "../support/full.ts";
 import { oracleOf } from "../support/oracle.ts";
@@ -40,8 +41,15 @@ describe("one worker", () => {
           // The audit evaluates more than a search must, which hides what is skipped wrongly. The second opinion costs more
           // than the search, and finds nothing that the oracle does not: one for each spec shows that it agrees.
           const secondOpinion = options.symmetry && options.keepGoing;
-          const outcomes = explore(model, { ...options, depthMax, audit: !options.keepGoing, secondOpinion });
-          expectOutcomes(outcomes, oracle.expected({ ...options, depthMax }));
+          const search = () =>
+            explore(model, { ...options, depthMax, audit: !options.keepGoing, secondOpinion });
+          const expected = oracle.expected({ ...options, depthMax });
+          if (isRefused(expected)) {
+            expect(search).toThrow(REFUSAL);
+            continue;
+          }
+          const outcomes = search();
+          expectOutcomes(outcomes, expected);
           expectTraces(outcomes.violations, oracle);
           // A trace is told in the spec's own names: symmetry does not change which one is printed.
           for (const violation of outcomes.violations) {
@@ -74,6 +82,11 @@ describe("worker threads", () => {
               { ...options, depthMax, workers, audit: workers === 2, secondOpinion: workers === 2 },
               { table: text, crowded },
             );
+            if (isRefused(expected)) {
+              expect(result.verdict).toBe("failed");
+              expect(result.failure?.message).toContain(REFUSAL);
+              continue;
+            }
             expectResult(result, expected);
             const json = JSON.stringify(result.violations);
             expect(json, `${workers} workers`).toBe(printed ?? json);

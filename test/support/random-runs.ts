@@ -4,6 +4,7 @@
  */
 import type fc from "fast-check";
 import type { Table } from "../fixtures/random-spec.ts";
+import { ALL_OUTSIDE } from "./all-outside.ts";
 
 /** As many as were asked for; 0 if nobody did. */
 export const MORE = Number(process.env.DSCHECK_RANDOM ?? 0);
@@ -17,7 +18,7 @@ export const STATES_MAX = 700;
 
 /** The check of a seed that failed is repeated with what this prints. */
 export function parameters(runs: number, endOnFailure: boolean): fc.Parameters<[Table]> {
-  return { seed: SEED, numRuns: runs, endOnFailure, reporter };
+  return { seed: SEED, examples: [[ALL_OUTSIDE]], numRuns: runs + 1, endOnFailure, reporter };
 }
 
 function reporter(details: fc.RunDetails<[Table]>): void {

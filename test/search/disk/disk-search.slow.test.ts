@@ -10,10 +10,10 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { SearchResult } from "../../../src/search/result.ts";
 import cases, { CASE_NAMES } from "../../fixtures/engine-cases.ts";
 import { declareTable } from "../../fixtures/random-spec.ts";
+import { searchableTable } from "../../support/all-outside.ts";
 import { type BundledSpec, bundled, type Explored, explore, modelOf } from "../../support/engine.ts";
 import { fullDescribe, IS_FULL } from "../../support/full.ts";
 import { keeping, lasting, onDisk, resumedOnDisk } from "../../support/resumption.ts";
-import { table } from "../../support/tables.ts";
 
 /** Larger state spaces are left out. */
 const STATES_MAX = 4000;
@@ -22,19 +22,24 @@ test("random specs, with and without symmetry, ending at the first violation and
   timeout: 600_000,
 }, () => {
   fc.assert(
-    fc.property(table, fc.integer({ min: 20, max: 400 }), fc.nat(8), (given, statesInMemory, depth) => {
-      const model = modelOf((m) => declareTable(m, given));
-      for (const symmetry of [true, false])
-        for (const keepGoing of [true, false]) {
-          const options = { symmetry, keepGoing, audit: false, secondOpinion: false, depthMax: 10 };
-          const whole = explore(model, options);
-          if (whole.distinct > STATES_MAX) continue;
-          expect(lasting(onDisk(model, options, statesInMemory))).toEqual(lasting(whole));
-          expect(lasting(resumedOnDisk(model, options, statesInMemory, { depthMax: depth }))).toEqual(
-            lasting(whole),
-          );
-        }
-    }),
+    fc.property(
+      searchableTable,
+      fc.integer({ min: 20, max: 400 }),
+      fc.nat(8),
+      (given, statesInMemory, depth) => {
+        const model = modelOf((m) => declareTable(m, given));
+        for (const symmetry of [true, false])
+          for (const keepGoing of [true, false]) {
+            const options = { symmetry, keepGoing, audit: false, secondOpinion: false, depthMax: 10 };
+            const whole = explore(model, options);
+            if (whole.distinct > STATES_MAX) continue;
+            expect(lasting(onDisk(model, options, statesInMemory))).toEqual(lasting(whole));
+            expect(lasting(resumedOnDisk(model, options, statesInMemory, { depthMax: depth }))).toEqual(
+              lasting(whole),
+            );
+          }
+      },
+    ),
     {
       seed: Number(process.env.DSCHECK_SEED ?? 20261218),
       numRuns: Math.max(IS_FULL ? 25 : 3, Number(process.env.DSCHECK_RANDOM ?? 0)),
