@@ -88,8 +88,8 @@ test.each([
   "signatures, outputs and counts in %s are those of this version",
   { timeout: SEARCHES_MS },
   async (file, page) => {
-    const fresh = withCosts(project.withOutput(withSignatures(page)));
-    await expect(fresh).toMatchFileSnapshot(file);
+    const fresh = project.withOutput(withSignatures(page));
+    await expect(IS_FULL ? withCosts(fresh) : fresh).toMatchFileSnapshot(file);
   },
 );
 
@@ -179,15 +179,10 @@ function withCosts(whole: string): string {
       const edits: Edit[] = kind === "bag" ? [NO_IGNORE] : [NO_IGNORE, ['"bag"', `"${kind}"`]];
       return `${before}${statesOfTerms(edits, 3)} |`;
     })
-    .replaceAll(
-      /^(\| ([^|\n]+) \|[^|\n]*\| )([\d,]+) \|$/gm,
-      (row, before: string, habit: string, stated: string) => {
-        expect(Object.keys(HABITS)).toContain(habit);
-        // The table of networks has the same changes with fewer elections.
-        if (!IS_FULL && Number(stated.replaceAll(",", "")) > 100_000) return row;
-        return `${before}${statesOfTerms(HABITS[habit]!, 4)} |`;
-      },
-    );
+    .replaceAll(/^(\| ([^|\n]+) \|[^|\n]*\| )[\d,]+ \|$/gm, (_, before: string, habit: string) => {
+      expect(Object.keys(HABITS)).toContain(habit);
+      return `${before}${statesOfTerms(HABITS[habit]!, 4)} |`;
+    });
 }
 
 /** Returns the number of distinct states of terms.ts after the edits, as the documents print it. */

@@ -6,6 +6,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { Description } from "../../src/cli/describe/describe.ts";
 import type { CheckReport } from "../../src/report/formats/json.ts";
 import { dscheck, ROOT, Scratch } from "../cli/binary.ts";
+import { fullTest } from "../support/full.ts";
 
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
@@ -142,7 +143,7 @@ describe("temporary files", () => {
     expect(left()).toEqual([".keep"]);
   });
 
-  test("are removed after a violation and after errors", () => {
+  fullTest("are removed after a violation and after errors", () => {
     run("test/fixtures/counters.ts", "--set", "bug=invariant");
     run("test/fixtures/counters.ts", "--nodes", "0");
     run(scratch.write("throws.ts", "throw new Error('no');\nexport default 1;\n"));

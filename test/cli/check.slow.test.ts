@@ -161,7 +161,7 @@ describe("output", () => {
     expect(without(dscheck(command.split(" ").slice(2)).stdout)).toBe(without(stdout));
   });
 
-  test("every option that decides the verdict is in that command, quoted where a shell needs it", () => {
+  fullTest("every option that decides the verdict is in that command, quoted where a shell needs it", () => {
     const path = scratch.write("it's.ts", readFileSync(COUNTERS, "utf8"));
     const words = [
       "--set",
@@ -227,7 +227,7 @@ test("help and version", () => {
 });
 
 describe("sizes", () => {
-  test("values of a megabyte do not fill a worker's heap, however many there are", () => {
+  fullTest("values of a megabyte do not fill a worker's heap, however many there are", () => {
     const spec = scratch.write(
       "long.ts",
       `import { defineSpec } from "dscheck";

@@ -13,7 +13,7 @@ afterAll(() => scratch.remove());
 describe("a run", () => {
   const repository = new Repository(scratch, "runs");
 
-  test("goes on after a check that fails, unless --fail-fast is given", () => {
+  fullTest("goes on after a check that fails, unless --fail-fast is given", () => {
     repository.write("dscheck.config.ts", config("").replace("distinct: 2", "distinct: 3"));
     const all = repository.ci();
     expect(all.code).toBe(1);

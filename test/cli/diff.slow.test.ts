@@ -191,13 +191,13 @@ describe("different", () => {
     await expect(stable(stdout)).toMatchFileSnapshot("golden/diff-door.txt");
   });
 
-  test("Markdown says the same, for a comment", async () => {
+  fullTest("Markdown says the same, for a comment", async () => {
     const file = join(scratch.directory, "diff.md");
     expect(diff([BROKEN, DOOR, "--report", `markdown=${file}`]).code).toBe(1);
     await expect(stable(readFileSync(file, "utf8"))).toMatchFileSnapshot("golden/diff-door.md");
   });
 
-  test("the JSON document has the changes and the behaviour", () => {
+  fullTest("the JSON document has the changes and the behaviour", () => {
     const report = json([DOOR, BROKEN]);
     expect(report).toMatchObject({
       schemaVersion: 1,

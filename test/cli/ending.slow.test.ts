@@ -3,6 +3,7 @@ import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
+import { fullTest } from "../support/full.ts";
 import { BINARY, cleanEnvironment, dscheck, ROOT, Scratch, specText } from "./binary.ts";
 
 const scratch = new Scratch();
@@ -28,7 +29,7 @@ describe("when nobody reads standard output", () => {
     expect(shell(`$DSCHECK ${words} 2> ${scratch.directory}/err | true`)).toMatchObject({ code });
   });
 
-  test("a command with more to say ends as by SIGPIPE", () => {
+  fullTest("a command with more to say ends as by SIGPIPE", () => {
     expect(shell("$DSCHECK suite | head -1")).toEqual({ code: 141, stderr: "" });
   });
 });

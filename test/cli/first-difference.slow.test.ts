@@ -58,7 +58,7 @@ fullTest("a correct version that never returns does not keep the verdict back", 
   expect(found.story).toContain("The comparison with the correct version failed: it took more than 10 s.");
 });
 
-test("a reduction that Raft's bug switches off is not taken for the difference", () => {
+fullTest("a reduction that Raft's bug switches off is not taken for the difference", () => {
   const { story } = explained("specs/raft.ts", "--set", "bug=log-not-persisted", "--set", "restart=1");
   expect(story).toMatch(
     /^Step 5, Restart\(n\d\), is the first .* keeps server\[n\d\]\.log at .* this one removes/,
@@ -71,7 +71,7 @@ fullTest("a variant is compared with changed=false", () => {
   );
 });
 
-test("reproduce compares with the recorded repair", () => {
+fullTest("reproduce compares with the recorded repair", () => {
   const { code, stdout } = dscheck(["reproduce", "lease", "--workers", "1"]);
   expect(stdout.replaceAll(/\s+/g, " ")).toMatch(
     /Cause Step \d+, \S+ is the first that differs from the spec with /,
@@ -79,7 +79,7 @@ test("reproduce compares with the recorded repair", () => {
   expect(code).toBe(0);
 });
 
-test("ci --base compares with the base, and keeps the comparison out of the cache", () => {
+fullTest("ci --base compares with the base, and keeps the comparison out of the cache", () => {
   const project = new Scratch();
   onTestFinished(() => project.remove());
   const git = (...words: string[]) =>

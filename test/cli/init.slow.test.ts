@@ -201,7 +201,7 @@ fullTest("a copy of another dscheck is told, and a lost one is written again", (
   expect(existsSync(at(PACKED))).toBe(true);
 });
 
-test("without npm, which packs, nothing is written", () => {
+fullTest("without npm, which packs, nothing is written", () => {
   expect(dscheck(["init", "project"], scratch.directory, { PATH: scratch.directory })).toEqual({
     code: 153,
     stdout: "",
@@ -210,7 +210,7 @@ test("without npm, which packs, nothing is written", () => {
   expect(readdirSync(at("project"))).toEqual([]);
 });
 
-test("a release is named by its version, and no copy is made", () => {
+fullTest("a release is named by its version, and no copy is made", () => {
   const released = at("node_modules/dscheck");
   for (const name of ["bin", "dist", "specs"])
     cpSync(join(ROOT, name), join(released, name), { recursive: true });
@@ -223,7 +223,7 @@ test("a release is named by its version, and no copy is made", () => {
   expect(existsSync(at("project/vendor"))).toBe(false);
 });
 
-test("a second time it writes nothing", () => {
+fullTest("a second time it writes nothing", () => {
   init();
   const texts = WRITTEN.map((path) => read(path));
   const { code, stdout } = init();
@@ -292,7 +292,7 @@ fullTest("Yarn 1 needs no setting", () => {
   expect(init().stdout).not.toContain("nodeLinker");
 });
 
-test("the workflow keeps the cache of dscheck ci, also when it fails, and has time left for that", () => {
+fullTest("the workflow keeps the cache of dscheck ci, also when it fails, and has time left for that", () => {
   init();
   const { check } = (parse(read(".github/workflows/dscheck.yml")) as Workflow).jobs;
   const at = check.steps.findIndex(({ uses }) => uses === "actions/cache/restore@v5");

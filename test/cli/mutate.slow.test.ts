@@ -4,6 +4,7 @@ import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { MutationReport } from "../../src/mutate/mutate.ts";
+import { fullTest } from "../support/full.ts";
 import { NO_SIGNALS } from "../support/platform.ts";
 import { BINARY, cleanEnvironment, dscheck, Scratch } from "./binary.ts";
 
@@ -122,7 +123,7 @@ describe("as JSON", () => {
   });
 });
 
-test("a change is told that leads to other states, also if there are as many", () => {
+fullTest("a change is told that leads to other states, also if there are as many", () => {
   // A transfer. No property says that no money is lost, or made.
   scratch.write(
     "bank.ts",
@@ -164,7 +165,7 @@ export default defineSpec({
   `);
 });
 
-test("changes that never end, or lead to ever more states, are undecided, and the others go on", () => {
+fullTest("changes that never end, or lead to ever more states, are undecided, and the others go on", () => {
   scratch.write(
     "counter.ts",
     `import { defineSpec } from "dscheck";

@@ -204,7 +204,7 @@ export default defineSpec({ name: "ring", model(m) {
   ]);
 });
 
-test("--minimal-faults finds the faults that break a refinement", () => {
+fullTest("--minimal-faults finds the faults that break a refinement", () => {
   const map = `export default defineRefinement({ state: (s, { done }, { node }) => ({ count: ${COUNT} }) });`;
   expect(refineFiles("concrete.ts", "counter.ts", map, "--faults", "restart=1", "--minimal-faults")).toEqual([
     1,

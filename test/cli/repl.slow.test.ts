@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { checkOptions } from "../../src/check/options/options.ts";
-import { sampleOf } from "../support/full.ts";
+import { fullTest, sampleOf } from "../support/full.ts";
 import { BINARY, cleanEnvironment, dscheck, type Ran, ROOT, Scratch, specText } from "./binary.ts";
 
 const DIE_HARD = join(ROOT, "specs/classic/die-hard.ts");
@@ -135,7 +135,7 @@ describe("steps", () => {
     expect(ten).toContain("\nReached: Ten\n");
   });
 
-  test("that are not possible, or several, are one line", () => {
+  fullTest("that are not possible, or several, are one line", () => {
     expect(failure(["small.ts"], ["Draw"])).toMatch(
       /^Draw is ambiguous; type a step number: 2 \(Draw outcome 1\) or 3 \(Draw outcome 2\)$/,
     );
@@ -230,7 +230,7 @@ describe("until", () => {
     ]);
   });
 
-  test("says when there is no such state, when it gave up, and when the answer is none", () => {
+  fullTest("says when there is no such state, when it gave up, and when the answer is none", () => {
     expect(failure([DIE_HARD], ["until big === 6"])).toBe(
       "the expression is false in every state that is reachable from here (16 states)",
     );
@@ -256,7 +256,7 @@ describe("paths from elsewhere and for elsewhere", () => {
     expect(answers(["two.yaml"], ["big"])).toEqual(["2"]);
   });
 
-  test("a counterexample and a link begin one", () => {
+  fullTest("a counterexample and a link begin one", () => {
     scratch.write("report.json", dscheck([DIE_HARD, "--format", "json"], scratch.directory).stdout);
     expect(answers(["report.json"], ["big", "back", "big"])).toMatchObject(["4", expect.anything(), "5"]);
     const [, link] = answers([DIE_HARD], ["FillBig", "link"]) as [string, string];

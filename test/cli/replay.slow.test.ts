@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 import { mkdirSync, readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
-import { sampleOf } from "../support/full.ts";
+import { fullTest, sampleOf } from "../support/full.ts";
 import { cleanEnvironment, dscheck, ROOT, runModule, Scratch } from "./binary.ts";
 
 const scratch = new Scratch();
@@ -54,7 +54,7 @@ describe("dscheck replay", () => {
     expect(stdout).toMatch(/Claim {5}none\n$/);
   });
 
-  test("replays its own JSON document, and takes no option that would have no effect", () => {
+  fullTest("replays its own JSON document, and takes no option that would have no effect", () => {
     const { stdout } = run("replay", "scenarios/four.yaml", "--format", "json");
     const document = JSON.parse(stdout);
     expect(document).toMatchObject({
@@ -95,7 +95,7 @@ describe("dscheck replay", () => {
     });
   });
 
-  test("chooses among the violations of a check", () => {
+  fullTest("chooses among the violations of a check", () => {
     const checked = run("specs/drops.ts", "--continue", "--workers", "1", "--format", "json");
     scratch.write("check.json", checked.stdout);
     const names = JSON.parse(checked.stdout).violations.map(({ property }: { property: string }) => property);
@@ -133,7 +133,7 @@ describe("reports of a trace", () => {
     expect(run("replay", "out/four.yaml").stdout).toContain("Claim     violated:AtMostLimit: met");
   });
 
-  test("the test passes while the bug is there, and fails when it is gone", () => {
+  fullTest("the test passes while the bug is there, and fails when it is gone", () => {
     for (const name of ["dscheck", "vitest"]) {
       const target = name === "dscheck" ? ROOT : join(ROOT, "node_modules", name);
       mkdirSync(join(scratch.directory, "node_modules"), { recursive: true });

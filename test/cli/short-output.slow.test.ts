@@ -105,7 +105,7 @@ test.each([
 });
 
 describe("reproduce", () => {
-  test("starts with symptom, cause and repair, and leaves further runs to --all", () => {
+  fullTest("starts with symptom, cause and repair, and leaves further runs to --all", () => {
     const { code, stdout } = dscheck(["reproduce", "rd-9688"]);
     expect(code).toBe(0);
     expect(stdout.match(/^\w+(?= {2})/gm)?.slice(0, 3)).toEqual(["Symptom", "Cause", "Repair"]);

@@ -109,7 +109,7 @@ fullTest("so is one that keeps members in a mutable Set", () => {
   expect(report).toMatch(/VIOLATED.*Unseen/);
 });
 
-test("--no-split keeps a Set whole, with the same counts", () => {
+fullTest("--no-split keeps a Set whole, with the same counts", () => {
   const report = run(specWith(""), "--no-split");
   expect(report).toContain("22,529 generated, 2,048 distinct");
   expect(report).not.toContain("Split");

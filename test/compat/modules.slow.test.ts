@@ -49,7 +49,7 @@ describe("they have the outcome that their release gave", () => {
   const isReport = ({ program }: { program: string }) => program.includes("/reports/");
   const sample = [
     ...sampleOf(
-      3,
+      5,
       rows.filter((one) => !isReport(one)),
     ),
     ...sampleOf(6, rows.filter(isReport)),

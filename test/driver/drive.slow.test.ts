@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { dscheck, ROOT, Scratch } from "../cli/binary.ts";
+import { fullTest } from "../support/full.ts";
 import { IS_WINDOWS } from "../support/platform.ts";
 import { stillRunning } from "./processes.ts";
 
@@ -60,7 +61,7 @@ test("the correct library cannot follow, or takes all steps", () => {
   expect(drive(CRASH, "none")).toEqual([0, "NOT REPRODUCED: the library took all steps, and did not fail."]);
 });
 
-test("a crash reproduces the failure only if the map expects its text", () => {
+fullTest("a crash reproduces the failure only if the map expects its text", () => {
   expect(drive(CRASH, "panics")).toEqual([
     12,
     expect.stringContaining("step 3 of 3: the library aborted at n1"),
@@ -149,7 +150,7 @@ test.each([
   expect(drive(SCRIPT, "none", { map })).toEqual([150, expect.stringContaining(message)]);
 });
 
-test("the JSON report of a spec with m.startAfter needs a start too", () => {
+fullTest("the JSON report of a spec with m.startAfter needs a start too", () => {
   const text = readFileSync(join(FIXTURES, "election.ts"), "utf8")
     .replace('"./voter.mjs"', JSON.stringify(join(FIXTURES, "voter.mjs")))
     .replace('m.final("Quiet"', 'm.startAfter(["Timeout(n1)"]); m.final("Quiet"');

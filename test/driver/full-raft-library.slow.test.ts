@@ -224,13 +224,16 @@ describe("the command", () => {
     expect(text).toContain("ReportsCommittedWrites is violated");
   });
 
-  test("runs the driver in the current directory, and says which node is stuck and what was tried", () => {
-    const { code, text } = command("never-reconnects", "restart=1 progress=1", "--no-audit");
-    expect(code, text).toBe(12);
-    expect(text).toContain("no leader is elected");
-    expect(text).toContain("n1 ends as pre-candidate in term 0");
-    expect(text).toMatch(/tried \d+ x timeout at n1, n2/);
-  });
+  fullTest(
+    "runs the driver in the current directory, and says which node is stuck and what was tried",
+    () => {
+      const { code, text } = command("never-reconnects", "restart=1 progress=1", "--no-audit");
+      expect(code, text).toBe(12);
+      expect(text).toContain("no leader is elected");
+      expect(text).toContain("n1 ends as pre-candidate in term 0");
+      expect(text).toMatch(/tried \d+ x timeout at n1, n2/);
+    },
+  );
 
   test.each(
     sampleOf(3, [

@@ -14,7 +14,7 @@ const check = (flaw: string, words: string[], environment = {}) =>
     dscheck([...CHECK, "--set", `flaw=${flaw}`, ...words, "--format", "json"], ROOT, environment).stdout,
   );
 
-test("a step of a walk costs about one command, even after a budget is spent", () => {
+fullTest("a step of a walk costs about one command, even after a budget is spent", () => {
   const LOG = scratch.write("commands", "");
   const { simulation } = check("none", ["--simulate", "--max-states", "500"], { LOG });
   const commands = readFileSync(LOG, "utf8").trim().split("\n");
@@ -44,7 +44,7 @@ fullTest("--continue reports each different crash once", () => {
   ]);
 });
 
-test("--continue keeps its violations if the driver ends later", () => {
+fullTest("--continue keeps its violations if the driver ends later", () => {
   const { exitCode, error, violations } = check("panics-then-ends", ["--simulate", "--continue"]);
   expect([exitCode, error.message]).toEqual([78, expect.stringContaining("out of ticks")]);
   expect(violations).toMatchObject([{ property: "NoCrash", steps: 2 }]);

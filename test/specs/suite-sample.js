@@ -1,6 +1,6 @@
 /**
  * A sample of `dscheck suite`, for .ci/run; the nightly workflow runs all rows. It leaves out rows with many states. Of the
- * others it has a row for every third pair of a spec and an expected outcome, and all rows
+ * others it has a row for every sixth pair of a spec and an expected outcome, and all rows
  * whose numbers come from a publication, TLC or a formula.
  */
 import { processorCount } from "../../dist/check/system/processors.js";
@@ -18,7 +18,7 @@ const small = [...(await readManifest()), ...published].filter(
 );
 const kindOf = ({ spec, expect = "holds" }) => `${spec} ${expect}`;
 const isFirstOfKind = (row) => row === small.find((other) => kindOf(other) === kindOf(row));
-const sample = small.filter(isFirstOfKind).filter((_, at) => at % 3 === 0);
+const sample = small.filter(isFirstOfKind).filter((_, at) => at % 6 === 0);
 const rows = small.filter((row) => INDEPENDENT.includes(row.origin) || sample.includes(row));
 
 const colours = paint();

@@ -7,6 +7,7 @@ import { cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { cleanEnvironment, ROOT, Scratch } from "../../cli/binary.ts";
+import { inFullForm } from "../../support/full.ts";
 import { install } from "../../support/install.mjs";
 import { INSTALLED_SEARCHES } from "./installed-searches.mjs";
 
@@ -20,7 +21,7 @@ cpSync(STORED, join(scratch.directory, "installed"), { recursive: true });
 const command = install(ROOT, scratch.directory);
 
 describe.each(INSTALLED_SEARCHES)("$name", ({ name }) => {
-  test.each(["kept", "disk"])("the search in %s continues, and ends with the counts of the release", (kind) => {
+  test.each(["kept", ...inFullForm(["disk"])])("the search in %s continues, and ends with the counts of the release", (kind) => {
     const words = [command, "resume", `installed/${name}-${kind}`, "--workers", "1", "--format", "json"];
     const options = { cwd: scratch.directory, env: cleanEnvironment(), encoding: "utf8" } as const;
     const { stdout, stderr } = spawnSync(process.execPath, words, options);

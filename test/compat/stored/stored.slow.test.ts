@@ -11,7 +11,7 @@ import { afterAll, beforeEach, describe, expect, test } from "vitest";
 import { packageVersion } from "../../../src/check/version.ts";
 import { ENGINE, FORMATS } from "../../../src/formats.ts";
 import { dscheck, type Ran, ROOT, Scratch } from "../../cli/binary.ts";
-import { IS_FULL } from "../../support/full.ts";
+import { fullTest, inFullForm, IS_FULL } from "../../support/full.ts";
 import { ofOtherBuild } from "../../support/other-build.ts";
 import { DIFFERENCES, LEFT_BEHIND } from "./differences.ts";
 
@@ -170,7 +170,7 @@ describe("beside the search of a release", () => {
 });
 
 describe("what is left behind", () => {
-  test(`${LEFT_BEHIND.continued.before}; now ${LEFT_BEHIND.continued.now}`, () => {
+  fullTest(`${LEFT_BEHIND.continued.before}; now ${LEFT_BEHIND.continued.now}`, () => {
     const words = ["votes.ts", "--set", "forgetful=true", "--continue", "--checkpoint", "continued", "--max-states", "2000"];
     expect(run(...words)).toMatchObject({ code: 12, stderr: expect.stringMatching(KEPT) });
     expect(run(...words).code).toBe(151);
@@ -192,8 +192,8 @@ describe("what is left behind", () => {
   });
 });
 
-describe.each(["1ed564e", "dd74878", "fbedefea"])("a report of a packaged spec of %s", (release) => {
-  test.each(IS_FULL || release === "1ed564e" ? readdirSync(join(HERE, release, "packaged")) : ["raft.json"])("%s is replayed by its steps", (name) => {
+describe.each(["1ed564e", ...inFullForm(["dd74878"]), "fbedefea"])("a report of a packaged spec of %s", (release) => {
+  test.each(IS_FULL ? readdirSync(join(HERE, release, "packaged")) : ["raft.json"])("%s is replayed by its steps", (name) => {
     const file = join(HERE, release, "packaged", name);
     const { code, stdout, stderr } = dscheck(["replay", file, "--format", "json"], ROOT);
     expect([code, stderr]).toEqual([0, ""]);
@@ -219,7 +219,7 @@ test("the cache of dscheck ci answers with nothing that another build has found"
     ]);
 });
 
-test.each(["1ed564e", "dd74878"])("an unfinished check of dscheck ci begins anew beside the search of %s", (release) => {
+test.each(["1ed564e", ...inFullForm(["dd74878"])])("an unfinished check of dscheck ci begins anew beside the search of %s", (release) => {
   open(release, "cache");
   const before = filesIn("cache/checkpoints");
   const { code, stderr } = run("ci", "--cache", "cache", "--config", "unfinished.config.ts");
