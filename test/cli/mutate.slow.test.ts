@@ -123,7 +123,7 @@ describe("as JSON", () => {
   });
 });
 
-fullTest("a change is told that leads to other states, also if there are as many", () => {
+fullTest("reports a change that leads to other states, even if their number is the same", () => {
   // A transfer. No property says that no money is lost, or made.
   scratch.write(
     "bank.ts",

@@ -219,7 +219,7 @@ fullTest(
 );
 
 fullTest(
-  "properties and actions that come and go, and actions that are never enabled any more, are told",
+  "reports added and removed properties and actions, and actions that are no longer enabled",
   async () => {
     const it = watch({ "counter.ts": spec(), "lib/last.ts": lastIs(8) }, "--quiet", "--continue");
     await it.printed("(Ctrl-C to stop)");
