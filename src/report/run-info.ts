@@ -1,5 +1,6 @@
 /** The plain data that reports need about a run, in addition to the SearchResult. */
-import type { AppliedFault, PropertyResult, Remark, SearchResult } from "../search/result.ts";
+
+import type { AppliedFault, Note, PropertyResult, Remark, SearchResult } from "../search/result.ts";
 import type { Place, Subformula } from "../walk/trace.ts";
 import { listed } from "./layout.ts";
 import type { Notation } from "./notation.ts";
@@ -56,6 +57,13 @@ export interface TlaFiles {
 export interface NextCommands {
   readonly longer: string | null;
   readonly simulate: string | null;
+}
+
+/** The options `strict` and `allowNotes`. */
+export interface NotePolicy {
+  readonly isStrict: boolean;
+  /** Each entry is the id of a note, or a kind. */
+  readonly allowed: readonly string[];
 }
 
 export interface RunInfo {
@@ -127,6 +135,12 @@ export interface RunInfo {
   readonly faults?: readonly FaultScope[];
   /** Absent if the type check is off, or the spec is not TypeScript. */
   readonly types?: TypeCheck;
+  /** The suspicions about the spec; absent if there are none. Reports read them through `notesOf`. */
+  readonly notes?: readonly Note[];
+  /** The notes of `m.noteIfUnused`. When the search has ended, those that apply move to `notes`. */
+  readonly notesIfUnused?: readonly Note[];
+  /** Absent unless the user gave `strict` or `allowNotes`. */
+  readonly notePolicy?: NotePolicy;
   readonly deadlockChecked: boolean;
   readonly audited: boolean;
 }

@@ -6,12 +6,13 @@ import type { AppliedFault } from "../spec/faults/applied.ts";
 import type { PropertyKind } from "../spec/model/definitions.ts";
 import type { Remark } from "../spec/model/front-end.ts";
 import type { Dump, Walks } from "../spec/model/ordered.ts";
+import type { Note, Observation } from "../spec/notes.ts";
 import type { IgnoreOff, Learned } from "../spec/state/ignoring.ts";
 import type { Place, Violation } from "../walk/trace.ts";
 import type { WalkReport, WalkRound } from "./walks/round.ts";
 
 // Reports may import types from this file, but not from the spec layer.
-export type { AppliedFault, Remark };
+export type { AppliedFault, Note, Remark };
 
 export interface SearchOptions {
   /** The maximum number of worker threads; at least 1. */
@@ -339,6 +340,8 @@ export interface SearchHooks {
   readonly onLoaded?: (told: unknown) => void;
   readonly onProgress?: (progress: Progress) => void;
   readonly onWalks?: (report: WalkReport) => void;
+  /** Called for each new observation of each thread that runs the spec. Locations refer to the bundle. */
+  readonly onObserved?: (observation: Observation) => void;
   /** Aborting ends the search with its results so far (`stopped` by `interrupt`). */
   readonly signal?: AbortSignal;
   /** The `performance.now()` from which the search is timed, if that is before the call. */

@@ -240,6 +240,8 @@ class RunningSearch {
       case "growing":
         this.#watch.growing = message.growing;
         return;
+      case "observed":
+        return this.#hooks.onObserved?.(message.observation);
       case "walks":
         return this.#hooks.onWalks?.(message.report);
       case "walked":

@@ -18,6 +18,7 @@ import { COPY } from "../spec/call-site.ts";
 import type { Spec } from "../spec/define-spec.ts";
 import { refuseEqualDefaults } from "../spec/equal-defaults.ts";
 import type { Model } from "../spec/model/model.ts";
+import { listenToNotes, type Observation } from "../spec/notes.ts";
 import { bundlePath } from "../spec/source-facts.ts";
 import { copyingTypes } from "../spec/values/record-types.ts";
 import type { Cause, Violation } from "../walk/trace.ts";
@@ -43,6 +44,7 @@ export type WorkerMessage =
   /** The search restarts instead of resuming its checkpoint. */
   | { readonly type: "restart"; readonly why: string }
   | { readonly type: "growing"; readonly growing: string }
+  | { readonly type: "observed"; readonly observation: Observation }
   | { readonly type: "outcomes"; readonly outcomes: Outcomes }
   | { readonly type: "violation"; readonly place: number; readonly violation: Violation }
   /** This worker has reported everything that the verdict depends on. Causes may follow. */
@@ -223,6 +225,7 @@ async function takeWalks(
 }
 
 beginSpecThread(setup.calls, setup.worker);
+listenToNotes((observation) => post({ type: "observed", observation }));
 if (setup.options.walks) prepareWalker(setup.options, setup.worker);
 try {
   const begun = await begin();

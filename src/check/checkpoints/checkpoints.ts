@@ -3,6 +3,7 @@
 import { rmdirSync } from "node:fs";
 import { relative, resolve } from "node:path";
 import { grouped } from "../../report/layout.ts";
+import type { NotePolicy } from "../../report/notes.ts";
 import type { TypesMode } from "../../report/type-check.ts";
 import { CheckpointError, isResumable } from "../../search/checkpoint/checkpoint.ts";
 import {
@@ -14,6 +15,7 @@ import {
   removeCheckpoint,
 } from "../../search/checkpoint/checkpoint-file.ts";
 import type { SearchResult } from "../../search/result.ts";
+import type { Observation } from "../../spec/notes.ts";
 import { orElse, wrongOption } from "../errors.ts";
 import { displayPath } from "../paths.ts";
 import { shellCommand } from "../system/shell.ts";
@@ -26,6 +28,10 @@ export interface CheckpointAbout extends SearchedSpec {
   readonly isDisk: boolean;
   /** The value of `--types`, if it was given. `dscheck resume` keeps it, but accepts another. */
   readonly types?: TypesMode;
+  /** `--strict` and `--allow-note`, if they were given. `dscheck resume` keeps them. */
+  readonly notePolicy?: NotePolicy;
+  /** The observations from which the notes follow. Checkpoints of releases before 0.5.0 have none. */
+  readonly observations?: readonly Observation[];
 }
 
 /** Returns `about` for storing. The spec's path becomes relative to `directory`, so the two can be moved together. */

@@ -1,13 +1,15 @@
 /** The thread that spec-thread.ts starts. It calls a module's functions in order, and answers each call once. */
+
 import { parentPort, workerData } from "node:worker_threads";
 import { beginSpecThread } from "../../search/begin-spec-thread.ts";
 import { errorData } from "../error-data.ts";
 import { useTemporaryRoot } from "../system/temporary-directory.ts";
 import { fileBeingImported } from "./load-spec.ts";
+import { sendNotes } from "./printed-notes.ts";
 import type { FromThread, SpecThreadData, ThreadAnswer, ThreadCall } from "./spec-thread.ts";
 import { neverLoaded, strayError } from "./stray-error.ts";
 
-const { module, scratch, calls } = workerData as SpecThreadData;
+const { module, scratch, calls, printsNotes } = workerData as SpecThreadData;
 const functions = import(module) as Promise<Readonly<Record<string, (...given: unknown[]) => unknown>>>;
 
 /** Whether a call from the parent thread is waiting for its answer. */
@@ -26,6 +28,7 @@ function fail(error: unknown): void {
 
 beginSpecThread(calls, 0);
 useTemporaryRoot(scratch);
+if (printsNotes) sendNotes((note) => parentPort!.postMessage({ note } satisfies FromThread));
 parentPort!.on("message", ({ name, given }: ThreadCall) => {
   isAsked = true;
   // Unref the port, so that the event loop drains if the spec awaits forever. `beforeExit` then reports the error.

@@ -2,6 +2,7 @@
  * Calls a module's functions in a separate thread, because they evaluate spec code. The command can then exit even if a
  * spec function never returns, and an error that the spec throws asynchronously ends only that thread.
  */
+
 import { Worker } from "node:worker_threads";
 import { threadOptions } from "../../search/node-options.ts";
 import { CallReader, callMemory } from "../../search/spec-calls.ts";
@@ -9,12 +10,14 @@ import { type ErrorData, thrownFrom } from "../error-data.ts";
 import { EXIT, UserError } from "../errors.ts";
 import { interrupted } from "../system/interrupt.ts";
 import { removeDirectory, temporaryDirectory } from "../system/temporary-directory.ts";
+import { printNote } from "./printed-notes.ts";
 
 export interface SpecThreadData {
   readonly module: string;
   /** The thread's directory for temporary files. The parent removes it, as the thread may be terminated at any time. */
   readonly scratch: string;
   readonly calls: SharedArrayBuffer;
+  readonly printsNotes: boolean;
 }
 
 export interface ThreadCall {
@@ -25,7 +28,7 @@ export interface ThreadCall {
 export type ThreadAnswer = { readonly answer: unknown } | { readonly failed: ErrorData };
 
 /** `stray`: an error that a timer or a promise of the spec threw while no call was waiting. */
-export type FromThread = ThreadAnswer | { readonly stray: ErrorData };
+export type FromThread = ThreadAnswer | { readonly stray: ErrorData } | { readonly note: string };
 
 type Given<Exported> = Exported extends (...given: infer List) => unknown ? List : never;
 type Answer<Exported> = Exported extends (...given: never) => infer Result ? Awaited<Result> : never;
@@ -49,13 +52,13 @@ export class SpecThread<Module> {
   readonly #timer: NodeJS.Timeout;
   readonly #reader: CallReader;
 
-  /** `module` is the URL of the compiled module in dist. */
-  constructor(module: URL) {
+  /** `module` is the URL of the compiled module in dist. With `printsNotes`, notes go to standard error. */
+  constructor(module: URL, { printsNotes = false } = {}) {
     this.failure = new Promise((_, reject) => {
       this.#fail = reject;
     });
     const calls = callMemory(1);
-    const workerData: SpecThreadData = { module: module.href, scratch: this.#scratch, calls };
+    const workerData: SpecThreadData = { module: module.href, scratch: this.#scratch, calls, printsNotes };
     this.#worker = new Worker(new URL("./spec-thread-program.js", import.meta.url), {
       workerData,
       ...threadOptions(),
@@ -66,6 +69,7 @@ export class SpecThread<Module> {
     });
     this.#worker.on("message", (message: FromThread) => {
       if ("stray" in message) this.#fail(thrownFrom(message.stray));
+      else if ("note" in message) printNote(message.note);
       else this.#waiting.shift()?.(message);
     });
     this.#worker.on("error", (error: Error) => this.#fail(error));

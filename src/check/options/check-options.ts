@@ -73,6 +73,10 @@ export interface CheckOptions {
    * `error` and `exitCode`, but not its `verdict`. "off" skips the type check.
    */
   readonly types?: TypesMode;
+  /** A note sets the report's `error` and `exitCode`, but not its `verdict`. The default of `types` becomes "error". */
+  readonly strict?: boolean;
+  /** The notes to accept and hide. An entry is a kind, or an id of the form `kind:name`. */
+  readonly allowNotes?: readonly string[];
   readonly onProgress?: (progress: Progress) => void;
   /** Aborting the signal ends the check with a partial result. */
   readonly signal?: AbortSignal;

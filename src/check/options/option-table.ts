@@ -278,6 +278,22 @@ export const OPTION_TABLE = {
     decides: "nothing",
     inConfig: true,
   },
+  // Both are applied to the finished result, so cached results and checkpoints do not depend on them.
+  strict: {
+    of: ["check", "resume", "ci", "spark"],
+    help: "fail on notes, which report likely mistakes in the spec; also makes 'error' the default of --types",
+    decides: "nothing",
+    inConfig: true,
+  },
+  allowNotes: {
+    flag: "allow-note",
+    of: ["check", "resume", "ci", "spark"],
+    value: "ID",
+    repeatable: true,
+    help: "accept and hide the note with this id, or all notes of this kind (repeatable)",
+    decides: "nothing",
+    inConfig: true,
+  },
   workers: {
     of: ["check", "resume", "suite", "explore", "diff", "ci", "reproduce", "mutate", "conform"],
     value: "N",

@@ -3,7 +3,7 @@
  * invalid or without effect is an error, because ignoring it would give a verdict on a different question.
  */
 
-import type { TlaFiles } from "../../report/run-info.ts";
+import type { NotePolicy, TlaFiles } from "../../report/run-info.ts";
 import { TYPES_MODES, type TypesMode } from "../../report/type-check.ts";
 import type { CheckpointOptions, SearchOptions } from "../../search/result.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
@@ -32,6 +32,8 @@ export interface CheckedOptions {
   readonly expect: Expectation | null;
   /** Null if the option is not given; types/type-request.ts then chooses the mode. */
   readonly types: TypesMode | null;
+  /** Absent unless `strict` or `allowNotes` is given. */
+  readonly notePolicy?: NotePolicy;
   /** The seed of a simulation; null for a complete search. */
   readonly seed: number | null;
   /** For a simulation: whether walks vary the parameters, and the searches to repeat. */
@@ -70,6 +72,7 @@ export function checkOptions(raw: RawOptions, caller: Caller): CheckedOptions {
     fullStates: reader.flag("fullStates", false),
     expect: readExpectation(reader, search),
     types: reader.choice("types", TYPES_MODES),
+    ...readNotePolicy(reader),
     seed: kind.seed,
     ...readSimulation(reader, kind),
   };
@@ -118,6 +121,12 @@ function readSimulation(
       `${reader.label("repeat")}: ${JSON.stringify(text)} is not a key; copy the key from the command that the simulation printed`,
     );
   return { varies, repeat };
+}
+
+function readNotePolicy(reader: OptionReader): Pick<CheckedOptions, "notePolicy"> {
+  const isStrict = reader.flag("strict", false);
+  const allowed = reader.names("allowNotes") ?? [];
+  return isStrict || allowed.length > 0 ? { notePolicy: { isStrict, allowed } } : {};
 }
 
 function readTrustSymmetry(reader: OptionReader): boolean {

@@ -31,6 +31,7 @@ export async function replayFor(spec: string | URL, options: ReplayOptions): Pro
   // Start the thread only after the options are checked: an idle thread would keep the process alive.
   const thread = new SpecThread<typeof import("./run-replay.ts")>(
     new URL("./run-replay.js", import.meta.url),
+    { printsNotes: true },
   );
   const request = {
     spec: String(spec),

@@ -2,8 +2,10 @@
  * Runs one check, from options to report, for `dscheck check` and `check()`. The command searches in a child process.
  * `check()` uses a child process only if that enables huge pages. Otherwise it searches in this process.
  */
+
 import type { CheckpointOptions } from "../../search/result.ts";
 import { specPath } from "../load/spec-path.ts";
+import { withNotePolicy } from "../notes/note-policy.ts";
 import type { CheckOptions } from "../options/check-options.ts";
 import { type Caller, type CheckedOptions, checkOptions, type RawOptions } from "../options/options.ts";
 import { withHugePages } from "../system/huge-pages.ts";
@@ -52,13 +54,14 @@ export async function runCheck(
   const release = checkpoint === undefined ? null : await holdCheckpoint(checkpoint);
   try {
     const own = started ?? startCheck();
-    return await searchWithTypes(request, signal, async (compiled) => {
+    const finished = await searchWithTypes(request, signal, async (compiled) => {
       // After `onEnding`, an interrupt may end this process without removing the compiler's files.
       const all = { ...hooks, ...(onEnding && { onEnding: () => void compiled.then(onEnding) }) };
       if (own !== null) return own.check(path, options, all);
       const { checkHere } = await import("./in-this-process.ts");
       return checkHere(path, options, all);
     });
+    return withNotePolicy(finished, options.notePolicy);
   } finally {
     release?.();
   }

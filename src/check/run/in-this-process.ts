@@ -27,6 +27,7 @@ import { fileWarnings } from "../load/data-files.ts";
 import { declaredInSource, sourcePlace, stepsInSource, subformulaInSource } from "../load/source-map.ts";
 import { neverLoaded, strayError } from "../load/stray-error.ts";
 import { isTla } from "../load/tla-files.ts";
+import { Notebook } from "../notes/notebook.ts";
 import { commandFor } from "../options/check-words.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { displayPath } from "../paths.ts";
@@ -71,18 +72,19 @@ export async function checkHere(
 ): Promise<FinishedRun> {
   const file = displayPath(path);
   const bundling = bundleSpec(path, options.files);
+  const notebook = new Notebook(path);
   try {
     let checkpointing = { options, hooks: {} };
     if (options.search.checkpoint !== undefined) {
       const bundled = await bundling;
       const { prepareCheckpointing } = await import("./checkpointed-search.ts");
-      checkpointing = await prepareCheckpointing(path, bundled, options);
+      checkpointing = await prepareCheckpointing(path, bundled, options, notebook);
     }
     const search = (given: CheckedOptions, searchHooks: SearchHooks, round = given.search) =>
       searched(
         { file, bundling, options: given },
         round,
-        { ...searchHooks, ...checkpointing.hooks },
+        { ...searchHooks, ...checkpointing.hooks, onObserved: notebook.add },
         searchWith,
       );
     const { loadedInfo, found, repeating } =
@@ -97,7 +99,7 @@ export async function checkHere(
     const remarks = info.remarks && { remarks: [...info.remarks, ...fileWarnings(bundled.file)] };
     const command = commandFor(file, repeating, found.stopped !== null);
     const next = nextCommands(info, found, options, bundled.readers.length > 0);
-    const run = { ...info, ...remarks, command, ...(next && { next }) };
+    const run = { ...notebook.addedTo(info, found, bundled), ...remarks, command, ...(next && { next }) };
     const placed = await withRewrittenLine(withSourcePlaces(found, run, bundled, options.search.properties));
     const result = await comparedWithRepair({ run, result: placed }, bundled, options, hooks);
     const { expect } = options;

@@ -47,6 +47,8 @@ export function runInfo(
     ...(model.reductions.length === 0 ? {} : { reductions: model.reductions }),
     ...(model.reductionsOff.size === 0 ? {} : { reductionsOff: [...model.reductionsOff] }),
     ...(assumed.length === 0 ? {} : { assumed }),
+    ...(model.notes.length === 0 ? {} : { notes: model.notes }),
+    ...(model.notesIfUnused.length === 0 ? {} : { notesIfUnused: model.notesIfUnused }),
     ...(model.givenSteps.length === 0 ? {} : { startAfter: model.givenSteps }),
     ...(model.appliedFaults.length === 0 ? {} : { faults: model.appliedFaults }),
     ...(model.driverHooks && { implementation: model.driverHooks.about }),

@@ -20,10 +20,10 @@ export interface TypeRequest {
  */
 export function typeRequest(
   path: string,
-  { types, files, caller }: Pick<CheckedOptions, "types" | "files" | "caller">,
+  { types, files, caller, notePolicy }: Pick<CheckedOptions, "types" | "files" | "caller" | "notePolicy">,
   fallback: TypesMode | null = null,
 ): TypeRequest | null {
-  const mode = types ?? fallback ?? modeOfEnvironment();
+  const mode = types ?? fallback ?? modeOfEnvironment() ?? (notePolicy?.isStrict === true ? "error" : "note");
   if (mode === "off") return null;
   const { refines, map } = foundFiles(path, files);
   const roots = [path, refines, map].filter(isTypeScript).map((file) => resolve(file));
@@ -38,8 +38,9 @@ function isTypeScript(file: string | undefined): file is string {
   return file !== undefined && /\.m?ts$/i.test(file);
 }
 
-function modeOfEnvironment(): TypesMode {
-  const given = process.env.DSCHECK_TYPES || "note";
+function modeOfEnvironment(): TypesMode | null {
+  const given = process.env.DSCHECK_TYPES;
+  if (given === undefined || given === "") return null;
   const mode = TYPES_MODES.find((known) => known === given);
   if (mode === undefined)
     throw wrongOption(

@@ -13,8 +13,9 @@ import { checkCommand } from "./check-command.ts";
 export async function resumeCommand(given: Arguments, json: boolean): Promise<number> {
   const directory = given.spec!;
   const { about } = checkpointIn(directory);
-  const types = optionWords({ types: about.types });
-  const before = parseArguments(["check", displayPath(about.path), ...about.words, ...types]);
+  const { types, notePolicy } = about;
+  const kept = optionWords({ types, strict: notePolicy?.isStrict, allowNotes: notePolicy?.allowed });
+  const before = parseArguments(["check", displayPath(about.path), ...about.words, ...kept]);
   const files = restoredFiles(about.path, commandOptions(before).files);
   return checkCommand(
     {

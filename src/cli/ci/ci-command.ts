@@ -21,6 +21,7 @@ import { documentText, paint, print, printOn, warn } from "../terminal.ts";
 import { type LookedUp, lookUp, runChecks } from "./ci.ts";
 import { type Base, baseOfEnvironment, readBase } from "./ci-base.ts";
 import { CiCheckpoints } from "./ci-checkpoints.ts";
+import { withNoteFlags } from "./ci-notes.ts";
 import { clearReports, isOnGithub, reportToGithub, writeReports } from "./ci-reports.ts";
 import { type CiRow, ciEnd, ciReport, ciRowLines } from "./ci-text.ts";
 import { ciTypes } from "./ci-types.ts";
@@ -43,7 +44,7 @@ export async function ciCommand(given: Arguments, json: boolean): Promise<number
 async function ci(given: Arguments, json: boolean): Promise<number> {
   const { values, flags } = given;
   // Validate the options now, before any check runs.
-  const { search, types } = checkOptions(rawOptions(given), "command");
+  const { search, types, notePolicy } = checkOptions(rawOptions(given), "command");
   const config = await readConfig(configFile(values.get("config")?.[0] ?? null));
   const base = await baseFor(given, config);
   clearReports(config);
@@ -56,7 +57,11 @@ async function ci(given: Arguments, json: boolean): Promise<number> {
   const checkpoints = cacheRoot === null ? null : new CiCheckpoints(cacheRoot, config, base, warn);
   const sources = { cache, base, changedOnly: flags.has("changed-only") };
   const typesOf = ciTypes({ flag: types, config: config.types }, interrupted);
-  const checks = await lookUp(config.checks, sources, typesOf);
+  const checks = await lookUp(
+    config.checks.map((check) => withNoteFlags(check, notePolicy)),
+    sources,
+    typesOf,
+  );
   await refuseWrong(checks);
   checkpoints?.removeGone();
   const progress = new Map<number, ProgressLine>();

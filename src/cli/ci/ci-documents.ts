@@ -2,7 +2,13 @@
 
 import { assumptionsText } from "../../report/assumptions.ts";
 import { type Annotation, annotationLine, annotationsOf } from "../../report/formats/github.ts";
-import { escaped, markdownReport, rowText, typesParagraphs } from "../../report/formats/markdown.ts";
+import {
+  escaped,
+  markdownReport,
+  noteParagraphs,
+  rowText,
+  typesParagraphs,
+} from "../../report/formats/markdown.ts";
 import {
   blocksWithin,
   bytesOf,
@@ -138,7 +144,11 @@ function notesOf({ good, name, input }: CiRow): string[] {
   if (!good || input === null) return [];
   const assumed = assumptionsText(input.run, input.result);
   const notes = [...skippingInWords(input.result), ...(assumed === null ? [] : [assumed])];
-  return [...typesParagraphs(input.run.types), ...notes.map((note) => escaped(`${name}: ${note}`))];
+  return [
+    ...noteParagraphs(input),
+    ...typesParagraphs(input.run.types),
+    ...notes.map((note) => escaped(`${name}: ${note}`)),
+  ];
 }
 
 /** Returns a blank line and a sentence that says how many items were omitted; no lines if `count` is 0. */

@@ -3,6 +3,7 @@
 import { assumptionsText } from "../../report/assumptions.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
 import { duration, hang, plural } from "../../report/layout.ts";
+import { noteText } from "../../report/notes.ts";
 import { walksInWords } from "../../report/text/simulation-text.ts";
 import type { Paint } from "../../report/text/style.ts";
 import { skippingInWords } from "../../report/text/verdict-text.ts";
@@ -78,6 +79,7 @@ export function ciRowLines(row: CiRow, paint: Paint): string[] {
           ({ kind }) => kind === "slip" || kind === "stuck" || kind === "configuration",
         );
   for (const warning of specWarnings) say(`warning: ${warningText(warning)}`);
+  for (const note of input?.report.notes ?? []) say(`note: ${noteText(note)}`);
   for (const text of findingsInWords(input?.run.types, true)) say(`types: ${text}`);
   for (const text of unusedAllowances) say(`${place}: ${text}`);
   if (good === false && input !== null && !isUnfinished(row)) lines.push(`${indent}  ${input.run.command}`);
@@ -174,6 +176,7 @@ export function ciReport(rows: readonly CiRow[], files: readonly WrittenFile[]):
       states: row.input?.result.states ?? null,
       simulation: row.input?.result.simulation,
       error: row.input?.report.error ?? null,
+      notes: row.input?.report.notes,
       types: row.input?.run.types,
       seconds: row.input?.report.time.wallSeconds ?? null,
       command: row.input?.run.command ?? null,

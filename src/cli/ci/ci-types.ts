@@ -1,10 +1,12 @@
 /** The type checks of `dscheck ci`. They also run for cached results, because a cache key does not cover all types. */
+
 import { withTypes } from "../../check/types/beside-search.ts";
 import { checkTypes } from "../../check/types/check-types.ts";
 import { typeRequest } from "../../check/types/type-request.ts";
 import { type TypeCheck, type TypesMode, typeFailure } from "../../report/type-check.ts";
 import { cached } from "../../util/maps.ts";
 import type { CiCheck } from "../recorded-check.ts";
+import { notePolicyOf } from "./ci-notes.ts";
 import type { CiRow } from "./ci-text.ts";
 
 /** Resolves to the types of a check's spec; to undefined if they are off, or the spec is not TypeScript. */
@@ -20,8 +22,10 @@ interface Modes {
 /** The returned function compiles a spec once, however many checks name it. */
 export function ciTypes({ flag, config }: Modes, signal: AbortSignal): TypesOf {
   const known = new Map<string, Promise<TypeCheck>>();
-  return async ({ path, files = {}, types }) => {
-    const request = typeRequest(path, { types: null, files, caller: "program" }, flag ?? types ?? config);
+  return async (check) => {
+    const { path, files = {}, types } = check;
+    const options = { types: null, files, caller: "program", notePolicy: notePolicyOf(check) } as const;
+    const request = typeRequest(path, options, flag ?? types ?? config);
     if (request === null) return undefined;
     const compile = async (): Promise<TypeCheck> => (await checkTypes(request, signal)).types;
     return { ...(await cached(known, JSON.stringify(request.roots), compile)), mode: request.mode };

@@ -23,6 +23,7 @@ import { differencesFrom, optionsOf, wordsOf } from "../recorded-check.ts";
 import type { Base } from "./ci-base.ts";
 import type { CiCheckpoints, SavedSearch } from "./ci-checkpoints.ts";
 import { comparedWithBase } from "./ci-comparison.ts";
+import { rowWithNotes } from "./ci-notes.ts";
 import { NOTHING_FOUND, secondsOf, withoutHolds } from "./ci-simulation.ts";
 import type { CiRow } from "./ci-text.ts";
 import { rowWithTypes, type TypesOf } from "./ci-types.ts";
@@ -94,7 +95,7 @@ export async function runChecks(checks: readonly LookedUp[], options: CiOptions)
     const over = isOver();
     const found =
       over === null
-        ? rowWithTypes(await rowOf(looked, options, secondsLeft()), looked.types)
+        ? rowWithNotes(rowWithTypes(await rowOf(looked, options, secondsLeft()), looked.types), looked.check)
         : notRun(looked.check, over);
     const comparedAt = performance.now();
     const row = await comparedWithBase(found, options.base, options.signal);

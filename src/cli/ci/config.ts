@@ -19,7 +19,8 @@ import type { TypesMode } from "../../report/type-check.ts";
 export interface CheckConfig
   extends Pick<CheckOptions, "symmetry" | "deadlock" | "properties" | "continue" | "audit" | "split">,
     Pick<CheckOptions, "simulate" | "seed" | "vary" | "skipIdle">,
-    Pick<CheckOptions, "trustView" | "trustSymmetry" | "maxDepth" | "maxMemory" | "types"> {
+    Pick<CheckOptions, "trustView" | "trustSymmetry" | "maxDepth" | "maxMemory" | "types">,
+    Pick<CheckOptions, "strict" | "allowNotes"> {
   /** The path of the spec, relative to the configuration file. */
   readonly spec: string;
   /** TLA+ only: the `.cfg` file, relative to the configuration file. By default `Foo.tla` uses `Foo.cfg`. */
@@ -83,8 +84,10 @@ export type CiReport = "junit" | "sarif" | "markdown" | "html" | "itf" | "scenar
 
 export interface CiConfig {
   readonly checks: readonly CheckConfig[];
-  /** As for `--types`. It applies to each check of a TypeScript spec that has no such field. Default: "note". */
+  /** As for `--types`. It applies to each check of a TypeScript spec that has no such field. */
   readonly types?: TypesMode;
+  /** As for `--strict`: a note fails its check. It applies to each check that has no such field. Default: false. */
+  readonly strict?: boolean;
   /** The directory for reports, relative to the configuration file. Default: "dscheck-report". */
   readonly reportDirectory?: string;
   /** The reports to write. Default: all. */

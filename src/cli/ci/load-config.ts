@@ -18,7 +18,7 @@ import type { Place } from "../../walk/trace.ts";
 import type { CiCheck } from "../recorded-check.ts";
 import { CHECK_FIELDS, decisiveOptions, optionsOf } from "../recorded-check.ts";
 import { NOTHING_FOUND, simulationMistake } from "./ci-simulation.ts";
-import { type CheckConfig, type CiReport, Config } from "./config.ts";
+import { type CheckConfig, type CiConfig, type CiReport, Config } from "./config.ts";
 import { ALLOWANCES } from "./coverage.ts";
 
 const CONFIG_FILES = ["dscheck.config.ts", "dscheck.config.mts", "dscheck.config.js", "dscheck.config.mjs"];
@@ -27,6 +27,14 @@ const CONFIG_FILES = ["dscheck.config.ts", "dscheck.config.mts", "dscheck.config
 const NO_MODULES = ["dscheck.config.cjs", "dscheck.config.cts", "dscheck.config.json"];
 
 const CI_REPORTS: readonly CiReport[] = ["junit", "sarif", "markdown", "html", "itf", "scenario"];
+
+const CONFIG_FIELDS: readonly (keyof CiConfig)[] = [
+  "checks",
+  "types",
+  "strict",
+  "reportDirectory",
+  "reports",
+];
 
 const COUNTS = ["distinct", "generated", "depth", "traceLength"] as const;
 
@@ -93,7 +101,7 @@ export async function loadConfig(file: string): Promise<LoadedConfig> {
 /** Validates the argument of `defineConfig`. */
 function validated(file: string, argument: unknown, callLine: number): LoadedConfig {
   const lines = readFileSync(file, "utf8").split("\n");
-  const definition = objectOf(argument, "defineConfig()", ["checks", "types", "reportDirectory", "reports"]);
+  const definition = objectOf(argument, "defineConfig()", CONFIG_FIELDS);
   const { checks, reportDirectory = "dscheck-report", reports = CI_REPORTS } = definition;
   if (!Array.isArray(checks) || checks.length === 0)
     throw wrong("checks", `expected a list of at least one check, got ${show(checks)}`);
@@ -110,6 +118,9 @@ function validated(file: string, argument: unknown, callLine: number): LoadedCon
       `unknown value ${show(definition.types)}; choose from ${TYPES_MODES.join(", ")}`,
       definition.types,
     );
+  const { strict = false } = definition;
+  if (typeof strict !== "boolean")
+    throw wrong("strict", `expected true or false, got ${show(strict)}`, "strict");
   const directory = dirname(file);
   const read = checks.map((check: unknown, index) => checkOf(check, index));
   for (const { index, name, spec } of read) {
@@ -160,6 +171,7 @@ function validated(file: string, argument: unknown, callLine: number): LoadedCon
     const files = mapFiles(foundFiles(path, valid, directory), displayPath);
     return {
       ...valid,
+      ...(strict === true && { strict: valid.strict ?? true }),
       ...(Object.keys(files).length === 0 ? {} : { files }),
       index,
       path,

@@ -136,7 +136,9 @@ async function judgeAll(
   const threads = Array.from(
     { length: Math.min(workers, logs.length) },
     () =>
-      new SpecThread<typeof import("./conform-thread.ts")>(new URL("./conform-thread.js", import.meta.url)),
+      new SpecThread<typeof import("./conform-thread.ts")>(new URL("./conform-thread.js", import.meta.url), {
+        printsNotes: true,
+      }),
   );
   const judged: Judged[] = [];
   const waiting = logs.entries();

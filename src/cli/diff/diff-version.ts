@@ -32,7 +32,7 @@ type Thread = SpecThread<typeof import("./diff-worker.ts")>;
 export type VersionThread = ReturnType<typeof versionThread>;
 
 export function versionThread(source: VersionSource) {
-  const thread: Thread = new SpecThread(new URL("./diff-worker.js", import.meta.url));
+  const thread: Thread = new SpecThread(new URL("./diff-worker.js", import.meta.url), { printsNotes: true });
   /** For example `the old version (HEAD:specs/raft.ts)`. */
   const label = `the ${source.side} version (${source.name})`;
   /** Calls a function of diff-worker.ts. */

@@ -31,7 +31,9 @@ export async function driveCommand(given: Arguments, json: boolean): Promise<num
 
 /** The driver processes end with the thread. */
 export function driveInThread(request: DriveRequest): Promise<Driven> {
-  const thread = new SpecThread<typeof import("./drive.ts")>(new URL("./drive.js", import.meta.url));
+  const thread = new SpecThread<typeof import("./drive.ts")>(new URL("./drive.js", import.meta.url), {
+    printsNotes: true,
+  });
   return thread.callOnce("drive", request);
 }
 

@@ -25,6 +25,7 @@ export async function exploreCommand(given: Arguments, json: boolean): Promise<n
   interruptible();
   const thread = new SpecThread<typeof import("./explore-thread.ts")>(
     new URL("./explore-thread.js", import.meta.url),
+    { printsNotes: true },
   );
   const at = given.values.get("at")?.[0] ?? null;
   const { url, spec } = await thread.call("explore", given.spec!, options, { host, port, at });

@@ -20,7 +20,7 @@ const CODES_OF_CHECK: Codes = [
   ],
   [`${EXIT.interrupted}`, "the search was interrupted, without a verdict"],
   [`${EXIT.assumption}`, "invalid combination of parameters, or a false ASSUME or POSTCONDITION"],
-  [`${EXIT.spec}`, "the spec is invalid, or has a type error under --types error"],
+  [`${EXIT.spec}`, "the spec is invalid, has a type error under --types error, or has a note under --strict"],
 ];
 
 const INVALID_SPEC: Codes = [

@@ -51,6 +51,8 @@ export const OPTION_GROUPS: Readonly<Record<string, readonly string[]>> = {
     "expect",
     "fail-fast",
     "types",
+    "strict",
+    "allow-note",
   ],
   "Real systems": ["real", "driver", "unseen", "merge", "skew"],
   "Random walks": ["simulate", "vary", "seed", "repeat"],

@@ -24,8 +24,10 @@ export interface Start {
 
 const SPEC = "specs/lock-service.ts";
 
-const STRICT_TYPES = `  // A likely type error, such as a misspelt field, fails the check. With "note", it is only reported.
-  types: "error",`;
+const STRICT = `  // A likely type error, such as a misspelt field, fails the check. With "note", it is only reported.
+  types: "error",
+  // A note about a likely mistake fails the check too. To accept a note, list its id in the check's allowNotes.
+  strict: true,`;
 
 const packaged = (file: string): string => readFileSync(new URL(file, SPECS), "utf8");
 
@@ -87,7 +89,7 @@ function fromPattern(pattern: Example): Start {
 // The checks that \`npx dscheck ci\` runs. By default, a check passes if all properties hold.
 // A check that expects a violation fails if dscheck no longer finds that violation.
 export default defineConfig({
-${STRICT_TYPES}
+${STRICT}
   checks: [
 ${pattern.runs.map((run) => checkText(spec, run)).join("")}  ],
 });
@@ -124,7 +126,7 @@ const CONFIG = `import { defineConfig } from "dscheck";
 // By default, a check passes if all properties hold (not just vacuously) and every action is enabled in some state.
 // To accept an action that is never enabled, add this to the check: allow: { neverEnabled: ["Expire"] }
 export default defineConfig({
-${STRICT_TYPES}
+${STRICT}
   checks: [
     // Without fencing, the lock is not safe. This check passes only if dscheck finds a violation of NoStaleWrite.
     { spec: "${SPEC}", expect: "violated:NoStaleWrite" },

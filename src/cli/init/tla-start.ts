@@ -18,6 +18,8 @@ export function tlaStart(directory: string): Start | null {
 //   parameters: { N: 4 }                 override constants of the .cfg file
 //   allow: { neverEnabled: ["Crash"] }   accept an action that is never enabled (otherwise the check fails)
 export default defineConfig({
+  // A note about a likely mistake fails the check. To accept a note, list its id in the check's allowNotes.
+  strict: true,
   checks: [
 ${specs.map((spec) => `    { spec: ${JSON.stringify(spec)} },\n`).join("")}  ],
 });

@@ -328,7 +328,7 @@ export class Session {
 }
 
 function startThread(): ReplThread {
-  return new SpecThread(new URL("./repl-thread.js", import.meta.url));
+  return new SpecThread(new URL("./repl-thread.js", import.meta.url), { printsNotes: true });
 }
 
 function numberIn(text: string, command: CommandName): number {

@@ -19,6 +19,7 @@ export async function replayCommand(given: Arguments, json: boolean): Promise<nu
   interruptible();
   const thread = new SpecThread<typeof import("./replay-file.ts")>(
     new URL("./replay-file.js", import.meta.url),
+    { printsNotes: true },
   );
   const { report, ending, input } = await thread.callOnce("replayFile", given);
   await stopHandlingInterrupts();

@@ -3,6 +3,7 @@
 import { EXIT, UserError, wrongOption } from "../../check/errors.ts";
 import { specPath } from "../../check/load/spec-path.ts";
 import { statOf } from "../../check/load/stat.ts";
+import { withNotePolicy } from "../../check/notes/note-policy.ts";
 import { type CheckedOptions, checkOptions } from "../../check/options/options.ts";
 import { checkHere } from "../../check/run/in-this-process.ts";
 import type { ClusterStorage } from "../../check/spark/spark-cluster.ts";
@@ -36,7 +37,7 @@ export async function sparkCommand(given: Arguments, json: boolean): Promise<num
   const { report } = await runAndReport(given, { json, targets, estimate: false }, (hooks) =>
     searchWithTypes(typeRequest(path, options), hooks.signal, () =>
       checkHere(path, options, hooks, sparkSearch(spark, storage)),
-    ),
+    ).then((finished) => withNotePolicy(finished, options.notePolicy)),
   );
   return report.exitCode;
 }

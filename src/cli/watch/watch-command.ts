@@ -14,6 +14,7 @@ import { bundledFiles } from "../../check/load/bundle-spec.ts";
 import type { VariablesRead } from "../../check/load/content-hash.ts";
 import { dataFiles } from "../../check/load/data-files.ts";
 import { specPath } from "../../check/load/spec-path.ts";
+import { withNotePolicy } from "../../check/notes/note-policy.ts";
 import { OPTION_ROWS } from "../../check/options/option-table.ts";
 import type { CheckedOptions } from "../../check/options/options.ts";
 import { displayPath } from "../../check/paths.ts";
@@ -48,6 +49,8 @@ export async function watchCommand(given: Arguments, json: boolean): Promise<num
     throw wrongOption("--full-states has no effect with --quiet; remove one");
   if (given.values.get("types")?.[0] === "error")
     throw wrongOption("--types error has no effect with --watch, which always exits with 0; remove one");
+  if (given.flags.has("strict"))
+    throw wrongOption("--strict has no effect with --watch, which always exits with 0; remove one");
   await watchUntilInterrupted(specPath(given.spec!), commandOptions(given), given.flags);
   return EXIT.ok;
 }
@@ -110,7 +113,7 @@ async function watchUntilInterrupted(
         });
         return run.check(path, options, { onProgress, onRead });
       });
-      if (current === run) await done(checked);
+      if (current === run) await done(withNotePolicy(checked, options.notePolicy));
     } catch (error) {
       if (current === run) await fail(error);
     }

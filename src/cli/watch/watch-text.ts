@@ -7,7 +7,9 @@ import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import { changedPairs } from "../../diff/paired.ts";
 import type { CheckReport, ReportedViolation } from "../../report/formats/json.ts";
 import { columns, grouped, hang, plural } from "../../report/layout.ts";
+import { notesOf } from "../../report/notes.ts";
 import { boundsInWords, coverageInWords } from "../../report/text/coverage-text.ts";
+import { noteLines } from "../../report/text/notes-text.ts";
 import { type TextOptions, violationLines } from "../../report/text/trace-text.ts";
 import { typesLines } from "../../report/text/types-text.ts";
 import { verdictInWords } from "../../report/text/verdict-text.ts";
@@ -16,8 +18,11 @@ import { warningText } from "../../report/warnings.ts";
 export function differenceText(before: CheckReport, after: FinishedRun, options: TextOptions): string {
   const { run, result, report } = after;
   const rows = differences(before, report);
-  const types = typesLines(run.types, options);
-  if (rows.length === 0) return [`No difference: ${inShort(report)}.`, ...types, ""].join("\n");
+  const remarks = [
+    ...noteLines(notesOf(run, result), run.notePolicy, options),
+    ...typesLines(run.types, options),
+  ];
+  if (rows.length === 0) return [`No difference: ${inShort(report)}.`, ...remarks, ""].join("\n");
   const { paint, width } = options;
   const good = report.verdict === "holds" || report.verdict === "holds-within";
   const colour = good ? paint.good : report.verdict === "stopped" ? paint.unsure : paint.bad;
@@ -31,7 +36,7 @@ export function differenceText(before: CheckReport, after: FinishedRun, options:
   blocks.push(columns(rows, "", width), [
     ...row("Warning", report.warnings.map(warningText)).map(paint.unsure),
     ...verdict,
-    ...types,
+    ...remarks,
     ...row("Bounds", report.verdict === "holds-within" ? [boundsInWords(result, true)] : []),
     ...row("Coverage", coverageInWords(run, result, true)),
     `States    ${counts(report)}`,
@@ -58,6 +63,7 @@ export function differences(before: CheckReport, after: CheckReport): string[][]
   return [
     ...changed("", ({ spec, verdict }) => ({ spec, verdict })),
     ...changed("", ({ types }) => ({ "type errors": types?.mistakes.length })),
+    ...changed("", ({ notes = [] }) => ({ notes: notes.length })),
     ...changed("parameter ", ({ parameters }) => parameters),
     ...changed("", ({ symmetry }) => ({ symmetry: symmetry.join(", ") })),
     ...changed("", ({ states: { generated, distinct, depth } }) => ({ generated, distinct, depth })),

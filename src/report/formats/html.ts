@@ -2,6 +2,7 @@
  * The trace viewer as one HTML file that needs no server or network. Its content security policy blocks the network,
  * and allows only the embedded script and style, by their hashes. The data is never executed.
  */
+
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { deflateRawSync } from "node:zlib";
@@ -9,6 +10,7 @@ import { packSnapshot } from "../../viewer/pack.ts";
 import type { ShownTrace, Snapshot } from "../../viewer/source.ts";
 import { duration, grouped, plural } from "../layout.ts";
 import { inNotation } from "../notation.ts";
+import { notesInWords, notesOf } from "../notes.ts";
 import { storyOf } from "../story.ts";
 import { headline } from "../text/trace-text.ts";
 import { verdictInWords } from "../text/verdict-text.ts";
@@ -89,6 +91,7 @@ function snapshotOf({ run, result }: ReportInput): Snapshot {
     };
   });
   const { states } = result;
+  const notes = notesInWords(notesOf(run, result), run.notePolicy).join(" ");
   const types = typesInWords(run.types, true).join(" ");
   const symmetry = result.symmetry.length === 0 ? "none" : result.symmetry.join(", ");
   const { version, spec, file, parameters, command, declared, networks, budgets, meanings } = run;
@@ -98,6 +101,7 @@ function snapshotOf({ run, result }: ReportInput): Snapshot {
       verdict: result.verdict,
       facts: [
         { label: "verdict", value: verdictInWords(run, result) },
+        ...(notes === "" ? [] : [{ label: "notes", value: notes }]),
         ...(types === "" ? [] : [{ label: "types", value: types }]),
         {
           label: "states",

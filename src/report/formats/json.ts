@@ -17,6 +17,7 @@ import {
 } from "../changes.ts";
 import type { MESSAGE_WORDS } from "../itf.ts";
 import { inNotation } from "../notation.ts";
+import { type Note, notesOf } from "../notes.ts";
 import type { AddedProperty, Declared, Expected, FaultScope, RunInfo, TlaFiles } from "../run-info.ts";
 import { storyOf } from "../story.ts";
 import { headline } from "../text/trace-text.ts";
@@ -122,6 +123,8 @@ export interface CheckReport extends TlaFiles {
   /** The TLA+ construct that forced a search in TLC's order, with one worker and no cache; absent if none. */
   readonly inOrder?: string;
   readonly warnings: readonly Warning[];
+  /** Suspicions that can also hit a correct spec, except those of `allowNotes`; absent if there are none. */
+  readonly notes?: readonly Note[];
   /** The result of the type check; absent if it is off, or the spec is not TypeScript. */
   readonly types?: TypeCheck;
   /** The limit or interrupt that ended the run without a verdict, or null. */
@@ -150,6 +153,7 @@ export function checkReport(
   fullStates: boolean,
 ): CheckReport {
   const assumed = assumptionsOf(run, result);
+  const notes = notesOf(run, result);
   return {
     dscheck: run.version,
     schemaVersion: SCHEMA_VERSION,
@@ -194,6 +198,7 @@ export function checkReport(
     secondOpinion: result.secondOpinion ?? null,
     ...(result.inOrder === undefined ? {} : { inOrder: result.inOrder }),
     warnings: warningsOf(run, result),
+    ...(notes.length === 0 ? {} : { notes }),
     stopped: result.stopped,
     ...(result.sampled === undefined ? {} : { sampled: result.sampled }),
     ...(result.simulation && { simulation: result.simulation }),

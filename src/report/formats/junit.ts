@@ -7,9 +7,11 @@
  * warning that is not allowed is a failure. If the run has the outcome that `--expect` names, the cases that would
  * fail are reported as passed, and still include their traces.
  */
+
 import type { PropertyResult } from "../../search/result.ts";
 import type { Place, Violation } from "../../walk/trace.ts";
 import { plural } from "../layout.ts";
+import { idOfNote, type Note, type NotePolicy, notesInWords, notesOf } from "../notes.ts";
 import { printable } from "../printable.ts";
 import { isComplete, type RunInfo, sawAll, unsoundReduction } from "../run-info.ts";
 import { repositoryPath } from "../source-root.ts";
@@ -166,10 +168,18 @@ function casesOf(input: ReportInput): Case[] {
     cases.push(
       runCase(`expected ${expected.outcome}`, "expected", "failure", "not the expected outcome", verdict),
     );
+  cases.push(...notesOf(run, result).map((note) => noteCase(note, run.notePolicy)));
   return run.types === undefined ? cases : [...cases, ...typesCases(run.types)];
 }
 
-/** A mere note is a skipped case, which fails no build. Without a note, only the mode "error" has a case. */
+/** A note that does not fail the check is a skipped case, which fails no build. */
+function noteCase(note: Note, policy: NotePolicy | undefined): Case {
+  const outcome = policy?.isStrict === true ? "failure" : "skipped";
+  const text = notesInWords([note], policy).join("\n");
+  return { ...runCase(`note ${idOfNote(note)}`, "note", outcome, note.message, text), place: note.location };
+}
+
+/** Like a note, a type error that does not fail the check is a skipped case. Without an error, only the mode "error" has a case. */
 function typesCases(types: TypeCheck): Case[] {
   const message = typesInWords(types, true).join(" ");
   if (message === "") return types.mode === "error" ? [runCase("types", "types", "passed", "")] : [];

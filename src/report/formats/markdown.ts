@@ -7,6 +7,7 @@ import type { Ending, Place, TraceStep, Violation } from "../../walk/trace.ts";
 import { afterLast, fairRows, NO_FAIR_ACTION, repeats } from "../lasso.ts";
 import { grouped, plural } from "../layout.ts";
 import { inNotation } from "../notation.ts";
+import { notesInWords, notesOf } from "../notes.ts";
 import { printable } from "../printable.ts";
 import { repositoryPath, type SourceRoot } from "../source-root.ts";
 import { storyOf } from "../story.ts";
@@ -81,9 +82,13 @@ function head({ run, result, expected, sourceRoot }: ReportInput, room: number):
     ...[...shown, ...leftOut(warnings.length - shown.length, "more warning")].flatMap((text) => [text, ""]),
     `**${escaped(cutLine(verdictInWords(run, result)))}**`,
     "",
-    ...typesParagraphs(run.types).flatMap((text) => [text, ""]),
+    ...[...noteParagraphs({ run, result }), ...typesParagraphs(run.types)].flatMap((text) => [text, ""]),
     ...table(["", ""], rows),
   ].join("\n");
+}
+
+export function noteParagraphs({ run, result }: Pick<ReportInput, "run" | "result">): string[] {
+  return notesInWords(notesOf(run, result), run.notePolicy).map((text) => `Note: ${escaped(cutLine(text))}`);
 }
 
 export function typesParagraphs(types: TypeCheck | undefined): string[] {

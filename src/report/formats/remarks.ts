@@ -8,6 +8,7 @@ import { assumptionsText } from "../assumptions.ts";
 import { afterLast, NO_FAIR_ACTION, repeats } from "../lasso.ts";
 import { capital } from "../layout.ts";
 import { inNotation } from "../notation.ts";
+import { idOfNote, notesOf } from "../notes.ts";
 import { isComplete, type RunInfo } from "../run-info.ts";
 import { storyOf } from "../story.ts";
 import { readSummaries } from "../text/step-summary.ts";
@@ -25,6 +26,7 @@ export type RemarkKind =
   | "error"
   | WarningKind
   | "not-checked"
+  | "note"
   | "types"
   | "assumed"
   | "stopped"
@@ -96,6 +98,15 @@ export function remarksOf({ run, result, expected, allowed = {} }: ReportInput):
     const message = lines(`${title}.`, sentence(run.meanings[name] ?? ""));
     if (level !== null) say({ kind, level, name, title, message, place: location ?? top });
   }
+  for (const note of notesOf(run, result))
+    say({
+      kind: "note",
+      level: run.notePolicy?.isStrict === true ? "error" : "warning",
+      name: idOfNote(note),
+      title: `Note ${idOfNote(note)}`,
+      message: `${note.message}.`,
+      place: note.location ?? top,
+    });
   const assumed = assumptionsText(run, result);
   if (assumed !== null)
     say({ kind: "assumed", level: "notice", title: "The verdict rests on assumptions", message: assumed });

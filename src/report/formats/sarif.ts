@@ -10,6 +10,7 @@
 import type { Place, TraceStep, Violation } from "../../walk/trace.ts";
 import { afterLast, isTemporal } from "../lasso.ts";
 import { truncated } from "../layout.ts";
+import { noteFailure, notesOf } from "../notes.ts";
 import type { RunInfo } from "../run-info.ts";
 import { isAbsolute, repositoryPath, uriOf } from "../source-root.ts";
 import { changeSummaries, messageSummaries } from "../text/step-summary.ts";
@@ -69,6 +70,12 @@ const OWN_RULES: Readonly<Record<Exclude<RemarkKind, "violated" | "unreached" | 
     "A field or message type is spelled in two ways, is missing, or is never used.",
     "warning",
   ),
+  note: rule(
+    "dscheck/note",
+    "Note",
+    "The spec has a construct that is often a mistake, and can then hide a violation. A correct spec can have it too.",
+    "warning",
+  ),
   types: rule(
     "dscheck/types",
     "Type error",
@@ -123,7 +130,8 @@ export function sarifDocument(input: ReportInput, identity: "parameters" | "spec
   const isResult = ({ kind }: Remark): boolean => !["stopped", "not-checked", "assumed"].includes(kind);
   const results = remarks.filter(isResult);
   const rules = [...propertyRules(input), ...ownRules(results)];
-  const failsOnlyByTypes = typeFailure(run.types) !== null && !remarks.some(({ kind }) => kind === "error");
+  const strictFailure = typeFailure(run.types) ?? noteFailure(notesOf(run, result), run.notePolicy);
+  const failsOnlyByStrictness = strictFailure !== null && !remarks.some(({ kind }) => kind === "error");
   const notified = remarks.filter((remark) => remark.kind === "error" || !isResult(remark));
   return {
     $schema: SARIF_SCHEMA,
@@ -145,7 +153,7 @@ export function sarifDocument(input: ReportInput, identity: "parameters" | "spec
           {
             commandLine: run.command,
             // GitHub may reject an unsuccessful run, so a stop at a limit counts as successful and gets a notification.
-            executionSuccessful: report.error === null || failsOnlyByTypes,
+            executionSuccessful: report.error === null || failsOnlyByStrictness,
             exitCode: report.exitCode,
             exitCodeDescription: verdictInWords(run, result),
             toolExecutionNotifications: notified.map((remark) => notification(remark, input)),

@@ -2,10 +2,12 @@
 
 import type { SearchResult } from "../../search/result.ts";
 import { bytes, duration, grouped, hang, listed, plural } from "../layout.ts";
+import { notesOf } from "../notes.ts";
 import { type Expected, isComplete, type RunInfo } from "../run-info.ts";
 import { warningsOf, warningText } from "../warnings.ts";
 import { boundsInWords, checkedInWords, coverageInWords } from "./coverage-text.ts";
 import { faultsInWords } from "./faults-text.ts";
+import { noteLines } from "./notes-text.ts";
 import { outlookOf } from "./outlook-text.ts";
 import { spentInWords, walksInWords } from "./simulation-text.ts";
 import { ignoreAdvice, learningInWords, speedAdvice } from "./speed-advice.ts";
@@ -38,6 +40,7 @@ export function summaryLines(
     ),
     ...row("Expected", expected === null ? [] : [`${expected.outcome}: ${expected.met ? "met" : "NOT MET"}`]),
     ...row("Verdict", [verdictInWords(run, result)]).map(colour),
+    ...noteLines(notesOf(run, result), run.notePolicy, options),
     ...typesLines(run.types, options),
   ];
   // A counterexample is valid whatever the bounds are. They matter only if some property is said to hold.

@@ -5,6 +5,7 @@ import type { AppliedFault } from "../faults/applied.ts";
 import type { Clocks, Environment, OwnVariable } from "../faults/environment.ts";
 import type { StandardFaultName } from "../faults/index.ts";
 import { kindOf } from "../faults/kinds.ts";
+import type { Note } from "../notes.ts";
 import { Scoped } from "../scoped.ts";
 import type { IgnoreOff } from "../state/ignoring.ts";
 import type { Outcome, State } from "../state/state.ts";
@@ -62,6 +63,10 @@ export class Declarations {
   readonly reductionsOff = new Set<string>();
   /** The claims of `m.assume()`. @internal */
   readonly assumed: string[] = [];
+  /** The notes that follow from the declarations alone, such as those of `m.note()`. @internal */
+  readonly notes: Note[] = [];
+  /** The notes of `m.noteIfUnused()`. @internal */
+  readonly notesIfUnused: Note[] = [];
   /** @internal */
   readonly constraints: PredicateDefinition[] = [];
   /** @internal */

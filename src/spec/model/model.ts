@@ -35,6 +35,7 @@ import type { Arrange } from "./arrange.ts";
 import { addClocks, type Clock, type ClockOptions } from "./clock.ts";
 import { expectDeclaring } from "./declarations.ts";
 import { addAction, addFairness, addIgnore, addReceive, switchIgnoreOff } from "./declare-actions.ts";
+import { addNote, addNoteIfUnused } from "./declare-notes.ts";
 import * as variables from "./declare-variables.ts";
 import { checkDeclaration } from "./declared.ts";
 import type { Strength } from "./definitions.ts";
@@ -326,6 +327,23 @@ export class Model extends PropertyMethods {
         'm.assume() takes a sentence, such as m.assume("merging votes hides no violation")',
       );
     if (!this.assumed.includes(claim)) this.assumed.push(claim);
+  }
+
+  /** Prints a suspicion beside the verdict. It fails the check only under `--strict`. */
+  note(name: string, message: string): void {
+    addNote(this, name, message);
+  }
+
+  /**
+   * Returns a function that behaves like `watched`. If the whole search never calls it, the report has this note.
+   * Use it for code that a user supplies, such as a replaced rule: a pass says nothing about code that never ran.
+   */
+  noteIfUnused<Given extends readonly unknown[], Result>(
+    name: string,
+    message: string,
+    watched: (...given: Given) => Result,
+  ): (...given: Given) => Result {
+    return addNoteIfUnused(this, { name, message }, watched);
   }
 
   /**

@@ -1,0 +1,74 @@
+/**
+ * Notes are suspicions that can also hit a correct spec. dscheck refuses only what is certainly wrong. It prints a note
+ * beside the verdict, and the note changes the exit code only under `--strict`.
+ *
+ * Each thread that runs a spec has its own list, and passes every new observation to its listener at once, so a thread
+ * that is terminated loses none. src/check/notes collects the observations of all threads. Memoization hides no note,
+ * because the first evaluation has already made every note that a repeated one would make.
+ */
+import { callSite, type SourceLocation } from "./call-site.ts";
+
+export interface Note {
+  /** The rule that made the note, such as `unused`. The kind `spec` belongs to `m.note`. */
+  readonly kind: string;
+  /** The subject of the note, such as an action or a variable. A report has one note for each kind and name. */
+  readonly name: string;
+  /** Says what is suspicious, and what to do about it. It has no final full stop. */
+  readonly message: string;
+  readonly location: SourceLocation | null;
+}
+
+/** A fact about a search that decides which notes its report has. */
+export type Observation =
+  | { readonly type: "note"; readonly note: Note }
+  /** A function of `m.noteIfUnused` was called. */
+  | { readonly type: "used"; readonly name: string }
+  /** A part of the search was stored without its observations, so any function may have been called. */
+  | { readonly type: "gap" };
+
+const observations = new Map<string, Observation>();
+let listener: ((observation: Observation) => void) | null = null;
+
+/**
+ * Adds a note, unless this thread already has one of this kind and name. The default location is the spec's line that
+ * is running. A repeated call is cheap, so an evaluation may make it every time.
+ */
+export function note(kind: string, name: string, message: string, location?: SourceLocation | null): void {
+  const key = `note ${kind}:${name}`;
+  if (observations.has(key)) return;
+  const made = { kind, name, message, location: location === undefined ? callSite() : location };
+  observe(key, { type: "note", note: made });
+}
+
+/** Returns a function that behaves like `watched`, and records its first call under `name`. */
+export function recordingUse<Given extends readonly unknown[], Result>(
+  name: string,
+  watched: (...given: Given) => Result,
+): (...given: Given) => Result {
+  let isUsed = false;
+  function recording(this: unknown, ...given: Given): Result {
+    if (!isUsed) observe(`used ${name}`, { type: "used", name });
+    isUsed = true;
+    return Reflect.apply(watched, this, given);
+  }
+  return Object.defineProperty(recording, "length", { value: watched.length });
+}
+
+/** Passes this thread's earlier and later observations to `next`, which replaces the previous listener. */
+export function listenToNotes(next: (observation: Observation) => void): void {
+  listener = next;
+  for (const observation of observations.values()) next(observation);
+}
+
+/** Returns this thread's observations and forgets them. A thread that runs several specs calls it after each one. */
+export function takeObservations(): Observation[] {
+  const taken = [...observations.values()];
+  observations.clear();
+  return taken;
+}
+
+function observe(key: string, observation: Observation): void {
+  if (observations.has(key)) return;
+  observations.set(key, observation);
+  listener?.(observation);
+}
