@@ -2,11 +2,11 @@
  * Programs that were written against earlier releases: their packaged specs, and the examples of their documents. They compile
  * with today's types, and have the verdicts and counts that their release gave. Each difference is in corrections.ts, with its reason.
  *
- * The folders r1 (8f02618), r2 (990d50c), r3 (1ed564e), r4 (dd74878) and r5 (fbedefea) have the files as these releases made them.
- * A folder has only the specs whose code changed in its release, and their imports.
+ * The folders r1 (8f02618), r2 (990d50c), r3 (1ed564e), r4 (dd74878), r5 (fbedefea) and r6 (c6424319) have the files as these
+ * releases made them. A folder has only the specs whose code changed in its release, and their imports.
  * `git diff 8f02618:specs HEAD:test/compat/r1/specs` shows that nothing was edited.
  */
-import { readFileSync } from "node:fs";
+import { cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { dscheck, Scratch } from "../cli/binary.ts";
@@ -35,6 +35,18 @@ test("the project that init of the first release wrote is checked as it was then
       "specs/lock-service.ts",
       readFileSync(join(HERE, "r1/specs/first/lock-service.ts"), "utf8"),
     );
+    const { code, stdout } = dscheck(["ci"], scratch.directory);
+    expect(stdout).toContain("3 of 3 checks as expected");
+    expect(code).toBe(0);
+  } finally {
+    scratch.remove();
+  }
+});
+
+test("the project that init of c6424319 wrote is checked as it was then", () => {
+  const scratch = new Scratch();
+  try {
+    cpSync(join(HERE, "r6/init"), scratch.directory, { recursive: true });
     const { code, stdout } = dscheck(["ci"], scratch.directory);
     expect(stdout).toContain("3 of 3 checks as expected");
     expect(code).toBe(0);

@@ -1,9 +1,9 @@
 /**
- * A project upgrades the dscheck in its node_modules, and resumes the searches of the last release. The upgrade also
- * replaces the packaged specs, so these tests fail after an edit that src/check/upgrade/revisions.ts does not list.
+ * A project upgrades the dscheck in its node_modules, and resumes the searches of a release. The upgrade also replaces
+ * the packaged specs, so these tests fail after an edit of `specs` until `npm run revisions` has listed it.
  */
 import { spawnSync } from "node:child_process";
-import { cpSync, readFileSync } from "node:fs";
+import { cpSync, existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { cleanEnvironment, ROOT, Scratch } from "../../cli/binary.ts";
@@ -12,21 +12,24 @@ import { install } from "../../support/install.mjs";
 import { INSTALLED_SEARCHES } from "./installed-searches.mjs";
 
 const HERE = join(ROOT, "test/compat/stored");
-const STORED = join(HERE, "fbedefea/installed");
 
-const scratch = new Scratch();
-afterAll(() => scratch.remove());
-cpSync(join(HERE, "spec"), scratch.directory, { recursive: true });
-cpSync(STORED, join(scratch.directory, "installed"), { recursive: true });
-const command = install(ROOT, scratch.directory);
+describe.each(["fbedefea", "c6424319"])("%s", (release) => {
+  const stored = join(HERE, release, "installed");
+  const scratch = new Scratch();
+  afterAll(() => scratch.remove());
+  cpSync(join(HERE, "spec"), scratch.directory, { recursive: true });
+  cpSync(stored, join(scratch.directory, "installed"), { recursive: true });
+  const command = install(ROOT, scratch.directory);
+  const searches = INSTALLED_SEARCHES.filter(({ name }) => existsSync(join(stored, `${name}.json`)));
 
-describe.each(INSTALLED_SEARCHES)("$name", ({ name }) => {
-  test.each(["kept", ...inFullForm(["disk"])])("the search in %s continues, and ends with the counts of the release", (kind) => {
-    const words = [command, "resume", `installed/${name}-${kind}`, "--workers", "1", "--format", "json"];
-    const options = { cwd: scratch.directory, env: cleanEnvironment(), encoding: "utf8" } as const;
-    const { stdout, stderr } = spawnSync(process.execPath, words, options);
-    expect(stderr).toContain("the search continues");
-    expect(stderr).not.toContain("restarts");
-    expect(JSON.parse(stdout)).toMatchObject(JSON.parse(readFileSync(join(STORED, `${name}.json`), "utf8")));
+  describe.each(searches)("$name", ({ name }) => {
+    test.each(["kept", ...inFullForm(["disk"])])("the search in %s continues, and ends with the counts of the release", (kind) => {
+      const words = [command, "resume", `installed/${name}-${kind}`, "--workers", "1", "--format", "json"];
+      const options = { cwd: scratch.directory, env: cleanEnvironment(), encoding: "utf8" } as const;
+      const { stdout, stderr } = spawnSync(process.execPath, words, options);
+      expect(stderr).toContain("the search continues");
+      expect(stderr).not.toContain("restarts");
+      expect(JSON.parse(stdout)).toMatchObject(JSON.parse(readFileSync(join(stored, `${name}.json`), "utf8")));
+    });
   });
 });

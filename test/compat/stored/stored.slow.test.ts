@@ -16,7 +16,7 @@ import { ofOtherBuild } from "../../support/other-build.ts";
 import { DIFFERENCES, LEFT_BEHIND } from "./differences.ts";
 
 const HERE = fileURLToPath(new URL(".", import.meta.url));
-const RELEASES = ["8f02618", "990d50c", "1ed564e", "dd74878", "fbedefea"];
+const RELEASES = ["8f02618", "990d50c", "1ed564e", "dd74878", "fbedefea", "c6424319"];
 /** Made between two releases, by the first build that had the format. */
 const PRESENT = "engine-4";
 const VERSIONS = [...RELEASES, "format-2", PRESENT];
@@ -70,13 +70,13 @@ const differs = (version: string, stored: string): boolean =>
 
 test("every directory is tried, and every difference is of one", () => {
   const names = readdirSync(HERE, { withFileTypes: true }).filter((entry) => entry.isDirectory());
-  expect(names.map(({ name }) => name).sort()).toEqual([...VERSIONS, "spec"].sort());
+  expect(names.map(({ name }) => name).sort()).toEqual([...VERSIONS, "corrected", "spec"].sort());
   for (const { releases, stored } of DIFFERENCES)
     for (const release of releases) expect(existsSync(join(HERE, release, stored))).toBe(true);
 });
 
 /** The first and the last release, format 1 and the present format. */
-const SAMPLE = ["8f02618", "1ed564e", "fbedefea", PRESENT];
+const SAMPLE = ["8f02618", "1ed564e", "fbedefea", "c6424319", PRESENT];
 
 describe.each(IS_FULL ? VERSIONS : SAMPLE)("%s", (version) => {
   test.each(["scenario.yaml", "violated.json", "trace.itf.json"])("%s is replayed", (file) => {
@@ -110,7 +110,7 @@ describe.each(IS_FULL ? VERSIONS : SAMPLE)("%s", (version) => {
       if (version === PRESENT) expect(lines).toEqual([]);
       else {
         expect(lines.join("")).toContain(`the search ${isAnew ? "restarts" : "continues"} in ${join(stored, BESIDE)}`);
-        expect(lines.at(-1)).toMatch(/to finish the old search, use the build of dscheck 0\.[123]\.0 that wrote the checkpoint to run: npx dscheck resume/);
+        expect(lines.at(-1)).toMatch(/to finish the old search, use the build of dscheck 0\.[1-4]\.0 that wrote the checkpoint to run: npx dscheck resume/);
         expect(filesIn(stored)).toMatchObject(before);
       }
       const { code, stdout, stderr } = run("resume", stored, "--format", "json", "--workers", "1");
@@ -118,7 +118,7 @@ describe.each(IS_FULL ? VERSIONS : SAMPLE)("%s", (version) => {
       const { verdict, states, levels, coverage, properties } = recorded(version, stored.startsWith("tla") ? "tla-holds" : "holds");
       expect(JSON.parse(stdout)).toMatchObject({ verdict, states, levels, coverage, properties });
       if (version === PRESENT) return expect([stderr, existsSync(join(directory, stored))]).toEqual(["", false]);
-      expect(stderr).toMatch(/^dscheck: [\w-]+ still has a checkpoint from dscheck 0\.[123]\.0; remove the directory if you no longer need that checkpoint\n$/);
+      expect(stderr).toMatch(/^dscheck: [\w-]+ still has a checkpoint from dscheck 0\.[1-4]\.0; remove the directory if you no longer need that checkpoint\n$/);
       expect(filesIn(stored)).toEqual(before);
     },
   );
@@ -163,7 +163,7 @@ describe("beside the search of a release", () => {
     writeFileSync(manifest, ofOtherBuild(readFileSync(manifest, "utf8"), { about: { version: "9.9.9" } }));
     const before = filesIn("disk");
     const { stdout, stderr } = run("resume", "disk", "--format", "json");
-    expect(stderr).toContain("was written by dscheck 9.9.9, and no later bug fix in dscheck affects the saved states; the search continues");
+    expect(stderr).toContain("was written by dscheck 9.9.9, and dscheck found no later bug fix that affects it; the search continues");
     expect(JSON.parse(stdout).states).toEqual(recorded(PRESENT, "holds").states);
     expect(filesIn("disk")).toEqual(before);
   });
@@ -192,7 +192,7 @@ describe("what is left behind", () => {
   });
 });
 
-describe.each(["1ed564e", ...inFullForm(["dd74878"]), "fbedefea"])("a report of a packaged spec of %s", (release) => {
+describe.each(["1ed564e", ...inFullForm(["dd74878"]), "fbedefea", "c6424319"])("a report of a packaged spec of %s", (release) => {
   test.each(IS_FULL ? readdirSync(join(HERE, release, "packaged")) : ["raft.json"])("%s is replayed by its steps", (name) => {
     const file = join(HERE, release, "packaged", name);
     const { code, stdout, stderr } = dscheck(["replay", file, "--format", "json"], ROOT);
@@ -226,13 +226,13 @@ test.each(["1ed564e", ...inFullForm(["dd74878"])])("an unfinished check of dsche
   // A fast machine comes to the end within the two seconds of this check.
   expect([0, 1]).toContain(code);
   expect(stderr).toMatch(
-    /^dscheck: votes\.ts elections=3 restarts=2: the search starts over, because its checkpoint \([\d,]+ states?\) was written by dscheck 0\.[123]\.0, and may be affected by later corrections to: .*; the checkpoint remains in cache.*, so that dscheck 0\.[123]\.0 can still resume it\n$/,
+    /^dscheck: votes\.ts elections=3 restarts=2: the search starts over, because its checkpoint \([\d,]+ states?\) was written by dscheck 0\.[1-4]\.0, and may be affected by later corrections to: .*; the checkpoint remains in cache.*, so that dscheck 0\.[1-4]\.0 can still resume it\n$/,
   );
   expect(filesIn("cache/checkpoints")).toMatchObject(before);
 });
 
-test("an unfinished check of dscheck ci continues the search of fbedefea", () => {
-  open("fbedefea", "cache");
+test.each(["fbedefea", "c6424319"])("an unfinished check of dscheck ci continues the search of %s", (release) => {
+  open(release, "cache");
   const before = filesIn("cache/checkpoints");
   const manifest = Object.keys(before).find((file) => file.endsWith("checkpoint.json"))!;
   const { stdout, stderr } = run("ci", "--cache", "cache", "--config", "unfinished.config.ts", "--format", "json");

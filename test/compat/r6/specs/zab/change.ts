@@ -1,0 +1,103 @@
+/** Zab: a variant's `change`, which says how a system differs from the packaged Zab. See docs/ZAB.md. */
+import type { Model, PerNode } from "dscheck";
+import { Record, type RecordOf } from "immutable";
+import type { Variation } from "../zab.ts";
+import type { DeclaredEnsemble } from "./ensemble.ts";
+import type { Rules } from "./protocol.ts";
+import { type Message, type Node, Server, type ServerFields, type Zxid } from "./server.ts";
+
+export type NoFields = { readonly [Name in never]: never };
+
+/** A server with the extra fields `F`. */
+export type ServerWith<F extends object> = RecordOf<ServerFields & F>;
+
+/** The rules of protocol.ts, for servers with the extra fields `F`. */
+export interface RulesWith<F extends object> extends Omit<Rules, "promised" | "committedFor" | "restarted"> {
+  readonly promised: (me: ServerWith<F>, epoch: number) => ServerWith<F>;
+  readonly committedFor: (me: ServerWith<F>, acked: Zxid) => Zxid;
+  readonly restarted: (me: ServerWith<F>) => ServerWith<F>;
+}
+
+/** The variables and functions from which a variant builds its own actions and properties. */
+export interface EnsembleWith<F extends object>
+  extends Pick<DeclaredEnsemble, "nodes" | "net" | "leave" | "resign"> {
+  readonly server: PerNode<Node, ServerWith<F>>;
+  readonly rules: RulesWith<F>;
+}
+
+export interface Change<F extends object = NoFields> {
+  /** Extra server fields, with their initial values. */
+  readonly fields?: F;
+  /** The extra fields that survive a restart. The others get their initial values again. */
+  readonly persistent?: readonly (keyof NoInfer<F> & string)[];
+  /** Returns the rules to replace, given the unchanged rules. */
+  readonly rules?: (rules: RulesWith<NoInfer<F>>) => Partial<RulesWith<NoInfer<F>>>;
+  /** Updates a server that has handled a message. It is not called if the server left, resigned or found an error. */
+  readonly afterMessage?: (
+    me: ServerWith<NoInfer<F>>,
+    before: ServerWith<NoInfer<F>>,
+    message: Message,
+  ) => ServerWith<NoInfer<F>>;
+  /** Declares the variant's own variables, actions and properties. */
+  readonly declare?: (m: Model, zab: EnsembleWith<NoInfer<F>>) => void;
+}
+
+const KEYS = ["fields", "persistent", "rules", "afterMessage", "declare"];
+
+/** Validates a change, and returns it in the form that zab.ts takes. `name` is the variant's name. */
+export function variationOf(name: string, change: Change): Variation {
+  const { fields = {}, persistent = [], afterMessage, declare } = change;
+  expectKnown(`${name}: \`change\` has the key`, Object.keys(change), KEYS);
+  expectKnown(`${name} has the persistent field`, persistent, Object.keys(fields));
+  const taken = Object.keys(fields).find((field) => Server().has(field));
+  if (taken !== undefined)
+    throw new Error(`${name} adds the field ${taken}, which every server already has; rename it`);
+  const Extended = Record({ ...Server().toObject(), ...fields }, "Server");
+  return {
+    initial: Extended(),
+    rules: (rules) => changedRules(name, change, rules),
+    ...(afterMessage && { afterMessage }),
+    ...(declare && { declare }),
+  };
+}
+
+function changedRules(name: string, change: Change, rules: Rules): Partial<Rules> {
+  const persistent: readonly string[] = change.persistent ?? [];
+  const lost = Object.fromEntries(
+    Object.entries(change.fields ?? {}).filter(([field]) => !persistent.includes(field)),
+  );
+  const restarted: Rules["restarted"] = (me) => rules.restarted(me).merge(lost);
+  if (change.rules === undefined) return { restarted };
+  const replaced = typeof change.rules === "function" ? change.rules({ ...rules, restarted }) : null;
+  if (typeof replaced !== "object" || replaced === null)
+    throw new Error(
+      `${name}: \`rules\` must be a function that returns an object, as in rules: () => ({ commitsAll: false })`,
+    );
+  expectKnown(`${name} replaces the rule`, Object.keys(replaced), Object.keys(rules));
+  checkRuleValues(name, replaced, rules);
+  return { restarted, ...replaced };
+}
+
+/** Refuses values that the protocol would misread. For example, it would take a function for `true`. */
+function checkRuleValues(name: string, replaced: Partial<Rules>, rules: Rules): void {
+  for (const [rule, given] of Object.entries(replaced)) {
+    const wanted = typeof Reflect.get(rules, rule);
+    if (typeof given !== wanted)
+      throw new Error(
+        `${name}: the rule ${rule} must have the type ${wanted}, got ${typeof given}; see zab/protocol.ts`,
+      );
+  }
+  expectKnown(`${name} sets equalEpoch to`, [replaced.equalEpoch ?? []].flat(), [
+    "strict",
+    "uncounted",
+    "counted",
+  ]);
+  expectKnown(`${name} lists the write`, replaced.writes?.flat() ?? [], ["history", "epoch", "answer"]);
+}
+
+/** Throws if a name in `given` is not in `known`. A misspelt name would leave Zab unchanged, and the check would pass. */
+export function expectKnown(start: string, given: readonly string[], known: readonly string[]): void {
+  const unknown = given.find((one) => !known.includes(one));
+  if (unknown !== undefined)
+    throw new Error(`${start} ${unknown}, which is unknown; use one of: ${known.join(", ")}`);
+}

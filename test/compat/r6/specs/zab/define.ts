@@ -1,0 +1,57 @@
+/** Builds the spec of a variant of Zab: zab.ts with other rules, and with more fields, actions and properties. */
+import { defineSpec, flag, type Model, type ParameterValues } from "dscheck";
+import {
+  checkOwnParameters,
+  type Dependent,
+  hidingOwn,
+  type NoParameters,
+  type Parameters,
+  partFor,
+  withDefaults,
+} from "../variant/parameters.ts";
+import { ASSUMPTIONS, declareZab, PARAMETERS, type Values } from "../zab.ts";
+import { type Change, expectKnown, type NoFields, variationOf } from "./change.ts";
+
+export type { Change, EnsembleWith, RulesWith, ServerWith } from "./change.ts";
+
+export interface Variant<F extends object = NoFields, P extends Parameters = NoParameters> {
+  readonly name: string;
+  readonly summary?: string;
+  readonly source?: string;
+  /** Default values for the parameters of zab.ts. The command line overrides them. */
+  readonly defaults?: Partial<Values>;
+  /** The variant's own parameters. To read them, write `change` as a function of the parameter values. */
+  readonly parameters?: P;
+  /** A trace prefix. The search begins in the state that the prefix reaches; see `m.startAfter`. */
+  readonly startAfter?: readonly string[];
+  /** Describes how the system differs from Zab. The parameter `changed=false` switches it off. */
+  readonly change?: Dependent<Values & ParameterValues<P>, Change<F>>;
+}
+
+const KEYS = ["name", "summary", "source", "defaults", "parameters", "startAfter", "change"];
+
+/** Returns the spec of a Zab variant; see docs/ZAB.md. `F` is the type of the extra fields, and `P` of the parameters. */
+export function defineZab<F extends object = NoFields, P extends Parameters = NoParameters>(
+  variant: Variant<F, P>,
+) {
+  const { defaults = {}, parameters: own = {}, startAfter, change, ...about } = variant;
+  expectKnown(`${about.name} has the key`, Object.keys(about), KEYS);
+  checkOwnParameters(about.name, own, PARAMETERS, [change]);
+  const parameters = { ...withDefaults(about.name, PARAMETERS, defaults, "zab.ts"), ...own };
+  const shared = { ...about, assumptions: ASSUMPTIONS };
+  const model = (m: Model, p: Values, applied: Change | null = null): void => {
+    declareZab(m, hidingOwn(p, own), applied && variationOf(about.name, applied));
+    if (startAfter !== undefined) m.startAfter(startAfter);
+  };
+  if (change === undefined) return defineSpec({ ...shared, parameters, model });
+  // The protocol only passes the extra fields and the own parameters through, so their types can be erased.
+  const erased = change as unknown as Dependent<Values, Change>;
+  return defineSpec({
+    ...shared,
+    parameters: {
+      ...parameters,
+      changed: flag({ default: true, meaning: "true checks the modified Zab; false checks standard Zab" }),
+    },
+    model: (m, p) => model(m, p, p.changed ? partFor<Values, Change>(erased, p) : null),
+  });
+}

@@ -1,0 +1,129 @@
+/**
+ * Zab: the reductions, which omit or merge steps to save states, and why they hide no violation.
+ *
+ * GROUNDS lists the rules and properties that each argument depends on. A reduction is off if one of its rules differs
+ * from the paper, as with a seeded bug, or if the spec does not declare one of its properties. Every run checks these
+ * properties, even if the user selects others (m.restsOn), because injected faults may violate them too.
+ *
+ * `--set unreduced=NAME` runs the model without the named reduction, and `unreduced=all` without any. The manifest has
+ * such a run for each value, with the same verdict.
+ *
+ * specs/classic/zab-protocol.ts has none of these reductions. It also lacks the compact leader state of server.ts:
+ * - one acknowledged position per follower, instead of a set of servers per transaction;
+ * - one set of servers for the quorum of the current phase, instead of a set per phase;
+ * - only the highest epoch and the most recent history that followers reported, instead of all their replies.
+ *
+ * forgetting     A server that stops leading clears its data about followers, which nothing reads again. The model also
+ *                omits the restart of a looking server that has no state to lose. Only `unreduced=all` and variants
+ *                keep that step.
+ * joining        A looking server becomes a follower and connects to its leader in one step. Between two separate steps
+ *                the server could do only two things: wait, or give up on that leader and look again.
+ * payload        A transaction is represented by its zxid. Two leaders of one epoch could propose different
+ *                transactions with the same zxid. The argument therefore depends on one leader per epoch, and on the
+ *                rules for epochs that ensure it.
+ * notifications  Applies to `election: "fast"`. Only the latest notification from one server to another is in flight,
+ *                as in the send queue of ZooKeeper's QuorumCnxManager. Even that one is dropped if the receiver can
+ *                never learn anything from it. A server that has found a leader replies to a vote in the step in which
+ *                the vote is sent. A later reply would be the same, unless the server has started to look again. In
+ *                that case it notifies all servers anyway.
+ */
+import type { Model } from "dscheck";
+import { isBetter, type Notification, type Voter } from "./fast-election.ts";
+import { equalEpochOf, type Rules } from "./protocol.ts";
+import { looking, type ServerRecord } from "./server.ts";
+
+export const REDUCTIONS = ["forgetting", "joining", "payload", "notifications"] as const;
+export type Reduction = (typeof REDUCTIONS)[number];
+
+interface Ground {
+  /** The rules that must be the paper's for the argument to hold. */
+  readonly rules: readonly (keyof Rules)[];
+  /** The properties that the argument depends on. */
+  readonly properties: readonly string[];
+  /** Whether those properties exist only with history variables (`ghosts`). */
+  readonly needsHistories?: boolean;
+}
+
+const GROUNDS = {
+  forgetting: { rules: ["restarted"], properties: ["FieldsOfRole"] },
+  joining: { rules: [], properties: [] },
+  payload: {
+    rules: ["isQuorum", "newEpoch", "promised", "countsEqualEpoch", "restarted"],
+    properties: ["LeadershipEver"],
+    needsHistories: true,
+  },
+  notifications: { rules: [], properties: [] },
+} as const satisfies { readonly [Name in Reduction]: Ground };
+
+/** The reduction that the user has switched off. */
+export type Unreduced = "nothing" | Reduction | "all";
+/** The reductions that are on. */
+export type Reductions = ReadonlySet<Reduction>;
+
+/** Returns all reductions except `unreduced` and those whose argument does not hold with these rules and options. */
+export function reductionsFor(
+  rules: Rules,
+  paper: Rules,
+  { unreduced, ghosts }: { readonly unreduced: Unreduced; readonly ghosts: boolean },
+): Reductions {
+  const ruleOf = (all: Rules, name: keyof Rules): unknown =>
+    name === "countsEqualEpoch" ? equalEpochOf(all) === "counted" : all[name];
+  const isGrounded = ({ rules: needed, needsHistories = false }: Ground): boolean =>
+    (ghosts || !needsHistories) && needed.every((name) => ruleOf(rules, name) === ruleOf(paper, name));
+  return new Set(REDUCTIONS.filter((name) => isOn(unreduced, name) && isGrounded(GROUNDS[name])));
+}
+
+/**
+ * Returns the reductions for a variant, whose own actions the arguments above do not cover. `payload` is off.
+ * `forgetting` only clears fields, which belongs to the server that the variant extends. The others become assumptions.
+ */
+export function reductionsOfVariant(
+  m: Model,
+  { unreduced, election }: { readonly unreduced: Unreduced; readonly election: string },
+): Reductions {
+  const reductions = new Set(REDUCTIONS.filter((name) => name !== "payload" && isOn(unreduced, name)));
+  if (reductions.has("joining")) m.assume("the change keeps the reduction joining sound");
+  if (reductions.has("notifications") && election === "fast")
+    m.assume("the change keeps the reduction notifications sound");
+  return reductions;
+}
+
+/** Returns whether a reduction is on. If `reductions` is a name, it says which reductions are off. */
+export function isOn(reductions: Reductions | Unreduced, name: Reduction): boolean {
+  return typeof reductions === "string" ? reductions !== name && reductions !== "all" : reductions.has(name);
+}
+
+/** Filters `reductions`: keeps a reduction only if the spec declares all the properties that it depends on. */
+export function supportedIn(m: Model, reductions: Reductions): Reductions {
+  const isSupported = (name: Reduction): boolean =>
+    GROUNDS[name].properties.every((one) => m.hasProperty(one));
+  return new Set([...reductions].filter(isSupported));
+}
+
+/** Makes every run check the properties that the active reductions depend on. */
+export function declareGrounds(m: Model, reductions: Reductions): void {
+  for (const name of supportedIn(m, reductions)) {
+    const { properties } = GROUNDS[name];
+    if (properties.length > 0) m.restsOn(name, properties);
+  }
+}
+
+/** Returns the state of a server that starts to look for a leader again. */
+export function lookingAgain(me: ServerRecord, reductions: Reductions | Unreduced): ServerRecord {
+  return isOn(reductions, "forgetting")
+    ? looking(me)
+    : me.merge({ role: "looking", phase: "election", leader: null, written: 0 });
+}
+
+/**
+ * Returns whether a notification tells a looking server anything new. A second vote for the same leader in one round
+ * can be new: if its sender restarted in round 1, the vote may carry a different last zxid.
+ */
+export function isNews({ round, vote, agreeing, found }: Voter, message: Notification): boolean {
+  const known = found.get(message.from);
+  if (message.type === "FOUND") return known?.leader !== message.leader || known.round !== message.round;
+  if (known !== undefined || message.round > round) return true;
+  if (message.round < round) return false;
+  const isSame = message.vote.leader === vote?.leader;
+  return isSame !== agreeing.has(message.from) || isBetter(message.vote, vote!);
+}

@@ -1,0 +1,479 @@
+/**
+ * ZooKeeper's implementation of Zab (zab.ts): a new leader sends its followers the transactions that they lack, and
+ * separate threads write and apply those transactions. For the protocol itself, read plain/zab.ts first.
+ *
+ * Source: org.apache.zookeeper.server.quorum in apache/zookeeper (Learner, LearnerHandler, Leader). The bugs are those
+ * found by Ouyang et al., "Multi-grained specifications for distributed system model checking and verification",
+ * EuroSys 2025.
+ *
+ * In one step a server handles one message, or a thread handles one transaction. Election and discovery are a single
+ * step: two looking servers elect the one with the more recent log, and others may join at any time. Server ids break
+ * no ties, so any server with the most recent log may win. zookeeper-election.ts models the election by votes.
+ * Observers are left out.
+ *
+ * Abstractions that omit behaviours:
+ * - Both ends of a connection notice its loss at once.
+ * - A crashed server is modelled as a server that has restarted and takes no step.
+ * - A quorum has two servers, so there are exactly three.
+ */
+import { choice, defineSpec, faultBudget, flag, type IdSet, integer, type State, value } from "dscheck";
+import { List, Map, Set } from "immutable";
+import type { Commit } from "./zab/ensemble.ts";
+import {
+  counterOf,
+  epochOf,
+  firstZxid,
+  isPrefix,
+  lastZxid,
+  type Node,
+  positionOf,
+  type Zxid,
+} from "./zab/server.ts";
+import {
+  accepted,
+  type Message,
+  type MessageOf,
+  restarted,
+  Server,
+  type ServerRecord,
+  withWritten,
+} from "./zookeeper/server.ts";
+import { type Deed, VERSION_NAMES, VERSIONS, type Version, type VersionName } from "./zookeeper/versions.ts";
+
+const needsSnapshots = (name: VersionName): boolean | undefined => {
+  const version: Version = VERSIONS[name];
+  return version.needsSnapshots;
+};
+
+type Surprise = "acknowledgement" | "commit";
+
+export default defineSpec({
+  name: "zookeeper",
+  summary: "ZooKeeper: how followers catch up with a new leader, in versions with published bugs",
+  source:
+    "apache/zookeeper, org.apache.zookeeper.server.quorum; Ouyang et al.: Multi-grained specifications for distributed system model checking and verification, EuroSys 2025",
+  parameters: {
+    requests: integer({ default: 1, max: 9, meaning: "client requests, one transaction each" }),
+    disconnect: faultBudget({ default: 1, meaning: "lost connections between a leader and a follower" }),
+    restart: faultBudget({ default: 1, meaning: "crashes, each followed by a restart from disk" }),
+    snapshots: flag({
+      default: false,
+      meaning: "the leader sends a snapshot (SNAP) to a follower that lacks committed transactions",
+    }),
+    version: choice(VERSION_NAMES, {
+      default: "repaired",
+      meaning: "the ZooKeeper version or proposed fix to model; see zookeeper/versions.ts",
+    }),
+  },
+  assumptions: [
+    {
+      holds: ({ version, snapshots }) => needsSnapshots(version) !== true || snapshots,
+      meaning:
+        "the selected ZooKeeper version shows its bug only with snapshots; set snapshots=true, or choose another version",
+    },
+    {
+      holds: ({ version, snapshots }) => needsSnapshots(version) !== false || !snapshots,
+      meaning:
+        "the selected ZooKeeper version does not show its bug with snapshots, because a leader then never sends a committed transaction as a proposal; set snapshots=false, or choose another version",
+    },
+  ],
+  model(m, p) {
+    const nodes: IdSet<Node> = m.scalarset("node", 3);
+    const version: Version = VERSIONS[p.version];
+    const server = m.perNode("server", nodes, Server());
+    const net = m.network<Message>("network", nodes, { kind: "fifo" });
+    const requests = m.budget("requests", p.requests);
+    const disconnects = m.faultBudget("disconnect", p.disconnect);
+    const restarts = m.faultBudget("restart", p.restart);
+    const environment = m.faults(nodes);
+    const committed = m.history("committed", Map<number, Commit>(), (all, commit: Commit) =>
+      all.has(commit.position) ? all : all.set(commit.position, commit),
+    );
+    /** Epoch -> the number of its leaders. */
+    const leaders = m.history("leaders", Map<number, number>(), (all, epoch: number) =>
+      all.update(epoch, 0, (count) => count + 1),
+    );
+    /** Epoch -> the number of transactions in its initial history. */
+    const established = m.history(
+      "established",
+      Map<number, number>(),
+      (all, { epoch, size }: { readonly epoch: number; readonly size: number }) =>
+        all.has(epoch) ? all : all.set(epoch, size),
+    );
+    /** Unexpected messages, which ZooKeeper treats as an error or crashes on. */
+    const surprises = m.history("surprises", Set<Surprise>(), (all, what: Surprise) => all.add(what));
+    const isQuorum = (count: number): boolean => count >= nodes.majority;
+
+    // --- election, discovery and the leader's side of synchronization ("LearnerHandler.syncFollower") -----------
+
+    /** Makes server j promise leader i's epoch and follow it, and sends j the transactions that it lacks. */
+    const sync = (s: State, i: Node, j: Node): State => {
+      const leader = s.get(server, i);
+      const { log, phase, acceptedEpoch: epoch } = leader;
+      const { claimed } = s.get(server, j);
+      // Until it has a quorum, a leader treats its whole log as committed.
+      const committedCount = phase === "broadcast" ? leader.applied : log.size;
+      const position = positionOf(log, claimed);
+      const isDiff = position >= 0 && position <= committedCount;
+      const before = position < 0 ? log.findLastIndex((zxid) => zxid < claimed) + 1 : position;
+      const common = Math.min(before, committedCount);
+      // The leader does not send an `untold` transaction, unless it precedes `first`, the start of the in-memory log.
+      const first = log.find((zxid) => !leader.untold.includes(zxid)) ?? Number.POSITIVE_INFINITY;
+      const missing = log.skip(common).filter((zxid) => zxid < first || !leader.untold.includes(zxid));
+      const isSnapshot = p.snapshots && common < committedCount;
+      const txns = isSnapshot ? log.skip(committedCount) : missing;
+      const started = isSnapshot
+        ? s.send(net, { type: "SNAP", from: i, to: j, txns: log.take(committedCount) })
+        : s;
+      return started
+        .update(server, i, (me) =>
+          me.merge({
+            followers: me.followers.set(j, false),
+            acked: me.acked.set(j, committedCount),
+          }),
+        )
+        .update(server, j, (me) =>
+          me.merge({ role: "following", phase: "synchronization", leader: i, acceptedEpoch: epoch }),
+        )
+        .send(net, {
+          type: "NEWLEADER",
+          from: i,
+          to: j,
+          epoch,
+          cutAfter: isDiff || isSnapshot ? null : lastZxid(log.take(common)),
+          txns,
+          isSnapshot,
+          committed: txns.count((zxid) => positionOf(log, zxid) <= committedCount),
+        });
+    };
+
+    // Servers i and j elect i, whose log is at least as recent, and both promise a new epoch.
+    m.action(
+      "Elect",
+      { i: nodes, j: nodes },
+      (s, { i, j }) => {
+        const [one, other] = [s.get(server, i), s.get(server, j)];
+        if (i === j || one.role !== "looking" || other.role !== "looking") return;
+        const isMoreRecent =
+          one.currentEpoch > other.currentEpoch ||
+          (one.currentEpoch === other.currentEpoch && one.claimed >= other.claimed);
+        if (!isMoreRecent) return;
+        const epoch = Math.max(one.acceptedEpoch, other.acceptedEpoch) + 1;
+        const leader = one.merge({
+          role: "leading",
+          phase: "synchronization",
+          acceptedEpoch: epoch,
+          currentEpoch: epoch,
+        });
+        return sync(s.set(server, i, leader).record(leaders, epoch), i, j);
+      },
+      { by: ["i", "j"] },
+    );
+
+    m.action(
+      "Join",
+      { i: nodes, j: nodes },
+      (s, { i, j }) => {
+        const [leader, me] = [s.get(server, i), s.get(server, j)];
+        if (leader.role !== "leading" || me.role !== "looking") return;
+        return me.acceptedEpoch <= leader.acceptedEpoch && sync(s, i, j);
+      },
+      { by: ["i", "j"] },
+    );
+
+    // --- a follower catches up ("Learner.syncWithLeader") --------------------------------------------------------
+
+    const deeds: { readonly [name in Deed]: (me: ServerRecord, epoch: number) => ServerRecord } = {
+      epoch: (me, epoch) => me.set("currentEpoch", epoch),
+      log: (me) => withWritten(me, me.unlogged).merge({ unlogged: me.unlogged.clear() }),
+      "log-committed": (me) => {
+        const count = me.commits.size;
+        return withWritten(me, me.unlogged.take(count)).merge({ unlogged: me.unlogged.skip(count) });
+      },
+      queue: (me) => me.merge({ queue: me.queue.concat(me.unlogged), unlogged: me.unlogged.clear() }),
+      apply: (me) => me.merge({ applied: me.applied + me.commits.size, commits: me.commits.clear() }),
+      "apply-untold": (me) => deeds.apply(me, 0).update("untold", (untold) => untold.concat(me.commits)),
+      answer: (me) => me,
+    };
+
+    /** Returns the follower after it has begun to handle NEWLEADER, by truncating its log or writing the snapshot. */
+    const begun = (before: ServerRecord, message: MessageOf<"NEWLEADER">): ServerRecord => {
+      const { cutAfter, txns, committed: count, isSnapshot } = message;
+      const me =
+        cutAfter === null
+          ? before
+          : before.merge({
+              log: before.log.take(positionOf(before.log, cutAfter)),
+              disk: before.disk?.filter((zxid) => zxid <= cutAfter) ?? null,
+            });
+      const known = positionOf(me.log, me.claimed);
+      return me.merge({
+        // The follower has loaded its log into memory, up to the zxid that it reported to the leader.
+        applied: cutAfter === null && known >= 0 ? known : me.log.size,
+        unlogged: txns,
+        commits: txns.take(count),
+        ...(isSnapshot ? { disk: null, passedOver: version.marksAhead === true ? txns : txns.clear() } : {}),
+      });
+    };
+
+    if (p.snapshots)
+      m.receive("SNAP", net, "SNAP", (s, { to: j, txns }) =>
+        s.update(server, j, (me) =>
+          me.merge({ disk: me.disk ?? me.log, log: txns, claimed: lastZxid(txns) }),
+        ),
+      );
+
+    m.receive(
+      "NEWLEADER",
+      net,
+      "NEWLEADER",
+      (s, message) => {
+        const { from: i, to: j, epoch, txns, committed: count } = message;
+        const before = s.get(server, j);
+        const current = before.done > 0 ? before : begun(before, message);
+        const deed = version.deeds[current.done]!;
+        const me = deeds[deed](current, epoch).set("done", current.done + 1);
+        if (deed !== "answer") return s.set(server, j, me);
+        // If this handler wrote the uncommitted transactions itself, it also acknowledges them. Otherwise the log
+        // thread acknowledges each one when it writes it.
+        const own = version.deeds.includes("log") ? txns.skip(count) : txns.clear();
+        return s
+          .discard(net, message)
+          .set(server, j, me.set("done", 0))
+          .send(net, { type: "ACK", from: j, to: i, zxid: firstZxid(epoch) - 1 })
+          .send(net, ...own.map((zxid) => ({ type: "ACK", from: j, to: i, zxid }) as const));
+      },
+      { keep: true },
+    );
+
+    m.receive("UPTODATE", net, "UPTODATE", (s, { to: j }) =>
+      s.update(server, j, (me) => deeds.queue(me, 0).set("phase", "broadcast")),
+    );
+
+    m.receive("PROPOSAL", net, "PROPOSAL", (s, { to: j, zxid }) =>
+      s.update(server, j, (me) =>
+        me.update(me.phase === "broadcast" ? "queue" : "unlogged", (txns) => txns.push(zxid)),
+      ),
+    );
+
+    m.receive("COMMIT", net, "COMMIT", (s, { to: j, zxid }) => {
+      const me = s.get(server, j);
+      // ZOOKEEPER-4394: no proposal is waiting, so "packetsNotLogged.peekFirst()" returns null.
+      if (me.phase === "synchronization" && me.unlogged.isEmpty()) return s.record(surprises, "commit");
+      return s.set(
+        server,
+        j,
+        me.update("commits", (commits) => commits.push(zxid)),
+      );
+    });
+
+    // The log thread ("SyncRequestProcessor") writes the next transaction, and acknowledges it to the leader.
+    m.action("Log", { j: nodes }, (s, { j }) => {
+      const me = s.get(server, j);
+      const zxid = me.queue.first();
+      if (zxid === undefined) return;
+      const next = s.set(server, j, withWritten(me, List([zxid])).merge({ queue: me.queue.shift() }));
+      return me.leader === null ? next : next.send(net, { type: "ACK", from: j, to: me.leader, zxid });
+    });
+
+    // The commit thread ("CommitProcessor") applies the next transaction, which makes it visible to clients.
+    m.action("Apply", { j: nodes }, (s, { j }) => {
+      const me = s.get(server, j);
+      const zxid = me.commits.first();
+      if (zxid === undefined || me.phase !== "broadcast") return;
+      if (accepted(me).get(me.applied) !== zxid) return s.record(surprises, "commit");
+      return s.set(server, j, me.merge({ applied: me.applied + 1, commits: me.commits.shift() }));
+    });
+
+    // --- the leader ("Leader", "LearnerHandler.run") ---------------------------------------------------------------
+
+    const commit = (s: State, i: Node): State => {
+      const { log, acked, applied: before, followers, currentEpoch } = s.get(server, i);
+      let next = s;
+      let applied = before;
+      while (applied < log.size && isQuorum(acked.count((count) => count > applied) + 1)) {
+        const zxid = log.get(applied)!;
+        applied++;
+        next = next
+          .record(committed, value({ position: applied, txn: zxid, by: currentEpoch }))
+          .send(net, ...[...followers.keys()].map((to) => ({ type: "COMMIT", from: i, to, zxid }) as const));
+      }
+      return applied === before ? next : next.update(server, i, (me) => me.set("applied", applied));
+    };
+
+    /** Starts the broadcast phase of leader i, once a quorum has adopted its log. */
+    const lead = (s: State, i: Node): State => {
+      const { log, currentEpoch, followers } = s.get(server, i);
+      const all = log.reduce(
+        (next, txn, at) => next.record(committed, value({ position: at + 1, txn, by: currentEpoch })),
+        s.record(established, { epoch: currentEpoch, size: log.size }),
+      );
+      const synced = followers.filter((hasAnswered) => hasAnswered).keys();
+      return all
+        .update(server, i, (me) => me.merge({ phase: "broadcast", applied: log.size, counted: Set<Node>() }))
+        .send(net, ...[...synced].map((to) => ({ type: "UPTODATE", from: i, to }) as const));
+    };
+
+    m.receive("ACK", net, "ACK", (s, { from: j, to: i, zxid }) => {
+      const me = s.get(server, i);
+      if (counterOf(zxid) === 0) {
+        const synced = me.update("followers", (followers) => followers.set(j, true));
+        const next = s.set(server, i, synced);
+        if (me.phase === "broadcast") return next.send(net, { type: "UPTODATE", from: i, to: j });
+        const counted = me.counted.add(j);
+        return isQuorum(counted.size + 1)
+          ? lead(next, i)
+          : next.set(server, i, synced.set("counted", counted));
+      }
+      // The leader expects the ACK of NEWLEADER first, and gives up on any other ACK: ZOOKEEPER-4685.
+      if (me.followers.get(j) !== true) return s.record(surprises, "acknowledgement");
+      const position = positionOf(me.log, zxid);
+      const acked = me.update("acked", (all) => all.update(j, 0, (count) => Math.max(count, position)));
+      return commit(s.set(server, i, acked), i);
+    });
+
+    m.action("Request", { i: nodes }, (s, { i }) => {
+      const me = s.get(server, i);
+      if (me.role !== "leading" || me.phase !== "broadcast") return;
+      const last = lastZxid(me.log);
+      const zxid: Zxid = epochOf(last) === me.currentEpoch ? last + 1 : firstZxid(me.currentEpoch);
+      return s
+        .spend(requests)
+        .set(
+          server,
+          i,
+          me.update("log", (log) => log.push(zxid)),
+        )
+        .send(
+          net,
+          ...[...me.followers.keys()].map((to) => ({ type: "PROPOSAL", from: i, to, zxid }) as const),
+        );
+    });
+
+    // --- faults ------------------------------------------------------------------------------------------------------
+
+    /** Disconnects follower j from its leader. The leader resigns if it has no quorum left. */
+    const leave = (s: State, j: Node): State => {
+      const { leader: i } = s.get(server, j);
+      if (i === null) return s;
+      const me = s.get(server, i);
+      const followers = me.followers.delete(j);
+      if (!isQuorum(followers.size + 1)) return resign(s, i);
+      const left = s.set(server, i, me.merge({ followers, acked: me.acked.delete(j) }));
+      return left.update(server, j, version.lookingAgain).disconnect(net, i, j);
+    };
+    const resign = (s: State, i: Node): State => {
+      const { followers } = s.get(server, i);
+      return nodes
+        .filter((j) => followers.has(j))
+        .reduce(
+          (next, j) => next.update(server, j, version.lookingAgain).disconnect(net, i, j),
+          s.update(server, i, version.lookingAgain),
+        );
+    };
+
+    if (p.disconnect > 0)
+      m.action(
+        "Disconnect",
+        { j: nodes },
+        (s, { j }) => s.get(server, j).leader !== null && leave(s.spend(disconnects), j),
+        { fault: "disconnect" },
+      );
+
+    if (p.restart > 0)
+      m.action(
+        "Restart",
+        { j: nodes },
+        (s, { j }) => {
+          const me = s.get(server, j);
+          const next = restarted(me);
+          const isStopped = environment.isDown(s, j) || environment.isPaused(s, j);
+          if (next.equals(me) && !isStopped) return;
+          const alone = me.role === "leading" ? resign(s, j) : leave(s, j);
+          return alone.spend(restarts).set(server, j, next);
+        },
+        { fault: "restart" },
+      );
+
+    m.final("Settled", (s) =>
+      nodes.some((i) => {
+        const { role, phase, log, applied } = s.get(server, i);
+        if (role !== "leading" || phase !== "broadcast" || applied !== log.size) return false;
+        return nodes.others(i).every((j) => {
+          const me = s.get(server, j);
+          return me.leader === i && me.phase === "broadcast" && me.applied === applied;
+        });
+      }),
+    );
+
+    // --- properties --------------------------------------------------------------------------------------------------
+
+    const one = { i: nodes };
+
+    m.invariant("LeadershipEver", (s) => s.get(leaders).every((count) => count === 1), {
+      meaning: "no epoch ever has two leaders",
+    });
+    // A transaction is represented by its zxid. That is sound only if no epoch has two leaders.
+    m.restsOn("payload", ["LeadershipEver"]);
+
+    m.invariant("ExpectedAcks", (s) => !s.get(surprises).has("acknowledgement"), {
+      meaning: "a follower acknowledges its leader's NEWLEADER message before it acknowledges any proposal",
+    });
+
+    m.invariant("ExpectedCommits", (s) => !s.get(surprises).has("commit"), {
+      meaning: "a follower that receives a COMMIT has the matching proposal",
+    });
+
+    m.invariant(
+      "LeaderCompleteness",
+      one,
+      (s, { i }) => {
+        const { role, log, currentEpoch } = s.get(server, i);
+        if (role !== "leading") return true;
+        return s
+          .get(committed)
+          .every(({ position, txn, by }) => by > currentEpoch || log.get(position - 1) === txn);
+      },
+      { meaning: "a leader has every transaction that was committed in its epoch or earlier" },
+    );
+
+    m.invariant(
+      "CommittedStable",
+      one,
+      (s, { i }) => {
+        const commits = s.get(committed);
+        const { phase, applied } = s.get(server, i);
+        // Clients cannot see the transactions that a follower applies before it is up to date.
+        if (phase !== "broadcast") return true;
+        return accepted(s.get(server, i))
+          .take(applied)
+          .every((zxid, at) => commits.get(at + 1)?.txn === zxid);
+      },
+      { meaning: "clients see only committed transactions, in commit order" },
+    );
+
+    m.invariant(
+      "HistoryConsistency",
+      { i: nodes, j: nodes },
+      (s, { i, j }) => {
+        const me = s.get(server, j);
+        return me.leader !== i || me.phase !== "broadcast" || isPrefix(accepted(me), s.get(server, i).log);
+      },
+      { meaning: "an up-to-date follower's log is a prefix of its leader's log" },
+    );
+
+    m.invariant(
+      "ServesInitialHistory",
+      one,
+      (s, { i }) => {
+        const { phase, applied, currentEpoch } = s.get(server, i);
+        return phase !== "broadcast" || applied >= (s.get(established).get(currentEpoch) ?? 0);
+      },
+      { meaning: "a server that serves clients has applied every transaction committed in earlier epochs" },
+    );
+
+    m.reachable("Committed", (s) => nodes.every((i) => s.get(server, i).applied > 0), {
+      expected: p.requests >= 1,
+    });
+  },
+});
