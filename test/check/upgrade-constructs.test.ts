@@ -107,6 +107,10 @@ describe("sets of ids", () => {
     "const rules = { equal: (a) => is(a, other) }; rules[name](nodes)",
     "const cluster = { all: quorums }; function test({ all }) { return all.has(votes); }",
     'm.invariant("Meet", { a: quorums }, (s, { a }) => a !== other)',
+    "const table = { two: quorums }; table[rule].has(votes)",
+    "const table = { two: quorums }; const pick = (all) => all[rule]; pick(table).has(votes)",
+    "const table = { two: quorums }; const { [rule]: all } = table; all.has(votes)",
+    "const table = { two: quorums }; Object.values(table).some((all) => all.has(votes))",
   ])("restart a search with %s", (code) => {
     expect(subjects(START + code)).toEqual(["comparisons of sets of ids"]);
   });
@@ -119,15 +123,16 @@ describe("sets of ids", () => {
     "const count = (all) => all.size; count(nodes.filter(test))",
     'const one = { i: nodes }; m.action("Vote", one, (s, { i }) => votes.has(i))',
     'm.action("Elect", { q: quorums }, (s, { q }) => q.has(i))',
+    "const cluster = { nodes }; const limits = { low: 1 }; cluster.nodes.size > limits[name]",
   ])("let a search continue with %s", (code) => {
     expect(subjects(START + code)).toEqual([]);
   });
 });
 
 describe("revisions of packaged specs", () => {
-  test.each(REVISIONS)("$file has the listed hash", ({ file, after }) => {
+  test.each(REVISIONS)("$file has the hash that npm run revisions listed", ({ file, present }) => {
     const text = readFileSync(join(ROOT, "specs", file), "utf8").replaceAll("\r\n", "\n");
-    expect(hashOf(text).slice(0, 16)).toBe(after);
+    expect(hashOf(text).slice(0, 16)).toBe(present);
   });
 
   test("cover no other edit, and no checkpoint of the same engine", () => {
@@ -136,18 +141,55 @@ describe("revisions of packaged specs", () => {
       const { about } = withRevisions(found, { ...found.about, engine, files: [["raft.ts", hash]] });
       return new Map(about.files).get("raft.ts") === hash;
     };
-    const { after } = REVISIONS.find(({ file }) => file === "raft.ts")!;
-    expect(isAccepted(after, ENGINE)).toBe(true);
+    const { present } = REVISIONS.find(({ file }) => file === "raft.ts")!;
+    expect(isAccepted(present, ENGINE)).toBe(true);
     expect(isAccepted(hashOf("edited"), ENGINE)).toBe(false);
-    expect(isAccepted(after, 13)).toBe(false);
+    expect(isAccepted(present, 13)).toBe(false);
   });
 
   test("cover a new module only if it is unedited", () => {
     const found = checkpointIn(join(ROOT, "test/compat/stored/fbedefea/installed/raft-kept"));
-    const { file, after } = REVISIONS.find(({ before }) => before === null)!;
+    const { file, present } = REVISIONS.find(({ file }) => file === "raft/handlers.ts")!;
     const filesWith = (hash: string) =>
       withRevisions(found, { ...found.about, engine: ENGINE, files: [[file, hash]] }).about.files;
-    expect(filesWith(after)).toContainEqual([file, after]);
+    expect(filesWith(present)).toContainEqual([file, present]);
     expect(filesWith(hashOf("edited"))).toEqual(found.about.files);
+  });
+});
+
+describe("a search of engine 14", () => {
+  const RAFT_FILE = "node_modules/dscheck/specs/raft/reductions.ts";
+  const ZAB_FILE = "node_modules/dscheck/specs/zab/ensemble.ts";
+
+  /** The bundle has the packaged file `imported` with `packaged` as its code, and then the user's `code`. */
+  function subjectsOf(code: string, imported = "node_modules/dscheck/specs/zab.ts", packaged = "") {
+    const text = `\n// ${imported}\n${packaged}\n// own.ts\n${code}`;
+    const files = [imported, "own.ts"].map((name) => ({ name, path: name, isOwn: name === "own.ts" }));
+    const model = { sets: [], variables: [], actions: [], instances: 0, checks: [], limits: [], kinds: [] };
+    const evidence = { search: { model, tables: {} }, words: [], tla: null };
+    return correctionsSince(14, { ...evidence, module: new ParsedModule(text, files) });
+  }
+
+  test.each([
+    ["default values", 'm.invariant("Low", (s, limit = 1) => true);'],
+    ["default values", 'function low(s, limit = 1) {} low(s); m.invariant("Low", low);'],
+    ["default values", "const rules = { isUp(i, strict = false) {} };"],
+    ["stuttering", 'm.stepProperty("Fresh", test, { sees: ["Read"] });'],
+    ["Raft's reductions", "const isQuorum = (me) => me.awaiting.size === 0;", RAFT_FILE],
+    ["Raft's reductions", 'const isQuorum = (me) => me.get("commitSent");', RAFT_FILE],
+    ["Raft's reductions", "const rules = { appended: (log) => log };", RAFT_FILE],
+    ["Zab's transactions", "const rules = { newEpoch: (epoch) => epoch };", ZAB_FILE],
+  ])("restarts for %s: %s", (subject, code, imported = undefined) => {
+    expect(subjectsOf(code, imported)).toEqual([expect.stringContaining(subject)]);
+  });
+
+  test.each([
+    ["a default in a function that is only called", "const send = (s, copies = 1) => s; send(s);"],
+    ["a default of the first parameter", "nodes.some((i = 0) => true);"],
+    ["a field named awaiting outside Raft", "me.awaiting;"],
+    ["another rule of Raft", "const rules = { mayVoteFor: () => true };", RAFT_FILE, "me.awaiting;"],
+    ["another rule of Zab", "const rules = { commitsAll: false };", ZAB_FILE, "f((s, limit = 1) => 0);"],
+  ])("continues with %s", (_, code, imported = undefined, packaged = undefined) => {
+    expect(subjectsOf(code, imported, packaged)).toEqual([]);
   });
 });

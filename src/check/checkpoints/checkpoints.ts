@@ -32,6 +32,8 @@ export interface CheckpointAbout extends SearchedSpec {
   readonly notePolicy?: NotePolicy;
   /** The observations from which the notes follow. Checkpoints of releases before 0.5.0 have none. */
   readonly observations?: readonly Observation[];
+  /** Set in the copy of another version's checkpoint, until this version has repeated its first levels. */
+  readonly isCopy?: true;
 }
 
 /** Returns `about` for storing. The spec's path becomes relative to `directory`, so the two can be moved together. */

@@ -4,7 +4,7 @@
  * the user can give the same directory to `resume` in every version.
  */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { ENGINE, FORMATS } from "../../formats.ts";
 import { MANIFEST } from "../../search/checkpoint/checkpoint-file.ts";
 import { orElse } from "../errors.ts";
@@ -34,6 +34,11 @@ export function ownDirectory(directory: string): string {
 export function resumedDirectory(directory: string): string {
   const own = ownDirectory(directory);
   return hasManifest(own) ? own : (otherSearches(directory)[0]?.directory ?? own);
+}
+
+/** Whether `place` is the subdirectory of a version that found another version's checkpoint in the directory. */
+export function isBesideOther(place: string): boolean {
+  return OF_A_VERSION.test(basename(place));
 }
 
 function hasManifest(directory: string): boolean {

@@ -1,7 +1,14 @@
 /** Prepares a search that writes checkpoints. */
-
-import type { SearchHooks } from "../../search/result.ts";
-import { checkpointIn, expectNoCheckpoint, expectSameSearch, writtenIn } from "../checkpoints/checkpoints.ts";
+import { removeCheckpoint } from "../../search/checkpoint/checkpoint-file.ts";
+import type { SearchHooks, SearchOptions, SearchResult } from "../../search/result.ts";
+import {
+  type CheckpointAbout,
+  checkpointIn,
+  expectNoCheckpoint,
+  expectSameSearch,
+  prepareCheckpoint,
+  writtenIn,
+} from "../checkpoints/checkpoints.ts";
 import { searchedSpec } from "../checkpoints/same-spec.ts";
 import { ownDirectory } from "../checkpoints/versions.ts";
 import { oneLine } from "../errors.ts";
@@ -10,15 +17,23 @@ import { variablesRead } from "../load/content-hash.ts";
 import type { Notebook } from "../notes/notebook.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { presentSpec } from "../upgrade/evidence.ts";
-import { upgrade } from "../upgrade/upgrade.ts";
+import { repeatFirstLevels } from "../upgrade/first-levels.ts";
+import { restartLines, upgrade } from "../upgrade/upgrade.ts";
+
+export interface CheckToSave {
+  readonly path: string;
+  readonly bundled: Bundle;
+  readonly options: CheckedOptions;
+  readonly notebook: Notebook;
+  /** Runs one search of the spec, without checkpoints and restarts. */
+  readonly searchOnce: (options: SearchOptions) => Promise<SearchResult>;
+}
 
 /** Decides whether the search resumes from the checkpoint or starts afresh. Throws a UserError if it may do neither. */
 export async function prepareCheckpointing(
-  path: string,
-  bundled: Bundle,
-  options: CheckedOptions,
-  notebook: Notebook,
+  check: CheckToSave,
 ): Promise<{ readonly options: CheckedOptions; readonly hooks: SearchHooks }> {
+  const { path, bundled, options, notebook } = check;
   const checkpoint = options.search.checkpoint!;
   const { directory, isDisk } = checkpoint;
   const own = ownDirectory(directory);
@@ -29,39 +44,67 @@ export async function prepareCheckpointing(
     ...(options.types && { types: options.types }),
     ...(options.notePolicy && { notePolicy: options.notePolicy }),
   };
-  const say = (text: string): void => void process.stderr.write(`dscheck: ${text}\n`);
-  const onRestart = (why: string): void => {
-    notebook.closeGap();
-    say(`the checkpoint in ${directory} ${why}; the search restarts with the same options`);
-  };
-  const found = checkpoint.resume ? checkpointIn(directory) : null;
-  let resume = found !== null;
-  if (found === null) expectNoCheckpoint(directory, about);
-  else if (found.place === own) expectSameSearch(own, found.about, about);
-  else {
-    const { continues, lines } = upgrade(directory, found, presentSpec(about, bundled));
-    for (const line of lines) say(line);
-    resume = continues;
-  }
-  const readBefore = resume ? (found!.about.variablesRead ?? []) : [];
-  if (resume) notebook.restore(found!.about.observations);
+  if (!checkpoint.resume) expectNoCheckpoint(directory, about);
+  const resumed = checkpoint.resume ? await resumable(check, about) : null;
+  if (resumed !== null) notebook.restore(resumed.observations);
   const hooks: SearchHooks = {
     aboutCheckpoint: {
       ...writtenIn(own, about),
+      ...(resumed?.isCopy && { isCopy: true }),
       // An action may first read an environment variable late in the search, so each checkpoint recomputes the list.
       get variablesRead() {
-        return [...new Map([...readBefore, ...variablesRead(bundled)])];
+        return [...new Map([...(resumed?.variablesRead ?? []), ...variablesRead(bundled)])];
       },
       get observations() {
         return notebook.stored(bundled);
       },
     },
-    onRestart,
+    onRestart(why) {
+      notebook.closeGap();
+      say(`the checkpoint in ${directory} ${why}; the search restarts with the same options`);
+    },
     onCheckpointFailed: (why, isOver) =>
       say(
         `${isOver ? "could not write the final checkpoint, so the progress since the last checkpoint is lost" : "could not write a checkpoint, but the search continues"}: ${oneLine(why)}`,
       ),
   };
-  const search = { ...options.search, checkpoint: { ...checkpoint, directory: own, resume } };
+  const search = {
+    ...options.search,
+    checkpoint: { ...checkpoint, directory: own, resume: resumed !== null },
+  };
   return { options: { ...options, search }, hooks };
+}
+
+/**
+ * Returns the description of the checkpoint to resume, which is then in this version's directory. Returns null if the
+ * search must restart. `isCopy` stays set if the first levels of another version's checkpoint are still to be repeated.
+ */
+async function resumable(check: CheckToSave, now: CheckpointAbout): Promise<CheckpointAbout | null> {
+  const { bundled, options, searchOnce } = check;
+  const { directory } = options.search.checkpoint!;
+  const own = ownDirectory(directory);
+  const found = checkpointIn(directory);
+  if (found.place === own) expectSameSearch(own, found.about, now);
+  const upgraded = found.place === own ? null : upgrade(directory, found, presentSpec(now, bundled));
+  const { lines = [], aboutOld = [] } = upgraded ?? {};
+  if (upgraded?.continues === false) {
+    say(...lines, ...aboutOld);
+    return null;
+  }
+  const { manifest, about } = checkpointIn(directory);
+  if (about.isCopy !== true) return about;
+  const repetition = await repeatFirstLevels({ directory: own, manifest }, options.search, searchOnce);
+  if (repetition.outcome === "different") {
+    say(...restartLines(directory, own, repetition.difference), ...aboutOld);
+    removeCheckpoint(own);
+    prepareCheckpoint(own);
+    return null;
+  }
+  say(...lines, ...aboutOld);
+  const { isCopy: _, ...repeated } = about;
+  return repetition.outcome === "same" ? repeated : about;
+}
+
+function say(...lines: readonly string[]): void {
+  for (const line of lines) process.stderr.write(`dscheck: ${line}\n`);
 }

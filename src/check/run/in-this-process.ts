@@ -15,7 +15,7 @@ import type {
   SearchResult,
   UnloadedSpec,
 } from "../../search/result.ts";
-import { NeverLoaded, RefusedSpec, search } from "../../search/search.ts";
+import { NeverLoaded, RefusedSpec, search as searchInThreads } from "../../search/search.ts";
 import type { Violation } from "../../walk/trace.ts";
 import { switchesOn } from "../compare/repair.ts";
 import { type ErrorData, thrownFrom } from "../error-data.ts";
@@ -68,7 +68,7 @@ export async function checkHere(
   path: string,
   options: CheckedOptions,
   hooks: CheckHooks,
-  searchWith: SearchWith = isTla(path) ? search : splitSearch,
+  searchWith: SearchWith = isTla(path) ? searchInThreads : splitSearch,
 ): Promise<FinishedRun> {
   const file = displayPath(path);
   const bundling = bundleSpec(path, options.files);
@@ -78,7 +78,13 @@ export async function checkHere(
     if (options.search.checkpoint !== undefined) {
       const bundled = await bundling;
       const { prepareCheckpointing } = await import("./checkpointed-search.ts");
-      checkpointing = await prepareCheckpointing(path, bundled, options, notebook);
+      const spec = unloadedSpec({ file, bundling, options });
+      const searchOnce = (round: SearchOptions) =>
+        searchInThreads(spec, round, {
+          ...(hooks.signal && { signal: hooks.signal }),
+          onObserved: notebook.add,
+        }).catch((error) => Promise.reject(refusal(file, error)));
+      checkpointing = await prepareCheckpointing({ path, bundled, options, notebook, searchOnce });
     }
     const search = (given: CheckedOptions, searchHooks: SearchHooks, round = given.search) =>
       searched(
@@ -147,15 +153,22 @@ interface SpecToCheck {
   readonly options: CheckedOptions;
 }
 
+function unloadedSpec({ file, bundling, options }: SpecToCheck): UnloadedSpec {
+  return {
+    preparedBy: new URL("./prepare.js", import.meta.url).href,
+    ask: bundling.then((bundled): CheckRequest => ({ file, bundle: bundleData(bundled), options })),
+  };
+}
+
 /** Runs the search. The RunInfo is null if the first worker never loaded the spec. Locations refer to the bundle. */
 async function searched(
-  { file, bundling, options }: SpecToCheck,
+  toCheck: SpecToCheck,
   round: SearchOptions,
   hooks: SearchHooks,
   searchWith: SearchWith,
 ): Promise<{ readonly loadedInfo: RunInfo | null; readonly found: SearchResult }> {
-  const preparedBy = new URL("./prepare.js", import.meta.url).href;
-  const ask = bundling.then((bundled): CheckRequest => ({ file, bundle: bundleData(bundled), options }));
+  const { file } = toCheck;
+  const spec = unloadedSpec(toCheck);
   let loadedInfo: RunInfo | null = null;
   const onLoaded = (loaded: unknown): void => {
     loadedInfo = loaded as RunInfo;
@@ -165,7 +178,7 @@ async function searched(
     // All restarts share one start time, so that they share the time limit.
     const all = { startedAt: performance.now(), ...hooks, onLoaded };
     const found = await skippingSearch(round, all, (now) =>
-      repeating(now, all, (...given) => searchWith({ preparedBy, ask }, ...given)),
+      repeating(now, all, (...given) => searchWith(spec, ...given)),
     );
     return { found, loadedInfo };
   } catch (error) {

@@ -5,9 +5,14 @@
  * A resumed search never re-evaluates the spec on expanded states. So `affects` may return false only if it is certain
  * that the corrected engine gives the same results in all those states. A new lint rule or warning changes no result of
  * a correct spec, so it needs no entry; it then covers only the remaining states.
+ *
+ * Decide a new correction by the mere presence of a construct, and do not analyze how the spec uses it. A needless
+ * restart costs only time, but a gap in an analysis gives a false verdict.
  */
+
 import { ENGINE } from "../../formats.ts";
 import { OF_ENGINE_14 } from "./engine-14.ts";
+import { OF_ENGINE_15 } from "./engine-15.ts";
 import type { Correction, Evidence } from "./evidence.ts";
 
 const always = (): boolean => true;
@@ -65,6 +70,7 @@ export const CORRECTIONS: Readonly<Record<number, readonly Correction[]>> = {
   12: [{ subject: "the detection of effects in prints of a clock", affects: ({ tla }) => tla === null }],
   13: [OF_SYMMETRY_TEST, { subject: "prints of a clock", affects: ({ tla }) => tla === null }],
   14: OF_ENGINE_14,
+  15: OF_ENGINE_15,
 };
 
 function isSymmetric({ model }: Evidence["search"]): boolean {

@@ -1,13 +1,18 @@
 /** The facts from which a correction decides whether its bug may have affected a stored search. */
+
 import { readFileSync } from "node:fs";
-import { ParsedModule } from "../../guard/lint/parsed-module.ts";
+import { relative } from "node:path";
+import { ParsedModule, type SourceFile } from "../../guard/lint/parsed-module.ts";
 import { readPrinted } from "../../guard/printed.ts";
 import { decoded } from "../../report/decoded.ts";
 import type { StoredSearch } from "../../search/checkpoint/checkpoint.ts";
 import type { FoundCheckpoint } from "../checkpoints/checkpoints.ts";
 import type { SearchedSpec } from "../checkpoints/same-spec.ts";
+import { isBesideOther } from "../checkpoints/versions.ts";
 import type { BundleFile } from "../load/bundle.ts";
+import { ABSTRACT } from "../load/metafile.ts";
 import { isTla } from "../load/tla-files.ts";
+import { isPackaged } from "../packaged.ts";
 
 /** The current spec, which may have been edited since the checkpoint was written. */
 export interface PresentSpec<About extends SearchedSpec = SearchedSpec> {
@@ -32,8 +37,10 @@ export interface Evidence {
   readonly words: readonly string[];
   /** The text of all files of a TLA+ spec, including comments; null for a TypeScript spec. */
   readonly tla: string | null;
-  /** The bundle of a TypeScript spec, with its packages; an empty module for a TLA+ spec. */
+  /** The bundle of a TypeScript spec; an empty module for a TLA+ spec. Only packaged specs do not count as own files. */
   readonly module: ParsedModule;
+  /** Set if the search may have begun in a still earlier version, and was continued by the version that stored it. */
+  readonly mayBeContinued?: boolean;
 }
 
 export interface Correction {
@@ -43,12 +50,26 @@ export interface Correction {
 }
 
 /** Returns null for a manifest of format 1. The evidence is valid only if the spec is unchanged. */
-export function evidenceOf({ manifest, about }: FoundCheckpoint, now: PresentSpec): Evidence | null {
+export function evidenceOf({ place, manifest, about }: FoundCheckpoint, now: PresentSpec): Evidence | null {
   const { search } = manifest;
-  return search === null ? null : evidenceFrom(search, about, now);
+  return search === null
+    ? null
+    : { ...evidenceFrom(search, about, now), mayBeContinued: isBesideOther(place) };
 }
 
 export function evidenceFrom(search: Evidence["search"], about: SearchedSpec, now: PresentSpec): Evidence {
   const tla = isTla(about.path) ? now.inputs.map((file) => decoded(readFileSync(file))).join("\n") : null;
-  return { search, words: about.words, tla, module: new ParsedModule(tla === null ? now.code : "", []) };
+  return {
+    search,
+    words: about.words,
+    tla,
+    module: new ParsedModule(tla === null ? now.code : "", now.inputs.flatMap(sourceFilesAt)),
+  };
+}
+
+/** esbuild names a file by its path from the working directory. `--refines` may bundle a second copy of it. */
+function sourceFilesAt(path: string): SourceFile[] {
+  const name = relative(process.cwd(), path).replaceAll("\\", "/");
+  const isOwn = !isPackaged(path);
+  return [name, name + ABSTRACT].map((one) => ({ name: one, path, isOwn }));
 }

@@ -3,8 +3,8 @@
  * sets, so the analysis follows each one from the call that makes it. A use that is not known to be harmless counts as a
  * comparison.
  *
- * All fields with one name are treated as one variable, and a function stands for its result. A field that is read only
- * by a computed name is not followed.
+ * All fields with one name are treated as one variable, and a function stands for its result. A read by a computed
+ * name, and a function such as `Object.values`, may reach any field of its object.
  */
 import { keyName, type ParsedModule, propertyName } from "../../guard/lint/parsed-module.ts";
 import { isFunction, type Node, type NodeOf, PRIMITIVE } from "../../guard/lint/syntax.ts";
@@ -30,6 +30,8 @@ const TAKES_MEMBERS =
   /^(byzantineQuorum|anyOf|arrange|Set|List|from|concat|flatMap|union|intersect|subtract|isSubset|isSuperset)$/;
 /** The methods of a family that pass each set to a callback. */
 const VISITS = /^(some|every|count|filter|map|flatMap|forEach)$/;
+/** The functions that read fields which their caller does not name. */
+const READS_FIELDS = /^(Object\.(values|entries)|Reflect\.get)$/;
 
 export function mayCompareIdSets(module: ParsedModule): boolean {
   const flow = new IdSetFlow(module);
@@ -43,9 +45,14 @@ export function mayCompareIdSets(module: ParsedModule): boolean {
 class IdSetFlow {
   readonly #module: ParsedModule;
   readonly #followed = { set: new Set<Node>(), family: new Set<Node>() };
+  /** The objects that the user's code reads by computed names. The packaged specs read no set of ids in this way. */
+  readonly #readWithoutNames: readonly Node[];
 
   constructor(module: ParsedModule) {
     this.#module = module;
+    this.#readWithoutNames = module.nodes
+      .filter((node) => module.fileOf(node)?.isOwn !== false)
+      .flatMap((node) => readWithoutName(module, node) ?? []);
   }
 
   follow(node: Node, kind: Kind): boolean {
@@ -97,7 +104,8 @@ class IdSetFlow {
     const isRange = this.#isRanges(this.#module.parentOf(field)!);
     if (isRange && given === "set") return false;
     const name = keyName(field.key, field.computed);
-    if (name === null) return true;
+    if (name === null || this.#readWithoutNames.some((object) => !lacksField(this.#module, object, name)))
+      return true;
     // An object that is not known to hold ranges may still be used for them.
     const kinds: Kind[] = isRange || given === "set" ? ["set"] : ["set", "family"];
     return kinds.some((kind) => this.#module.nodes.some((node) => this.#fromField(node, name, kind)));
@@ -173,4 +181,30 @@ class IdSetFlow {
     const references = this.#module.variableOf(name)?.references ?? [];
     return references.filter((one) => one.isRead()).map(({ identifier }) => identifier as Node);
   }
+}
+
+/** Returns the object of `object[key]` or `Object.values(object)`, or a pattern with a computed key; else null. */
+function readWithoutName(module: ParsedModule, node: Node): Node | null {
+  switch (node.type) {
+    case "MemberExpression":
+      return propertyName(node) === null ? node.object : null;
+    case "ObjectPattern":
+      return keysOf(node).includes(null) ? node : null;
+    case "CallExpression":
+      return READS_FIELDS.test(module.textOf(node.callee)) ? node.arguments[0] : null;
+    default:
+      return null;
+  }
+}
+
+/** Whether an expression certainly is a literal without this field. */
+function lacksField(module: ParsedModule, object: Node, name: string): boolean {
+  const literal = module.declaredValueOf(object) ?? object;
+  if (literal.type !== "ObjectExpression") return literal.type === "ArrayExpression";
+  return keysOf(literal).every((key) => key !== null && key !== name);
+}
+
+/** A computed key, a spread and a rest element give null. */
+function keysOf({ properties }: NodeOf<"ObjectExpression" | "ObjectPattern">): (string | null)[] {
+  return properties.map((one) => (one.type === "Property" ? keyName(one.key, one.computed) : null));
 }

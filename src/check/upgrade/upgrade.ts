@@ -41,15 +41,23 @@ export function whyOutdated(found: FoundCheckpoint, now: PresentSpec): string | 
   return changed === null ? corrections : `${corrections} (${changed} has also changed)`;
 }
 
+export interface Upgraded {
+  /** Whether the checkpoint was copied. Its first levels must still be repeated (first-levels.ts). */
+  readonly continues: boolean;
+  /** The messages about this decision, and about the old checkpoint. */
+  readonly lines: readonly string[];
+  readonly aboutOld: readonly string[];
+}
+
 /**
- * Prepares this version's directory when only another version has a checkpoint. Returns whether the search resumes from
- * that checkpoint, and messages for the user. Throws a UserError if it may neither resume nor restart.
+ * Prepares this version's directory when only another version has a checkpoint. Throws a UserError if the search may
+ * neither resume nor restart.
  */
 export function upgrade(
   directory: string,
   found: FoundCheckpoint,
   now: PresentSpec<CheckpointAbout>,
-): { readonly continues: boolean; readonly lines: readonly string[] } {
+): Upgraded {
   const { place, manifest, about } = withRevisions(found, now.about);
   if (about.engine > ENGINE)
     throw new UserError(
@@ -69,15 +77,23 @@ export function upgrade(
       : "the old checkpoint is not removed, but it is damaged";
   if (why !== null) {
     prepareCheckpoint(own);
-    const restarts = `the search restarts in ${own}, with the same options`;
-    return { continues: false, lines: [`the checkpoint in ${directory} ${why}`, restarts, old] };
+    return { continues: false, lines: restartLines(directory, own, why), aboutOld: [old] };
   }
   if (damage !== null) throw new UserError(EXIT.system, damage.message);
   copyCheckpoint(own, found, now.about);
-  const continued = `the checkpoint in ${directory} was written by dscheck ${about.version}, and no later bug fix in dscheck affects the saved states; the search continues in ${own}`;
+  const continued = `the checkpoint in ${directory} was written by dscheck ${about.version}, and dscheck found no later bug fix that affects it; the search continues in ${own}`;
   const warnings =
-    "this version detects more mistakes in specs, but does not look for them in the states already explored";
-  return { continues: true, lines: [continued, ...(about.engine < ENGINE ? [warnings] : []), old] };
+    "this version detects more mistakes in specs, but looks for them only in the first levels and in the remaining states";
+  return {
+    continues: true,
+    lines: [continued, ...(about.engine < ENGINE ? [warnings] : [])],
+    aboutOld: [old],
+  };
+}
+
+/** `why` continues the phrase "the checkpoint". */
+export function restartLines(directory: string, own: string, why: string): string[] {
+  return [`the checkpoint in ${directory} ${why}`, `the search restarts in ${own}, with the same options`];
 }
 
 /**
@@ -86,8 +102,9 @@ export function upgrade(
  */
 export function copyCheckpoint(to: string, found: FoundCheckpoint, now: SearchedSpec): void {
   const { place: from, manifest } = found;
-  const { isDisk, variablesRead = [] } = found.about;
-  const about = writtenIn(to, { ...now, isDisk, variablesRead });
+  const { isDisk, variablesRead = [], observations } = found.about;
+  const kept = { isDisk, variablesRead, ...(observations && { observations }) };
+  const about = writtenIn(to, { ...now, ...kept, isCopy: true });
   try {
     removeCheckpoint(to);
     mkdirSync(to, { recursive: true });

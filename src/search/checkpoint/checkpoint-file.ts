@@ -172,6 +172,16 @@ export function openCheckpoint(directory: string): Checkpoint {
   return { search, fill: wordReader(join(directory, words.name)) };
 }
 
+/** Returns the number of states in each complete level, without loading the checkpoint. */
+export function storedLevels(directory: string, { search, words }: Manifest): number[] {
+  const { control, innerPairs, rootPairs } = search!;
+  // The binary file ends with two words for each level and for each pair; see `storedWords`.
+  const position = words.bytes - 8 * (control.levelCount + innerPairs + rootPairs);
+  const levels = new Int32Array(2 * control.levelCount);
+  readPiece(join(directory, words.name), position, new Uint8Array(levels.buffer));
+  return Array.from({ length: control.levelCount }, (_, depth) => levels[2 * depth + 1]);
+}
+
 /** Verifies the checksums of all files. Returns an error that names a damaged file, or null. */
 export function damageIn(directory: string, { format, words, stateFiles }: Manifest): CheckpointError | null {
   // Format 1 has no checksums of state files.

@@ -1,0 +1,45 @@
+/**
+ * Stored searches whose first states are wrong, because a release misread their specs. Continuing one of them would give
+ * a false HOLDS. In `corrected`, `saved` is from fbedefea, and `default-limit` from c6424319. `continued` is `saved`
+ * after c6424319 has wrongly continued it.
+ */
+import { cpSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { afterEach, beforeEach, expect, test } from "vitest";
+import { ENGINE } from "../../../src/formats.ts";
+import { dscheck, ROOT, Scratch } from "../../cli/binary.ts";
+import { ofOtherBuild } from "../../support/other-build.ts";
+
+let scratch: Scratch;
+beforeEach(() => {
+  scratch = new Scratch();
+  cpSync(join(ROOT, "test/compat/stored/corrected"), scratch.directory, { recursive: true });
+});
+afterEach(() => scratch.remove());
+
+function resumed(directory: string) {
+  const { code, stdout, stderr } = dscheck(["resume", directory, "--format", "json"], scratch.directory);
+  const [{ property, trace }] = JSON.parse(stdout).violations;
+  return { code, property, steps: trace.length - 1, stderr };
+}
+
+test.each([
+  ["saved", "NoEarlyQuorum", "comparisons of sets of ids"],
+  ["continued", "NoEarlyQuorum", "comparisons of sets of ids"],
+  ["default-limit", "NoneAboveOne", "default values of a callback's parameters"],
+])("the search in %s restarts, and finds that %s is violated", (directory, property, correction) => {
+  const { stderr, ...found } = resumed(directory);
+  expect(found).toEqual({ code: 12, property, steps: 2 });
+  expect(stderr).toContain(`corrections to: ${correction}\ndscheck: the search restarts`);
+  expect(stderr).not.toContain("continues");
+});
+
+test("repeating the first levels reveals a correction that no list names", () => {
+  const manifest = join(scratch.directory, "saved/checkpoint.json");
+  const other = { engine: ENGINE, about: { version: "9.9.9" } };
+  writeFileSync(manifest, ofOtherBuild(readFileSync(manifest, "utf8"), other));
+  const { stderr, ...found } = resumed("saved");
+  expect(found).toEqual({ code: 12, property: "NoEarlyQuorum", steps: 2 });
+  expect(stderr).toContain("does not agree with this version of dscheck: NoEarlyQuorum now fails");
+  expect(stderr).not.toContain("continues");
+});
