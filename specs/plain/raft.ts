@@ -278,9 +278,16 @@ export default defineSpec({
 
     // --- the five guarantees (figure 3) ---
 
-    m.invariant("ElectionSafety", (s) => s.get(wins).every((count) => count === 1), {
-      meaning: "no term is won twice",
-    });
+    // Counting wins is not enough: a server could lead a term without having won it.
+    m.invariant(
+      "ElectionSafety",
+      (s) => {
+        const leaders = nodes.filter((i) => s.get(server, i).role === "leader");
+        const terms = leaders.map((i) => s.get(server, i).currentTerm).toSet();
+        return terms.size === leaders.size && s.get(wins).every((count) => count === 1);
+      },
+      { meaning: "no term has two leaders, and no term is won twice" },
+    );
 
     m.stepProperty(
       "LeaderAppendOnly",

@@ -60,7 +60,8 @@ export function declareCluster(m: Model, p: Parameters) {
     const before = s.get(server, i);
     const next = s.set(server, i, me).set(library, i, node.library).set(outbox, i, node.outbox);
     if (me.role !== "leader") return next;
-    if (before.role !== "leader") return next.record(leaders, { term: me.currentTerm, i });
+    if (before.role !== "leader" || before.currentTerm !== me.currentTerm)
+      return next.record(leaders, { term: me.currentTerm, i });
     if (me.commitIndex === before.commitIndex) return next;
     return next.record(chosen, { log: me.log.take(me.commitIndex), by: me.currentTerm });
   };
