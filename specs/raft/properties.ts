@@ -56,6 +56,7 @@ export interface Variables {
 export const LEMMAS = [
   "CommitMonotonic",
   "NoCommittedTruncation",
+  "LeaderCommitsOwnTerm",
   "PermittedLogChange",
   "QuorumHoldsCommitted",
   "CommittedOnMajority",
@@ -271,16 +272,19 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables)
       { meaning: "no server removes an entry that it knows to be committed" },
     );
 
-  m.stepProperty(
-    "LeaderCommitsOwnTerm",
-    one,
-    (before, after, { i }) => {
-      const commitIndex = commitOf(after, i);
-      if (commitIndex <= commitOf(before, i) || !isLeader(after, i)) return true;
-      return termAt(logOf(after, i), commitIndex) === currentTerm(after, i);
-    },
-    { meaning: "a leader advances commitIndex only to an entry of its own term (Raft paper, 5.4.2)" },
-  );
+  // No reduction or other property rests on this lemma. It stays on with `lemmas=false`: the loss of an entry that it
+  // prevents (figure 8) takes four elections, so smaller models show that mistake only here.
+  if (applies("LeaderCommitsOwnTerm"))
+    m.stepProperty(
+      "LeaderCommitsOwnTerm",
+      one,
+      (before, after, { i }) => {
+        const commitIndex = commitOf(after, i);
+        if (commitIndex <= commitOf(before, i) || !isLeader(after, i)) return true;
+        return termAt(logOf(after, i), commitIndex) === currentTerm(after, i);
+      },
+      { meaning: "a leader advances commitIndex only to an entry of its own term (Raft paper, 5.4.2)" },
+    );
 
   m.stepProperty(
     "MatchMonotonic",
