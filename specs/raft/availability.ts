@@ -3,7 +3,8 @@
  * flight, some server would win if it started an election.
  *
  * The invariant simulates the election with the cluster's rules, including any replaced ones. It assumes that all
- * timers have expired, and that the server campaigns until its term exceeds all others.
+ * timers have expired, and that the server campaigns until its term exceeds all others. The first assumption is false
+ * if a leader without a quorum keeps resetting a follower's timer, so the verdict names it wherever that can matter.
  *
  * The invariant also applies to states that have messages in flight. It treats those messages as lost, since a message
  * may never arrive. The verdict therefore needs no loss budget, and does not depend on the messages that a reduction
@@ -11,7 +12,7 @@
  */
 import type { Environment, Model, StateView, Unordered } from "dscheck";
 import type { Cluster } from "./cluster.ts";
-import { candidate, onRequestVote, type Rules, refusal, requestVotes } from "./protocol.ts";
+import { candidate, isOfPaper, onRequestVote, type Rules, refusal, requestVotes } from "./protocol.ts";
 import {
   type Heartbeat,
   isUpToDate,
@@ -33,6 +34,13 @@ export function declareAvailability(
   correct: Rules,
 ): void {
   const { nodes, server, rules, settled, marked } = cluster;
+
+  // A running timer blocks an election only if a rule consults it, or if a leader can lose some links and keep others.
+  const hasTimers = !isOfPaper(rules, "timedOut") || !rules.standsAtTimeout;
+  if (hasTimers || m.hasFault("oneWayPartition"))
+    m.assume(
+      "for Availability, every election timer expires, even one that a leader without a quorum keeps resetting",
+    );
 
   const reaches = (s: StateView, i: Node, j: Node): boolean =>
     !environment.isDown(s, i) &&
