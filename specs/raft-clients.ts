@@ -10,7 +10,7 @@ import { BUG_NAMES, withBug } from "./raft/bugs.ts";
 import { declareCluster, hasFault } from "./raft/cluster.ts";
 import { declareClients } from "./raft/features/clients.ts";
 import { declareProperties } from "./raft/properties.ts";
-import { paperRules } from "./raft/protocol.ts";
+import { changedRules, paperRules } from "./raft/protocol.ts";
 
 export default defineSpec({
   name: "raft-clients",
@@ -50,6 +50,7 @@ export default defineSpec({
       requests: 0,
       rules,
       faults: p,
+      watchedRules: changedRules(rules),
       clients: false,
     });
     const environment = m.faults(nodes, {

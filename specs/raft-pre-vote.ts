@@ -35,6 +35,7 @@ export default defineSpec({
       requests: p.requests,
       rules,
       faults: p,
+      hasOnlyFeatures: true,
       features: [preVote(POLLS), ...(p.forgets ? [forgetting] : [])],
     });
     declareProperties(

@@ -42,7 +42,7 @@ import { declareCluster, hasFault } from "./raft/cluster.ts";
 import { declareGivingUp } from "./raft/giving-up.ts";
 import { declareLiveness } from "./raft/liveness.ts";
 import { declareProperties } from "./raft/properties.ts";
-import { paperRules } from "./raft/protocol.ts";
+import { changedRules, paperRules } from "./raft/protocol.ts";
 import { REDUCTIONS } from "./raft/reductions.ts";
 import type { Node } from "./raft/server.ts";
 
@@ -109,6 +109,8 @@ export default defineSpec({
       ...p,
       rules,
       faults: p,
+      watchedRules: changedRules(rules),
+      hasOnlyFeatures: true,
       ...(p.calm ? { isCalm } : {}),
     });
     const { server } = cluster;

@@ -18,7 +18,7 @@ export type { Cluster } from "./cluster-interface.ts";
 export type { Histories } from "./histories.ts";
 
 export function declareCluster(m: Model, nodes: IdSet<Node>, options: ClusterOptions): Cluster {
-  const c = declareContext(m, nodes, planOf(m, options));
+  const c = declareContext(m, nodes, planOf(m, options, nodes));
   declareIgnored(m, { ...c, ofFeatures: c.ignores });
   declareGrounds(m, c.grounds);
   declareClaims(m, c);

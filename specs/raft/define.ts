@@ -21,7 +21,7 @@ import { BOUNDS, CHANGING, declareModules, hasAny, READING, SWITCHES, USERS } fr
 import { STORAGE, STORAGE_ASSUMPTIONS, snapshotActions, storageModules } from "./modules/storage.ts";
 import { declareProgress } from "./progress.ts";
 import { declareProperties } from "./properties.ts";
-import { isOfPaper, paperRules } from "./protocol.ts";
+import { changedRules, isOfPaper, paperRules } from "./protocol.ts";
 import { REDUCTIONS } from "./reductions.ts";
 
 const namesOf = <All extends object>(all: All) => Object.keys(all) as (keyof All & string)[];
@@ -119,7 +119,7 @@ export function defineRaft<A = unknown, P extends Parameters = NoParameters>(
   const shared = { ...about, assumptions: ASSUMPTIONS };
   const all = (p: Values) => p as Values & ParameterValues<P>;
   const model = (m: Model, p: Values, changes: readonly AnyFeature[] = []): void => {
-    declareRaft(m, hidingOwn(p, own), partFor(modules, all(p)), changes);
+    declareRaft(m, hidingOwn(p, own), { own: partFor(modules, all(p)), changes, prefix: startAfter });
     if (startAfter !== undefined) m.startAfter(startAfter);
   };
   if (change === undefined) return defineSpec({ ...shared, parameters, model });
@@ -136,14 +136,39 @@ export function defineRaft<A = unknown, P extends Parameters = NoParameters>(
   });
 }
 
-function declareRaft(m: Model, p: Values, own: readonly AnyFeature[], changes: readonly AnyFeature[]): void {
+/** The parts of a variant, for given parameter values. */
+interface Parts {
+  readonly own: readonly AnyFeature[];
+  readonly changes: readonly AnyFeature[];
+  readonly prefix: readonly string[] | undefined;
+}
+
+function declareRaft(m: Model, p: Values, { own, changes, prefix }: Parts): void {
   const nodes = m.scalarset("node", p.nodes);
   const paper = paperRules(nodes);
   const modules = [...declareModules(m, p, p.chunks > 0), ...storageModules(p), ...own];
-  const all = [...modules, ...(isOfModule(p.bug) ? [MODULE_BUGS[p.bug].feature] : []), ...changes];
+  const bugs = isOfModule(p.bug) ? [MODULE_BUGS[p.bug].feature] : [];
+  const all = [...modules, ...bugs, ...changes];
   const features = p.compaction ? withHiddenEntries(all) : all;
   const rules = isOfModule(p.bug) ? paper : withBug(paper, p.bug, nodes);
-  const cluster = declareCluster(m, nodes, { ...p, rules, features, faults: p, clients: !p.sessions });
+  const added = [...own, ...bugs, ...changes];
+  const { rules: final, replacements = [] } = combined(rules, all);
+  const replaced = replacements.filter(({ by }) => added.includes(by)).map(({ name }) => name);
+  const cluster = declareCluster(m, nodes, {
+    ...p,
+    rules,
+    features,
+    faults: p,
+    clients: !p.sessions,
+    watchedRules: [...changedRules(rules), ...replaced],
+    prefix,
+    hasOnlyFeatures: true,
+  });
+  // The pre-vote module has reductions of its own, which `keeps` does not control.
+  if (p.preVote && p.unreduced !== "all" && own.length + changes.length > 0)
+    m.assume(
+      "the variant does not depend on a refused pre-vote, or on the moment between the deciding pre-vote and the election (set unreduced=all to drop this assumption)",
+    );
   const environment = m.faults(nodes, { crash: p.crash, restart: p.restart, powerLoss: p.powerLoss });
   declareGivingUp(m, cluster, {
     stepDown: m.faultBudget("stepDown", p.stepDown),
@@ -157,7 +182,7 @@ function declareRaft(m: Model, p: Values, own: readonly AnyFeature[], changes: r
   declareAvailability(m, cluster, environment, correct);
   if (p.catchUp) {
     // Pipelining drops stale responses, and a replaced rule `takes` may drop any message.
-    const drops = p.pipelining || !isOfPaper(combined(rules, all).rules, "takes");
+    const drops = p.pipelining || !isOfPaper(final, "takes");
     declareCatchUp(m, cluster, environment, {
       snapshotActions: snapshotActions(p),
       others: correct.others,

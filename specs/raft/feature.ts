@@ -77,7 +77,10 @@ export interface Feature<
    * replaces rules switches off:
    * - `steps`;
    * - every reduction that needs a replaced rule;
-   * - `heartbeats`, if a replaced rule was added by a feature.
+   * - `heartbeats`, if a replaced rule was added by a feature;
+   * - every reduction that changes a field which a replaced rule reads.
+   *
+   * The verdict then lists the other reductions as an assumption.
    */
   readonly keeps?: { readonly [Name in Reduction]?: readonly (keyof All)[] | false };
   /** Lemmas of the core that do not hold with this feature. The guarantees of figure 3 cannot be waived. */
@@ -149,11 +152,19 @@ export const restingOn = <const Name extends string>(...rules: Name[]) => ({
   sending: [],
 });
 
+/** A rule that a feature has replaced with a different one. */
+export interface Replacement {
+  readonly name: string;
+  readonly rule: unknown;
+  readonly by: AnyFeature;
+}
+
 export interface Combined extends Pick<Cluster, "rules" | "settled" | "marked"> {
   /** The initial state of a server. */
   readonly blank: ServerRecord | ((i: Node) => ServerRecord);
   /** Rules that were replaced by a feature without `keeps`. */
   readonly replaced: readonly string[];
+  readonly replacements?: readonly Replacement[];
   /**
    * Whether a feature may react to a refused vote even if the refusal has the candidate's own term. The core does not
    * react to such refusals, and does not send them.
@@ -174,7 +185,7 @@ export function combined(
 ): Combined {
   const { blank, restarted } =
     features.length === 0 ? { ...core, blank: Server() } : serverWith(core, features);
-  const { rules, replaced } = rulesWith({ ...core, restarted }, features);
+  const { rules, replaced, replacements } = rulesWith({ ...core, restarted }, features);
   const isKept = (
     reduction: Reduction,
     { keeps, settles, marks, declare, committed }: AnyFeature,
@@ -196,6 +207,7 @@ export function combined(
     blank,
     rules,
     replaced,
+    replacements,
     seesRefusals: features.some(
       ({ settles, keeps }) => settles !== undefined && (keeps?.refusals ?? false) === false,
     ),
@@ -252,9 +264,13 @@ function serverWith(
   };
 }
 
-function rulesWith(core: Rules, features: readonly AnyFeature[]): Pick<Combined, "rules" | "replaced"> {
+function rulesWith(
+  core: Rules,
+  features: readonly AnyFeature[],
+): Required<Pick<Combined, "rules" | "replaced" | "replacements">> {
   const rules = { ...core };
   const replaced: string[] = [];
+  const replacements: Replacement[] = [];
   for (const one of features) {
     expectNames(one);
     addNew(
@@ -274,6 +290,7 @@ function rulesWith(core: Rules, features: readonly AnyFeature[]): Pick<Combined,
         throw new Error(
           `the feature ${one.name} replaces the rule ${name} with a value of the wrong type: expected ${wanted}, got ${typeof rule}`,
         );
+      if (rule !== Reflect.get(rules, name)) replacements.push({ name, rule, by: one });
     }
     Object.assign(rules, changed);
     expectKnown(
@@ -284,5 +301,5 @@ function rulesWith(core: Rules, features: readonly AnyFeature[]): Pick<Combined,
     );
     if (one.keeps === undefined) replaced.push(...Object.keys(changed));
   }
-  return { rules, replaced };
+  return { rules, replaced, replacements };
 }

@@ -46,8 +46,11 @@ export interface StatedRules<Me = ServerRecord> {
   readonly countsVoteOf: (me: Me, term: number) => boolean;
   /** "Reply false if term < currentTerm" (5.1). */
   readonly isOutdated: (me: Me, term: number) => boolean;
-  /** "Reply false if log doesn't contain an entry at prevLogIndex whose term matches prevLogTerm" (5.3). */
-  readonly hasPrevious: (log: Log, prevIndex: number, prevTerm: number) => boolean;
+  /**
+   * "Reply false if log doesn't contain an entry at prevLogIndex whose term matches prevLogTerm" (5.3). The core always
+   * passes the follower as `me`. It is optional so that a rule may call the previous rule without it.
+   */
+  readonly hasPrevious: (log: Log, prevIndex: number, prevTerm: number, me?: Me) => boolean;
   /**
    * "If an existing entry conflicts with a new one (same index but different terms), delete the existing entry and all
    * that follow it", and "append any new entries not already in the log" (5.3).
@@ -135,6 +138,11 @@ export function paperRules(nodes: IdSet<Node>): Rules {
 export function isOfPaper(rules: Rules, name: keyof Rules): boolean {
   const rule = rules[name];
   return (PAPER as Partial<Rules>)[name] === rule || (typeof rule === "function" && "isOfPaper" in rule);
+}
+
+/** Returns the names of the rules that are not the paper's. */
+export function changedRules(rules: Rules): (keyof Rules)[] {
+  return (Object.keys(rules) as (keyof Rules)[]).filter((name) => !isOfPaper(rules, name));
 }
 
 /** The rules of the paper that do not depend on the set of servers. */
@@ -329,7 +337,7 @@ export function followed(
     entries: sent,
   });
   const old = rules.readableLog?.(me) ?? me.log;
-  if (!rules.hasPrevious(old, prevIndex, prevTerm)) return null;
+  if (!rules.hasPrevious(old, prevIndex, prevTerm, me)) return null;
   const log = rules.appended(old, prevIndex, entries);
   const received = rules.newCommit(message.leaderCommit, prevIndex + entries.size, log);
   const commitIndex = rules.laterCommit(me.commitIndex, received);

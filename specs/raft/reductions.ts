@@ -45,6 +45,10 @@
  * replaces one of its rules, or if a fault violates one. A reduction is also off if the spec does not declare its
  * properties. While a reduction is on, every run checks its properties, even if the user selects other properties.
  *
+ * A reduction is also off if a replaced rule reads a field that the reduction changes (cluster/probe.ts). The arguments
+ * are about the paper's rules, so the verdict names every reduction that stays on with a replaced rule as an assumption.
+ * test/nightly/raft-variants.test.ts tests that assumption on generated variants.
+ *
  * A feature that does more than replace rules must list in `keeps` the reductions that stay sound; see feature.ts. All
  * other reductions are off. No search can check that list, so the verdict reports it as an assumption.
  */
@@ -58,6 +62,7 @@ import {
   type Node,
   type RequestVote,
   type RequestVoteResponse,
+  type ServerFields,
   type ServerRecord,
 } from "./server.ts";
 
@@ -69,6 +74,8 @@ export type Reduction = (typeof REDUCTIONS)[number];
 interface Ground {
   readonly rules: readonly (keyof Rules)[];
   readonly properties: readonly string[];
+  /** The fields of a leader that have other values with the reduction. A replaced rule must not read them. */
+  readonly fields?: readonly (keyof ServerFields)[];
 }
 
 /**
@@ -84,11 +91,16 @@ const GROUNDS = {
   ignored: { rules: ["mayVoteFor", "following", "restarted", ...REWRITING], properties: [] },
   refusals: { rules: ["peers", "isOutdated", "restarted", "takes", ...REWRITING], properties: [] },
   // `sending` and `steps` change only the moment at which a server sends a message, or counts votes and responses.
-  // They are sound for any decision of the server. So their lists have none of the rules that figure 2 states
-  // (`StatedRules` in protocol.ts). They have only rules that the figure leaves implicit, such as `maySend`.
-  // Tests confirm this by running the seeded bugs with and without these two reductions.
-  sending: { rules: ["maySend", "sent", "offset", "compared"], properties: [] },
+  // So their lists have only rules that figure 2 leaves implicit, such as `maySend`. Any rule can observe that moment
+  // through the fields that record a send.
+  sending: {
+    rules: ["maySend", "sent", "offset", "compared"],
+    properties: [],
+    fields: ["awaiting", "commitSent"],
+  },
   heartbeats: {
+    // The cap on leaderCommit changes the recorded index.
+    fields: ["commitSent"],
     rules: [
       "mayVoteFor",
       "isOutdated",
@@ -140,6 +152,14 @@ export function groundsOf(
   };
 }
 
+/** Returns the reductions that change a field for which `isRead` is true. */
+export function observedThrough(isRead: (field: keyof ServerFields) => boolean): Reduction[] {
+  return REDUCTIONS.filter((reduction) => {
+    const { fields = [] }: Ground = GROUNDS[reduction];
+    return fields.some(isRead);
+  });
+}
+
 /** Returns the reductions that depend on a property which the spec does not declare. */
 export function unsupportedIn(m: Model): Reduction[] {
   return REDUCTIONS.filter(
@@ -173,6 +193,29 @@ export function declareAssumed(m: Model, on: readonly Reduction[], { features, o
   if (unchecked.length === 0 || claimants.length === 0) return;
   const keep = features.length + options.length === 1 ? "keeps" : "keep";
   m.assume(`${claimants.join(" and ")} ${keep} ${named("reduction", unchecked)[0]} sound`);
+}
+
+/** The parts of a spec that the arguments above do not cover, and that no `keeps` speaks for. */
+export interface Uncovered {
+  readonly rules: readonly string[];
+  /** Whether the spec may have actions or properties of its own. */
+  readonly hasOwnParts: boolean;
+  /** Whether the spec has the parameter `unreduced`. */
+  readonly hasSwitch: boolean;
+}
+
+/** Adds an assumption to the verdict: the reductions in `on` hide no violation in spite of these parts. */
+export function declareUncovered(m: Model, on: readonly Reduction[], uncovered: Uncovered): void {
+  const { rules, hasOwnParts, hasSwitch } = uncovered;
+  const unchecked = on.filter((reduction) => reduction !== "ignored");
+  const parts = [
+    ...named("replaced rule", rules),
+    ...(hasOwnParts ? ["the spec's own actions and properties"] : []),
+  ];
+  if (unchecked.length === 0 || parts.length === 0) return;
+  const stay = unchecked.length === 1 ? "stays" : "stay";
+  const remedy = hasSwitch ? " (set unreduced=all to drop this assumption)" : "";
+  m.assume(`${named("reduction", unchecked)[0]} ${stay} sound with ${parts.join(" and ")}${remedy}`);
 }
 
 /** Returns a phrase such as `the features a, b` in a one-element list, or an empty list if there are no names. */

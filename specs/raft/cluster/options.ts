@@ -44,6 +44,15 @@ export interface ClusterOptions {
   /** Whether history variables record elections and commits. */
   readonly ghosts?: boolean;
   readonly unreduced?: Unreduced;
+  /** Replaced rules that get a note if the search never uses them. */
+  readonly watchedRules?: readonly string[];
+  /** The steps that the spec passes to `m.startAfter`. The reduction `sending` stays on if they need it. */
+  readonly prefix?: readonly string[] | undefined;
+  /**
+   * Set this if the spec adds actions and properties only through features, apart from those in specs/raft. Otherwise
+   * the verdict states the assumption that the reductions hide nothing from them.
+   */
+  readonly hasOnlyFeatures?: boolean;
   /**
    * Returns the entry that a leader appends for a client request. If given, it overrides the reduction `entries`.
    * `request` is the number of the request, from 1.

@@ -1,16 +1,21 @@
 /** Raft: decides which rules and reductions a cluster has, given its options, features and faults. */
-import type { Model } from "dscheck";
+import type { IdSet, Model } from "dscheck";
 import { type AnyFeature, type Combined, combined } from "../feature.ts";
-import { isOfPaper, PAPER, type Rules } from "../protocol.ts";
+import { changedRules, isOfPaper, PAPER, type Rules } from "../protocol.ts";
 import {
   declareAssumed,
+  declareUncovered,
   type Grounds,
   groundsOf,
+  observedThrough,
   REDUCTIONS,
   type Reduction,
   unsupportedIn,
 } from "../reductions.ts";
+import type { Node } from "../server.ts";
 import { type ClusterOptions, hasFault } from "./options.ts";
+import { reads } from "./probe.ts";
+import { noteUnusedRules } from "./unused-rules.ts";
 
 export interface Plan extends Combined {
   readonly options: ClusterOptions;
@@ -38,7 +43,36 @@ const unlessParameter = <T extends object>(option: T | undefined): T | undefined
 const hooksIn = (options: ClusterOptions): string[] =>
   (["led", "appended", "store"] as const).filter((name) => options[name] !== undefined);
 
-export function planOf(m: Model, options: ClusterOptions): Plan {
+/** Returns the replaced rules that no `keeps` speaks for: those of the option `rules`, and of features without it. */
+function unclaimedRules(options: ClusterOptions, { replacements = [] }: Combined) {
+  const core = { ...PAPER, ...options.rules };
+  return [
+    ...changedRules(core).map((name) => ({ name, rule: core[name] })),
+    ...replacements.filter(({ by }) => by.keeps === undefined),
+  ];
+}
+
+/** Returns whether a prefix delivers a leader's message without a step that sends it. */
+function needsSending(prefix: readonly string[]): boolean {
+  const has = (...actions: readonly string[]): boolean =>
+    prefix.some((step) => actions.some((action) => step.trimStart().startsWith(action)));
+  return has("HandleAppendEntries", "HandleHeartbeat") && !has("SendAppendEntries");
+}
+
+/** Returns the reductions that a replaced rule can observe, and that can be switched off. */
+function observedIn(m: Model, options: ClusterOptions, all: Combined, nodes: IdSet<Node>): Reduction[] {
+  const rules = unclaimedRules(options, all);
+  const observed = observedThrough((field) => rules.some((rule) => reads(rule, field, nodes, all.blank)));
+  if (!observed.includes("sending") || !needsSending(unlessParameter(options.prefix) ?? [])) return observed;
+  m.note(
+    "sending",
+    "a replaced rule reads awaiting or commitSent, so the reduction sending may hide a violation, but startAfter needs that reduction; add the SendAppendEntries steps to startAfter",
+  );
+  return observed.filter((reduction) => reduction !== "sending");
+}
+
+/** Without `nodes`, the plan does not probe which fields the replaced rules read. */
+export function planOf(m: Model, options: ClusterOptions, nodes?: IdSet<Node>): Plan {
   const { unreduced = "nothing", heartbeats = true } = options;
   const core = { ...PAPER, ...options.rules };
   const features = unlessParameter(options.features) ?? [];
@@ -49,14 +83,17 @@ export function planOf(m: Model, options: ClusterOptions): Plan {
     has("amnesia", "corruption") || m.hasFaultAction("amnesia") || m.hasFaultAction("corruption");
   // A server that comes back with an empty or corrupt disk violates the paper's rule for restarts.
   const broken = [...(losesData ? ["restarted"] : []), ...(unlessParameter(options.broken) ?? [])];
-  const changed = (Object.keys(core) as (keyof Rules)[]).filter((name) => !isOfPaper(core, name));
-  const { replaced, undone } = combined(core, features, [...changed, ...broken]);
+  const changed = changedRules(core);
+  const first = combined(core, features, [...changed, ...broken]);
+  const { replaced, undone } = first;
+  const observed = nodes === undefined ? [] : observedIn(m, options, first, nodes);
   // The reduction `heartbeats` never repeats a commit index to a restarted server. It is off if there are features and
   // the restart rule is changed: the rule might keep a feature's field, and a repeat might then change that field.
   const restartsOddly = losesData || [...changed, ...replaced].includes("restarted");
   const groundsWithout = (unsupported: readonly Reduction[]): Grounds =>
     groundsOf(core, [...broken, ...replaced], unreduced, [
       ...undone,
+      ...observed,
       ...unsupported,
       ...(features.length > 0 && restartsOddly ? ["heartbeats" as const] : []),
     ]);
@@ -68,6 +105,7 @@ export function planOf(m: Model, options: ClusterOptions): Plan {
     sendsHeartbeats && isOfPaper(core, "commitFor") ? { commitFor: (me) => me.commitIndex } : {};
   // Combine the rules a second time, so that features build on the `commitFor` that `wholeCommit` has chosen.
   const final = combined({ ...core, ...wholeCommit }, features);
+  noteUnusedRules(m, final.rules, unlessParameter(options.watchedRules) ?? [], core);
   const seesVotes = m.isSeen("HandleRequestVote") || m.isSeen("HandleRequestVoteResponse");
   const needsRefusals = final.seesRefusals || unreduced === "all" || seesVotes;
   return {
@@ -88,7 +126,8 @@ export function planOf(m: Model, options: ClusterOptions): Plan {
 }
 
 /** Makes the verdict list the reductions that are only assumed to be sound with the features and options. */
-export function declareClaims(m: Model, { options, features, grounds, seesRefusals }: Plan): void {
+export function declareClaims(m: Model, plan: Plan): void {
+  const { options, features, grounds, seesRefusals } = plan;
   // A voter sends no refusal in the candidate's own term, unless `seesRefusals` is true. A feature's
   // `settles` hook might have reacted to such a refusal. The verdict then lists `refusals` as assumed to be sound.
   const hidesRefusals = !seesRefusals && features.some(({ settles }) => settles !== undefined);
@@ -102,6 +141,11 @@ export function declareClaims(m: Model, { options, features, grounds, seesRefusa
       options: hooksIn(options),
     },
   );
+  declareUncovered(m, REDUCTIONS.filter(grounds.reduces), {
+    rules: [...new Set(unclaimedRules(options, plan).map(({ name }) => name))],
+    hasOwnParts: options.hasOnlyFeatures !== true,
+    hasSwitch: options.unreduced !== undefined,
+  });
   // A feature without `keeps` makes no claim above, but its own actions and properties could look for such a refusal.
   if (!seesRefusals && features.some(({ declare, keeps }) => declare !== undefined && keeps === undefined))
     m.assume(
