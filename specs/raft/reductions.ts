@@ -76,6 +76,11 @@ interface Ground {
   readonly properties: readonly string[];
   /** The fields of a leader that have other values with the reduction. A replaced rule must not read them. */
   readonly fields?: readonly (keyof ServerFields)[];
+  /**
+   * Rules that can observe the reduction, so a feature must not replace them. The seeded bugs of these rules keep the
+   * reduction, because a nightly test compares each of them with and without it.
+   */
+  readonly observers?: readonly (keyof Rules)[];
 }
 
 /**
@@ -97,6 +102,9 @@ const GROUNDS = {
     rules: ["maySend", "sent", "offset", "compared"],
     properties: [],
     fields: ["awaiting", "commitSent"],
+    // Only a late message carries an entry together with its commit. A follower that drops the entry then commits
+    // beyond its log. It would reject the heartbeat that brings the commit after an early message.
+    observers: ["appended", "following"],
   },
   heartbeats: {
     // The cap on leaderCommit changes the recorded index.
@@ -152,11 +160,14 @@ export function groundsOf(
   };
 }
 
-/** Returns the reductions that change a field for which `isRead` is true. */
-export function observedThrough(isRead: (field: keyof ServerFields) => boolean): Reduction[] {
+/** Returns the reductions that one of the `replaced` rules can observe, or that change a field that a rule reads. */
+export function observedThrough(
+  replaced: readonly string[],
+  isRead: (field: keyof ServerFields) => boolean,
+): Reduction[] {
   return REDUCTIONS.filter((reduction) => {
-    const { fields = [] }: Ground = GROUNDS[reduction];
-    return fields.some(isRead);
+    const { fields = [], observers = [] }: Ground = GROUNDS[reduction];
+    return observers.some((rule) => replaced.includes(rule)) || fields.some(isRead);
   });
 }
 

@@ -62,11 +62,13 @@ function needsSending(prefix: readonly string[]): boolean {
 /** Returns the reductions that a replaced rule can observe, and that can be switched off. */
 function observedIn(m: Model, options: ClusterOptions, all: Combined, nodes: IdSet<Node>): Reduction[] {
   const rules = unclaimedRules(options, all);
-  const observed = observedThrough((field) => rules.some((rule) => reads(rule, field, nodes, all.blank)));
+  const observed = observedThrough(all.replaced, (field) =>
+    rules.some((rule) => reads(rule, field, nodes, all.blank)),
+  );
   if (!observed.includes("sending") || !needsSending(unlessParameter(options.prefix) ?? [])) return observed;
   m.note(
     "sending",
-    "a replaced rule reads awaiting or commitSent, so the reduction sending may hide a violation, but startAfter needs that reduction; add the SendAppendEntries steps to startAfter",
+    "the reduction sending may hide a violation of a replaced rule, but it stays on because startAfter needs it; add the SendAppendEntries steps to startAfter",
   );
   return observed.filter((reduction) => reduction !== "sending");
 }
