@@ -1,0 +1,43 @@
+/**
+ * Generated variants of Raft have the same verdicts with the reductions as with `unreduced=all`.
+ *
+ * A run takes a share of the variants, for about 15 minutes. The share depends on the date, so that nine nights cover all
+ * variants. DSCHECK_SHARE=N selects the share, and DSCHECK_SHARE=all takes all variants, for about an hour.
+ * `-t` selects variants by their names: `npm run test:nightly -- raft-variants -t "two-leaders isQuorum"`.
+ */
+import { afterAll, describe, expect, test } from "vitest";
+import { rulesOf, type Variant, variantsOf } from "../support/raft-variants/generate.ts";
+import { compare } from "../support/raft-variants/search.ts";
+import { SETTINGS } from "../support/raft-variants/settings.ts";
+
+const DAY_MS = 86_400_000;
+const share = process.env.DSCHECK_SHARE ?? String(Math.floor(Date.now() / DAY_MS));
+if (!/^(all|\d+)$/.test(share)) throw new Error(`DSCHECK_SHARE is ${share}; give a number, or all`);
+
+/** Every share has the first variant of each rule. */
+const shareOf = (variants: readonly Variant[], step: number): Variant[] =>
+  variants.filter(
+    ({ rule }, at) =>
+      share === "all" || at % step === Number(share) % step || variants[at - 1]?.rule !== rule,
+  );
+
+const generated = SETTINGS.map((setting) => ({ ...setting, variants: variantsOf(setting) }));
+const outcomes = { same: 0, open: 0, refused: 0, differs: 0 };
+
+afterAll(() => console.log(`share ${share}:`, outcomes));
+
+test("some variant replaces each rule of the core and the modules", () => {
+  const replaced = new Set(generated.flatMap(({ variants }) => variants.map(({ rule }) => rule)));
+  const rules = new Set(SETTINGS.flatMap(({ values }) => Object.keys(rulesOf(values))));
+  expect([...rules].filter((rule) => !replaced.has(rule))).toEqual([]);
+});
+
+for (const { name, values, variants, step } of generated)
+  describe(name, () => {
+    for (const variant of shareOf(variants, step))
+      test(variant.name, () => {
+        const compared = compare(variant.replace, values);
+        outcomes[compared.outcome]++;
+        expect(compared.outcome, JSON.stringify(compared)).not.toBe("differs");
+      });
+  });
