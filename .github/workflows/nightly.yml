@@ -72,6 +72,7 @@ jobs:
       - run: npm run test:nightly -- patterns
       - run: npm run test:nightly -- raft-modules
       - run: npm run test:nightly -- reductions
+      - run: npm run test:nightly -- raft-variants
 
   # Every small row of the manifest against the reference search.
   manifest:
