@@ -4,7 +4,8 @@ import type { Metafile } from "esbuild";
 import type { SourceFile } from "../../guard/lint/parsed-module.ts";
 
 /** Node.js modules that let a spec read data from outside its bundle. `module` is listed for createRequire(). */
-const READING = /^(node:)?(fs|child_process|dgram|http|http2|https|module|net|sqlite|tls)(\/|$)/;
+export const READING_MODULES = "fs|child_process|dgram|http|http2|https|module|net|sqlite|tls";
+const READING = new RegExp(`^(node:)?(${READING_MODULES})(/|$)`);
 
 export interface Link {
   readonly from: string;

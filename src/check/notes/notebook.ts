@@ -23,6 +23,10 @@ export class Notebook {
     this.#observations.set(JSON.stringify(observation), observation);
   };
 
+  get observations(): Observation[] {
+    return [...this.#observations.values()];
+  }
+
   /** Returns the observations for a checkpoint. They outlive the bundle, so their locations refer to source files. */
   stored({ locate }: Locator): Observation[] {
     const all = [...this.#observations.values()].map((observation) =>
