@@ -9,7 +9,7 @@ const scratch = new Scratch();
 afterAll(() => scratch.remove());
 
 fullTest("what a spec writes to standard output does not get between the frames", () => {
-  scratch.write("job.json", JSON.stringify({ parameters: {}, options: {}, environment: [] }));
+  scratch.write("job.json", JSON.stringify({ parameters: {}, options: {}, environment: [], copies: [] }));
   scratch.write(
     "spec.mjs",
     `import { stdout } from "node:process";

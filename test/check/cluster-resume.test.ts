@@ -42,11 +42,3 @@ test.each<[string, Partial<Committed>]>([
 test("a level without any successors does not repeat the stored one", () => {
   expect(isRepeated(before.progressed, progressed, { counted: [NOTHING], stateCount: 0 })).toBe(false);
 });
-
-test("format 1 is refused if the executors may have lacked an environment variable", () => {
-  const environment = [["BUG", "0"]] as const;
-  const reading = { ...stored, about: { ...about, environment } };
-  const present = { ...now, about: { ...now.about, environment } };
-  expect(obstacleTo(reading, present)?.[0]).toContain("did not send the environment variable BUG");
-  expect(obstacleTo({ ...reading, format: 2 }, present)).toBeNull();
-});

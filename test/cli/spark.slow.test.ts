@@ -3,7 +3,7 @@ import { chmodSync, mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { expectPortable } from "../../src/check/spark/spark-driver.ts";
-import { IS_FULL, sampleOf } from "../support/full.ts";
+import { sampleOf } from "../support/full.ts";
 import { NO_SPARK } from "../support/platform.ts";
 import { dscheck, Scratch } from "./binary.ts";
 
@@ -99,25 +99,6 @@ test.skipIf(NO_SPARK).each([
   expect(ran.stderr).toContain(message);
   expect(ran.stderr.trim().split("\n")).toHaveLength(1);
   expect(ran.code).toBe(153);
-});
-
-test.runIf(IS_FULL && !NO_SPARK)("a TypeScript spec that reads files is refused before Spark starts", () => {
-  const spec = scratch.write(
-    "reads.ts",
-    `import { existsSync } from "node:fs";
-    import { defineSpec } from "dscheck";
-    const hasBug = existsSync("bug");
-    export default defineSpec({
-      name: "reads",
-      parameters: {},
-      model(m) {
-        const broken = m.cell<boolean>("broken", false);
-        m.action("Step", {}, (s) => s.set(broken, hasBug));
-      },
-    });`,
-  );
-  const ran = dscheck(["spark", spec, ...CLUSTER, "--quiet"]);
-  expect([ran.code, ran.stderr]).toEqual([151, expect.stringContaining("a spec that may read files")]);
 });
 
 test.runIf(NO_SPARK)("on Windows it is refused", () => {

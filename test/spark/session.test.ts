@@ -69,7 +69,7 @@ test.each([
   ["loaded", "VIOLATED: invariant Small after 2 steps"],
   ["named", "VIOLATED: invariant Small after 2 steps"],
   ["unset", "HOLDS"],
-  ["computed", "reads the environment variable COUNT_LATE"],
+  ["computed", "the environment variable COUNT_LATE is not the same on all machines"],
 ])("an environment variable that is %s: %s", async (read, printed) => {
   expect(await command("--set", `read=${read}`)).toContain(printed);
 });

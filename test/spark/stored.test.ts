@@ -47,7 +47,7 @@ test.each(["", "T12:30,copy"])("the search continues twice in a path that ends i
 test("states that this build would put into other partitions are refused", async () => {
   await expect(
     spark.check(RAFT, upTo(100), { storage: copy({ partitions: 3 }), partitions: null }),
-  ).rejects.toThrow("whose last level differs from the one that this build computes");
+  ).rejects.toThrow("differs from the one that this build computes");
 });
 
 test("a lost level is reported", async () => {

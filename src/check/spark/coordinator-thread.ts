@@ -7,13 +7,19 @@ import type { Use } from "../../spec/model/ordered.ts";
 import { type ErrorData, thrownFrom } from "../error-data.ts";
 import { type CheckRequest, prepare } from "../run/prepare.ts";
 import { type Coordinator, coordinatorOf } from "./coordinator.ts";
+import type { FileCopies } from "./data-reads.ts";
 import { layoutOf, reserveTables } from "./level-tables.ts";
 import { refuseOnCluster } from "./refusals.ts";
+import { beginSeeing } from "./seen.ts";
+
+export { seenSoFar } from "./seen.ts";
 
 let coordinator: Coordinator | null = null;
 
 /** Loads the spec. Throws if it cannot be checked on a cluster. `loadInfo` is for the `onLoaded` hook. */
 export async function open(request: CheckRequest, given: SearchOptions) {
+  const copies: FileCopies = new Map();
+  beginSeeing(copies);
   const prepared = await prepare(request);
   if ("refused" in prepared) throw thrownFrom(prepared.refused as ErrorData);
   const { model, loadInfo, spec } = prepared;
@@ -25,7 +31,7 @@ export async function open(request: CheckRequest, given: SearchOptions) {
   const symmetryOff = asymmetry ? unproved(asymmetry) : null;
   const options = { ...given, symmetry: given.symmetry && symmetryOff === null };
   coordinator = coordinatorOf(model, options, reserveTables(model, options.memoryBytesMax));
-  return { loadInfo, parameters: spec.parameters, layout: layoutOf(model), symmetryOff };
+  return { loadInfo, parameters: spec.parameters, layout: layoutOf(model), symmetryOff, copies };
 }
 
 function unproved({ name, location }: Use): Remark {

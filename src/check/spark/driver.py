@@ -89,14 +89,14 @@ class Driver:
         self.storage = asked["storage"].rstrip("/")
         self.file_system = self.files("").getFileSystem(self.context._jsc.hadoopConfiguration())
         self.runs = {}
-        commits = self.last_commits()
+        last = self.last_commit()
         # The first levels are in Parquet if the search began in format 1 (src/formats.ts).
-        self.parquet_levels = commits[-1].get("parquetLevels", commits[-1]["depth"] + 1) if commits else 0
+        self.parquet_levels = last.get("parquetLevels", last["depth"] + 1) if last else 0
         # Hadoop cannot read pickled rows from a path with one of these characters, so such a search stays in Parquet.
         self.needs_parquet = any(character in self.files("").toUri().getPath() for character in ":,")
-        if self.needs_parquet and commits and self.parquet_levels <= commits[-1]["depth"]:
+        if self.needs_parquet and last and self.parquet_levels <= last["depth"]:
             raise RuntimeError("cannot read the search in %s; move it to a path without : or ," % self.storage)
-        return {"commits": commits, "parallelism": self.context.defaultParallelism}
+        return {"committed": last, "parallelism": self.context.defaultParallelism}
 
     def path(self, depth):
         return "%s/levels/%06d" % (self.storage, depth)
@@ -121,13 +121,14 @@ class Driver:
         else:
             rows.saveAsPickleFile(self.path(depth), 1)
 
-    def last_commits(self):
-        """Returns up to two commits, in the order of their depths."""
+    def last_commit(self):
+        """Returns the commit of the deepest level, or None."""
         directory = self.files("committed")
         if not self.file_system.exists(directory):
-            return []
+            return None
         names = [status.getPath().getName() for status in self.file_system.listStatus(directory)]
-        return [self.read_commit(name) for name in sorted(filter(str.isdigit, names), key=int)[-2:]]
+        last = max(filter(str.isdigit, names), key=int, default=None)
+        return None if last is None else self.read_commit(last)
 
     def read_commit(self, name):
         stream = self.file_system.open(self.files("committed/" + name))
@@ -170,8 +171,8 @@ class Driver:
         self.runs = {run: self.runs[run] if run in self.runs else shuffled(run) for run in runs_of(len(widths))}
         return list(self.runs.values())
 
-    def expand(self, level, widths, partitions):
-        """Writes the successors of `level` that are in no level of `widths`, as the level after those."""
+    def expand(self, level, widths, partitions, stores):
+        """Counts the successors of `level` that are in no level of `widths`. If `stores`, they become the next level."""
         depth, search = level["depth"], self.search
         run = range(depth, depth + 1)
         rows = self.rows(run)
@@ -187,7 +188,10 @@ class Driver:
             raise RuntimeError("this version of Spark does not keep the partitions of a union")
         summaries = self.context.accumulator({}, expanding.ByPartition())
         merged = together.mapPartitionsWithIndex(lambda index, some: expanding.merge(search, index, some, summaries))
-        self.write(merged, len(widths))
+        if stores:
+            self.write(merged, len(widths))
+        else:
+            merged.count()
         # Spark never frees an accumulator.
         collected, summaries.value = summaries.value, {}
         return expanding.totals(collected, partitions)
@@ -216,11 +220,17 @@ def answer(driver, asked, data):
     if do == "commit":
         driver.commit(asked["committed"])
         return {}, b""
+    if do == "read-commit":
+        return driver.read_commit("%06d" % asked["depth"]), b""
+    if do == "read-initial":
+        rows = driver.rows([0]).collect()
+        head = {"partitions": [partition for partition, _ in rows], "lengths": [len(block) for _, block in rows]}
+        return head, b"".join(block for _, block in rows)
     if do == "begin":
         driver.begin(zip(asked["partitions"], parts_of(data, asked["lengths"])))
         return {}, b""
     if do == "expand":
-        return driver.expand(asked["level"], asked["widths"], asked["partitions"]), b""
+        return driver.expand(asked["level"], asked["widths"], asked["partitions"], asked["stores"]), b""
     parts = parts_of(data, asked["lengths"])
     marked = driver.mark(asked["level"], asked["target"], list(zip(parts[::2], parts[1::2])))
     parts = [part for pair in marked for part in pair]

@@ -4,7 +4,7 @@
  */
 import { syncBuiltinESMExports } from "node:module";
 import { environmentReads } from "../../guard/patches/environment-reads.ts";
-import { RuleError } from "../../spec/errors.ts";
+import { hashOfData, recordRead } from "./data-reads.ts";
 
 /** All variables that are set on the user's machine. The value is null if it is withheld. */
 export type SentEnvironment = readonly (readonly [name: string, value: string | null])[];
@@ -12,22 +12,26 @@ export type SentEnvironment = readonly (readonly [name: string, value: string | 
 /** Node.js reads these when it loads a module or prints. */
 const READ_BY_NODE = ["FORCE_COLOR", "NO_COLOR", "NODE_DISABLE_COLORS", "NODE_V8_COVERAGE"];
 
+export function isReadByNode(name: string): boolean {
+  return READ_BY_NODE.includes(name);
+}
+
 /** Call this after the spec has loaded. `mentioned` has the names that occur in its code. */
 export function environmentToSend(bundleFile: string, mentioned: readonly string[]): SentEnvironment {
   const sent = new Set([...environmentReads(bundleFile), ...mentioned, ...READ_BY_NODE]);
   return Object.entries(process.env).map(([name, value = ""]) => [name, sent.has(name) ? value : null]);
 }
 
-/** Replaces `process.env`. A read of a withheld value then throws a RuleError. */
+/** Replaces `process.env`. For a withheld variable, the spec gets the executor's value, which data-check.ts compares. */
 export function useEnvironment(sent: SentEnvironment): void {
+  const own = process.env;
   const withheld = sent.filter(([, value]) => value === null).map(([name]) => name);
   const values = Object.fromEntries(sent.map(([name, value]) => [name, value ?? ""]));
   for (const name of withheld)
     Object.defineProperty(values, name, {
       get() {
-        throw new RuleError(
-          `reads the environment variable ${name}, which was not sent to Spark; read it at the top of the spec's file`,
-        );
+        recordRead({ kind: "variable", name, hash: hashOfData(own[name]) });
+        return own[name];
       },
       set: (value) => Object.defineProperty(values, name, { value, writable: true }),
     });

@@ -8,6 +8,7 @@ import { beginSpecThread } from "../../search/begin-spec-thread.ts";
 import { failureOf } from "../../search/failure-of.ts";
 import type { SearchOptions } from "../../search/result.ts";
 import { callMemory } from "../../search/spec-calls.ts";
+import type { SourceLocation } from "../../spec/call-site.ts";
 import type { Spec } from "../../spec/define-spec.ts";
 import { SpecError } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model/model.ts";
@@ -19,6 +20,7 @@ import { Expander, type Level, type Marked } from "./expander.ts";
 import { type Frame, frameOf, LENGTHS_BYTES, lengthsIn } from "./frames.ts";
 import { layoutOf, reserveTables } from "./level-tables.ts";
 import { Merge } from "./merge.ts";
+import { beginSeeing, type Seen, seenSoFar } from "./seen.ts";
 
 /** The contents of job.json, which the Spark driver sends to the cluster along with the spec. */
 export interface Job {
@@ -29,7 +31,12 @@ export interface Job {
   /** The result of `layoutOf` on the user's machine. */
   readonly layout: string;
   readonly environment: SentEnvironment;
+  /** The files that the spec read while it loaded on the user's machine, and the names of their copies. */
+  readonly copies: readonly (readonly [name: string, copy: string])[];
 }
+
+/** The answer to an `expand` task. */
+export type TaskReport = Counted & Seen;
 
 type Task =
   | { readonly do: "expand"; readonly level: Level; readonly partitions: number }
@@ -100,6 +107,7 @@ async function begin(): Promise<void> {
   // Standard output carries the frames. The Python worker would take a spec's text for a length, and wait forever.
   Object.defineProperty(process, "stdout", { get: () => process.stderr });
   useEnvironment(job.environment);
+  beginSeeing(new Map(job.copies.map(([name, copy]) => [name, readFileSync(new URL(copy, SEARCH))])));
   beginSpecThread(callMemory(1), 0);
   const { default: spec } = (await import(SPEC.href)) as { readonly default: Spec };
   model = spec.instantiate(job.parameters).switchIgnoreOff(job.options.ignoreOff);
@@ -125,17 +133,31 @@ function expand({ level, partitions }: Task & { readonly do: "expand" }): Counte
   } catch (error) {
     // The expander may have stopped in the middle of an update, so the next task gets a new one.
     expander = null;
-    const { message, location, ...failure } = failureOf(error, model);
-    const here = fileURLToPath(SPEC);
-    return {
-      ...NOTHING,
-      failure: {
-        ...failure,
-        message: message.replaceAll(SPEC.href, job.bundle).replaceAll(here, job.bundle),
-        location: location?.file === here ? { ...location, file: job.bundle } : location,
-      },
-    };
+    return { ...NOTHING, failure: inUsersBundle(failureOf(error, model)) };
   }
+}
+
+function seenHere(): Seen {
+  const { reads, observations } = seenSoFar();
+  return {
+    reads,
+    observations: observations.map((one) =>
+      one.type === "note" ? { ...one, note: inUsersBundle(one.note) } : one,
+    ),
+  };
+}
+
+/** Replaces the path of this executor's bundle by its path on the user's machine, which has the source map. */
+function inUsersBundle<Placed extends { readonly message: string; readonly location: SourceLocation | null }>(
+  placed: Placed,
+): Placed {
+  const { message, location } = placed;
+  const here = fileURLToPath(SPEC);
+  return {
+    ...placed,
+    message: message.replaceAll(SPEC.href, job.bundle).replaceAll(here, job.bundle),
+    location: location?.file === here ? { ...location, file: job.bundle } : location,
+  };
 }
 
 function merge(): void {
@@ -161,8 +183,8 @@ await begin();
 for (let frame = readFrame(); frame !== null; frame = readFrame()) {
   const task = frame.head as Task;
   try {
-    let done: Counted | boolean = true;
-    if (task.do === "expand") done = expand(task);
+    let done: TaskReport | boolean = true;
+    if (task.do === "expand") done = { ...expand(task), ...seenHere() };
     else if (task.do === "merge") merge();
     else if (task.do === "mark") mark(task);
     else for (const block of blocks()) send({}, block);

@@ -1,15 +1,21 @@
 /** Implements Cluster for one search, by requests to a Spark driver. */
 import { randomUUID } from "node:crypto";
 import { FORMATS } from "../../formats.ts";
+import type { Note } from "../../spec/notes.ts";
 import { EXIT, UserError, wrongOption } from "../errors.ts";
+import type { Locator } from "../load/source-map.ts";
+import type { Notebook } from "../notes/notebook.ts";
 import type { Found } from "./blocks/exchange.ts";
-import type { Cluster } from "./cluster-search.ts";
-import type { Counted, Progressed } from "./counts.ts";
+import type { AskCoordinator, Cluster, Expanded } from "./cluster-search.ts";
+import type { Progressed } from "./counts.ts";
+import { DataCheck, inWords, partlyRepeated, unrecordedData } from "./data-check.ts";
 import type { Level, Marked } from "./expander.ts";
+import type { TaskReport } from "./expanding-program.ts";
+import { beginsAlike, depthsToRepeat, expandsAlike, type StoredLevels } from "./repetition.ts";
+import type { Seen } from "./seen.ts";
 import type { SentFiles, SparkDriver } from "./spark-driver.ts";
 import {
   type Committed,
-  isRepeated,
   type Obstacle,
   obstacleTo,
   ofOtherBuild,
@@ -23,108 +29,217 @@ export interface ClusterStorage {
   readonly partitions: number | null;
 }
 
-function refusal(url: string, [what, remedy]: Obstacle): UserError {
-  return wrongOption(`the search in ${url} ${what}; ${remedy}, or use a different --storage`);
+/** The parts of a search that are on the user's machine. */
+export interface LocalSearch {
+  readonly now: PresentSearch;
+  /** The spec and the job, which the cluster's processes need. */
+  readonly files: SentFiles;
+  readonly ask: AskCoordinator;
+  /** Returns what the coordinator has seen. */
+  readonly seen: () => Promise<Seen>;
+  /** Gets the observations of all processes, and of the stored search. */
+  readonly notebook: Notebook;
+  readonly locator: Locator;
 }
 
-function expectResumable(
-  committed: Committed,
-  { url, partitions }: ClusterStorage,
-  now: PresentSearch,
-): void {
-  const obstacle = obstacleTo(committed, now);
-  if (obstacle !== null) throw refusal(url, obstacle);
-  if (partitions !== null && partitions !== committed.partitions)
-    throw wrongOption(
-      `the search in ${url} was started with --partitions ${committed.partitions}; use the same value, or omit --partitions`,
-    );
+interface Opened {
+  readonly committed: Committed | null;
+  readonly parallelism: number;
 }
 
-/**
- * Opens the search in `storage`. `files` are the spec and the job, which the cluster's processes need. `parallelism` is
- * the number of tasks that Spark runs at a time. Throws a UserError if `storage` holds another search.
- */
+/** Opens the search in `storage`. Throws a UserError if `storage` holds another search. */
 export async function openCluster(
   driver: SparkDriver,
   storage: ClusterStorage,
-  now: PresentSearch,
-  files: SentFiles,
-): Promise<Cluster & { readonly parallelism: number }> {
-  const opened = await driver.ask<{ readonly commits: readonly Committed[]; readonly parallelism: number }>({
+  local: LocalSearch,
+): Promise<SparkCluster> {
+  const { head } = await driver.ask<Opened>({
     do: "open",
     // Executors keep a spec by this name for the whole Spark session, which may serve several commands.
     search: `dscheck-search-${randomUUID()}`,
     storage: storage.url,
-    files,
+    files: local.files,
   });
-  const { about, schema } = now;
-  const { commits, parallelism } = opened.head;
-  const committed = commits.at(-1) ?? null;
-  if (committed !== null) expectResumable(committed, storage, now);
-  const partitions = committed?.partitions ?? storage.partitions ?? 2 * parallelism;
-  const progressed = committed?.progressed ?? null;
-  if (committed !== null && committed.about.tool !== about.tool) await expectRepeatable(committed);
-  return { partitions, parallelism, committed: async () => progressed, begin, expand, commit, mark };
+  const cluster = new SparkCluster(driver, storage, local, head);
+  await cluster.addOwnSeen();
+  if (head.committed !== null) await cluster.resume(head.committed);
+  return cluster;
+}
 
-  async function expectRepeatable(last: Committed): Promise<void> {
-    const before = commits.at(-2);
-    if (before === undefined)
-      throw refusal(storage.url, ofOtherBuild(last, "and has only its initial states"));
-    const again = await expand(
-      { depth: before.depth, notes: before.progressed.notes },
-      last.progressed.levels,
-    );
-    if (!isRepeated(before.progressed, last.progressed, again))
-      throw refusal(
-        storage.url,
-        ofOtherBuild(last, "whose last level differs from the one that this build computes"),
-      );
+export class SparkCluster implements Cluster, StoredLevels {
+  readonly partitions: number;
+  /** The number of tasks that Spark runs at a time. */
+  readonly parallelism: number;
+  readonly #driver: SparkDriver;
+  readonly #storage: ClusterStorage;
+  readonly #local: LocalSearch;
+  readonly #resumed: Progressed | null;
+  readonly #data: DataCheck;
+
+  constructor(driver: SparkDriver, storage: ClusterStorage, local: LocalSearch, opened: Opened) {
+    this.partitions = opened.committed?.partitions ?? storage.partitions ?? 2 * opened.parallelism;
+    this.parallelism = opened.parallelism;
+    this.#driver = driver;
+    this.#storage = storage;
+    this.#local = local;
+    this.#resumed = opened.committed?.progressed ?? null;
+    this.#data = new DataCheck(local.now);
   }
 
-  async function begin(blocks: readonly Found[]): Promise<void> {
+  /** Throws a UserError unless the stored search is the same as this one. */
+  async resume(committed: Committed): Promise<void> {
+    const { now, notebook } = this.#local;
+    const obstacle = obstacleTo(committed, now);
+    if (obstacle !== null) throw this.#refusal(obstacle);
+    const { url, partitions } = this.#storage;
+    if (partitions !== null && partitions !== committed.partitions)
+      throw wrongOption(
+        `the search in ${url} was started with --partitions ${committed.partitions}; use the same value, or omit --partitions`,
+      );
+    const changed = this.#data.addOthers(committed.reads ?? []);
+    if (changed !== null)
+      throw this.#refusal([`was written before ${inWords(changed)} changed`, "undo the change"]);
+    notebook.restore(committed.observations);
+    const unrecorded = unrecordedData(committed, now);
+    const mayHaveOtherData = unrecorded !== null || this.#data.notes.length > 0;
+    if (!mayHaveOtherData && committed.about.tool === now.about.tool) return;
+    const depths = depthsToRepeat(committed.depth, mayHaveOtherData);
+    await this.#expectRepeatable(committed, depths, mayHaveOtherData);
+    if (unrecorded !== null && depths.length < committed.depth)
+      this.#addNote(partlyRepeated(committed, unrecorded));
+  }
+
+  async #expectRepeatable(
+    committed: Committed,
+    depths: readonly number[],
+    mayHaveOtherData: boolean,
+  ): Promise<void> {
+    const differs = (depth: number): UserError =>
+      this.#refusal(
+        mayHaveOtherData
+          ? [
+              `differs at depth ${depth} from a search with today's data`,
+              "restore the files and environment variables that the spec reads",
+            ]
+          : ofOtherBuild(
+              committed,
+              `whose level at depth ${depth} differs from the one that this build computes`,
+            ),
+      );
+    if (!(await beginsAlike(this, await this.#local.ask("begin", this.partitions)))) throw differs(0);
+    for (const depth of depths)
+      if (!(await expandsAlike(this, depth, mayHaveOtherData))) throw differs(depth + 1);
+  }
+
+  #refusal([what, remedy]: Obstacle): UserError {
+    return wrongOption(`the search in ${this.#storage.url} ${what}; ${remedy}, or use a different --storage`);
+  }
+
+  #addNote(note: Note): void {
+    this.#local.notebook.add({ type: "note", note });
+  }
+
+  /** Compares the data that the coordinator has read, and brings the notebook up to date. */
+  async addOwnSeen(): Promise<void> {
+    const { reads, observations } = await this.#local.seen();
+    const changed = this.#data.addOwn(reads);
+    if (changed !== null)
+      throw this.#refusal([`has read two contents of ${inWords(changed)}`, "undo the change"]);
+    for (const observation of observations) this.#local.notebook.add(observation);
+    for (const note of this.#data.notes) this.#addNote(note);
+  }
+
+  #addSeenByTask({ reads, observations }: Seen): void {
+    const other = this.#data.addOthers(reads);
+    if (other !== null)
+      throw wrongOption(
+        `${inWords(other)} is not the same on all machines of the search; read it at the top of the spec's file, so that dscheck sends it to the executors`,
+      );
+    for (const observation of observations) this.#local.notebook.add(observation);
+  }
+
+  async committed(): Promise<Progressed | null> {
+    return this.#resumed;
+  }
+
+  async progressedAt(depth: number): Promise<Progressed> {
+    return (await this.#driver.ask<Committed>({ do: "read-commit", depth })).head.progressed;
+  }
+
+  async initialBlocks(): Promise<readonly Found[]> {
+    const { head, data } = await this.#driver.ask<{ partitions: number[]; lengths: number[] }>({
+      do: "read-initial",
+    });
+    return partsOf(data, head.lengths).map((block, at) => ({ partition: head.partitions[at], block }));
+  }
+
+  async begin(blocks: readonly Found[]): Promise<void> {
     const lengths = blocks.map(({ block }) => block.length);
     const head = { do: "begin", partitions: blocks.map(({ partition }) => partition), lengths };
-    await driver.ask(head, Buffer.concat(blocks.map(({ block }) => block)));
+    await this.#driver.ask(head, Buffer.concat(blocks.map(({ block }) => block)));
   }
 
-  async function expand(level: Level, widths: readonly number[]): ReturnType<Cluster["expand"]> {
-    const { head } = await driver.ask<{ counted: Counted[]; states: number; known: number }>({
+  expand(level: Level, widths: readonly number[]): Promise<Expanded> {
+    return this.#expanded(level, widths, true);
+  }
+
+  count(level: Level, widths: readonly number[]): Promise<Expanded> {
+    return this.#expanded(level, widths, false);
+  }
+
+  async #expanded(level: Level, widths: readonly number[], stores: boolean): Promise<Expanded> {
+    const { head } = await this.#driver.ask<{ counted: TaskReport[]; states: number; known: number }>({
       do: "expand",
       level,
       widths,
-      partitions,
+      partitions: this.partitions,
+      stores,
     });
     const stored = widths.reduce((sum, width) => sum + width, 0);
     if (head.known !== stored)
       throw new UserError(
         EXIT.system,
-        `the search in ${storage.url} is damaged: its levels hold ${head.known} states instead of ${stored}; restore its files, or use a different --storage`,
+        `the search in ${this.#storage.url} is damaged: its levels hold ${head.known} states instead of ${stored}; restore its files, or use a different --storage`,
       );
+    for (const report of head.counted) this.#addSeenByTask(report);
     return { counted: head.counted, stateCount: head.states };
   }
 
-  async function commit(progressed: Progressed): Promise<void> {
-    const depth = progressed.levels.length - 1;
-    await driver.ask({
-      do: "commit",
-      committed: { format: FORMATS.spark, schema, depth, partitions, about, progressed } satisfies Committed,
-    });
+  async commit(progressed: Progressed): Promise<void> {
+    await this.addOwnSeen();
+    const { now, notebook, locator } = this.#local;
+    const committed: Committed = {
+      format: FORMATS.spark,
+      schema: now.schema,
+      depth: progressed.levels.length - 1,
+      partitions: this.partitions,
+      about: now.about,
+      progressed,
+      reads: this.#data.reads,
+      observations: notebook.stored(locator),
+    };
+    await this.#driver.ask({ do: "commit", committed });
   }
 
-  async function mark(level: Level, target: number, above: readonly Marked[]): Promise<readonly Marked[]> {
-    const parts = above.flatMap(({ marks, block }) => [marks, block]);
-    const { head, data } = await driver.ask<{ readonly lengths: readonly number[] }>(
-      { do: "mark", level, target, lengths: parts.map(({ length }) => length) },
-      Buffer.concat(parts),
+  async mark(level: Level, target: number, above: readonly Marked[]): Promise<readonly Marked[]> {
+    const sent = above.flatMap(({ marks, block }) => [marks, block]);
+    const { head, data } = await this.#driver.ask<{ readonly lengths: readonly number[] }>(
+      { do: "mark", level, target, lengths: sent.map(({ length }) => length) },
+      Buffer.concat(sent),
     );
-    const marked: Marked[] = [];
-    let at = 0;
-    for (let n = 0; n < head.lengths.length; n += 2) {
-      const end = at + head.lengths[n];
-      const next = end + head.lengths[n + 1];
-      marked.push({ marks: data.subarray(at, end), block: data.subarray(end, next) });
-      at = next;
-    }
-    return marked;
+    const parts = partsOf(data, head.lengths);
+    return Array.from({ length: parts.length / 2 }, (_, at) => ({
+      marks: parts[2 * at],
+      block: parts[2 * at + 1],
+    }));
   }
+}
+
+/** Splits `data` into consecutive pieces of these lengths. */
+function partsOf(data: Uint8Array, lengths: readonly number[]): Uint8Array[] {
+  let end = 0;
+  return lengths.map((length) => {
+    end += length;
+    return data.subarray(end - length, end);
+  });
 }

@@ -5,15 +5,18 @@
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import type { SearchHooks, SearchOptions, SearchResult, UnloadedSpec } from "../../search/result.ts";
-import { IMPORT_DATA, readerOf, searchedSpec } from "../checkpoints/same-spec.ts";
-import { EXIT, UserError, wrongOption } from "../errors.ts";
+import { searchedSpec } from "../checkpoints/same-spec.ts";
+import { EXIT, UserError } from "../errors.ts";
+import { locator } from "../load/source-map.ts";
 import { SpecThread } from "../load/spec-thread.ts";
+import { Notebook } from "../notes/notebook.ts";
 import type { SearchWith } from "../run/in-this-process.ts";
 import type { CheckRequest } from "../run/prepare.ts";
 import { removeDirectory, temporaryDirectory } from "../system/temporary-directory.ts";
 import { presentSpec } from "../upgrade/evidence.ts";
 import { type AskCoordinator, resultOnCluster, searchOn } from "./cluster-search.ts";
 import { type Progressed, progressOf } from "./counts.ts";
+import type { FileCopies } from "./data-reads.ts";
 import { environmentToSend } from "./environment.ts";
 import type { Job } from "./expanding-program.ts";
 import { type ClusterStorage, openCluster } from "./spark-cluster.ts";
@@ -61,7 +64,7 @@ export async function searched(
   storage: ClusterStorage,
   spec: UnloadedSpec,
   given: SearchOptions,
-  { onLoaded, onProgress }: SearchHooks,
+  { onLoaded, onProgress, onObserved }: SearchHooks,
 ): Promise<SearchResult> {
   const began = performance.now();
   const seconds = (): number => (performance.now() - began) / 1000;
@@ -71,23 +74,23 @@ export async function searched(
     new URL("./coordinator-thread.js", import.meta.url),
   );
   try {
-    const { loadInfo, parameters, layout, symmetryOff } = await thread.call("open", ask, given);
+    const { loadInfo, parameters, layout, symmetryOff, copies } = await thread.call("open", ask, given);
     const options = symmetryOff === null ? given : { ...given, symmetry: false };
     // Warn now, and not only in the report: without symmetry, the search may take days longer.
     if (symmetryOff !== null) process.stderr.write(`dscheck: ${symmetryOff.message}\n`);
     onLoaded?.(loadInfo);
     const about = await searchedSpec(resolve(ask.file), ask.bundle, ask.options);
-    // An executor may find other data, or none, and would then search another model.
-    const reader = readerOf(about);
-    if (reader !== null) throw wrongOption(`Spark is not supported for a spec ${reader}; ${IMPORT_DATA}`);
     const driver = await begun(`dscheck ${ask.file}`);
     const bundle = ask.bundle.file;
     const mentioned = about.environment.map(([name]) => name);
     const environment = environmentToSend(bundle, mentioned);
-    const files = filesOf(scratch, { parameters, options, bundle, layout, environment });
+    const files = filesOf(scratch, { parameters, options, bundle, layout, environment }, copies);
     const askCoordinator = ((name, ...given) => thread.call("ask", name, ...given)) as AskCoordinator;
     const now = { ...presentSpec(about, ask.bundle), schema: await askCoordinator("schema") };
-    const cluster = await openCluster(driver, storageFor(storage, ask.options.search, options), now, files);
+    const notebook = new Notebook(about.path);
+    const seen = () => thread.call("seenSoFar");
+    const local = { now, files, ask: askCoordinator, seen, notebook, locator: locator(bundle) };
+    const cluster = await openCluster(driver, storageFor(storage, ask.options.search, options), local);
     const onLevel = (progressed: Progressed): void =>
       onProgress?.({
         ...progressOf(progressed),
@@ -97,6 +100,8 @@ export async function searched(
         growing: "",
       });
     const found = await searchOn(cluster, askCoordinator, onLevel);
+    await cluster.addOwnSeen();
+    for (const observation of notebook.observations) onObserved?.(observation);
     const spent = { seconds: seconds(), peakBytes: process.memoryUsage.rss() };
     const result = resultOnCluster(found, { ...options, workers: cluster.parallelism }, spent);
     return symmetryOff === null ? result : { ...result, symmetryOff };
@@ -117,14 +122,20 @@ function storageFor(storage: ClusterStorage, asked: SearchOptions, options: Sear
   return options.ignoreOff?.length ? within(`ignore-off-${options.ignoreOff.length}`) : storage;
 }
 
-/** Writes job.json and the bundle's modules for the cluster. Their imports are redirected to the cluster's dscheck. */
-function filesOf(scratch: string, job: Job): SentFiles {
+/**
+ * Writes job.json, the bundle's modules and the copies of data files for the cluster. The modules' imports are
+ * redirected to the cluster's dscheck.
+ */
+function filesOf(scratch: string, job: Omit<Job, "copies">, contents: FileCopies): SentFiles {
   const directory = dirname(job.bundle);
   const modules = readdirSync(directory)
     .filter((name) => name.endsWith(".mjs"))
-    .map((name) => [name, redirected(readFileSync(join(directory, name), "utf8"))]);
-  return [...modules, ["job.json", JSON.stringify(job)]].map(([name, text]) => {
-    writeFileSync(join(scratch, name), text);
+    .map((name) => [name, redirected(readFileSync(join(directory, name), "utf8"))] as const);
+  const copies = [...contents.keys()].map((name, at) => [name, `data-${at}`] as const);
+  const data = copies.map(([name, copy]) => [copy, contents.get(name)!] as const);
+  const jobFile = ["job.json", JSON.stringify({ ...job, copies } satisfies Job)] as const;
+  return [...modules, ...data, jobFile].map(([name, content]) => {
+    writeFileSync(join(scratch, name), content);
     return [join(scratch, name), name];
   });
 }

@@ -2,13 +2,14 @@
 import { isDeepStrictEqual } from "node:util";
 import { STATS } from "../../engine/store/memory.ts";
 import { ENGINE, FORMATS } from "../../formats.ts";
+import type { Observation } from "../../spec/notes.ts";
 import { differenceFrom, type SearchedSpec } from "../checkpoints/same-spec.ts";
-import { isTla } from "../load/tla-files.ts";
 import { correctionsSince } from "../upgrade/corrections.ts";
 import { evidenceFrom, type PresentSpec } from "../upgrade/evidence.ts";
 import { withRevisions } from "../upgrade/revisions.ts";
 import type { Expanded } from "./cluster-search.ts";
 import { type CountsSchema, type Progressed, sumOf } from "./counts.ts";
+import type { DataRead } from "./data-reads.ts";
 
 /** The engine of dscheck 0.3.0. Earlier corrections need facts that a commit lacks. */
 const ENGINE_MIN = 13;
@@ -21,6 +22,9 @@ export interface Committed {
   readonly partitions: number;
   readonly about: SearchedSpec;
   readonly progressed: Progressed;
+  /** The commits of dscheck 0.4.0 and earlier have neither this field nor `observations`. */
+  readonly reads?: readonly DataRead[];
+  readonly observations?: readonly Observation[];
 }
 
 export interface PresentSearch extends PresentSpec {
@@ -37,20 +41,16 @@ export function ofOtherBuild({ about }: Committed, why: string): Obstacle {
   ];
 }
 
-/** Returns null if the commit allows a resume. The levels of another build must also pass `isRepeated`. */
+/** Returns null if the commit allows a resume. The search must also pass data-check.ts and repetition.ts. */
 export function obstacleTo(committed: Committed, now: PresentSearch): Obstacle | null {
   const { about, progressed, format = 1, schema = now.schema } = withRevisions(committed, now.about);
   if (format > FORMATS.spark || about.engine > ENGINE)
     return ofOtherBuild(committed, "which is newer than this one");
   if (!(about.engine >= ENGINE_MIN))
     return ofOtherBuild(committed, "whose states may be affected by later corrections");
-  const difference = differenceFrom(about, now.about);
+  // A spec that reads files can continue, because data-check.ts compares them.
+  const difference = differenceFrom(about, { ...now.about, readers: [] });
   if (difference !== null || about.tool === now.about.tool) return difference;
-  if (format === 1 && !isTla(about.path) && about.environment.length > 0)
-    return [
-      `was written by dscheck ${about.version}, which did not send the environment variable ${about.environment[0][0]} to the executors`,
-      "resume with the original installation if they have the same value",
-    ];
   const { stats, notes } = progressed;
   if (
     stats.length !== now.schema.statCount ||

@@ -1,0 +1,190 @@
+/**
+ * Specs that read files or environment variables on Spark, and the searches that releases have stored. Each JSON file in
+ * stored/spark has the commits and blocks that a release wrote on Spark 4.0.1, with --partitions 2. Its search stopped at
+ * --max-states 3 with SIZE=4, or at --max-states 8 with 12 in size.txt.
+ */
+import { readFileSync } from "node:fs";
+import { afterAll, describe, expect, test } from "vitest";
+import type { Committed } from "../../src/check/spark/stored-search.ts";
+import type { CheckReport } from "../../src/report/formats/json.ts";
+import { Scratch } from "../cli/binary.ts";
+import { onMockSpark, type Storage } from "../support/mock-spark.ts";
+import { NO_SPARK } from "../support/platform.ts";
+
+const [user, executor] = [new Scratch(), new Scratch()];
+afterAll(() => {
+  user.remove();
+  executor.remove();
+});
+
+const frozen = (name: string): string =>
+  readFileSync(new URL(`stored/spark/${name}`, import.meta.url), "utf8");
+
+for (const spec of ["from-file.ts", "from-variable.ts"]) user.write(spec, frozen(spec));
+
+const empty = (): Storage => ({ levels: [], commits: [] });
+
+function stored(name: string, levelCount?: number): Storage {
+  const all: { commit: Committed; rows: [number, string][] }[] = JSON.parse(frozen(`${name}.json`));
+  const levels = all.slice(0, levelCount);
+  return {
+    commits: levels.map(({ commit }) => commit),
+    levels: levels.map(({ rows }) =>
+      rows.map(([partition, text]) => ({ partition, block: new Uint8Array(Buffer.from(text, "base64")) })),
+    ),
+  };
+}
+
+interface Sizes {
+  readonly here: number;
+  readonly there?: number;
+}
+
+/** Puts a size in the file size.txt and the variable SIZE of each machine, and runs a command line. */
+async function run(line: string, storage: Storage, { here, there = 1 }: Sizes) {
+  const machineOf = (scratch: Scratch, size: number) => {
+    scratch.write("size.txt", `${size}\n`);
+    return { directory: scratch.directory, environment: { SIZE: `${size}`, SIZE_FILE: "size.txt" } };
+  };
+  const machines = { user: machineOf(user, here), executor: machineOf(executor, there) };
+  const { code, stdout } = await onMockSpark([...line.split(" "), "--format", "json"], storage, machines);
+  const { states, notes = [], error }: Partial<CheckReport> = JSON.parse(stdout);
+  return {
+    code,
+    distinct: states?.distinct,
+    generated: states?.generated,
+    notes: notes.map(
+      ({ kind, name, location }) => `${kind}:${name}${location ? ` at ${location.line}` : ""}`,
+    ),
+    error: error?.message,
+  };
+}
+
+const holds = (distinct: number, notes: readonly string[] = []) => ({
+  code: 0,
+  distinct,
+  generated: distinct + 1,
+  notes,
+});
+
+const refused = (why: string) => ({ code: 151, error: expect.stringContaining(why) });
+
+/** Writes a spec that counts up to `size`, which is an expression in its action. */
+function counter(header: string, size: string, more = ""): string {
+  user.write(
+    "counter.ts",
+    `import { defineSpec } from "dscheck"; ${header}
+    export default defineSpec({ name: "counter", model(m) {
+      const x = m.cell("x", 0); ${more}
+      m.action("Next", (s) => s.update(x, (n) => (n + 1) % ${size}));
+    } });`,
+  );
+  return "counter.ts";
+}
+
+describe.skipIf(NO_SPARK)("a spec that reads data", () => {
+  test("holds with 2 states as in 0.3.0, because executors get the file of the user's machine", async () => {
+    expect(await run("from-file.ts", empty(), { here: 2 })).toMatchObject(holds(2));
+  });
+
+  test("continues only with the same file", async () => {
+    const storage = empty();
+    expect(await run("from-file.ts --max-states 3", storage, { here: 5 })).toMatchObject({ code: 152 });
+    expect(await run("from-file.ts", storage, { here: 6 })).toMatchObject(
+      refused("the file size.txt changed"),
+    );
+    expect(await run("from-file.ts", storage, { here: 5 })).toMatchObject(holds(5));
+  });
+
+  test("may read a file with a promise", async () => {
+    const header = 'import { readFile } from "node:fs/promises"; const size = await readFile("size.txt");';
+    expect(await run(counter(header, "Number(String(size))"), empty(), { here: 3 })).toMatchObject(holds(3));
+  });
+
+  test.each([
+    ["the file size.txt", 'import fs from "node:fs";', 'Number(fs.readFileSync("size.txt", "utf8"))'],
+    ["the environment variable SIZE", "", 'Number(process.env["size".toUpperCase()])'],
+  ])("may read %s in an action, if the executor has the same", async (data, header, size) => {
+    const spec = counter(header, size);
+    expect(await run(spec, empty(), { here: 3, there: 3 })).toMatchObject(holds(3));
+    expect(await run(spec, empty(), { here: 3, there: 2 })).toMatchObject(refused(`${data} is not the same`));
+  });
+
+  test("gets a note if dscheck cannot compare the data", async () => {
+    const spec = counter('import fs from "node:fs"; const size = fs.statSync("size.txt").size;', "size");
+    expect(await run(spec, empty(), { here: 10, there: 1 })).toMatchObject(holds(2, ["spark-data:access"]));
+  });
+
+  test("gets a note if only the executors have the file", async () => {
+    executor.write("there.txt", "2");
+    const spec = counter(
+      'import { readFileSync } from "node:fs";',
+      'Number(readFileSync("there.txt", "utf8"))',
+    );
+    expect(await run(spec, empty(), { here: 1 })).toMatchObject(holds(2, ["spark-data:there.txt"]));
+  });
+});
+
+describe.skipIf(NO_SPARK)("a stored search", () => {
+  test.each([
+    ["fbedefea", 3],
+    ["fbedefea", 1],
+    ["c6424319", 3],
+  ])("of %s with %i levels continues if its variable is unchanged", async (release, levelCount) => {
+    const storage = stored(`${release}-from-variable`, levelCount);
+    expect(await run("from-variable.ts", storage, { here: 4 })).toMatchObject(holds(4));
+  });
+
+  test("is refused if its variable has changed", async () => {
+    const storage = stored("fbedefea-from-variable");
+    expect(await run("from-variable.ts", storage, { here: 5 })).toMatchObject(refused("SIZE changed"));
+  });
+
+  test("of 0.3.0 that read a file continues with a note, which later commands keep", async () => {
+    const storage = stored("fbedefea-from-file");
+    const notes = ["spark-data:stored"];
+    expect(await run("from-file.ts --max-states 10", storage, { here: 12 })).toMatchObject({
+      code: 152,
+      notes,
+    });
+    expect(await run("from-file.ts", storage, { here: 13 })).toMatchObject(
+      refused("the file size.txt changed"),
+    );
+    expect(await run("from-file.ts", storage, { here: 12 })).toMatchObject(holds(12, notes));
+  });
+
+  test.each([2, 7])("of 0.3.0 is refused if its file now ends the search at depth %i", async (here) => {
+    const storage = stored("fbedefea-from-file");
+    expect(await run("from-file.ts", storage, { here })).toMatchObject(refused(`differs at depth ${here}`));
+    expect(storage).toEqual(stored("fbedefea-from-file"));
+  });
+
+  test("remembers which functions its executors have called", async () => {
+    const spec = counter(
+      "",
+      "(n === 0 ? early() : 5)",
+      `const early = m.noteIfUnused("early", "early is unused", () => 5);
+      m.noteIfUnused("never", "never is unused", () => 0);`,
+    );
+    const storage = empty();
+    expect(await run(`${spec} --max-states 3`, storage, { here: 1 })).toMatchObject({ code: 152, notes: [] });
+    expect(await run(spec, storage, { here: 1 })).toMatchObject(holds(5, ["unused:never at 4"]));
+  });
+
+  test("keeps the notes of its executors", async () => {
+    user.write("Key.cfg", "INIT Init NEXT Next");
+    user.write(
+      "Key.tla",
+      String.raw`---- MODULE Key ----
+EXTENDS Naturals, TLC, Json
+VARIABLE x
+Init == x = 0
+Next == x' = (x + 1) % 5 /\ (x = 1 => ToJson((x..2) :> 0) # "")
+====`,
+    );
+    const storage = empty();
+    const notes = ["json-text:key at 5"];
+    expect(await run("Key.tla --max-states 4", storage, { here: 1 })).toMatchObject({ code: 152, notes });
+    expect(await run("Key.tla", storage, { here: 1 })).toMatchObject(holds(5, notes));
+  });
+});

@@ -1,0 +1,203 @@
+/**
+ * Stands in for driver.py and expanding.py, so that `dscheck spark --master session:...` runs without Spark. The executor
+ * is the real program, in a process with its own directory and environment. The levels are kept in an array.
+ */
+import { type ChildProcessWithoutNullStreams, execFile, spawn } from "node:child_process";
+import { once } from "node:events";
+import { copyFileSync, existsSync, mkdirSync, symlinkSync } from "node:fs";
+import { connect } from "node:net";
+import { join } from "node:path";
+import type { Readable, Writable } from "node:stream";
+import { setTimeout } from "node:timers/promises";
+import type { Found } from "../../src/check/spark/blocks/exchange.ts";
+import { inPresentFormat } from "../../src/check/spark/blocks/format-1.ts";
+import type { Level } from "../../src/check/spark/expander.ts";
+import { type Frame, frameOf, LENGTHS_BYTES, lengthsIn } from "../../src/check/spark/frames.ts";
+import { Merge } from "../../src/check/spark/merge.ts";
+import type { SentFiles } from "../../src/check/spark/spark-driver.ts";
+import type { Committed } from "../../src/check/spark/stored-search.ts";
+import { BINARY, cleanEnvironment, type Ran, ROOT, Scratch } from "../cli/binary.ts";
+
+/** The contents of `--storage`, by depth. */
+export interface Storage {
+  readonly levels: (readonly Found[])[];
+  readonly commits: Committed[];
+}
+
+export interface Machine {
+  readonly directory: string;
+  readonly environment: NodeJS.ProcessEnv;
+}
+
+type Request =
+  | { readonly do?: undefined }
+  | { readonly do: "open"; readonly files: SentFiles }
+  | { readonly do: "begin"; readonly partitions: readonly number[]; readonly lengths: readonly number[] }
+  | { readonly do: "commit"; readonly committed: Committed }
+  | { readonly do: "read-commit"; readonly depth: number }
+  | { readonly do: "read-initial" }
+  | Expansion;
+
+interface Expansion {
+  readonly do: "expand";
+  readonly level: Level;
+  readonly widths: readonly number[];
+  readonly partitions: number;
+  readonly stores: boolean;
+}
+
+interface FromExecutor {
+  readonly next?: true;
+  readonly partition?: number;
+  readonly done?: object;
+}
+
+/** Runs `dscheck spark` with `words` on the machine `user`. The mock cannot build a trace. */
+export async function onMockSpark(
+  words: readonly string[],
+  storage: Storage,
+  machines: { readonly user: Machine; readonly executor: Machine },
+): Promise<Ran> {
+  const scratch = new Scratch();
+  const socket = join(scratch.directory, "socket");
+  const cluster = ["--master", `session:${socket}`, "--storage", "file:/mock", "--node", BINARY];
+  const { directory: cwd, environment } = machines.user;
+  let isOver = false;
+  const ran = new Promise<Ran>((resolve) => {
+    const given = { cwd, env: { ...cleanEnvironment(), ...environment } };
+    const child = execFile(
+      process.execPath,
+      [BINARY, "spark", ...words, ...cluster],
+      given,
+      (_, stdout, stderr) => {
+        isOver = true;
+        resolve({ code: child.exitCode, stdout, stderr });
+      },
+    );
+  });
+  while (!isOver && !existsSync(socket)) await setTimeout(20);
+  if (!isOver) await new MockDriver(storage, machines.executor, scratch.directory).serve(socket);
+  scratch.remove();
+  return ran;
+}
+
+class MockDriver {
+  readonly #storage: Storage;
+  readonly #machine: Machine;
+  readonly #root: string;
+  #executor: ChildProcessWithoutNullStreams | null = null;
+  #answers: AsyncGenerator<Frame<FromExecutor>> | null = null;
+
+  constructor(storage: Storage, machine: Machine, root: string) {
+    this.#storage = storage;
+    this.#machine = machine;
+    this.#root = root;
+  }
+
+  async serve(path: string): Promise<void> {
+    const socket = connect(path);
+    try {
+      for await (const { head, data } of framesOf<Request>(socket))
+        send(socket, ...(await this.#answer(head, data)));
+    } finally {
+      socket.destroy();
+      if (this.#executor?.kill()) await once(this.#executor, "exit");
+    }
+  }
+
+  async #answer(request: Request, data: Uint8Array): Promise<[head: unknown, data?: Uint8Array]> {
+    const { levels, commits } = this.#storage;
+    switch (request.do) {
+      case undefined:
+        return [{}];
+      case "open":
+        this.#startExecutor(request.files);
+        return [{ committed: commits.at(-1) ?? null, parallelism: 1 }];
+      case "begin": {
+        let end = 0;
+        levels[0] = request.lengths.map((length, at) => {
+          end += length;
+          return { partition: request.partitions[at], block: data.subarray(end - length, end) };
+        });
+        return [{}];
+      }
+      case "commit":
+        commits.push(request.committed);
+        return [{}];
+      case "read-commit":
+        return [commits[request.depth]];
+      case "read-initial": {
+        const blocks = levels[0].map(({ block }) => block);
+        const partitions = levels[0].map(({ partition }) => partition);
+        return [{ partitions, lengths: blocks.map(({ length }) => length) }, Buffer.concat(blocks)];
+      }
+      case "expand":
+        return [await this.#expand(request)];
+      default:
+        throw new Error(`the mock cannot answer ${JSON.stringify(request)}`);
+    }
+  }
+
+  #startExecutor(files: SentFiles): void {
+    const search = join(this.#root, "search");
+    mkdirSync(search);
+    for (const [file, name] of files) copyFileSync(file, join(search, name));
+    symlinkSync(ROOT, join(this.#root, "dscheck-package"));
+    this.#executor = spawn(process.execPath, [join(ROOT, "dist/check/spark/expanding-program.js"), search], {
+      cwd: this.#machine.directory,
+      env: { ...cleanEnvironment(), ...this.#machine.environment },
+    });
+    this.#answers = framesOf(this.#executor.stdout);
+  }
+
+  async #expand({ level, widths, partitions, stores }: Expansion): Promise<object> {
+    const { levels } = this.#storage;
+    const merges = Array.from({ length: partitions }, () => new Merge());
+    const report = await this.#runTask(level, partitions, ({ partition, block }) =>
+      merges[partition].add(block),
+    );
+    let known = 0;
+    for (const { partition, block } of levels.slice(0, widths.length).flat()) {
+      known += Buffer.from(block).readUInt32LE(0);
+      merges[partition].remove(inPresentFormat(block));
+    }
+    const made = merges.flatMap((merge, partition) =>
+      Array.from(merge.finish(1000), (one) => ({ ...one, partition })),
+    );
+    if (stores) levels[widths.length] = made;
+    return { counted: [report], known, states: made.reduce((sum, { stateCount }) => sum + stateCount, 0) };
+  }
+
+  async #runTask(level: Level, partitions: number, onFound: (found: Found) => void): Promise<object> {
+    const { stdin } = this.#executor!;
+    const blocks = this.#storage.levels[level.depth].map(({ block }) => block);
+    send(stdin, { do: "expand", level, partitions });
+    for (;;) {
+      const { done, value } = await this.#answers!.next();
+      if (done === true) throw new Error(`the executor has exited: ${this.#executor!.stderr.read()}`);
+      const { head, data } = value;
+      if (head.done !== undefined) return head.done;
+      if (head.next) send(stdin, blocks.length === 0 ? { end: true } : {}, blocks.shift());
+      else onFound({ partition: head.partition!, block: data });
+    }
+  }
+}
+
+function send(stream: Writable, head: unknown, data?: Uint8Array): void {
+  stream.write(Buffer.concat(frameOf(head, data)));
+}
+
+async function* framesOf<Head>(stream: Readable): AsyncGenerator<Frame<Head>> {
+  let received = Buffer.alloc(0);
+  for await (const bytes of stream) {
+    received = Buffer.concat([received, bytes]);
+    while (received.length >= LENGTHS_BYTES) {
+      const { text, data } = lengthsIn(received);
+      const dataAt = LENGTHS_BYTES + text;
+      if (received.length < dataAt + data) break;
+      const head = JSON.parse(received.subarray(LENGTHS_BYTES, dataAt).toString());
+      yield { head, data: new Uint8Array(received.subarray(dataAt, dataAt + data)) };
+      received = received.subarray(dataAt + data);
+    }
+  }
+}
