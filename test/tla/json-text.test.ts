@@ -1,5 +1,7 @@
 /** JSON texts that depend on how TLC represents a value. The expected texts are TLC's. */
 import { expect, test } from "vitest";
+import { idOfNote } from "../../src/report/notes.ts";
+import { takeObservations } from "../../src/spec/notes.ts";
 import type { DataFiles } from "../../src/tla/library/native.ts";
 import { Program } from "../../src/tla/program.ts";
 import { LIVE } from "../../src/tla/run/run.ts";
@@ -13,7 +15,7 @@ const FILES: Record<string, string> = {
   mixed: raw`[{},[],"\u2028<"]`,
 };
 
-/** Evaluates an expression for `x = <<>>`. Returns its warnings, then its written text or string value. */
+/** Evaluates an expression for `x = <<>>`. Returns its written text or string value, then the ids of its notes. */
 function outputOf(expression: string, next = "x", warmUps = 0): string[] {
   const output: string[] = [];
   const files: DataFiles = {
@@ -43,7 +45,8 @@ Next == x' = ${next}
   const evaluate = program.evaluator(program.expression({ file: "e", text: expression }));
   for (let count = 0; count < warmUps; count++) evaluate([tupleOf([0])], null);
   const value = program.run.during(LIVE, () => evaluate([tupleOf([])], null));
-  return isString(value) ? [...output, value.text] : output;
+  const notes = takeObservations().flatMap((one) => (one.type === "note" ? idOfNote(one.note) : []));
+  return [...output, ...(isString(value) ? [value.text] : []), ...notes];
 }
 
 test.each([
@@ -84,15 +87,16 @@ test.each([
   ["ToJson(x)", "JsonDeserialize(ToString(x))"],
   ["ToJsonObject(x)", "F"],
   ["ToJsonObject(x)", "x @@ x"],
-])("%s is refused if x' = %s, but printed with a warning", (expression, next) => {
-  expect(() => outputOf(expression, next)).toThrow("may differ from TLC's");
-  expect(outputOf(`PrintT(${expression})`, next)).toEqual([expect.stringContaining("may differ from TLC's")]);
+])("%s gets a note if x' = %s, also in output", (expression, next) => {
+  const [text, name] = expression === "ToJson(x)" ? ["[]", "empty"] : ["{}", "sequence"];
+  expect(outputOf(expression, next)).toEqual([text, `json-text:${name}`]);
+  expect(outputOf(`PrintT(${expression})`, next)).toEqual([`json-output:${name}`]);
 });
 
 test("a cached quantifier distinguishes {} from []", () => {
   expect(outputOf(raw`ToString(\A i \in 1..50 : ToJson(Field) = "[]")`, "x", 300)).toEqual(["FALSE"]);
 });
 
-test("a key that TLC can print in two ways is refused", () => {
-  expect(() => outputOf("ToJson((1..2) :> 0)")).toThrow("in several ways");
+test("a key that TLC can print in two ways gets a note", () => {
+  expect(outputOf("ToJson((1..2) :> 0)")).toEqual(['{"{1, 2}":0}', "json-text:key"]);
 });

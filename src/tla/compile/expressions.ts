@@ -315,7 +315,7 @@ export class ExpressionWriter {
       arg.kind === "lambda" ? this.#code(arg) : this.result(at === messageAt ? asMessage(arg) : arg),
     );
     if (effects?.includes("level")) codes.push("s");
-    if (originAt !== undefined) codes.push(this.#unit.refer(originOf(args[originAt])));
+    if (originAt !== undefined) codes.push(this.#unit.refer({ ...originOf(args[originAt]), place }));
     if (totalAt !== undefined) codes.push(String(args[0].kind === "lambda" && commutes(args[0], totalAt)));
     return `${this.#unit.refer(run)}.call(${this.#host(native.name, place)},${codes})`;
   }

@@ -1,10 +1,11 @@
 /**
  * Writes values as JSON, as TLC does. Equal values can have different texts in TLC: an empty object from a file stays
  * `{}`, and ToJsonObject distinguishes a tuple from a function on 1..n. dscheck's states keep no such difference, so
- * the text follows from the value's Origin. If the origin leaves it open, the text is refused, or gets a warning.
+ * the text follows from the value's Origin. If the origin leaves it open, the check gets a note.
  */
-import { BeyondLimits } from "../errors.ts";
-import type { Host, Origin } from "../library/native.ts";
+import { note } from "../../spec/notes.ts";
+import type { Host, Origin, PlacedOrigin } from "../library/native.ts";
+import { hasOpenPart } from "../library/to-string.ts";
 import { positionOf } from "../values/functions.ts";
 import { textOf } from "../values/text.ts";
 import { Atom, FiniteSet, isString, Mapping, type Value } from "../values/value.ts";
@@ -13,18 +14,24 @@ import { UNKNOWN } from "./origin.ts";
 /** The value of `{}` in a file. It equals `<<>>`, and keeps its identity only until it is stored in a state or set. */
 export const EMPTY_OBJECT = new Mapping(null, []);
 
-const OPEN_EMPTY =
-  "the JSON text of <<>> may differ from TLC's, which is {} if the value was an empty object in a JSON file, and [] otherwise. Convert the file's data directly, or write s \\o <<>> for a sequence s";
-const OPEN_SEQUENCE =
-  "ToJsonObject of this sequence may differ from TLC's, which is an object for a tuple, but an array for a function on 1..n. Use ToJson(s) for the array, or ToJsonObject(s \\o <<>>) for the object";
+/** The messages of the notes, by their names. */
+const OPEN_TEXTS = {
+  empty:
+    "the JSON text of <<>> may differ from TLC's. dscheck assumes [], but TLC gives {} if the value was an empty object in a JSON file. Convert the file's data directly, or write s \\o <<>> for a sequence s",
+  sequence:
+    "ToJsonObject of this sequence may differ from TLC's. dscheck gives an object, as TLC does for a tuple, but TLC gives an array for a function on 1..n. Use ToJson(s) for the array, or ToJsonObject(s \\o <<>>) for the object",
+  key: "the JSON text of a key may differ from TLC's, which can print a record, a function or a range of integers in several ways. Use a string or a tuple as the key",
+};
 
 export class JsonWriter {
   readonly #host: Host;
+  readonly #place: PlacedOrigin["place"];
   readonly #isOutput: boolean;
 
   /** `isOutput` is set if the text is only printed or written to a file. */
-  constructor(host: Host, isOutput: boolean) {
+  constructor(host: Host, { place }: PlacedOrigin, isOutput: boolean) {
     this.#host = host;
+    this.#place = place;
     this.#isOutput = isOutput;
   }
 
@@ -38,6 +45,7 @@ export class JsonWriter {
     }
     if (value.values.length === 0) return this.#empty(value, origin);
     if (value.keys === null) return `[${this.items(value.values, origin)}]`;
+    if (!this.#isOutput && value.keys.some(hasOpenPart)) this.#noteOpen("key");
     const fields = (origin.fields ?? value.keys).map((key) => {
       const text = this.text(value.values[positionOf(value, key)], origin.part(key));
       return `${quoted(isString(key) ? key.text : textOf(key))}:${text}`;
@@ -54,20 +62,23 @@ export class JsonWriter {
   object(value: Mapping, origin: Origin): string {
     if (value.keys !== null || origin.form === "function") return this.text(value, origin);
     const isTuple = origin.form === "tuple" || origin.form === "file";
-    if (!isTuple && this.#host.forms.mayHaveFunctionSequence()) this.#noteOpen(OPEN_SEQUENCE);
+    if (!isTuple && this.#host.forms.mayHaveFunctionSequence()) this.#noteOpen("sequence");
     return `{${this.items(value.values, origin).map((text, at) => `"${at}":${text}`)}}`;
   }
 
   #empty(value: Mapping, { form }: Origin): string {
     if (form !== "file" && form !== "unknown") return "[]";
     const isObject = value === EMPTY_OBJECT;
-    if (form === "unknown" && (isObject || this.#host.forms.mayHaveEmptyObject())) this.#noteOpen(OPEN_EMPTY);
-    return isObject ? "{}" : "[]";
+    if (form === "file") return isObject ? "{}" : "[]";
+    if (isObject || this.#host.forms.mayHaveEmptyObject()) this.#noteOpen("empty");
+    // Equal states must have equal successors, so only output follows an identity that storing can lose.
+    return isObject && this.#isOutput ? "{}" : "[]";
   }
 
-  #noteOpen(message: string): void {
-    if (!this.#isOutput) throw new BeyondLimits(message);
-    this.#host.files.warn(`In printed or written output, ${message}`);
+  #noteOpen(name: keyof typeof OPEN_TEXTS): void {
+    if (this.#isOutput)
+      note("json-output", name, `in printed or written output, ${OPEN_TEXTS[name]}`, this.#place);
+    else note("json-text", name, OPEN_TEXTS[name], this.#place);
   }
 }
 

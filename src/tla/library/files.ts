@@ -39,7 +39,7 @@ export function tryToWrite(
   options: readonly string[],
 ): string | null {
   const file = stringOf(name);
-  return run.isLive ? files.write(file, text, options) : null;
+  return run.isLive && !run.skipsWrites ? files.write(file, text, options) : null;
 }
 
 export function write(host: Host, name: Result, text: string, options: readonly string[]): true {

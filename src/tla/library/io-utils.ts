@@ -5,7 +5,7 @@ import { integer, type Result } from "../values/lazy.ts";
 import type { Value } from "../values/value.ts";
 import { MISSING, stringOf, tryToWrite, write } from "./files.ts";
 import { jsonLines, writingJson } from "./json.ts";
-import { type Host, having, type LibraryModule, type Origin } from "./native.ts";
+import { type Host, having, type LibraryModule, type PlacedOrigin } from "./native.ts";
 import { atoi } from "./numbers.ts";
 
 const OPEN_OPTIONS = ["WRITE", "CREATE", "CREATE_NEW", "APPEND", "TRUNCATE_EXISTING", "SYNC", "DSYNC"];
@@ -45,7 +45,7 @@ function deserialize(this: Host, name: Result, options: Result): Result {
     : failure("java.nio.charset.MalformedInputException: Input length = 1");
 }
 
-function serialize(this: Host, value: Result, name: Result, options: Result, origin: Origin): Result {
+function serialize(this: Host, value: Result, name: Result, options: Result, origin: PlacedOrigin): Result {
   const format = option(this, options, "format", ["TXT", "NDJSON"]);
   option(this, options, "charset", ["UTF-8"]);
   const given = itemsOf(apply(options, this.names.string("openOptions"))).map(stringOf);

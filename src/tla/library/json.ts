@@ -8,8 +8,16 @@ import type { Names } from "../values/names.ts";
 import { asSet } from "../values/sets.ts";
 import { Mapping, tupleOf, type Value } from "../values/value.ts";
 import { MISSING, parsed, stringOf, unreadable, write } from "./files.ts";
-import { type Entry, type Host, having, type LibraryModule, type Native, type Origin } from "./native.ts";
-import { hasOpenPart, texting } from "./to-string.ts";
+import {
+  type Entry,
+  type Host,
+  having,
+  type LibraryModule,
+  type Native,
+  type Origin,
+  type PlacedOrigin,
+} from "./native.ts";
+import { texting } from "./to-string.ts";
 
 /** Matches the strings, numbers and nulls in valid JSON. */
 const SCALARS = /"[^"\\]*(?:\\.[^"\\]*)*"|(-?\d+)(?:\.(\d+))?(?:[eE]([+-]?\d+))?|null/g;
@@ -74,20 +82,19 @@ function lowBits(digits: bigint, exponent: number): number {
   return Number(BigInt.asIntN(32, exponent < 0 ? digits / power : digits * power));
 }
 
-export function jsonLines(host: Host, sequence: Result, origin: Origin): string {
-  const texts = new JsonWriter(host, true).items(itemsOf(sequence), origin);
+export function jsonLines(host: Host, sequence: Result, origin: PlacedOrigin): string {
+  const texts = new JsonWriter(host, origin, true).items(itemsOf(sequence), origin);
   return texts.map((text) => `${text}\n`).join("");
 }
 
-/** Whether TLC's text depends on how a function was built: by the order of its keys, or by the text of a key. */
+/** Whether TLC's order of the keys depends on how a function was built. */
 function hasOpenKeys(value: Value): boolean {
-  const keys = value instanceof Mapping ? (value.keys ?? []) : [];
-  return keys.length > 1 || keys.some(hasOpenPart);
+  return value instanceof Mapping && (value.keys?.length ?? 0) > 1;
 }
 
 function converting(convert: (writer: JsonWriter, value: Value, origin: Origin) => string): Entry {
-  const text = (value: Result, host: Host, isMessage: boolean, origin: Origin): string =>
-    convert(new JsonWriter(host, isMessage), force(value), origin);
+  const text = (value: Result, host: Host, isMessage: boolean, origin: PlacedOrigin): string =>
+    convert(new JsonWriter(host, origin, isMessage), force(value), origin);
   return { ...texting("ToJson", text, hasOpenKeys), originAt: 0 };
 }
 
@@ -107,10 +114,10 @@ export const Json: LibraryModule = {
       writer.text(value instanceof Mapping ? value : force(asSet(value)), origin),
     ),
     ToJsonObject: converting((writer, value, origin) => writer.object(asMapping(value), origin)),
-    JsonSerialize: writingJson(1, function (name: Result, value: Result, origin: Origin) {
-      return write(this, name, new JsonWriter(this, true).text(asMapping(value), origin), REPLACING);
+    JsonSerialize: writingJson(1, function (name: Result, value: Result, origin: PlacedOrigin) {
+      return write(this, name, new JsonWriter(this, origin, true).text(asMapping(value), origin), REPLACING);
     }),
-    ndJsonSerialize: writingJson(1, function (name: Result, value: Result, origin: Origin) {
+    ndJsonSerialize: writingJson(1, function (name: Result, value: Result, origin: PlacedOrigin) {
       return write(this, name, jsonLines(this, value, origin), REPLACING);
     }),
     JsonDeserialize: having(["read"], function (name) {

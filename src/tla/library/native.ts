@@ -1,5 +1,6 @@
 /** Operators of standard and community modules that are computed in TypeScript. */
 
+import type { SourceLocation } from "../../spec/call-site.ts";
 import type { OrderSite } from "../../spec/errors.ts";
 import type { Run } from "../run/run.ts";
 import type { Variable } from "../terms/variable.ts";
@@ -48,6 +49,11 @@ export interface Origin {
   part(key: Value): Origin;
 }
 
+/** The Origin of an operator's argument, with the place of the call. */
+export interface PlacedOrigin extends Origin {
+  readonly place: SourceLocation;
+}
+
 /** The representations that can occur anywhere in a spec. */
 export interface PossibleForms {
   /** Whether the spec may use a `{}` of a JSON file. */
@@ -94,7 +100,7 @@ export interface Native {
   readonly inMessage?: Native["run"];
   /** The position of an argument that is only printed. */
   readonly messageAt?: number;
-  /** The position of an argument whose Origin `run` gets as an extra argument. */
+  /** The position of an argument whose PlacedOrigin `run` gets as an extra argument. */
   readonly originAt?: number;
   /**
    * For a fold: the position of the accumulator among the parameters of the fold's operator. `run` then gets an extra

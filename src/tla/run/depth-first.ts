@@ -1,5 +1,5 @@
 /** The limits of a depth-first search: neither the level nor the diameter measures the distance from an initial state. */
-import { UnsupportedError } from "../../spec/errors.ts";
+import { note } from "../../spec/notes.ts";
 import { type Program, searchedIn } from "../program.ts";
 import { type Use, useOf } from "../terms/effects.ts";
 import { childrenOf, type Term } from "../terms/term.ts";
@@ -20,20 +20,16 @@ interface Doubt {
   readonly remedy: string;
 }
 
-/**
- * Decides whether a depth-first search must be repeated breadth-first, and warns if so. A spec that writes files is
- * refused instead, because it would write them twice.
- */
+/** Decides whether a depth-first search must be repeated breadth-first, and adds a note if so. */
 export function mustRepeatByLevels(program: Program, observed: Observed): boolean {
   const doubt = doubtAbout(program, observed);
   if (doubt === null) return false;
   const { use, reason, remedy } = doubt;
-  const cause = `${use.name} may have hidden a violation, because ${reason}`;
-  if (useOf(searchedIn(program), ["write"], true))
-    throw new UnsupportedError(`${cause}; ${remedy}`, use.location);
-  program.compiler.host.files.warn(
-    `The search and its prints were repeated breadth-first. ${cause}. To search only once, ${remedy}`,
-  );
+  const files = useOf(searchedIn(program), ["write"], true)
+    ? " Only the first search wrote files, and the second search could read them."
+    : "";
+  const message = `the search and its prints were repeated breadth-first. ${use.name} may have hidden a violation, because ${reason}.${files} To search only once, ${remedy}`;
+  note("depth-first", "repeated", message, use.location);
   return true;
 }
 

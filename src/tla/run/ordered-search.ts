@@ -29,7 +29,7 @@ export function searchInOrder(tla: TlaModel, options: OrderedOptions): OrderedRe
   const searched = (isSymmetric: boolean, isDepthFirst = options.isDepthFirst): OrderedResult | null => {
     Object.assign(run, { registers, mustExit, counterexample: [], trace: null, now: Date.now() });
     const search = () => new OrderedSearch(tla, { ...options, isDepthFirst }, isSymmetric).search();
-    const result = run.during(LIVE, search);
+    const result = run.during({ ...LIVE, skipsWrites: isDepthFirst !== options.isDepthFirst }, search);
     if (result === "needs-levels") return searched(isSymmetric, false);
     return result && { ...result, isDepthFirst };
   };

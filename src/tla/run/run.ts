@@ -15,6 +15,8 @@ export interface Moment {
 export class Run {
   /** Whether effects are enabled. An operator with effects must test this before it changes anything. */
   isLive = false;
+  /** Set while a search is repeated, so that no file gets its lines twice. */
+  skipsWrites = false;
   /** Whether statistics and registers have the values that TLC would give now. */
   isKnown = false;
   /** Whether the search writes registers. If it does not, they keep the values that the assumptions set. */
@@ -38,7 +40,7 @@ export class Run {
   onLostPrint = (): void => {};
 
   during<T>(
-    mode: Partial<Pick<Run, "isLive" | "isKnown" | "counts" | "registers" | "trace">>,
+    mode: Partial<Pick<Run, "isLive" | "skipsWrites" | "isKnown" | "counts" | "registers" | "trace">>,
     run: () => T,
   ): T {
     const before = Object.fromEntries(Object.keys(mode).map((key) => [key, this[key as keyof typeof mode]]));
