@@ -36,6 +36,7 @@ describe.skipIf(process.platform === "win32")("the launcher", () => {
   test.each([
     ["-Xmx1g -cp tla2tools.jar -DTLA-Library= tlc2.TLC", 11],
     ["--add-opens a/b=c -jar lib/tla2tools-1.7.4.jar -deadlock", 0],
+    ["-verbose:gc --enable-native-access=ALL-UNNAMED --add-reads a=b tlc2.TLC -deadlock", 0],
   ])("runs dscheck for %s, with all output on standard output", (line, status) => {
     const stdout = expect.stringMatching(/^"hello"$.*^Verdict/ms);
     expect(java(`${line} 'my specs/M'`)).toMatchObject({ status, stdout, stderr: "" });
@@ -52,6 +53,7 @@ describe.skipIf(process.platform === "win32")("the launcher", () => {
   test.each([
     "",
     "-version",
+    "--dry-run tlc2.TLC M",
     "-cp tla2tools.jar tla2sany.SANY M.tla",
     "-cp tla2tools.jar tlc2.TLC -debugger M",
     "-jar tla2tools.jar",

@@ -3,7 +3,7 @@ import { readdirSync } from "node:fs";
 import { delimiter, dirname, isAbsolute, join, resolve } from "node:path";
 import { EXIT, UserError } from "../../check/errors.ts";
 import { statOf } from "../../check/load/stat.ts";
-import { takesValue } from "../arguments.ts";
+import { OPTIONS, takesValue } from "../arguments.ts";
 
 /** A parsed TLC command line. */
 export interface TlcRun {
@@ -25,16 +25,22 @@ export interface TlcRun {
 const VALUE_COUNTS = new Map(
   [
     "-deadlock -continue -difftrace -tool -simulate -modelcheck -noGenerateSpecTE -noTE -noGenerateSpecTEBin -noTEBin -cleanup -gzip -nowarning -terse",
-    "-config -workers -coverage -checkpoint -recover -metadir -seed -depth -dump -lncheck -fp -fpmem -fpbits -maxSetSize -teSpecOutDir -cp -classpath --class-path -jar --add-opens --add-exports --add-modules",
+    "-config -workers -coverage -checkpoint -recover -metadir -seed -depth -dump -lncheck -fp -fpmem -fpbits -maxSetSize -teSpecOutDir -cp -classpath --class-path -jar",
     "-dumpTrace",
   ].flatMap((names, count) => names.split(" ").map((name) => [name.toLowerCase(), count] as const)),
 );
 
-/** The JVM's options that start with two dashes, like dscheck's own. */
-const LONG_JVM_OPTION = /^--(class-path$|add-(opens|exports|modules)\b)/;
+/** The JVM's options whose value may be the next word, apart from the class path. bin/java has the same list. */
+const JVM_OPTION_WITH_VALUE =
+  /^(-p|--(add-(opens|exports|modules|reads)|(upgrade-)?module-path|limit-modules|patch-module|enable-native-access))(=|$)/;
 
 /** The property that selects TLC's queue. All queues except StateDeque are first in, first out. */
 const QUEUE = "tlc2.tool.queue.IStateQueue";
+
+const STOP_AFTER = "tlc2.TLC.stopAfter";
+
+/** Enables action composition in TLC. dscheck always has it. */
+const CDOT = "-Dtlc2.tool.impl.Tool.cdot=true";
 
 /** The options that need complete levels, or that take the place of the search. */
 const WITHOUT_STACK = /^(-simulate|-recover|--(max-depth|checkpoint|disk))(=|$)/;
@@ -43,12 +49,16 @@ const OF_JVM = "options of this kind affect only the JVM or TLC's storage of fin
 
 /** Options that cannot change a verdict, with the reason why they have no effect. */
 const IGNORED: readonly (readonly [RegExp, string])[] = [
-  [/^-(fp|fpmem|fpbits|gzip|ea|da|server|jar|-add-.*|X.*|D(?!tlc2\.).*|Dtlc2\.tool\.fp\..*)$/, OF_JVM],
+  [/^-(fp|fpmem|fpbits|gzip|ea|da|server|jar|X.*|D(?!tlc2\.).*|Dtlc2\.tool\.fp\..*)$/, OF_JVM],
   [/^-Dtlc2\.(TLC\.(ide|progressInterval)|tool\.ModelChecker\.BAQueue)=/, OF_JVM],
   [/^-Dtlc2\.tool\.queue\./, OF_JVM],
   [/^-Dtlc2\.tool\.Simulator\.extendedStatistics\b/, "dscheck collects no extended statistics"],
   [/^-Dtlc2\.value\.Values\.width=/, "dscheck has its own layout for printed values"],
-  [/^-cleanup$/, "dscheck removes its own files when a search ends"],
+  [/^-Dtlc2\.TLCGlobals\.chkpt=/, "dscheck writes checkpoints only with -checkpoint MINUTES"],
+  [
+    /^-(cleanup$|Dtlc2\.tool\.ModelChecker\.vetoCleanup\b)/,
+    "dscheck removes its own files when a search ends",
+  ],
   [/^-(nowarning|terse)$/, "dscheck always prints warnings, and prints values in full"],
   [/^-maxSetSize$/, "dscheck has its own limit on the size of a set"],
   [/^-teSpecOutDir$/, "dscheck does not write a trace exploration spec"],
@@ -75,7 +85,13 @@ export function translate(line: readonly string[]): TlcRun {
   const specs: string[] = [];
   const rest = [...line];
   for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
-    if (word.startsWith("--") && !LONG_JVM_OPTION.test(word))
+    const isBeforeMain = rest.includes("tlc2.TLC") || rest.includes("-jar");
+    if (JVM_OPTION_WITH_VALUE.test(word))
+      run.ignored.set([word, ...rest.splice(0, word.includes("=") ? 0 : 1)].join(" "), OF_JVM);
+    else if (word.startsWith("--class-path="))
+      rest.unshift("--class-path", word.slice(word.indexOf("=") + 1));
+    else if (isBeforeMain && isUnknownOption(word)) run.ignored.set(word, OF_JVM);
+    else if (word.startsWith("--") && word !== "--class-path")
       run.words.push(word, ...rest.splice(0, takesValue(word.slice(2)) ? 1 : 0));
     else if (word.startsWith("-")) readFlag(word, rest, run);
     else if (word !== "tlc2.TLC") specs.push(word);
@@ -87,11 +103,30 @@ export function translate(line: readonly string[]): TlcRun {
   const spec = `${specs[0].replace(/\.tla$/, "")}.tla`;
   run.words.unshift(spec);
   readQueue(run);
+  readTimeLimit(run);
   run.words.push(...fileWords(spec, run), ...searchWords(run), ...checkpointWords(spec, run));
   return run;
 }
 
-function readFlag(flag: string, rest: string[], { words, ignored, given, traces }: TlcRun): void {
+/** Whether a word is an option that neither TLC nor dscheck has. A `-D` property never is. */
+function isUnknownOption(word: string): boolean {
+  if (!word.startsWith("-") || word.startsWith("-D") || VALUE_COUNTS.has(word.toLowerCase())) return false;
+  if (word.startsWith("--")) return !Object.hasOwn(OPTIONS, word.slice(2).split("=")[0]);
+  return !(word in REMEDIES) && whyIgnored(word) === undefined;
+}
+
+function whyIgnored(flag: string): string | undefined {
+  return IGNORED.find(([pattern]) => pattern.test(flag))?.[1];
+}
+
+/** Whether `translate` accepts a `-Dname=value`. */
+export function isSupportedProperty(flag: string): boolean {
+  const name = flag.slice(2).split("=")[0];
+  if (name === STOP_AFTER) return /^[^=]*=-?\d+$/.test(flag);
+  return name === "TLA-Library" || flag === CDOT || whyIgnored(flag) !== undefined;
+}
+
+function readFlag(flag: string, rest: string[], { ignored, given, traces }: TlcRun): void {
   const [, property, setting = ""] = /^-D([^=]+)=?(.*)$/s.exec(flag) ?? [];
   const name = flag.toLowerCase();
   const hasMore =
@@ -101,13 +136,11 @@ function readFlag(flag: string, rest: string[], { words, ignored, given, traces 
   if (rest.length < count)
     throw wrongFlag(`${flag} needs ${count === 1 ? "a value" : "a format and a file"}`);
   const values = rest.splice(0, count);
-  const why = IGNORED.find(([pattern]) => pattern.test(flag))?.[1];
+  const why = whyIgnored(flag);
   if (property === "TLA-Library") given.set("-dtla-library", [setting]);
   else if (property === QUEUE) given.set("-dqueue", [setting]);
-  else if (property === "tlc2.TLC.stopAfter") {
-    if (Number(setting) > 0 || !/^-?\d+$/.test(setting)) words.push("--max-seconds", setting);
-    given.set("-dstopafter", []);
-  } else if (why !== undefined) ignored.set([flag, ...values].join(" "), why);
+  else if (property === STOP_AFTER) given.set("-dstopafter", [setting]);
+  else if (why !== undefined) ignored.set([flag, ...values].join(" "), why);
   else if (name === "-dumptrace" && values[0].toLowerCase() === "tlc")
     ignored.set(
       [flag, ...values].join(" "),
@@ -115,7 +148,7 @@ function readFlag(flag: string, rest: string[], { words, ignored, given, traces 
     );
   else if (name === "-dumptrace") traces.push([values[0], values[1]]);
   else if (VALUE_COUNTS.has(name)) given.set(name, values);
-  else if (flag !== "-Dtlc2.tool.impl.Tool.cdot=true")
+  else if (flag !== CDOT)
     throw wrongFlag(`the option ${flag} is not supported; ${REMEDIES[flag] ?? "see dscheck tlc --help"}`);
 }
 
@@ -130,6 +163,16 @@ function readQueue(run: TlcRun): void {
     ignored.set(flag, "as in TLC, BAQueue overrides this option");
   else if (other !== undefined) ignored.set(flag, `a run with ${other} cannot search depth-first`);
   else run.isDepthFirst = true;
+}
+
+/** As in TLC, the last `stopAfter` counts, and a number below 1 sets no limit. */
+function readTimeLimit({ given, words, ignored }: TlcRun): void {
+  const [seconds] = given.get("-dstopafter") ?? [];
+  if (seconds === undefined) return;
+  if (words.some((word) => /^--max-seconds(=|$)/.test(word))) {
+    ignored.set(`-D${STOP_AFTER}=${seconds}`, "--max-seconds overrides this option");
+    given.delete("-dstopafter");
+  } else if (Number(seconds) > 0 || !/^-?\d+$/.test(seconds)) words.push("--max-seconds", seconds);
 }
 
 /** Returns the value of an option as a non-negative integer, or undefined if the option is absent. */

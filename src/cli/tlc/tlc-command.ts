@@ -20,7 +20,7 @@ import { attempt } from "../files.ts";
 import { formatOf } from "../raw-options.ts";
 import { print } from "../terminal.ts";
 import { numberOf, type TlcRun, translate, wrongFlag } from "./flags.ts";
-import { withJavaOptions } from "./java-options.ts";
+import { unsupportedJavaOptions, withJavaOptions } from "./java-options.ts";
 import type { OutputStyle } from "./output/message.ts";
 import { TlcOutput } from "./output/tlc-output.ts";
 
@@ -92,6 +92,8 @@ async function check(
   const dump = dumpOf(run);
   for (const why of new Set(run.ignored.values()))
     noteIgnored([...run.ignored].flatMap(([flag, its]) => (its === why ? flag : [])).join(", "), why);
+  for (const property of unsupportedJavaOptions(process.env))
+    noteIgnored(property, "dscheck does not support this setting, so TLC's result may differ");
   const json = formatOf(given) === "json";
   const command = shellCommand([
     "tlc",

@@ -43,7 +43,7 @@ test("a stopped search claims no complete level", () => {
   expect(stdout).not.toMatch(/Outlook|complete/);
 });
 
-test("a search that must be repeated by levels warns, but never writes a file twice", () => {
+test("a search that must be repeated by levels gets a note, and never writes a file twice", () => {
   scratch.write(
     "Hop.tla",
     String.raw`---- MODULE Hop ----
@@ -60,10 +60,11 @@ Logged == CSVWrite("%1$s", <<x>>, "hop.csv")
     return dscheck(["tlc", DEQUE, "Hop"], scratch.directory);
   };
   expect(run("").stdout).toMatch(/repeated breadth-first.*43 states generated, 21 distinct/s);
-  expect(run("INVARIANT Logged")).toMatchObject({
-    code: 150,
-    stdout: expect.stringContaining("remove StateDeque"),
-  });
+  const { code, stdout } = run("INVARIANT Logged");
+  expect(code).toBe(0);
+  expect(stdout).toMatch(/\[depth-first:repeated\].*43 states generated, 21 distinct/s);
+  const lines = readFileSync(join(scratch.directory, "hop.csv"), "utf8").split("\n");
+  expect(lines.filter((line) => line === "0")).toHaveLength(1);
 });
 
 /** Searches two paths from one state. The violation is on the path that the search takes last. */
@@ -140,14 +141,14 @@ test.each([
 
 test("TLC's properties are read from Java's environment variables, in Java's order", () => {
   const environment = {
-    _JAVA_OPTIONS: "-Xmx1g '-Dtlc2.c=3'",
+    _JAVA_OPTIONS: "-Xmx1g '-Dtlc2.TLC.stopAfter=3'",
     JDK_JAVA_OPTIONS: ' -DTLA-Library="my modules"\n',
-    JAVA_TOOL_OPTIONS: '-Dtlc2.a=1 -Dother="x -Dtlc2.b=2"',
+    JAVA_TOOL_OPTIONS: '-Dtlc2.TLC.ide=1 -Dtlc2.a=1 -Dother="x -Dtlc2.TLC.ide=2"',
   };
   expect(withJavaOptions(["Bits"], environment)).toEqual([
-    "-Dtlc2.a=1",
+    "-Dtlc2.TLC.ide=1",
     "-DTLA-Library=my modules",
     "Bits",
-    "-Dtlc2.c=3",
+    "-Dtlc2.TLC.stopAfter=3",
   ]);
 });
