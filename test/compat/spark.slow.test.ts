@@ -1,6 +1,6 @@
 /**
  * Specs that read files or environment variables on Spark, and the searches that releases have stored. Each JSON file in
- * stored/spark has the commits and blocks that a release wrote on Spark 4.0.1, with --partitions 2. Its search stopped at
+ * programs/spark has the commits and blocks that a release wrote on Spark 4.0.1, with --partitions 2. Its search stopped at
  * --max-states 3 with SIZE=4, or at --max-states 8 with 12 in size.txt.
  */
 import { readFileSync } from "node:fs";
@@ -18,7 +18,7 @@ afterAll(() => {
 });
 
 const frozen = (name: string): string =>
-  readFileSync(new URL(`stored/spark/${name}`, import.meta.url), "utf8");
+  readFileSync(new URL(`programs/spark/${name}`, import.meta.url), "utf8");
 
 for (const spec of ["from-file.ts", "from-variable.ts"]) user.write(spec, frozen(spec));
 
