@@ -25,6 +25,8 @@ export interface Committed {
   /** The commits of dscheck 0.4.0 and earlier have neither this field nor `observations`. */
   readonly reads?: readonly DataRead[];
   readonly observations?: readonly Observation[];
+  /** The number of first levels that dscheck 0.3.0 has stored, if a later version has continued its search. */
+  readonly parquetLevels?: number;
 }
 
 export interface PresentSearch extends PresentSpec {
@@ -61,7 +63,9 @@ export function obstacleTo(committed: Committed, now: PresentSearch): Obstacle |
   const tables = Object.fromEntries(
     schema.notes.map(({ name, at, length }) => [name, notes.slice(at, at + length)]),
   );
-  const subjects = correctionsSince(about.engine, evidenceFrom({ model: schema.model, tables }, about, now));
+  const evidence = evidenceFrom({ model: schema.model, tables }, about, now);
+  const mayBeContinued = (committed.parquetLevels ?? 0) > 0;
+  const subjects = correctionsSince(about.engine, { ...evidence, mayBeContinued });
   return subjects.length === 0
     ? null
     : ofOtherBuild(committed, `and may be affected by later corrections to: ${subjects.join("; ")}`);
