@@ -1,4 +1,6 @@
 /** The code for Windows and macOS, as far as it can be tested on any system. */
+
+import { execFileSync } from "node:child_process";
 import { join, posix, win32 } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { isSamePath, pathInside, slashed } from "../../src/check/paths.ts";
@@ -6,6 +8,7 @@ import { defaultShare } from "../../src/check/system/memory.ts";
 import { posixWord, windowsWord } from "../../src/check/system/shell.ts";
 import { expandWildcards } from "../../src/cli/conform/wildcards.ts";
 import { manifestMistake, wrongDependency } from "../../src/cli/init/dependency.ts";
+import { logLine } from "../../src/report/printable.ts";
 import { repositoryPath, uriOf } from "../../src/report/source-root.ts";
 import { replaceFile } from "../../src/search/checkpoint/replace-file.ts";
 import { callSite } from "../../src/spec/call-site.ts";
@@ -86,9 +89,25 @@ test.each([
   ["=a", "'=a'", "=a"],
   ["a b\\", "'a b\\'", "'a b\\'"],
   [`S={"$a'"}`, `'S={"$a'\\''"}'`, `'S={"$a''"}'`],
-  ["$a\nb", "$'$a\\x0ab'", '"`$a$([char]10)b"'],
+  ["$a\nb", `"$(printf '$a\\nb')"`, '"`$a$([char]10)b"'],
 ])("the word %j is quoted for sh and for Windows", (word, sh, windows) => {
   expect([posixWord(word), windowsWord(word)]).toEqual([sh, windows]);
+});
+
+const AWKWARD_WORDS = [
+  "a\nb",
+  "a\n\n",
+  "\n",
+  "-n\t100% \\n \\0 'it' \"$HOME\" `id` $(id) !! )",
+  "\u001b[31m1\u007f2\u0085\u2028\u202e é",
+  "##[error]x",
+];
+
+test.skipIf(process.platform === "win32")("sh reads a word with control characters, and logs keep it", () => {
+  const line = AWKWARD_WORDS.map(posixWord).join(" ");
+  expect(logLine(line)).toBe(line);
+  const printed = execFileSync("sh", ["-c", `printf '%s\\0' ${line}`], { encoding: "utf8" });
+  expect(printed.split("\0").slice(0, -1)).toEqual(AWKWARD_WORDS);
 });
 
 test("on Windows all that a search reserves by default fits in half of the memory", () => {
