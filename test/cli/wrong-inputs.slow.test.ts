@@ -138,7 +138,6 @@ fullDescribe("options without effect", () => {
   test.each<[string, string[], string]>(
     sampleOf(3, [
       ["--nodes", [TEN, "--nodes", "3"], "--nodes has no effect: ten has no parameter named nodes"],
-      ["--no-symmetry", [TEN, "--no-symmetry"], "--no-symmetry has no effect: ten declares no scalarset"],
       [
         "--faults on another parameter",
         [COUNTERS, "--faults", "limit=1"],

@@ -64,12 +64,6 @@ export function checkAgainstModel(spec: Spec, model: Model, options: CheckedOpti
       throw wrongOption(
         `${label("properties")}: ${spec.name} has no property ${name}${didYouMean(name, names)}`,
       );
-  const isUnapplied =
-    model.frontEnd?.partialSymmetry || model.frontEnd?.unused.some(({ name }) => name === "SYMMETRY");
-  if (!options.search.symmetry && model.idSets.every((set) => set.ordered) && !isUnapplied)
-    throw wrongOption(
-      `${label("symmetry")} has no effect: ${spec.name} declares no ${model.frontEnd === null ? "scalarset" : "SYMMETRY"}`,
-    );
   if (!options.search.symmetry && options.files.refines !== undefined && model.arrangedSets.size > 0)
     throw wrongOption(
       `${label("symmetry")} would check refinement for only one order of the ids, because ${spec.name} calls arrange(); remove the option, or return all initial states from m.initial()`,
@@ -114,8 +108,6 @@ function checkFrontEnd(spec: Spec, model: Model, { search, caller, expect, seed 
     throw wrongOption(
       `${label("skipIdle")} has no effect on a TLA+ spec, which declares no networks; remove it`,
     );
-  if (search.split === false && frontEnd !== null)
-    throw wrongOption(`${label("split")} has no effect on a TLA+ spec; remove it`);
   if (search.trustsSymmetry && frontEnd?.partialSymmetry)
     throw new UnsupportedError(
       `SYMMETRY cannot be applied, because the symmetry set contains only some of the permutations of its model values; define the set as Permutations(S) or a union of such sets, or remove ${label("trustSymmetry")}`,

@@ -1,6 +1,7 @@
 /**
  * Parses and validates the options of a check, from the command line or from `check()`. An option that is unknown,
- * invalid or without effect is an error, because ignoring it would give a verdict on a different question.
+ * invalid or without effect is an error, because ignoring it would give a verdict on a different question. An option
+ * that turns something off is accepted even if that thing is already off, because the user gets what they asked for.
  */
 
 import type { NotePolicy, TlaFiles } from "../../report/run-info.ts";
@@ -91,7 +92,6 @@ function readSearchKind(reader: OptionReader): SearchKind {
   const checkpoint = reader.checkpoint();
   if (checkpoint !== null && isSimulated)
     throw reader.useless(checkpoint.isDisk ? "disk" : "checkpoint", "simulate");
-  if (isSimulated && !reader.flag("split", true)) throw reader.useless("split", "simulate");
   return {
     properties,
     seed: isSimulated ? (seed ?? SIMULATED.seed) : null,
