@@ -111,6 +111,8 @@ export interface RunInfo {
   readonly selected: {
     readonly checked: number;
     readonly declared: number;
+    /** Set if the selection is empty (`--no-properties`). */
+    readonly isEmpty?: true;
     /** The properties that were not selected, but are checked because a reduction depends on them. */
     readonly added?: readonly AddedProperty[];
   } | null;
@@ -141,6 +143,8 @@ export interface RunInfo {
   readonly notesIfUnused?: readonly Note[];
   /** Absent unless the user gave `strict` or `allowNotes`. */
   readonly notePolicy?: NotePolicy;
+  /** Set if the spec's code has an assertion that a search may evaluate. */
+  readonly hasAssertions?: true;
   readonly deadlockChecked: boolean;
   readonly audited: boolean;
 }

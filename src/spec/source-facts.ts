@@ -8,6 +8,9 @@ import { pathOf } from "./file-url.ts";
 /** The key of the global Map from the URL of a bundle to its facts. */
 export const FACTS = "dscheck: source facts";
 
+/** The word for a call of `assert` in a function that a search may evaluate. */
+export const ASSERT_CALL = "assert()";
+
 /** Line and column in the bundle. */
 export type Point = readonly [line: number, column: number];
 /** The range of columns in which a stack trace may locate a call. */
@@ -17,7 +20,10 @@ export interface SourceFacts {
   /** The parameter and argument names that the spec treats as optional. Reading any other missing name is an error. */
   readonly optionalNames: readonly string[];
   readonly callsWithUndefined: readonly CallRange[];
-  /** The first location of each field name, of `byzantineQuorum()`, and of each message type in the form `type: "Ask"`. */
+  /**
+   * The first location of each field name, of `byzantineQuorum()`, of ASSERT_CALL, and of each message type in the form
+   * `type: "Ask"`.
+   */
   readonly words: readonly (readonly [word: string, at: Point])[];
   /**
    * Whether side effects in the spec's functions may reveal the order in which a collection is iterated. With
@@ -81,4 +87,9 @@ export function saysUndefined(place: SourceLocation | null): boolean {
 export function placeOfWord(word: string, near: SourceLocation | null): SourceLocation | null {
   const at = factsAt(near)?.words.find(([known]) => known === word)?.[1];
   return at === undefined ? near : { file: near!.file, line: at[0], column: at[1] };
+}
+
+/** Whether the bundle that contains `place` has an assertion that a search may evaluate. */
+export function callsAssert(place: SourceLocation | null): boolean {
+  return factsAt(place)?.words.some(([word]) => word === ASSERT_CALL) ?? false;
 }

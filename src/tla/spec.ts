@@ -21,6 +21,7 @@ import { completeConstraints } from "./temporal/constraints.ts";
 import { declareProperties } from "./temporal/properties.ts";
 import { hiddenVariables, viewOf } from "./temporal/view.ts";
 import { useOf } from "./terms/effects.ts";
+import { termsIn } from "./terms/term.ts";
 import { drawsIn, uncoveredBy } from "./uncovered.ts";
 import { isDeclared, unusedIn } from "./unused.ts";
 
@@ -82,6 +83,11 @@ function loaded(sources: TlaSources, constants: Readonly<Record<string, string>>
   throw refusal;
 }
 
+function hasAssertions({ init, next }: Program): boolean {
+  const formulas = [init, next].flatMap((one) => (one === null ? [] : "term" in one ? one.term : one));
+  return termsIn(...formulas).some((term) => term.kind === "native" && term.native.name === "Assert");
+}
+
 function declare(model: Model, program: Program, { modules, config }: TlaSources, split: boolean): void {
   const tla = new TlaModel(model, program, {
     split: split && orderIn(program, false) === null,
@@ -94,6 +100,7 @@ function declare(model: Model, program: Program, { modules, config }: TlaSources
   model.frontEnd = {
     ...declareNotation(tla),
     checksDeadlock: program.checksDeadlock,
+    hasAssertions: hasAssertions(program),
     hasBehaviour: program.next !== null,
     partialSymmetry: program.partialSymmetry,
     modeAskedAt: program.modules.answers.modeAskedAt,

@@ -9,6 +9,7 @@ import { lacksIgnore } from "../../spec/model/declare-actions.ts";
 import { isTemporal, type PropertyDefinition } from "../../spec/model/definitions.ts";
 import { appliedView, type Remark, SEED, type View } from "../../spec/model/front-end.ts";
 import type { Model } from "../../spec/model/model.ts";
+import { callsAssert } from "../../spec/source-facts.ts";
 import { membersOf, nameOfId } from "../../spec/values/ids.ts";
 import type { LoadedFile } from "../load/load-spec.ts";
 import { sourcePlace } from "../load/source-map.ts";
@@ -52,6 +53,7 @@ export function runInfo(
     ...(model.givenSteps.length === 0 ? {} : { startAfter: model.givenSteps }),
     ...(model.appliedFaults.length === 0 ? {} : { faults: model.appliedFaults }),
     ...(model.driverHooks && { implementation: model.driverHooks.about }),
+    ...((model.frontEnd?.hasAssertions ?? callsAssert(spec.location)) && { hasAssertions: true }),
     deadlockChecked: search.deadlock && model.frontEnd?.checksDeadlock !== false,
     audited: search.audit !== false,
     ...frontEndInfo(file, model, parameters, options),
@@ -131,6 +133,7 @@ function selectedFrom(model: Model, selected: readonly string[]): RunInfo["selec
   return {
     checked: checked.length,
     declared: byName(model.properties).length,
+    ...(selected.length === 0 && { isEmpty: true }),
     ...(added.length === 0 ? {} : { added }),
   };
 }

@@ -2,9 +2,10 @@
  * Collects names that a spec treats as optional, source locations of field names, imports with computed names, and
  * calls that pass `undefined` explicitly. The engine consults those calls when an evaluation stores `undefined`.
  */
-import { keyName, propertyName } from "./parsed-module.ts";
+import { ASSERT_CALL } from "../../spec/source-facts.ts";
+import { keyName, type ParsedModule, propertyName } from "./parsed-module.ts";
 import type { Rule } from "./rule.ts";
-import type { Node } from "./syntax.ts";
+import { isFunction, type Node, rootOf } from "./syntax.ts";
 
 export const names: Rule = (module) => {
   const { optionalNames, words, computedImports, callsWithUndefined } = module.found;
@@ -27,6 +28,7 @@ export const names: Rule = (module) => {
       const name = callee.type === "MemberExpression" ? propertyName(callee) : keyName(callee, false);
       // esbuild may append a number to a name.
       if (/^byzantineQuorum\d*$/.test(name ?? "")) noteWord("byzantineQuorum()", callee);
+      if (isAssert(module, callee, name) && mayRunInSearch(module, callee)) noteWord(ASSERT_CALL, callee);
     },
     ImportSpecifier(node) {
       if (keyName(node.imported, false) === "loadEnvFile" && module.isOwn(node))
@@ -56,3 +58,18 @@ export const names: Rule = (module) => {
     },
   };
 };
+
+/** Matches the `assert` of dscheck, and the assertions of Node.js. */
+function isAssert(module: ParsedModule, callee: Node, name: string | null): boolean {
+  const imported = module.importOf(rootOf(callee));
+  if (imported !== null && /^(node:)?assert(\/strict)?$/.test(imported.from)) return true;
+  return /^assert\d*$/.test(imported?.name ?? name ?? "");
+}
+
+/** False at the top level and directly in `model()`, because that code runs before the search. */
+function mayRunInSearch(module: ParsedModule, node: Node): boolean {
+  const enclosing = module.ancestorsOf(node).find(isFunction);
+  if (enclosing === undefined) return false;
+  const owner = module.parentOf(enclosing)!;
+  return owner.type !== "Property" || keyName(owner.key, owner.computed) !== "model";
+}

@@ -85,8 +85,11 @@ export function coverageInWords(run: RunInfo, result: SearchResult, compact: boo
   }
   list("not checked, because the parameters are too small", named(result, "not-checked"));
   if (!compact) list("reached", reached);
-  if (run.selected !== null)
-    texts.push(`only ${run.selected.checked} of ${run.selected.declared} properties checked (--property)`);
+  if (run.selected !== null) {
+    const { checked, declared, isEmpty } = run.selected;
+    const option = isEmpty ? "--no-properties" : "--property";
+    texts.push(`only ${checked} of ${declared} properties checked (${option})`);
+  }
   if (!compact) texts.push(...added.map(whyAdded));
   else if (added.length > 0)
     texts.push(`also checked ${listed(added.map((one) => one.property))}, which the reductions depend on`);

@@ -48,7 +48,7 @@ function outcomeInWords(run: RunInfo, result: SearchResult): string {
   if (violations.length > 0) return violationsInWords(violations, result.properties);
   if (isComplete(result) && run.declared.notation !== undefined && run.declared.variables.length === 0)
     return "HOLDS: every assumption is true; the module has no variables.";
-  if (isComplete(result) && result.properties.length === 0 && !run.deadlockChecked)
+  if (isComplete(result) && result.properties.length === 0 && !run.deadlockChecked && !run.hasAssertions)
     return "COUNTED the states only: no property was checked, and the deadlock check was off.";
   if (result.verdict === "holds-within" && result.states.queued > 0)
     return `HOLDS WITHIN BOUNDS: ${whatHolds(run, result)} in the states that were explored; TLCSet("exit") ended the search with ${plural(result.states.queued, "state")} still queued.`;
@@ -105,6 +105,8 @@ function inFairBehaviours({ properties }: SearchResult): string {
 }
 
 function whatHolds(run: RunInfo, result: SearchResult): string {
+  if (result.properties.length === 0 && run.hasAssertions)
+    return run.deadlockChecked ? "no deadlock, and every assertion holds" : "every assertion holds";
   if (result.properties.length === 0) return "no deadlock (no property was checked)";
   if (run.selected === null) return "every property holds";
   return run.selected.checked === 1

@@ -30,6 +30,8 @@ export interface FrontEnd {
   /** Compiles a user's expression about states. Throws a SpecError. */
   readonly expression: (text: string) => (state: StateView) => Shown;
   readonly checksDeadlock: boolean;
+  /** Whether the initial predicate or the next-state action has an assertion. */
+  readonly hasAssertions: boolean;
   /** False if the spec has only ASSUMEs. It then has one dummy state for evaluating expressions, and no search. */
   readonly hasBehaviour: boolean;
   /** The location of a SYMMETRY that is unusable because it lacks some permutations. Otherwise null. */
