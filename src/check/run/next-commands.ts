@@ -2,6 +2,7 @@
 import { existsSync } from "node:fs";
 import type { NextCommands, RunInfo } from "../../report/run-info.ts";
 import type { SearchResult } from "../../search/result.ts";
+import { isTemporal } from "../../spec/model/definitions.ts";
 import { wordsFor } from "../options/check-words.ts";
 import { optionWords } from "../options/option-table.ts";
 import type { CheckedOptions } from "../options/options.ts";
@@ -30,10 +31,10 @@ export function nextCommands(
   // `dscheck tlc` has other options, and `dscheck ci` resumes by itself.
   if (options.command !== undefined || options.search.checkpoint?.isOptional)
     return { longer: null, simulate: null };
-  const canSave = !readsFiles && inOrder === undefined && run.implementation === undefined;
+  const canSave = !readsFiles && inOrder === undefined;
   return {
     longer: TIME_LIMITS.has(stopped.by) ? longerCommand(run, result, options, canSave) : null,
-    simulate: run.asksMode ? null : simulateCommand(run, options),
+    simulate: canSimulate(run, result) ? simulateCommand(run, options) : null,
   };
 }
 
@@ -58,12 +59,30 @@ function longerCommand(
     : canSave
       ? ["--checkpoint", unusedDirectory()]
       : [];
-  return shellCommand([run.file, ...words, ...limits, ...saving]);
+  // A longer search is meant to end, so it must not expect to stop.
+  const expect = options.expect?.outcome === "stopped" ? undefined : options.expect?.text;
+  const ending = [...optionWords({ expect }), ...strictnessWords(options)];
+  return shellCommand([run.file, ...words, ...limits, ...ending, ...saving]);
+}
+
+/** A simulation checks no temporal property, so it cannot replace a search that has only such properties. */
+function canSimulate({ asksMode }: RunInfo, { properties }: SearchResult): boolean {
+  return !asksMode && (properties.length === 0 || properties.some(({ kind }) => !isTemporal(kind)));
 }
 
 function simulateCommand({ file }: RunInfo, options: CheckedOptions): string {
-  const { maxDepth, maxStates, maxSeconds, split, skipIdle, ...given } = options.given;
-  return shellCommand([file, ...wordsFor({ ...options, given }, true), "--simulate"]);
+  const { maxDepth, maxStates, maxSeconds, skipIdle, ...kept } = options.given;
+  // --skip-idle, which a simulation refuses, has also turned the deadlock check off.
+  const given = { ...kept, deadlock: options.search.deadlock };
+  const words = wordsFor({ ...options, given }, true);
+  return shellCommand([file, ...words, ...strictnessWords(options), "--simulate"]);
+}
+
+/** Returns the options that decide whether type errors and notes fail the check. A checkpoint stores them itself. */
+function strictnessWords({ types, notePolicy }: CheckedOptions): string[] {
+  const { isStrict = false, allowed = [] } = notePolicy ?? {};
+  const changesOutcome = types === "error" || (isStrict && types !== null);
+  return optionWords({ types: changesOutcome ? types : undefined, strict: isStrict, allowNotes: allowed });
 }
 
 function unusedDirectory(): string {
