@@ -34,7 +34,7 @@ export async function ciJunit(rows: readonly CiRow[]): Promise<string> {
   return junitDocument(inputsOf(rows), notRun);
 }
 
-function inputsOf(rows: readonly CiRow[]): ReportInput[] {
+function inputsOf(rows: readonly Pick<CiRow, "input">[]): ReportInput[] {
   return rows.flatMap(({ input }) => (input === null ? [] : [input]));
 }
 
@@ -45,7 +45,7 @@ function inputsOf(rows: readonly CiRow[]): ReportInput[] {
  *
  * An upload replaces the previous upload of its category, so by default each configuration has its own category.
  */
-export function ciSarif(rows: readonly CiRow[], config: string, category = ""): string | null {
+export function ciSarif(rows: readonly Pick<CiRow, "input">[], config: string, category = ""): string | null {
   const inputs = inputsOf(rows);
   const documents = inputs.map((input) => sarifDocument(input, "spec"));
   const [first] = documents;

@@ -61,19 +61,23 @@ export interface ReportFile {
   readonly text: string | null;
 }
 
-/** Returns the files of a report. The second and later counterexamples go to `FILE-2.ext`, `FILE-3.ext`, ... */
+/**
+ * Returns the files of a report. The second and later counterexamples go to `FILE-2.ext`, `FILE-3.ext`, ... `earlier`
+ * counts the counterexamples that other searches of the same command have written.
+ */
 export async function reportFiles(
   kind: ReportKind,
   file: string,
   input: ReportInput,
   specFrom: (file: string) => string = () => input.run.file,
+  earlier = 0,
 ): Promise<ReportFile[]> {
   if (kind.of === "run") return [{ file, text: await kind.write(input) }];
   const { violations } = input.result;
   if (violations.length === 0) return [{ file, text: null }];
   const files: ReportFile[] = [];
   for (const [at, violation] of violations.entries()) {
-    const name = at === 0 ? file : numbered(file, at + 1);
+    const name = earlier + at === 0 ? file : numbered(file, earlier + at + 1);
     files.push({ file: name, text: await kind.write(input, violation, specFrom(name)) });
   }
   return files;

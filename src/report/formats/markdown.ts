@@ -320,7 +320,7 @@ export function escaped(text: string): string {
 }
 
 /** Returns a code block. Its fence is longer than any sequence of backticks in `lines`. */
-function fenced(lines: readonly string[], language = ""): string[] {
+export function fenced(lines: readonly string[], language = ""): string[] {
   const longest = Math.max(2, ...(lines.join("\n").match(/`+/g) ?? []).map(({ length }) => length));
   const fence = "`".repeat(longest + 1);
   return [fence + language, ...lines, fence];
