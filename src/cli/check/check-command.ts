@@ -1,17 +1,16 @@
 /** `dscheck check`: runs one check, then prints its result and writes its reports. */
 
 import { documentPath } from "../../check/documents.ts";
-import { EXIT, oneLine, UserError, writeInternalError, wrongOption } from "../../check/errors.ts";
+import { writeInternalError, wrongOption } from "../../check/errors.ts";
 import { type CommandHooks, runCheck, startCheck } from "../../check/run/check.ts";
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
-import { shellCommand } from "../../check/system/shell.ts";
-import type { ReportInput } from "../../report/formats/report-input.ts";
 import { progressLine } from "../../report/progress/progress.ts";
 import type { Progress, SearchHooks } from "../../search/result.ts";
 import type { Arguments } from "../arguments.ts";
-import { givenWords, rawOptions } from "../raw-options.ts";
+import { rawOptions } from "../raw-options.ts";
 import { jsonText, paint, print, width } from "../terminal.ts";
+import { reportingFailure } from "./failed-reports.ts";
 import { reportTargets, type Target, writeReports } from "./report-files.ts";
 
 /** Supplies text that goes to standard output ahead of the report. */
@@ -45,7 +44,6 @@ export async function checkAndReport(
 ): Promise<FinishedRun> {
   const started = startCheck(true);
   const targets = await reportTargets(given);
-  expectEffect(given, json, targets);
   // --max-depth ends the search at a known depth, so an estimate of the remaining levels would be wrong.
   const estimate = !given.values.has("max-depth");
   const checked = await runAndReport(given, { json, targets, estimate, log }, async (hooks) => {
@@ -78,16 +76,14 @@ export async function runAndReport(
     progress.show(now);
   };
   interruptible();
-  let checked: FinishedRun;
-  try {
-    checked = await run({ onProgress, signal: interrupted });
-  } catch (error) {
-    progress.clear();
-    // A CI system reads the report files even after a failure, and would otherwise find those of an earlier run.
-    if (targets.length > 0) await print(await writeReports(targets, await failedRun(given, error)));
-    throw error;
-  }
-  progress.clear();
+  const checked = await reportingFailure(given, async () => {
+    try {
+      expectEffect(given, json, targets);
+      return await run({ onProgress, signal: interrupted });
+    } finally {
+      progress.clear();
+    }
+  });
   await stopHandlingInterrupts();
   if (checked.internalError !== null) writeInternalError(checked.internalError);
   const input = { ...checked, coverage: given.flags.has("coverage"), verbose: given.flags.has("verbose") };
@@ -122,21 +118,4 @@ async function finishCheckpoint(
   const { settleCheckpoint } = await import("../../check/checkpoints/checkpoints.ts");
   const howToResume = settleCheckpoint(directory, result, keepGoing);
   if (howToResume !== null) process.stderr.write(`dscheck: ${howToResume}\n`);
-}
-
-/** Describes a run that could not start because the spec or an option is wrong. */
-async function failedRun(given: Arguments, error: unknown): Promise<ReportInput> {
-  const { exitCodeOfError } = await import("../../check/exit-code.ts");
-  const { packageVersion } = await import("../../check/version.ts");
-  const { failedInput } = await import("../../report/formats/failed-run.ts");
-  const exitCode = exitCodeOfError(error);
-  return failedInput({
-    version: packageVersion(),
-    file: given.spec!,
-    command: shellCommand([given.spec!, ...givenWords(given, ["report", "format"])]),
-    exitCode,
-    message: oneLine(error instanceof Error ? error.message : String(error)),
-    kind: exitCode === EXIT.internal ? "internal" : "spec",
-    location: error instanceof UserError ? error.place : null,
-  });
 }

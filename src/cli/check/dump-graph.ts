@@ -1,9 +1,11 @@
 /** `--dump-graph FILE`: writes the state graph before the check starts. Gives up at --max-seconds or an interrupt. */
+import { lstatSync, rmSync } from "node:fs";
 import { setTimeout as timeout } from "node:timers/promises";
 import { wrongOption } from "../../check/errors.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
 import { interrupted } from "../../check/system/interrupt.ts";
 import type { Arguments } from "../arguments.ts";
+import { attempt } from "../files.ts";
 import { commandOptions } from "../raw-options.ts";
 import { checkOutput } from "./report-files.ts";
 
@@ -11,7 +13,12 @@ export async function dumpGraph(given: Arguments, file: string): Promise<void> {
   const options = commandOptions(given);
   if (options.search.skipsIdle)
     throw wrongOption("--skip-idle cannot be combined with --dump-graph, which draws every step; remove one");
-  checkOutput(`--dump-graph ${file}`, "graph", file, [given.spec!]);
+  const { refines, map, config } = options.files;
+  const inputs = [given.spec!, refines, map, config].filter((input) => input !== undefined);
+  checkOutput(`--dump-graph ${file}`, "graph", file, inputs);
+  // If this run writes no graph, the graph of an earlier run could be mistaken for it.
+  if (lstatSync(file, { throwIfNoEntry: false })?.isFile())
+    attempt(`cannot write the graph ${file}`, () => rmSync(file));
   const thread = new SpecThread<typeof import("./graph-file.ts")>(
     new URL("./graph-file.js", import.meta.url),
   );

@@ -4,26 +4,36 @@ import { EXIT, UserError, wrongOption } from "../../check/errors.ts";
 import { specPath } from "../../check/load/spec-path.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
 import { refuseTla } from "../../check/load/tla-files.ts";
+import { withNotePolicy } from "../../check/notes/note-policy.ts";
 import { commandFor } from "../../check/options/check-words.ts";
 import { type CheckedOptions, checkOptions, type RawOptions } from "../../check/options/options.ts";
-import { CheckProcess } from "../../check/run/process.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
-import { typeError } from "../../check/types/beside-search.ts";
+import { typeError, withTypes } from "../../check/types/beside-search.ts";
 import { checkTypes } from "../../check/types/check-types.ts";
 import { typeRequest } from "../../check/types/type-request.ts";
-import type { CheckReport } from "../../report/formats/json.ts";
+import { textOfRun } from "../../report/formats/kinds.ts";
+import type { ReportInput } from "../../report/formats/report-input.ts";
+import { type Note, type NotePolicy, noteFailure } from "../../report/notes.ts";
+import { paintFor } from "../../report/text/style.ts";
+import type { TextOptions } from "../../report/text/trace-text.ts";
+import type { TypeCheck } from "../../report/type-check.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import type { Arguments } from "../arguments.ts";
 import { rawOptions } from "../raw-options.ts";
 import { documentText, paint, print, width } from "../terminal.ts";
+import { failedRun, reportingFailure } from "./failed-reports.ts";
+import { FaultSearches, optionsWith, wordsOf } from "./fault-searches.ts";
 import {
   type Budgets,
   combinationsOf,
   DEADLOCK,
   type DeclaredProperty,
+  type MinimalFaults,
   minimalFaults,
 } from "./minimal-faults.ts";
-import { minimalFaultsText } from "./minimal-faults-text.ts";
+import { writeAnalysis } from "./minimal-faults-reports.ts";
+import { type MinimalFaultsReport, minimalFaultsText } from "./minimal-faults-text.ts";
+import { reportTargets } from "./report-files.ts";
 
 /** The number of combinations is limited because each needs its own search. */
 const COMBINATIONS_MAX = 1_000;
@@ -41,62 +51,116 @@ const EXCLUDED: Readonly<Record<string, string>> = {
   verbose: "has no effect with --minimal-faults",
 };
 
+interface Outcome {
+  readonly report: MinimalFaultsReport;
+  readonly notePolicy: NotePolicy | undefined;
+  /** The searches that the report files describe. Never empty. */
+  readonly searches: readonly ReportInput[];
+}
+
 export async function minimalFaultsCommand(given: Arguments, json: boolean): Promise<number> {
+  const targets = await reportTargets(given);
+  const outcome = await reportingFailure(given, () => analyse(given, json));
+  await stopHandlingInterrupts();
+  const { report, notePolicy, searches } = outcome;
+  const exitCode = exitCodeOf(outcome);
+  // These options are about a single search, so they add the report of the first decisive one.
+  const [shown] = given.flags.has("coverage") || given.flags.has("full-states") ? searches : [];
+  const textIn = async (style: Pick<TextOptions, "paint" | "width">): Promise<string> =>
+    (shown === undefined ? "" : `${await textOfRun(shown, style)}\n`) +
+    minimalFaultsText(report, notePolicy, style);
+  const document = documentText({ ...report, ...(shown && { search: shown.report }), exitCode });
+  const text = await textIn({ paint: paintFor(false), width: 80 });
+  const printed = await writeAnalysis(targets, { text, json: document, searches });
+  if (exitCode === EXIT.interrupted) await print(printed);
+  else await print((json ? document : await textIn({ paint: paint(), width: width() })) + printed);
+  return exitCode;
+}
+
+function exitCodeOf({ report, notePolicy }: Outcome): number {
+  if (interrupted.aborted) return EXIT.interrupted;
+  const failure = report.types && typeError(report.types);
+  if (failure) return failure.code;
+  if (report.undecided !== null) return EXIT.stopped;
+  if (report.properties.some(({ breaking }) => breaking.length > 0)) return EXIT.different;
+  return noteFailure(report.notes ?? [], notePolicy) === null ? EXIT.ok : EXIT.spec;
+}
+
+async function analyse(given: Arguments, json: boolean): Promise<Outcome> {
   const raw = rawOptions(given);
   const options = checkOptions(raw, "command");
   const limits = limitsIn(options);
   const other = Object.keys(EXCLUDED).find((name) => given.flags.has(name) || given.values.has(name));
   if (other !== undefined) throw wrongOption(`--${other} ${EXCLUDED[other]}; remove one`);
   interruptible();
-  const showProgress = (text: string): void => {
-    if (!json && process.stderr.isTTY) process.stderr.write(`\r\x1b[K${text}`);
-  };
   refuseTla(given.spec!, "--minimal-faults", "instead, use --set to try different numbers of faults");
   const path = specPath(given.spec!);
-  const { secondsMax } = options.search;
-  const started = performance.now();
-  const fixed: Record<string, number> = {};
-  const check = async (budgets: Budgets, properties: readonly string[]): Promise<CheckReport | null> => {
-    const secondsLeft = (secondsMax ?? 0) - (performance.now() - started) / 1000;
-    if (secondsMax !== null && secondsLeft <= 0) return null;
-    showProgress(wordsOf(budgets).join(" "));
-    const time = secondsMax === null ? {} : { maxSeconds: secondsLeft };
-    const asked = optionsWith(budgets, { ...raw, ...time, continue: true, properties });
-    const { report } = await new CheckProcess().check(path, asked, { signal: interrupted });
-    // An error gives no verdict for this combination or any larger one, so give up.
-    if (report.error !== null && !interrupted.aborted) {
-      showProgress("");
-      throw new UserError(report.error.code, `with ${wordsOf(budgets).join(" ")}: ${report.error.message}`);
-    }
-    for (const { name, kind, limit } of report.bounds)
-      if (kind === "fault" && limit && Object.values(budgets).every((count) => count === 0))
-        fixed[name] = limit;
-    return report;
-  };
-  const isAskedForAll = !given.values.has("property");
-  const others = raw.deadlock !== false && isAskedForAll ? [DEADLOCK] : [];
+  const runner = new FaultSearches(path, raw, !json && !given.flags.has("quiet"));
+  const [graphFile] = given.values.get("dump-graph") ?? [];
+  if (graphFile !== undefined) await (await import("./dump-graph.ts")).dumpGraph(given, graphFile);
   const request = typeRequest(path, options);
   const [compiled, propertiesOf] = await Promise.all([
     request && checkTypes(request, interrupted),
     declaredProperties(path, raw, limits),
   ]);
+  const others = raw.deadlock !== false && !given.values.has("property") ? [DEADLOCK] : [];
+  const analysis = await minimalFaults(limits, { propertiesOf, check: runner.check }, others);
+  const { notePolicy } = options;
   const types = compiled?.types;
-  const { breaking, declared, ...found } = await minimalFaults(limits, { propertiesOf, check }, others);
-  showProgress("");
-  if (interrupted.aborted) return EXIT.interrupted;
+  const coverage = given.flags.has("coverage");
+  const decisive = runner.decisive(analysis).map((search) => ({ ...search, coverage }));
+  const searches = withRemarks(decisive, { types, notes: runner.notes(), notePolicy });
+  const notes = searches.at(-1)?.report.notes;
+  if (runner.unsearched !== null) searches.push(await unsearchedRun(given, runner.unsearched));
+  const { breaking, declared, ...found } = analysis;
   const properties = [...breaking].map(([property, combinations]) => ({ property, breaking: combinations }));
-  const [first] = properties.filter((one) => one.breaking.length > 0);
-  const commandOf = ({ property, breaking: [{ faults }] }: typeof first): string => {
-    // A deadlock or a failed assertion cannot be selected with --property.
-    const selected = declared.includes(property) ? [property] : [];
-    return commandFor(given.spec!, optionsWith(faults, { ...raw, properties: selected }), false);
+  const command = firstCommand(given.spec!, raw, analysis);
+  const report = {
+    limits,
+    fixed: runner.fixed,
+    ...found,
+    properties,
+    types,
+    ...(notes && { notes }),
+    command,
   };
-  const searchCode = found.undecided !== null ? EXIT.stopped : first === undefined ? EXIT.ok : EXIT.different;
-  const exitCode = (types && typeError(types))?.code ?? searchCode;
-  const report = { limits, fixed, ...found, properties, types, command: first ? commandOf(first) : null };
-  await stopHandlingInterrupts();
-  await print(json ? documentText({ ...report, exitCode }) : minimalFaultsText(report, paint(), width()));
-  return exitCode;
+  return { report, notePolicy, searches };
+}
+
+/** The type errors and notes of the whole analysis. */
+interface Remarks {
+  readonly types: TypeCheck | undefined;
+  readonly notes: readonly Note[];
+  readonly notePolicy: NotePolicy | undefined;
+}
+
+/** Gives the remarks to the last search, so that a report has each of them once. */
+function withRemarks(searches: readonly ReportInput[], { types, notes, notePolicy }: Remarks): ReportInput[] {
+  return searches.map((search, at) => {
+    const isLast = at === searches.length - 1;
+    const noted = { ...search, run: { ...search.run, notes: isLast ? notes : [] } };
+    const typed = isLast && types !== undefined ? withTypes(noted, types) : noted;
+    return withNotePolicy(typed, notePolicy ?? { isStrict: false, allowed: [] });
+  });
+}
+
+/** Stands for the combinations that were not searched. Without it, a report could show only passed searches. */
+function unsearchedRun(given: Arguments, budgets: Budgets): Promise<ReportInput> {
+  const [code, why] = interrupted.aborted
+    ? [EXIT.interrupted, "was interrupted"]
+    : [EXIT.stopped, "reached --max-seconds"];
+  const message = `--minimal-faults ${why} before the search with ${wordsOf(budgets).join(" ")}`;
+  return failedRun(given, new UserError(code, message));
+}
+
+/** Returns the command that prints the first trace; null if no property is violated. */
+function firstCommand(spec: string, raw: RawOptions, { breaking, declared }: MinimalFaults): string | null {
+  const first = [...breaking].find(([, combinations]) => combinations.length > 0);
+  if (first === undefined) return null;
+  const [property, [{ faults }]] = first;
+  // A deadlock or a failed assertion cannot be selected with --property.
+  const properties = declared.includes(property) ? [property] : [];
+  return commandFor(spec, optionsWith(faults, { ...raw, properties }), false);
 }
 
 /**
@@ -153,13 +217,4 @@ function limitsIn({ parameters }: CheckedOptions): Budgets {
       `--minimal-faults: there are ${count} combinations of faults, but the limit is ${COMBINATIONS_MAX}; lower the budgets in --faults`,
     );
   return limits;
-}
-
-function wordsOf(budgets: Budgets): string[] {
-  return Object.entries(budgets).map(([name, count]) => `${name}=${count}`);
-}
-
-/** Returns the options for one combination. Budgets of 0 are included, because the spec's default may not be 0. */
-function optionsWith(budgets: Budgets, raw: RawOptions): CheckedOptions {
-  return checkOptions({ ...raw, faults: wordsOf(budgets) }, "command");
 }

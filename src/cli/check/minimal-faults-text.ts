@@ -1,22 +1,30 @@
 /** The text of `--minimal-faults`: for each property, the smallest combinations of faults that violate it. */
 import { columns, hang, plural } from "../../report/layout.ts";
+import type { Note, NotePolicy } from "../../report/notes.ts";
 import { assumedInWords } from "../../report/run-info.ts";
-import type { Paint } from "../../report/text/style.ts";
+import { noteLines } from "../../report/text/notes-text.ts";
+import type { TextOptions } from "../../report/text/trace-text.ts";
 import { typesLines } from "../../report/text/types-text.ts";
 import type { TypeCheck } from "../../report/type-check.ts";
 import type { Breaking, Budgets, MinimalFaults } from "./minimal-faults.ts";
 
-interface MinimalFaultsReport extends Omit<MinimalFaults, "breaking" | "declared"> {
+export interface MinimalFaultsReport extends Omit<MinimalFaults, "breaking" | "declared"> {
   readonly limits: Budgets;
   /** The fault budgets that --faults does not vary, such as the spec's defaults. They apply to every combination. */
   readonly fixed: Budgets;
   readonly types?: TypeCheck | undefined;
+  /** The notes that the user has not allowed; absent if there are none. */
+  readonly notes?: readonly Note[];
   /** The command that prints the first trace; null if no property is violated. */
   readonly command: string | null;
   readonly properties: readonly { readonly property: string; readonly breaking: readonly Breaking[] }[];
 }
 
-export function minimalFaultsText(report: MinimalFaultsReport, paint: Paint, width: number): string {
+export function minimalFaultsText(
+  report: MinimalFaultsReport,
+  notePolicy: NotePolicy | undefined,
+  { paint, width }: Pick<TextOptions, "paint" | "width">,
+): string {
   const { limits, fixed, checked, undecided, waiting, goals, properties, command } = report;
   const { partlyDeclared, assumed } = report;
   const names = properties.filter(({ breaking }) => breaking.length === 0).map(({ property }) => property);
@@ -64,6 +72,7 @@ export function minimalFaultsText(report: MinimalFaultsReport, paint: Paint, wid
       `These reachability goals were not checked: ${goals.join(", ")}. To check them, run without --minimal-faults.`,
     );
   }
+  lines.push(...noteLines(report.notes ?? [], notePolicy, { paint, width }));
   lines.push(...typesLines(report.types, { paint, width, compact: true }));
   if (command !== null) lines.push("", "To print the first trace:", command);
   return `${lines.join("\n")}\n`;

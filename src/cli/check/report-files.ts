@@ -81,14 +81,18 @@ function standardOutput(kind: string, of: "run" | "trace", values: Arguments["va
 export async function writeReports(targets: readonly Target[], given: ReportInput): Promise<string> {
   if (targets.length === 0) return "";
   const { REPORT_KINDS, reportFiles } = await import("../../report/formats/kinds.ts");
-  const category = categoryOfEnvironment(process.env);
-  const input: ReportInput = { ...given, sourceRoot: sourceRoot(), category };
+  const input = inEnvironment(given);
   let printed = "";
   for (const { kind, file } of targets)
     for (const written of await reportFiles(REPORT_KINDS[kind], file, input, specFrom(input)))
       if (file === STANDARD_OUTPUT) printed += written.text ?? "";
       else writeReport(kind, written);
   return printed;
+}
+
+/** Adds the settings that a CI system gives in the environment. */
+export function inEnvironment(input: ReportInput): ReportInput {
+  return { ...input, sourceRoot: sourceRoot(), category: categoryOfEnvironment(process.env) };
 }
 
 /** Like `writeReports`, for a command that has its own formats. */

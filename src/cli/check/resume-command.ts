@@ -9,25 +9,27 @@ import { displayPath } from "../../check/paths.ts";
 import { type Arguments, parseArguments } from "../arguments.ts";
 import { commandOptions } from "../raw-options.ts";
 import { checkCommand } from "./check-command.ts";
+import { reportingFailure } from "./failed-reports.ts";
 
 export async function resumeCommand(given: Arguments, json: boolean): Promise<number> {
+  return checkCommand(await reportingFailure(given, () => resumedArguments(given)), json);
+}
+
+function resumedArguments(given: Arguments): Arguments {
   const directory = given.spec!;
   const { about } = checkpointIn(directory);
   const { types, notePolicy } = about;
   const kept = optionWords({ types, strict: notePolicy?.isStrict, allowNotes: notePolicy?.allowed });
   const before = parseArguments(["check", displayPath(about.path), ...about.words, ...kept]);
   const files = restoredFiles(about.path, commandOptions(before).files);
-  return checkCommand(
-    {
-      ...before,
-      values: new Map([
-        ...before.values,
-        ...Object.entries(files).map(([name, paths]): [string, string[]] => [name, [paths].flat()]),
-        ...given.values,
-        [about.isDisk ? "disk" : "checkpoint", [directory]],
-      ]),
-      flags: new Set([...before.flags, ...given.flags, "resume"]),
-    },
-    json,
-  );
+  return {
+    ...before,
+    values: new Map([
+      ...before.values,
+      ...Object.entries(files).map(([name, paths]): [string, string[]] => [name, [paths].flat()]),
+      ...given.values,
+      [about.isDisk ? "disk" : "checkpoint", [directory]],
+    ]),
+    flags: new Set([...before.flags, ...given.flags, "resume"]),
+  };
 }

@@ -1,0 +1,44 @@
+/** Reports a command that ends with an error. A CI system would otherwise read the report files of an earlier run. */
+
+import { EXIT, oneLine, UserError } from "../../check/errors.ts";
+import { shellCommand } from "../../check/system/shell.ts";
+import type { ReportInput } from "../../report/formats/report-input.ts";
+import type { Arguments } from "../arguments.ts";
+import { givenWords } from "../raw-options.ts";
+import { print } from "../terminal.ts";
+import { reportTargets, writeReports } from "./report-files.ts";
+
+/** The options that a report omits from its command. A value of --conf may be a credential. */
+const OMITTED = ["report", "format", "conf"];
+
+/** Returns the result of `work`. If `work` throws, writes the error to every `--report`, and throws it again. */
+export async function reportingFailure<Result>(
+  given: Arguments,
+  work: () => Result | Promise<Result>,
+): Promise<Result> {
+  try {
+    return await work();
+  } catch (error) {
+    if (given.values.has("report"))
+      await print(await writeReports(await reportTargets(given), await failedRun(given, error)));
+    throw error;
+  }
+}
+
+/** Describes a run that has no result, for example because the spec or an option is wrong. */
+export async function failedRun(given: Arguments, error: unknown): Promise<ReportInput> {
+  const { exitCodeOfError } = await import("../../check/exit-code.ts");
+  const { packageVersion } = await import("../../check/version.ts");
+  const { failedInput } = await import("../../report/formats/failed-run.ts");
+  const exitCode = exitCodeOfError(error);
+  const command = given.command === "check" ? [] : [given.command];
+  return failedInput({
+    version: packageVersion(),
+    file: given.spec!,
+    command: shellCommand([...command, given.spec!, ...givenWords(given, OMITTED)]),
+    exitCode,
+    message: oneLine(error instanceof Error ? error.message : String(error)),
+    kind: exitCode === EXIT.internal ? "internal" : "spec",
+    location: error instanceof UserError ? error.place : null,
+  });
+}
