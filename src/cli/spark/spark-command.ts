@@ -12,9 +12,10 @@ import { sparkSearch } from "../../check/spark/spark-search.ts";
 import { searchWithTypes } from "../../check/types/beside-search.ts";
 import { typeRequest } from "../../check/types/type-request.ts";
 import type { Arguments } from "../arguments.ts";
-import { expectEffect, runAndReport } from "../check/check-command.ts";
+import { runAndReport } from "../check/check-command.ts";
 import { reportTargets } from "../check/report-files.ts";
 import { rawOptions } from "../raw-options.ts";
+import { continuedOnSpark } from "./next-command.ts";
 
 /** The default of --max-memory for each process that expands states. Spark runs one process per concurrent task. */
 const PROCESS_BYTES = 2 ** 30;
@@ -26,19 +27,22 @@ export async function sparkCommand(given: Arguments, json: boolean): Promise<num
       EXIT.system,
       "dscheck spark does not run on Windows; start it in WSL or on a machine of the cluster",
     );
-  const { spark, storage } = sparkOptions(given);
-  const checked = checkOptions(rawOptions(given), "command");
-  const memoryBytesMax = given.values.has("max-memory") ? checked.search.memoryBytesMax : PROCESS_BYTES;
-  // Turn the audit off: it needs all evaluations in one process, but on a cluster each process sees only some.
-  const options: CheckedOptions = { ...checked, search: { ...checked.search, memoryBytesMax, audit: false } };
   const targets = await reportTargets(given);
-  expectEffect(given, json, targets);
-  const path = specPath(given.spec!);
-  const { report } = await runAndReport(given, { json, targets, estimate: false }, (hooks) =>
-    searchWithTypes(typeRequest(path, options), hooks.signal, () =>
+  const { report } = await runAndReport(given, { json, targets, estimate: false }, async (hooks) => {
+    const { spark, storage } = sparkOptions(given);
+    const checked = checkOptions(rawOptions(given), "command");
+    const memoryBytesMax = given.values.has("max-memory") ? checked.search.memoryBytesMax : PROCESS_BYTES;
+    // Turn the audit off: it needs all evaluations in one process, but on a cluster each process sees only some.
+    const options: CheckedOptions = {
+      ...checked,
+      search: { ...checked.search, memoryBytesMax, audit: false },
+    };
+    const path = specPath(given.spec!);
+    const finished = await searchWithTypes(typeRequest(path, options), hooks.signal, () =>
       checkHere(path, options, hooks, sparkSearch(spark, storage)),
-    ).then((finished) => withNotePolicy(finished, options.notePolicy)),
-  );
+    );
+    return withNotePolicy(continuedOnSpark(finished, given), options.notePolicy);
+  });
   return report.exitCode;
 }
 

@@ -1,0 +1,21 @@
+/** The command that continues a search on Spark after it has stopped at a limit. */
+import type { FinishedRun } from "../../check/run/in-this-process.ts";
+import { shellCommand } from "../../check/system/shell.ts";
+import type { Arguments } from "../arguments.ts";
+import { givenWords } from "../raw-options.ts";
+
+/** A setting with such a name may be a credential, which must not reach a log. */
+const SECRET = /^[^=]*(secret|password|token|key)/i;
+
+/** Replaces the command for a longer search, which would start again on this machine and ignore the stored states. */
+export function continuedOnSpark<Run extends Pick<FinishedRun, "run" | "result">>(
+  finished: Run,
+  given: Arguments,
+): Run {
+  const { run, result } = finished;
+  if (run.next?.longer == null) return finished;
+  const limits = result.stopped?.by === "depth" ? ["max-states", "max-depth"] : ["max-states"];
+  const hasSecret = (given.values.get("conf") ?? []).some((setting) => SECRET.test(setting));
+  const longer = hasSecret ? null : shellCommand(["spark", given.spec!, ...givenWords(given, limits)]);
+  return { ...finished, run: { ...run, next: { ...run.next, longer } } };
+}
