@@ -154,7 +154,11 @@ export type EffectDifference =
       readonly actual: Itf | undefined;
       readonly correct: Itf | undefined;
     }
-  | { readonly sent: TraceMessage | null; readonly sentByCorrect: TraceMessage | null };
+  | { readonly sent: TraceMessage | null; readonly sentByCorrect: TraceMessage | null }
+  /** Both versions send both messages on one FIFO link, but in opposite orders. */
+  | { readonly sentFirst: TraceMessage; readonly sentFirstByCorrect: TraceMessage }
+  /** Only one version removes this message from the network. */
+  | { readonly removed: TraceMessage; readonly isByCorrect: boolean };
 
 /** A value that disables a step. With the value `enabling` in its place, the step would be enabled. */
 export interface Obstacle extends Pick<ReadValue, "what" | "value"> {
