@@ -34,6 +34,17 @@ function effectSentence(effect: EffectDifference): string {
     const { path, before, actual, correct } = effect;
     return `That version ${changeText(path, before, correct)}; this one ${changeText("it", before, actual)}.`;
   }
+  if ("sentFirst" in effect) {
+    const { sentFirst: actual, sentFirstByCorrect: correct } = effect;
+    return `That version ${sendText(correct, actual)} before ${messageText(actual, correct)}; this one sends them in the opposite order.`;
+  }
+  if ("removed" in effect) {
+    const { removed, isByCorrect } = effect;
+    const removal = `removes ${messageText(removed, null)}, on its way to ${removed.to}, from ${removed.network}`;
+    return isByCorrect
+      ? `That version ${removal}; this one does not.`
+      : `This version ${removal}; that one does not.`;
+  }
   const { sent, sentByCorrect } = effect;
   if (sent === null) return `That version ${sendText(sentByCorrect!, null)}; this one does not.`;
   if (sentByCorrect === null) return `This version ${sendText(sent, null)}; that one does not.`;
@@ -70,11 +81,15 @@ function cut(text: string): string {
   return text.length <= VALUE_LENGTH_MAX ? text : `${text.slice(0, VALUE_LENGTH_MAX)}...`;
 }
 
+function sendText(sent: TraceMessage, other: TraceMessage | null): string {
+  return `sends ${messageText(sent, other)} to ${sent.to}`;
+}
+
 /** Omits the fields that are equal in `other`, the message that the other version sends instead. */
-function sendText({ message, from, to }: TraceMessage, other: TraceMessage | null): string {
+function messageText({ message, from, to }: TraceMessage, other: TraceMessage | null): string {
   const [fields, others] = [recordFields(message), recordFields(other?.message ?? null) ?? {}];
   const isShown = ([name, value]: [string, Itf]): boolean =>
     name === "type" || !Object.hasOwn(others, name) || !same(value, others[name]);
   const shown = fields === null ? message : Object.fromEntries(Object.entries(fields).filter(isShown));
-  return `sends ${cut(formatMessage(shown, from, to))} to ${to}`;
+  return cut(formatMessage(shown, from, to));
 }

@@ -46,6 +46,15 @@ test("a seeded bug is compared with bug=none", () => {
   );
 });
 
+test("a spec with the flag fixed is compared with fixed=true", () => {
+  const text = storeText("p.fixed ? 7 : 0")
+    .replace("choice,", "flag,")
+    .replace(/bug: choice.*?\}\)/, 'fixed: flag({ default: false, meaning: "" })');
+  const { code, differsAt, story } = explained(scratch.write("fixed.ts", text));
+  expect([code, differsAt]).toEqual([12, 2]);
+  expect(story).toContain("Step 2, Save, is the first that differs from the spec with fixed=true.");
+});
+
 test("the usual cause stays if the correct version cannot be declared", () => {
   const found = seeded('if (p.bug === "none") throw new Error("no model");');
   expect(found).toEqual(USUAL);

@@ -2,12 +2,12 @@
  * Replays a counterexample on a correct version of its spec, up to the first step that differs. The trace is plain
  * data, so the failing version need not be loaded.
  *
- * Budgets are not compared, and networks only by the messages that each step sends: the versions may have other
- * bounds, and `m.ignore` may drop other messages.
+ * Budgets are not compared, because the versions may have other bounds. One version may add fields to its messages. So
+ * a message that lacks a field counts as a difference only once it matters: if the step that receives it differs, or
+ * if no step differs otherwise.
  */
 import { messagesFor } from "../../engine/evaluation/instances.ts";
 import { droppedFrom, type IgnoringLink, ignoringLinks } from "../../engine/ignore/ignored.ts";
-import { copiesIn, mapEntries } from "../../report/itf.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { firstByKey } from "../../util/maps.ts";
@@ -21,8 +21,9 @@ import type {
   TraceStep,
 } from "../../walk/trace.ts";
 import { messagesOf } from "../../walk/trace-step.ts";
+import { inFlight, type Omission, omissionsIn, type Traffic, trafficDifferences } from "./message-effects.ts";
 import { obstacleOf } from "./obstacle.ts";
-import { agree, agreeAsMessages, messageDifferences, unmatched, valueDifferences } from "./step-effects.ts";
+import { agree, agreeAsMessages, valueDifferences } from "./step-effects.ts";
 
 interface Replay {
   readonly stepper: Stepper;
@@ -31,12 +32,21 @@ interface Replay {
   readonly variables: readonly string[];
   /** History variables only reflect other effects, so they are compared if nothing else differs. */
   readonly histories: readonly string[];
+  readonly networks: readonly string[];
+  /** The networks that keep the order of their messages. */
+  readonly channels: readonly string[];
 }
 
 /** A state that the correct version reaches in a step, and how that step differs from the trace. */
 interface Outcome {
   readonly parts: Parts;
   readonly effects: readonly EffectDifference[];
+  readonly omissions: readonly Omission[];
+}
+
+interface OmissionAt {
+  readonly step: number;
+  readonly omission: Omission;
 }
 
 /** With other reductions than in the failing run, the first difference would show a reduction, and not the mistake. */
@@ -67,20 +77,35 @@ export function firstDifference(correct: Model, trace: readonly TraceStep[]): Fi
     .map((parts) => withoutIgnored(replay, parts, start).parts);
   if (states.length === 0) return null;
   const path: Parts[] = [];
+  const omitted: OmissionAt[] = [];
   for (const step of trace.slice(1)) {
     path.push(states[0]);
     const successors = successorsLike(stepper, states, step);
     if (successors === null) return null;
-    if (successors.length === 0) return disabledStep(stepper, path, step);
     const outcomes = successors.map((made) => outcomeOf(replay, made, trace[step.step - 1].state, step));
-    const equal = outcomes.filter(({ effects }) => effects.length === 0).map(({ parts }) => parts);
+    const equal = outcomes.filter(({ effects }) => effects.length === 0);
     if (equal.length === 0) {
+      const isReceived = ({ omission }: OmissionAt): boolean =>
+        step.received.some((message) => agreeAsMessages(message, omission.sent));
       const [nearest] = outcomes.sort((a, b) => a.effects.length - b.effects.length);
-      return { step: step.step, effects: nearest.effects };
+      const sending = firstOmission(omitted.filter(isReceived));
+      return (
+        sending ??
+        (nearest ? { step: step.step, effects: nearest.effects } : disabledStep(stepper, path, step))
+      );
     }
-    states = firstByKey(equal, (parts) => stepper.keyOf(parts));
+    const [fullest] = equal.toSorted((a, b) => a.omissions.length - b.omissions.length);
+    omitted.push(...fullest.omissions.map((omission) => ({ step: step.step, omission })));
+    states = firstByKey(
+      equal.map(({ parts }) => parts),
+      (parts) => stepper.keyOf(parts),
+    );
   }
-  return null;
+  return firstOmission(omitted);
+}
+
+function firstOmission([first]: readonly OmissionAt[]): FirstDifference | null {
+  return first === undefined ? null : { step: first.step, effects: [first.omission] };
 }
 
 function disabledStep(stepper: Stepper, path: readonly Parts[], step: TraceStep): FirstDifference {
@@ -96,6 +121,8 @@ function replayOf(stepper: Stepper, shared: readonly string[]): Replay {
     links: ignoringLinks(stepper.model),
     variables: shared.filter((name) => roles.get(name) === "cell" || roles.get(name) === "perNode"),
     histories: shared.filter((name) => roles.get(name) === "history"),
+    networks: shared.filter((name) => roles.get(name) === "mailbox" || roles.get(name) === "channel"),
+    channels: shared.filter((name) => roles.get(name) === "channel"),
   };
 }
 
@@ -123,17 +150,25 @@ function expansionsOf(stepper: Stepper, parts: Parts, { actionName }: TraceStep)
 function outcomeOf(replay: Replay, made: Successor, before: ItfState, step: TraceStep): Outcome {
   const { parts, dropped } = withoutIgnored(replay, made.parts, step.state);
   const state = replay.stepper.stateOf(parts);
-  const { sent } = messagesOf(made);
+  const actual: Traffic = {
+    before: inFlight(before, replay.networks),
+    after: inFlight(step.state, replay.networks),
+    sent: step.sent,
+    ignored: step.discardsItself ? [] : step.discarded,
+  };
+  const correct: Traffic = {
+    before: inFlight(replay.stepper.stateOf(made.from), replay.networks),
+    after: inFlight(state, replay.networks),
+    sent: messagesOf(made).sent,
+    ignored: dropped,
+  };
   const effects = [
     ...differencesIn(replay.variables, before, step.state, state),
-    // A trace omits a message that its receiver ignores at once.
-    ...messageDifferences(
-      unmatched(step.sent, sent, agreeAsMessages),
-      unmatched(sent, [...step.sent, ...dropped], agreeAsMessages),
-    ),
+    ...trafficDifferences(actual, correct, replay.channels),
   ];
-  if (effects.length > 0) return { parts, effects };
-  return { parts, effects: differencesIn(replay.histories, before, step.state, state) };
+  const omissions = omissionsIn(actual, correct);
+  if (effects.length > 0) return { parts, effects, omissions };
+  return { parts, effects: differencesIn(replay.histories, before, step.state, state), omissions };
 }
 
 function differencesIn(
@@ -156,11 +191,10 @@ function withoutIgnored(
   for (const link of links) {
     const ignored = droppedFrom(link, readerOf(from));
     if (ignored === null) continue;
-    const owned = mapEntries(recorded[link.network.name] ?? null) ?? [];
-    const inFlight = owned.flatMap(([, messages]) => copiesIn(messages));
+    const kept = inFlight(recorded, [link.network.name]);
     const gone = ignored.messages
       .map((message) => messageToItf(link.network, message))
-      .filter(({ message }) => !inFlight.some((other) => agree(message, other)));
+      .filter((message) => !kept.some((other) => agreeAsMessages(message, other)));
     if (gone.length === ignored.messages.length) parts[link.slot] = ignored.left;
     dropped.push(...gone);
   }

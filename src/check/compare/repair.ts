@@ -3,31 +3,44 @@ import type { Spec } from "../../spec/define-spec.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
 
 export type Values = Readonly<Record<string, ParameterValue>>;
+type Setting = [name: string, value: ParameterValue];
 
 /** The parameters that select a seeded bug or a variant's change, each with the value that selects the correct spec. */
 const SWITCHES: Values = { bug: "none", defect: "none", version: "repaired", changed: false };
 
-/** Returns the switches that seem to be on, with their correct values. This test does not need the loaded spec. */
-export function switchesOn(values: Values): [string, ParameterValue][] {
-  return Object.entries(SWITCHES).filter(
+/** The flag that applies a repair. A variant may have it besides `changed`, and either gives a correct version. */
+const FIXED: Values = { fixed: true };
+
+/** Whether a switch seems to select a wrong version. This test does not need the loaded spec. */
+export function mayHaveRepair(values: Values): boolean {
+  return switchesOn({ ...SWITCHES, ...FIXED }, values).length > 0;
+}
+
+/** Returns the switches that differ in `values`, with their correct values. */
+function switchesOn(switches: Values, values: Values): Setting[] {
+  return Object.entries(switches).filter(
     ([name, off]) => typeof values[name] === typeof off && values[name] !== off,
   );
 }
 
-/**
- * Returns the parameters to change; null if no repair is known. If no switch is on, the repair comes from the nearest
- * of the `holding` runs. Only its flags and choices count, because numbers are bounds.
- */
-export function repairOf(spec: Spec, values: Values, holding: readonly Values[]): Values | null {
-  const switches = switchesOn(values).filter(([name, off]) => {
+/** Returns the known repairs in the order in which to try them. Each has the parameters to change. */
+export function repairsOf(spec: Spec, values: Values, holding: readonly Values[]): Values[] {
+  const switches = switchesOn(SWITCHES, values).filter(([name, off]) => {
     const parameter = spec.parameters[name];
     return parameter.type !== "choice" || parameter.choices.includes(String(off));
   });
-  if (switches.length > 0) return Object.fromEntries(switches);
-  const [nearest] = holding
+  const first = switches.length > 0 ? switches : nearestHolding(spec, values, holding);
+  return [first, switchesOn(FIXED, values)]
+    .filter((changes) => changes.length > 0)
+    .map((changes) => Object.fromEntries(changes));
+}
+
+/** Returns the changes that lead to the nearest of the runs. Only flags and choices count, because numbers are bounds. */
+function nearestHolding(spec: Spec, values: Values, holding: readonly Values[]): Setting[] {
+  const [nearest = []] = holding
     .map((run) => Object.entries(spec.resolve(run)))
     .map((all) => all.filter(([name, value]) => typeof value !== "number" && value !== values[name]))
     .filter((changes) => changes.length > 0)
     .sort((a, b) => a.length - b.length);
-  return nearest === undefined ? null : Object.fromEntries(nearest);
+  return nearest;
 }

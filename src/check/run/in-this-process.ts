@@ -17,7 +17,7 @@ import type {
 } from "../../search/result.ts";
 import { NeverLoaded, RefusedSpec, search as searchInThreads } from "../../search/search.ts";
 import type { Violation } from "../../walk/trace.ts";
-import { switchesOn } from "../compare/repair.ts";
+import { mayHaveRepair } from "../compare/repair.ts";
 import { type ErrorData, thrownFrom } from "../error-data.ts";
 import { errorOf, expectedExitCode, isMet } from "../exit-code.ts";
 import { type Bundle, bundleData } from "../load/bundle.ts";
@@ -141,7 +141,7 @@ async function comparedWithRepair(
   { signal }: CheckHooks,
 ): Promise<SearchResult> {
   if (result.violations.length === 0 || holding === null) return result;
-  if (holding.length === 0 && switchesOn(run.parameters).length === 0) return result;
+  if (holding.length === 0 && !mayHaveRepair(run.parameters)) return result;
   const { withComparison } = await import("../compare/compare.ts");
   return withComparison(run, result, { bundle: bundleData(bundled), holding }, signal);
 }
