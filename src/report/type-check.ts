@@ -20,6 +20,8 @@ export interface TypeCheck {
   readonly mistakes: readonly TypeMistake[];
   /** The imports that the compiler did not find. Their uses were not checked. */
   readonly unresolved: readonly string[];
+  /** The first syntax that the compiler rejects, if there is any. The compiler then checks only the syntax. */
+  readonly unparsed?: Place;
   /** Why the types could not be checked; null if they were checked. */
   readonly notChecked: string | null;
 }
@@ -39,8 +41,10 @@ export function typeFailure(types: TypeCheck | undefined): string | null {
 }
 
 /** Returns a sentence about the code that the compiler did not check; null if it checked all. */
-export function uncheckedInWords({ notChecked, unresolved }: TypeCheck): string | null {
+export function uncheckedInWords({ notChecked, unresolved, unparsed }: TypeCheck): string | null {
   if (notChecked !== null) return `Not checked: ${notChecked}.`;
+  if (unparsed !== undefined)
+    return `Partly checked: the compiler rejects the syntax at ${unparsed.file}:${unparsed.line}, so it checked no types.`;
   if (unresolved.length === 0) return null;
   return `Partly checked: the compiler cannot find ${listed(unresolved.map((name) => `"${name}"`))}.`;
 }
