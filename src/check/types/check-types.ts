@@ -7,8 +7,9 @@ import { displayPath, slashed } from "../paths.ts";
 import { NotChecked } from "./compiler.ts";
 import { type CompilerOutput, type Diagnostic, quotedIn } from "./diagnostics.ts";
 import { isLikelyMistake, UNRESOLVED_IMPORT } from "./likely-mistakes.ts";
-import { aliasesFor, compileProject, isOwnDeclaration, OWN_ALIASES } from "./project.ts";
+import { type Aliases, aliasesFor, compileProject, isOwnDeclaration, OWN_ALIASES } from "./project.ts";
 import type { TypeRequest } from "./type-request.ts";
+import { uncalledMethods } from "./uncalled-methods.ts";
 
 export interface CheckedTypes {
   readonly types: TypeCheck;
@@ -22,13 +23,16 @@ const SYNTAX_CODE_MAX = 1999;
 /** If the compiler is missing or fails, the result says so. */
 export async function checkTypes({ mode, roots }: TypeRequest, signal: AbortSignal): Promise<CheckedTypes> {
   try {
-    const { diagnostics, files } = await compileWithAliases(roots, signal);
-    const own = diagnostics.filter(({ location }) => isUsersFile(location.file, roots));
-    expectFullCheck(diagnostics, roots);
-    const mistakes = own.filter(isLikelyMistake).map(mistakeOf);
+    const { output, paths } = await compileWithAliases(roots, signal);
+    expectFullCheck(output, roots);
+    const own = output.diagnostics.filter(({ location }) => isUsersFile(location.file, roots));
+    const files = output.files.filter((file) => isUsersFile(file, roots));
+    const uncalled = output.hasCheckedTypes ? await uncalledMethods(files, paths, signal) : [];
+    const mistakes = [...own.filter(isLikelyMistake), ...uncalled].map(mistakeOf);
+    const unparsed = output.hasCheckedTypes ? {} : { unparsed: mistakeOf(output.diagnostics[0]).location };
     return {
-      types: { mode, mistakes, unresolved: unresolvedImports(own), notChecked: null },
-      files: files.filter((file) => isUsersFile(file, roots)),
+      types: { mode, mistakes, unresolved: unresolvedImports(own), notChecked: null, ...unparsed },
+      files,
     };
   } catch (error) {
     if (!(error instanceof NotChecked)) throw error;
@@ -37,11 +41,15 @@ export async function checkTypes({ mode, roots }: TypeRequest, signal: AbortSign
 }
 
 /** Reads the user's tsconfig.json only if an import needs it, because that takes another run of the compiler. */
-async function compileWithAliases(roots: readonly string[], signal: AbortSignal): Promise<CompilerOutput> {
-  const output = await compileProject(roots, {}, signal);
-  if (unresolvedImports(output.diagnostics).length === 0) return output;
-  const aliases = await aliasesFor(roots[0], signal);
-  return aliases === null ? output : compileProject(roots, aliases, signal);
+async function compileWithAliases(
+  roots: readonly string[],
+  signal: AbortSignal,
+): Promise<{ output: CompilerOutput; paths: Aliases }> {
+  const output = await compileProject(roots, { paths: {} }, signal);
+  const paths =
+    unresolvedImports(output.diagnostics).length === 0 ? null : await aliasesFor(roots[0], signal);
+  if (paths === null) return { output, paths: {} };
+  return { output: await compileProject(roots, { paths }, signal), paths };
 }
 
 function unresolvedImports(diagnostics: readonly Diagnostic[]): string[] {
@@ -60,10 +68,11 @@ function packageOf(file: string): string | null {
 }
 
 /** Throws NotChecked if the absence of mistakes would mean nothing. */
-function expectFullCheck(diagnostics: readonly Diagnostic[], roots: readonly string[]): void {
+function expectFullCheck({ diagnostics, hasCheckedTypes }: CompilerOutput, roots: readonly string[]): void {
   const missing = unresolvedImports(diagnostics).find((name) => Object.hasOwn(OWN_ALIASES, name));
   if (missing !== undefined) throw new NotChecked(`the compiler cannot read the declarations of ${missing}`);
-  // After a syntax error in any file, the compiler checks no types.
+  if (hasCheckedTypes) return;
+  if (diagnostics.length === 0) throw new NotChecked("the compiler ended without a result");
   const unparsed = diagnostics.find(
     ({ code, location }) => code <= SYNTAX_CODE_MAX && !isUsersFile(location.file, roots),
   );

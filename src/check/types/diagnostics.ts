@@ -16,7 +16,12 @@ export interface CompilerOutput {
   readonly diagnostics: readonly Diagnostic[];
   /** The absolute paths of the files that the compiler read, without those of the temporary project. */
   readonly files: readonly string[];
+  /** False after a syntax error in any file, because the compiler then checks no types. */
+  readonly hasCheckedTypes: boolean;
 }
+
+/** A file of the temporary project with a type error. If the compiler does not report it, it has checked no types. */
+export const CANARY = { name: "canary.ts", text: "export const wrong: never = 0;" };
 
 const DIAGNOSTIC = /^(.+?)\((\d+),(\d+)\): error TS(\d+): (.*)$/s;
 
@@ -24,7 +29,9 @@ const DIAGNOSTIC = /^(.+?)\((\d+),(\d+)\): error TS(\d+): (.*)$/s;
 export function parseOutput(output: string, project: string): CompilerOutput {
   const diagnostics: Diagnostic[] = [];
   const files: string[] = [];
-  for (const line of output.split(/\r?\n/)) {
+  const lines = output.split(/\r?\n/);
+  const isAboutCanary = (line: string): boolean => line.startsWith(`${CANARY.name}(`);
+  for (const line of lines.filter((one) => !isAboutCanary(one))) {
     const diagnostic = parseDiagnostic(line, project);
     if (diagnostic !== null) diagnostics.push(diagnostic);
     else if (line.startsWith(" ")) diagnostics.at(-1)?.lines.push(line.trim());
@@ -32,7 +39,11 @@ export function parseOutput(output: string, project: string): CompilerOutput {
     else if (line !== "") throw new NotChecked(`the compiler failed: ${line.replace(/\.$/, "")}`);
   }
   if (files.length === 0) throw new NotChecked("the compiler ended without a result");
-  return { diagnostics, files: files.filter((file) => pathInside(project, file) === null) };
+  return {
+    diagnostics,
+    files: files.filter((file) => pathInside(project, file) === null),
+    hasCheckedTypes: lines.some(isAboutCanary),
+  };
 }
 
 function parseDiagnostic(text: string, project: string): Diagnostic | null {

@@ -30,6 +30,9 @@ const COLLECTION =
 /** The types that the compiler infers for a network, a collection or parameters without an annotation. */
 const UNANNOTATED = /^(?:\{\}|unknown|never|object)$|(?<!& )\bAddressed\b(?! &)/;
 
+/** The type of a field that starts as `null` without an annotation. `merge` makes each field optional. */
+const ONLY_NULL = /^null(?: \| undefined)?$/;
+
 /** These diagnostics quote the name of a field before the type. */
 const UNKNOWN_FIELD: ReadonlySet<number> = new Set([2339, 2353, 2551, 2561]);
 
@@ -44,7 +47,7 @@ export function isLikelyMistake({ code, lines }: Diagnostic): boolean {
 
 /** Whether a value is only possibly null, or is assigned to a variable that starts as `null` without an annotation. */
 function isAboutNull([source, target]: readonly string[], lines: readonly string[]): boolean {
-  if (target === "null") return true;
+  if (ONLY_NULL.test(target)) return true;
   if (source !== "null" && source !== "undefined") return false;
   const [whole = ""] = quotedIn(lines.at(-2) ?? "");
   return whole.includes(` | ${source}`);

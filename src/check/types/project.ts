@@ -9,10 +9,17 @@ import { fileURLToPath } from "node:url";
 import { orElse } from "../errors.ts";
 import { removeDirectory, temporaryDirectory } from "../system/temporary-directory.ts";
 import { NotChecked, runCompiler } from "./compiler.ts";
-import { type CompilerOutput, parseOutput } from "./diagnostics.ts";
+import { CANARY, type CompilerOutput, parseOutput } from "./diagnostics.ts";
 
 /** The `paths` of a tsconfig.json. */
 export type Aliases = Readonly<Record<string, readonly string[]>>;
+
+/** The settings with which the compiler finds imports. */
+export interface Resolution {
+  readonly paths: Aliases;
+  /** Directories that relative imports treat as one. */
+  readonly rootDirs?: readonly string[];
+}
 
 /** This relative path reaches the package root from src/ and from dist/. */
 const PACKAGE = fileURLToPath(new URL("../../../", import.meta.url));
@@ -47,12 +54,12 @@ const NODE_DECLARATIONS = [
 /** Type-checks the files `roots` and their imports. The compiler starts before this function returns. */
 export async function compileProject(
   roots: readonly string[],
-  aliases: Aliases,
+  resolution: Resolution,
   signal: AbortSignal,
 ): Promise<CompilerOutput> {
   const directory = temporaryDirectory("dscheck-types");
   try {
-    writeProject(directory, roots, aliases);
+    writeProject(directory, roots, resolution);
     // More threads would repeat each other's work, and take cores from the search.
     const words = ["--project", ".", "--pretty", "false", "--singleThreaded", "--listFiles"];
     return parseOutput(await runCompiler(words, directory, signal), directory);
@@ -61,10 +68,15 @@ export async function compileProject(
   }
 }
 
-function writeProject(directory: string, roots: readonly string[], aliases: Aliases): void {
-  const compilerOptions = { ...COMPILER_OPTIONS, paths: { ...aliases, ...OWN_ALIASES } };
-  const files = ["node.d.ts", ...roots];
+function writeProject(directory: string, roots: readonly string[], resolution: Resolution): void {
+  const compilerOptions = {
+    ...COMPILER_OPTIONS,
+    ...resolution,
+    paths: { ...resolution.paths, ...OWN_ALIASES },
+  };
+  const files = ["node.d.ts", CANARY.name, ...roots];
   try {
+    writeFileSync(join(directory, CANARY.name), CANARY.text);
     writeFileSync(join(directory, "node.d.ts"), NODE_DECLARATIONS);
     writeFileSync(join(directory, "tsconfig.json"), JSON.stringify({ compilerOptions, files }));
   } catch (error) {
@@ -90,9 +102,10 @@ export async function aliasesFor(spec: string, signal: AbortSignal): Promise<Ali
   }
   const shown = await runCompiler(["--project", ".", "--showConfig"], directory, signal);
   // If the compiler refuses the file, the imports stay unresolved, and the report names them.
-  const { paths, baseUrl = "." } =
-    orElse(() => JSON.parse(shown) as ShownConfig, null)?.compilerOptions ?? {};
-  if (paths === undefined) return null;
-  const absolute = (target: string): string => resolve(directory, baseUrl, target);
-  return Object.fromEntries(Object.entries(paths).map(([name, targets]) => [name, targets.map(absolute)]));
+  const { paths, baseUrl } = orElse(() => JSON.parse(shown) as ShownConfig, null)?.compilerOptions ?? {};
+  if (paths === undefined && baseUrl === undefined) return null;
+  const absolute = (target: string): string => resolve(directory, baseUrl ?? ".", target);
+  // This compiler no longer has baseUrl. An alias for every name has the same effect.
+  const all = baseUrl === undefined ? { ...paths } : { ...paths, "*": [...(paths?.["*"] ?? []), "*"] };
+  return Object.fromEntries(Object.entries(all).map(([name, targets]) => [name, targets.map(absolute)]));
 }

@@ -16,7 +16,9 @@ async function typesOf(...roots: string[]): Promise<TypeCheck> {
 
 const CLEAN = { mode: "note", mistakes: [], unresolved: [], notChecked: null };
 
-const inModel = (code: string): string => `import { defineSpec, type ModelValue, type State } from "dscheck";
+const inModel = (
+  code: string,
+): string => `import { changed, defineSpec, type ModelValue, type State, value } from "dscheck";
 import Immutable, { List, Map, Record, Set } from "immutable";
 import { EventEmitter } from "node:events";
 declare const s: State, i: ModelValue<"node">, log: List<number>, terms: Map<ModelValue<"node">, number>;
@@ -41,6 +43,9 @@ const MISTAKES: readonly (readonly [text: string, code: number])[] = [
   ['switch (msg.type) { case "Grnat": }', 2678],
   ["term > 1", 2365],
   ["if (log.isEmpty) s.get(term)", 2774],
+  ["nodes.count(() => !log.isEmpty)", 2774],
+  ["s.get(term) > 0 && !terms.filter(Boolean).isEmpty ? 1 : 0", 2774],
+  ['Record({ by: null, term: 0 })().merge({ term: "1" })', 2322],
   ["Record({ term: 0 })({ trem: 1 })", 2353],
   ["Set<number>().has(i)", 2345],
   ["log.push(undefined)", 2345],
@@ -52,6 +57,17 @@ const CORRECT = [
   "const table = { a: 1 }; table[String(1)]",
   "log.last() > 1; Math.abs(log.get(0))",
   's.set(m.cell("leader", null), i)',
+  "Record({ by: null })().merge({ by: i })",
+  "Record({ by: null })({ by: i }).set('by', i).update('by', () => i)",
+  "Record({ by: null })().merge({ by: log.isEmpty() ? i : null })",
+  "Record({ last: { by: null } })().merge({ last: { by: i } })",
+  "Record({ by: null })().merge({ by: log.first() })",
+  "s.set(m.cell('last', value({ by: null })), changed(value({ by: null }), { by: i }))",
+  "Record({ seen: List([null]) })().merge({ seen: List([i]) })",
+  "Record({ seen: Map([[1, null]]), all: [] })().merge({ seen: Map([[1, i]]), all: [i] })",
+  "!log.isEmpty(); !!log.isEmpty; !(msg as any as List<1>).isEmpty; !{ isEmpty: true as const }.isEmpty",
+  "!log.isEmpty || log.isEmpty()",
+  "(all: { isEmpty?: () => boolean }, any) => !all.isEmpty || !any.isEmpty",
   's.get(m.cell("votes", Set())).map((vote) => vote.term)',
   's.send(m.network("net", nodes, { kind: "bag" }), { type: "Ask", from: i, to: i })',
   'm.receive("Ask", m.network("net", nodes, { kind: "bag" }), "Ask", (s, ask) => s.set(term, ask.term))',
@@ -78,7 +94,7 @@ describe("in a spec without tsconfig.json and node_modules", () => {
   });
 
   test("a short list has five mistakes, and counts the others", () => {
-    expect(typesInWords(types, true).slice(5)).toEqual(["12 more type errors; --format json lists all."]);
+    expect(typesInWords(types, true).slice(5)).toEqual(["15 more type errors; --format json lists all."]);
     expect(typesInWords(types, false)).toHaveLength(MISTAKES.length);
   });
 });
@@ -95,6 +111,32 @@ test("the aliases of tsconfig.json are followed, and an import that is not found
     mistakes: [{ code: 2339 }],
     unresolved: ["./gone.ts"],
   });
+});
+
+test("an import through baseUrl is followed, also to find a method that is not called", async () => {
+  scratch.write("based/tsconfig.json", '{ "compilerOptions": { "baseUrl": "." } }');
+  scratch.write("based/lib/log.ts", 'import { List } from "immutable"; export const log = List([1]);');
+  scratch.write("based/node_modules/other/index.d.ts", "export const size: number;");
+  const text = `import { log } from "lib/log"; import { size } from "other"; size.trem;
+    import { log as same } from "../lib/log.ts"; !same.isEmpty;
+    !log.isEmpty;`;
+  const { mistakes, unresolved } = await typesOf(scratch.write("based/specs/spec.ts", text));
+  expect(unresolved).toEqual([]);
+  expect(mistakes).toMatchObject([
+    { code: 2339, location: { line: 1 } },
+    { code: 2774, location: { file: expect.stringMatching(/based.specs.spec.ts$/), line: 2, column: 56 } },
+    { code: 2774, location: { line: 3 } },
+  ]);
+});
+
+test("syntax that only the compiler rejects does not make the other code look clean", async () => {
+  const text = 'import data from "./data.json" assert { type: "json" }; export const size = data;';
+  const words = /^Partly checked: the compiler rejects the syntax at .*index.ts:1, so it checked no types.$/;
+  const own = await typesOf(scratch.write("asserting/node_modules/other/index.ts", text));
+  expect(own.mistakes).toMatchObject([{ code: 2880 }]);
+  expect(typesInWords(own, true)[1]).toMatch(words);
+  const using = await typesOf(scratch.write("asserting/spec.ts", 'export * from "other"; [1].size;'));
+  expect(typesInWords({ ...using, mode: "error" }, true)).toEqual([expect.stringMatching(words)]);
 });
 
 test("mistakes in a package are reported only for a spec of that package", async () => {
