@@ -1,6 +1,7 @@
 /** The rewriting of identity must keep the meaning of all code that compares no values of a state. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { constantConditions } from "../../src/guard/lint/constant-conditions.ts";
 import { Edits } from "../../src/guard/lint/edits.ts";
 import { RUNTIME } from "../../src/guard/lint/hooks.ts";
 import { idTexts } from "../../src/guard/lint/id-texts.ts";
@@ -33,7 +34,7 @@ const lastLine = (code: string): number => code.split("\n").findIndex((line) => 
 function rewritten(code: string): string {
   const module = new ParsedModule(code, []);
   module.isOwn = () => true;
-  applyRules(module, [identity, missingMembers, idTexts]);
+  applyRules(module, [constantConditions, identity, missingMembers, idTexts]);
   return module.edits.apply().text;
 }
 
@@ -55,6 +56,9 @@ const { expression } = fc.letrec<{ expression: string }>((tie) => {
       of((x, y) => `[${x}, list][Number(${y})]?.length`),
       of((x) => `(${x})?.missing[0].name`),
       of((x, y) => `(${x} ? list : none)?.slice().sort().includes(${y})`),
+      of((x) => `!(${x})?.missing.isEmpty`),
+      of((x, y) => `(({ first: ${x} }).first ? ${y} : ({ by: ${y} }).by !== void 0)`),
+      of((x) => `([${x}].find(Boolean) === null)`),
       of((x) => `none?.all.lastIndexOf(${x})`),
       of((x, y) => `new Set([${x}]).has(${y})`),
       of((x) => `(new Map([[${x}, 1]]) instanceof { Map }.Map)`),

@@ -8,10 +8,19 @@ export const RUNTIME = "__dscheck";
 /** The member expressions whose `.` has become `?.`. Several rules may wrap one object. */
 const madeOptional = new WeakSet<Node>();
 
-/** Rewrites `object.member` as `hook(object).member`. The hook must return a nullish object unchanged. */
-export function wrapObjectOf(module: ParsedModule, node: NodeOf<"MemberExpression">, hook: string): void {
+/**
+ * Rewrites `object.member` as `hook(object).member`. The hook must return a nullish object unchanged.
+ * `argument` is the text of a second argument of the hook.
+ */
+export function wrapObjectOf(
+  module: ParsedModule,
+  node: NodeOf<"MemberExpression">,
+  hook: string,
+  argument?: string,
+): void {
   if (node.object.type === "Super") return;
   const { edits } = module;
+  const end = argument === undefined ? ")" : `, ${argument})`;
   const dot = tokenAfter(module, node.object.end);
   const object = { start: node.start, end: dot };
   const link = node.optional ? null : lastOptionalLink(node.object);
@@ -21,10 +30,10 @@ export function wrapObjectOf(module: ParsedModule, node: NodeOf<"MemberExpressio
     madeOptional.add(node);
     edits.replace({ start: dot, end: dot + 1 }, node.computed ? "?.[" : "?.");
   }
-  if (link?.type !== "MemberExpression") return edits.wrap(object, `${RUNTIME}.${hook}(`, ")");
+  if (link?.type !== "MemberExpression") return edits.wrap(object, `${RUNTIME}.${hook}(`, end);
   const base = `__base${node.property.start}`;
   const name = JSON.stringify(propertyName(node) ?? module.textOf(node.property));
-  edits.wrap(object, `${RUNTIME}.${hook}(${RUNTIME}.linked(`, `, ${base}, ${name}))`);
+  edits.wrap(object, `${RUNTIME}.${hook}(${RUNTIME}.linked(`, `, ${base}, ${name})${end}`);
   edits.wrap(link.object, `(${base} = (`, "))");
   edits.append(`var ${base};`);
 }

@@ -2,6 +2,7 @@
 import type { Point, SourceFacts } from "../../spec/source-facts.ts";
 import { callbacks } from "./callbacks.ts";
 import { comparedNew } from "./compared-new.ts";
+import { constantConditions } from "./constant-conditions.ts";
 import { discarded } from "./discarded.ts";
 import { afterEdits, type Edited, type Position } from "./edits.ts";
 import { REGISTER_FACTS, registering } from "./findings.ts";
@@ -20,6 +21,7 @@ import { watchChanges } from "./watch-changes.ts";
 /** If two rules wrap the same node, the earlier rule's wrapper is the outer one. */
 const RULES: readonly Rule[] = [
   discarded,
+  constantConditions,
   identity,
   spreads,
   printedClocks,

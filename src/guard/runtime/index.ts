@@ -15,6 +15,7 @@ import { unedited } from "../printed.ts";
 import { listing, refuseLookalikes, watchLiterals } from "./literals.ts";
 
 export { catchable, plainData, printed, prints } from "../patches/clocks.ts";
+export { notNull, notUndefined, tested } from "./constant-conditions.ts";
 export * from "./discarded.ts";
 export { joined, sorted } from "./id-texts.ts";
 export { copied, equated, is, listed } from "./literals.ts";
