@@ -84,7 +84,7 @@ function loaded(sources: TlaSources, constants: Readonly<Record<string, string>>
 }
 
 function hasAssertions({ init, next }: Program): boolean {
-  const formulas = [init, next].flatMap((one) => (one === null ? [] : "term" in one ? one.term : one));
+  const formulas = [init, next].filter((one) => one !== null);
   return termsIn(...formulas).some((term) => term.kind === "native" && term.native.name === "Assert");
 }
 
