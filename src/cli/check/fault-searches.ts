@@ -63,9 +63,10 @@ export class FaultSearches {
   /** Returns the notes of all searches. A function counts as unused only if no combination of faults used it. */
   notes(): Note[] {
     const lists = [...this.#finished.values()].map(({ run }) => run.notes ?? []);
-    const isInAll = (note: Note): boolean =>
+    const isNeverUsed = (note: Note): boolean =>
+      this.unsearched === null &&
       lists.every((list) => list.some((other) => idOfNote(other) === idOfNote(note)));
-    return distinctNotes(lists.flat().filter((note) => note.kind !== "unused" || isInAll(note)));
+    return distinctNotes(lists.flat().filter((note) => note.kind !== "unused" || isNeverUsed(note)));
   }
 
   #showProgress(text: string): void {
