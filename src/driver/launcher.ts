@@ -4,10 +4,13 @@
  * a search has reserved its memory. The launcher exits when dscheck has ended or has removed the socket's directory.
  */
 import { type ChildProcess, execFileSync, spawn } from "node:child_process";
-import { closeSync, existsSync, openSync } from "node:fs";
+import { closeSync, existsSync, rmSync } from "node:fs";
 import { createServer, type Socket } from "node:net";
 import { join } from "node:path";
 import { jsonLines, readLines } from "./lines.ts";
+import { openEnd } from "./live/pipe-end.ts";
+import type { PipePaths } from "./live/pipes.ts";
+import { strayLineFailure } from "./stray-line.ts";
 
 export interface Launch {
   readonly command: string;
@@ -18,8 +21,10 @@ export interface Launch {
 
 export type Task =
   | { readonly do: "ask"; readonly commands: readonly string[] }
-  /** Starts the driver on two named pipes, which dscheck then uses itself. The reply's lines are their paths. */
-  | { readonly do: "pipe" }
+  /** Makes two named pipes, and starts no driver. The reply's lines are their paths. */
+  | { readonly do: "make pipes" }
+  /** Starts the driver on these pipes. dscheck must have opened its ends, or the driver would find them closed. */
+  | { readonly do: "start"; readonly pipes: PipePaths }
   /** Replies at once, or when the driver has ended. */
   | { readonly do: "report" | "await end" }
   /** Kills a driver that has not answered on its pipe in time. There is no reply. */
@@ -35,8 +40,18 @@ export interface Reply {
   readonly standardError: string;
 }
 
-/** Kills the driver's process group when the pipe at descriptor 3 closes. That works even if the launcher is killed. */
-const GUARDED = '(read line <&3; kill -KILL 0) >/dev/null 2>&1 <&- & exec sh -c "$1" 3<&-';
+/**
+ * Kills the other process groups in the shell's session. A wrapper such as `timeout` makes such a group. In Linux's
+ * /proc/PID/stat, the name is followed by the state, the parent, the group and the session.
+ */
+const KILL_OTHER_GROUPS = String.raw`
+  for group in $(cat /proc/[0-9]*/stat | sed -n "s/.*) . [0-9]* \([0-9]*\) $$ [^)]*\$/\1/p"); do
+    [ "$group" = $$ ] || kill -KILL "-$group"
+  done`;
+
+/** Kills the driver's processes when the pipe at descriptor 3 closes. That works even if the launcher is killed. */
+const GUARDED = `(read line <&3; LC_ALL=C; export LC_ALL; ${KILL_OTHER_GROUPS}; kill -KILL 0) >/dev/null 2>&1 </dev/null &
+  exec sh -c "$1" 3<&-`;
 const KEPT_CHARACTERS = 200_000;
 
 const [address, ownDirectory] = process.argv.slice(2);
@@ -48,11 +63,18 @@ function makePipes(): string[] {
   return paths;
 }
 
-/** `pipes`: the named pipes for the standard input and output, or none. */
-function spawnDriver({ command, directory: cwd }: Launch, pipes: readonly string[]): ChildProcess {
+/** Opens the driver's ends of its pipes, and removes their names. */
+function openDriverEnds([input, output]: PipePaths): number[] {
+  const ends = [openEnd(input, "r"), openEnd(output, "w")];
+  for (const path of [input, output]) rmSync(path);
+  return ends;
+}
+
+function spawnDriver(request: Request): ChildProcess {
+  const { command, directory: cwd } = request;
   // On Windows, Node.js itself ends the children of a process that exits.
   if (process.platform === "win32") return spawn(command, { cwd, shell: true });
-  const ends = pipes.map((path) => openSync(path, "r+"));
+  const ends = request.do === "start" ? openDriverEnds(request.pipes) : [];
   const child = spawn("sh", ["-c", GUARDED, "sh", command], {
     cwd,
     detached: true,
@@ -69,11 +91,12 @@ function send(socket: Socket, reply: Reply): void {
 
 class WatchedDriver {
   readonly #socket: Socket;
-  readonly #pipes: readonly string[];
   readonly #child: ChildProcess;
   readonly #timer: NodeJS.Timeout;
   readonly #seconds: number;
   #lines: string[] = [];
+  /** The lines of the last reply. One of them may turn out to be a log line. */
+  #repliedLines: readonly string[] = [];
   /** The number of lines that the next reply needs; 0 if no reply is due. */
   #wanted = 0;
   #errors = "";
@@ -82,17 +105,15 @@ class WatchedDriver {
   constructor(socket: Socket, request: Request) {
     this.#socket = socket;
     this.#seconds = request.seconds;
-    this.#pipes = request.do === "pipe" ? makePipes() : [];
-    this.#child = spawnDriver(request, this.#pipes);
+    this.#child = spawnDriver(request);
     this.#timer = setTimeout(() => this.#wanted > 0 && this.#timeOut(), request.seconds * 1000);
     this.#listen();
   }
 
   handle(task: Task): void {
     if (task.do === "time out") return this.#timeOut();
-    if (task.do === "pipe") this.#lines = [...this.#pipes];
     this.#wanted = task.do === "ask" ? task.commands.length : 1;
-    if (this.#failure !== null || task.do === "pipe" || task.do === "report") return this.#reply();
+    if (this.#failure !== null || task.do === "start" || task.do === "report") return this.#reply();
     this.#timer.refresh();
     if (task.do === "ask") this.#child.stdin!.write(jsonLines(task.commands));
   }
@@ -113,8 +134,7 @@ class WatchedDriver {
 
   #addLine(line: string): void {
     if (line.trim() === "") return;
-    if (this.#wanted === 0)
-      return this.#fail(`printed a line that answers no command (${line.slice(0, 80)})`);
+    if (this.#wanted === 0) return this.#fail(strayLineFailure([...this.#repliedLines, line]));
     this.#timer.refresh();
     if (this.#lines.push(line.replace(/^\ufeff/, "")) === this.#wanted) this.#reply();
   }
@@ -123,6 +143,7 @@ class WatchedDriver {
     const failure = this.#failure;
     const standardError = failure === null ? this.#errors.slice(-400) : this.#errors;
     if (this.#wanted > 0) send(this.#socket, { lines: this.#lines, failure, standardError });
+    this.#repliedLines = this.#lines;
     this.#lines = [];
     this.#wanted = 0;
   }
@@ -150,6 +171,8 @@ function serve(socket: Socket): void {
   readLines(socket, (line) => {
     const request = JSON.parse(line) as Request;
     try {
+      if (request.do === "make pipes")
+        return send(socket, { lines: makePipes(), failure: null, standardError: "" });
       driver ??= new WatchedDriver(socket, request);
     } catch (error) {
       const failure = `could not be started (${(error as Error).message.replace(/\s+/g, " ")})`;

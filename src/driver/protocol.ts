@@ -139,8 +139,9 @@ export class Driver {
     const [messages, given] = [sent ?? [], outputs ?? []];
     const isNode = (to: unknown): boolean =>
       Number.isInteger(to) && Number(to) >= 1 && Number(to) <= this.#nodes;
+    const advice = view === undefined ? "; write logs to standard error" : "";
     const rules: [holds: boolean, rule: string][] = [
-      [Object.keys(others).length === 0, `the field "${Object.keys(others)[0]}" is unknown`],
+      [Object.keys(others).length === 0, `the field "${Object.keys(others)[0]}" is unknown${advice}`],
       [crashed == null, '"crashed" must be a string'],
       [isFields(view), '"view" must be an object'],
       [digest === null || typeof digest === "string", '"digest" must be a string'],

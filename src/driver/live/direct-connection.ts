@@ -3,7 +3,9 @@
  * launcher and a thread would take longer than most steps of a library. The launcher still starts and ends the process.
  */
 import { type DriverCommand, LaunchedDriver } from "../launched-driver.ts";
+import type { Task } from "../launcher.ts";
 import type { Connection } from "../protocol.ts";
+import { strayLineFailure } from "../stray-line.ts";
 import { type PipePaths, Pipes } from "./pipes.ts";
 
 /** Commands of this total size fit into any pipe, so writing them cannot block while the driver waits to answer. */
@@ -34,8 +36,7 @@ export class DirectConnection implements Connection {
     }
     const { surplus } = this.#pipes;
     if (surplus === "") return lines;
-    const printed = (lines.find((line) => !line.startsWith("{")) ?? surplus).slice(0, 80);
-    throw this.#launched.ended(`printed a line that answers no command (${printed})`, commands);
+    throw this.#launched.ended(strayLineFailure([...lines, ...surplus.split("\n")]), commands);
   }
 
   errors(): string {
@@ -50,9 +51,16 @@ export class DirectConnection implements Connection {
   }
 
   #start(): Pipes {
-    const { lines, failure } = this.#launched.request({ do: "pipe" });
+    const paths = this.#request({ do: "make pipes" }) as PipePaths;
+    const pipes = new Pipes(paths);
+    this.#request({ do: "start", pipes: paths });
+    return pipes;
+  }
+
+  #request(task: Task): readonly string[] {
+    const { lines, failure } = this.#launched.request(task);
     if (failure !== null) throw this.#launched.ended(failure, []);
-    return new Pipes(lines as PipePaths);
+    return lines;
   }
 
   #ended(commands: readonly string[]): Error {

@@ -1,19 +1,11 @@
 /** The two named pipes of a driver process, which a worker writes and reads with blocking calls. */
-import { closeSync, openSync, readSync, rmSync, writeSync } from "node:fs";
+import { closeSync, readSync, writeSync } from "node:fs";
 import { StringDecoder } from "node:string_decoder";
 import { jsonLines } from "../lines.ts";
+import { openEnd } from "./pipe-end.ts";
 
 /** The paths of the driver's standard input and standard output. */
 export type PipePaths = readonly [input: string, output: string];
-
-/** Opens one end of a pipe. A plain `open` would wait forever if the driver had already ended. */
-function openEnd(path: string, flags: "r" | "w"): number {
-  const both = openSync(path, "r+");
-  const end = openSync(path, flags);
-  closeSync(both);
-  rmSync(path);
-  return end;
-}
 
 export class Pipes {
   readonly #input: number;
