@@ -31,8 +31,9 @@ export function connectInProcess(create: DriverFunction, nodes: number): Connect
   const answer = (line: string): object => {
     const command = JSON.parse(line);
     [node, sent, outputs] = [command.node ?? node, [], []];
+    const { voters, learners } = command;
     if (command.do === "hello" || command.do === "reset")
-      library = create({ ...host, node, voters: command.voters, learners: command.learners });
+      library = create({ ...host, node, ...(voters && { voters, learners }) });
     if (command.do === "hello")
       return {
         protocol: FORMATS.driver,

@@ -4,14 +4,17 @@ import { once } from "node:events";
 import { Readable } from "node:stream";
 import { deflate, deflateSync, gunzipSync, gzipSync } from "node:zlib";
 import { List } from "immutable";
-import { describe, expect, test } from "vitest";
+import { beforeEach, describe, expect, test } from "vitest";
 import { parseScript } from "../../src/cli/drive/script.ts";
+import { readHello } from "../../src/driver/hello.ts";
 import { connectInProcess } from "../../src/driver/in-process.ts";
 import { jsonLines, readLines } from "../../src/driver/lines.ts";
 import { plainJson } from "../../src/driver/plain-json.ts";
 import { Driver, type Result } from "../../src/driver/protocol.ts";
+import { strayLineFailure } from "../../src/driver/stray-line.ts";
 import { assert, takeFailedAssertion } from "../../src/spec/errors.ts";
 import type { InProcessDriver } from "../../src/spec/model/implementation.ts";
+import { takeObservations } from "../../src/spec/notes.ts";
 import { OrderedId } from "../../src/spec/values/ids.ts";
 import { value } from "../../src/spec/values/value.ts";
 
@@ -25,32 +28,54 @@ class Log extends Entry {
   }
 }
 
+/** Returns the notes since the last call, as "name: message". */
+function takeNotes(): string[] {
+  return takeObservations().flatMap((one) =>
+    one.type === "note" ? `${one.note.name}: ${one.note.message}` : [],
+  );
+}
+
+beforeEach(() => void takeNotes());
+
 describe("plain JSON", () => {
   const circle: { self?: object } = {};
   circle.self = circle;
 
   test.each([
-    ["an instance of Log", new Log()],
+    ["an instance of Map", new Map()],
     ["an instance of Set", new Set()],
-    ["an instance of Error", new Error("lost")],
     ["an instance of Date", new Date(0)],
     ["an instance of Buffer", Buffer.of(1)],
-    ["an instance of ArrayBuffer", new ArrayBuffer(1)],
-    ["a function", () => 1],
-    ["a symbol", Symbol("leader")],
     ["a bigint", 1n],
     ["Infinity", Infinity],
-    ["the id n1", List([new OrderedId("node", 1, "n1")])],
     ["an object that contains itself", circle],
   ])("does not include %s", (words, body) => {
     for (const reader of ["library", "spec"] as const)
       expect(() => plainJson({ body }, reader)).toThrow(`is not plain JSON, but ${words}`);
   });
 
+  test.each([
+    ["an instance of Log", new Log()],
+    ["an instance of Error", new Error("lost")],
+    ["an instance of ArrayBuffer", new ArrayBuffer(1)],
+    ["a function", () => 1],
+    ["a symbol", Symbol("leader")],
+    ["an id", List([new OrderedId("node", 1, "n1")])],
+  ])("loses a part of %s, which a note says", (words, body) => {
+    for (const reader of ["library", "spec"] as const) {
+      expect(plainJson({ body }, reader)).toBe(JSON.stringify({ body }));
+      expect(takeNotes()).toEqual([expect.stringMatching(`^body: .* is not plain JSON, but ${words}`)]);
+    }
+  });
+
   test("keeps enough of a simple instance or a sparse array for the spec, but not for the library", () => {
     expect(plainJson([undefined, new Entry()], "spec")).toBe('[null,{"term":1}]');
-    expect(() => plainJson({ body: new Entry() }, "library")).toThrow(/"body".*an instance of Entry/);
-    expect(() => plainJson([undefined], "library")).toThrow("undefined in an array");
+    expect(takeNotes()).toEqual([]);
+    plainJson({ body: new Entry(), votes: [undefined] }, "library");
+    expect(takeNotes()).toEqual([
+      expect.stringMatching(/^body: .*an instance of Entry/),
+      expect.stringMatching(/^votes: .*undefined in an array/),
+    ]);
   });
 
   test("includes state values, and an object that occurs twice", () => {
@@ -114,18 +139,47 @@ describe("a message of a driver function", () => {
     ["accepts null in place of undefined", [undefined], [null]],
   ])("assumes that the receiver %s", (claim, given, body) => {
     expect(sending(given)).toEqual({ body, assumed: [expect.stringContaining(claim)] });
+    expect(takeNotes()).toEqual([]);
   });
 
   test("needs no assumption if it is plain", () => {
     expect(sending({ ...new Entry() }).assumed).toEqual([]);
   });
 
-  test.each([new Log(), new Set(), new Date(0), () => 1])("is refused if it contains %s", (body) => {
+  test.each([new Log(), () => 1])("gets a note if it contains %s", (body) => {
+    expect(sending(body).assumed).toEqual([]);
+    expect(takeNotes()).toEqual([expect.stringContaining("is not plain JSON")]);
+  });
+
+  test.each([new Set(), new Date(0)])("is refused if it contains %s", (body) => {
     expect(() => sending(body)).toThrow("is not plain JSON");
   });
 });
 
+test.each([
+  [{ links: "fifo" }, { links: null }, '"fifo" in the field "links"'],
+  [{ members: "yes" }, { members: false }, '"yes" in the field "members"'],
+  [{ timers: { lease: "leader", tick: "any" } }, { timers: { lease: "leader" } }, '{"tick":"any"}'],
+  [{ timers: { lease: "leaders" } }, { timers: {} }, '{"lease":"leaders"}'],
+])("the invalid part of %j in the answer to hello is ignored, with a note", (given, read, words) => {
+  const hello = { protocol: 1, library: "raft", inputs: ["lease"] };
+  expect(readHello({ ...hello, ...given })).toEqual(expect.objectContaining(read));
+  expect(takeNotes()).toEqual([expect.stringContaining(`dscheck ignores ${words}`)]);
+});
+
 describe("lines", () => {
+  test.each([
+    "INFO done",
+    '{"level":"info"}',
+    '{"level":"warn","error":"slow disk"}',
+    "null",
+    '{"view":{"n":2}}',
+  ])("that answer no command are quoted: %s", (stray) => {
+    const answer = '{"view":{"n":1}}';
+    expect(strayLineFailure([answer, stray])).toContain(`(${stray})`);
+    if (!stray.includes("view")) expect(strayLineFailure([stray, answer])).toContain(`(${stray})`);
+  });
+
   test("end only at a line feed, however the bytes arrive", async () => {
     const bytes = [...Buffer.from("a\u2028b\u2029\r\nc\rd\nlast")].map((byte) => Buffer.of(byte));
     const stream = Readable.from(bytes, { objectMode: false });

@@ -237,8 +237,6 @@ describe("the command", () => {
 
   test.each(
     sampleOf(3, [
-      [`none '{"links":"fifo"}'`, "", '"links" must be "ordered" or "unordered", not "fifo"'],
-      [`none '{"timers":{"tick":"any"}}'`, "", '"timers" names tick, which "inputs" does not list'],
       [`none '{"members":false}'`, "learners=1", 'its hello needs "members":true'],
       ["none", "without=reads", 'parameter without: cannot leave out "reads"; choose from'],
       [

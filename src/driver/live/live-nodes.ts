@@ -3,6 +3,7 @@
  * of a walk is one command. A state is identified by its history, so no digest is needed. Only a step from an earlier
  * state, as the shrinker takes it, rebuilds the node.
  */
+import { RuleError } from "../../spec/errors.ts";
 import type { LiveLibrary } from "../../spec/model/implementation.ts";
 import {
   CRASHED,
@@ -12,8 +13,28 @@ import {
   notDeterministic,
   type Step,
 } from "../node-graph.ts";
-import { Driver, differenceOf } from "../protocol.ts";
+import { type Connection, Driver, differenceOf } from "../protocol.ts";
 import { sharedJson } from "./shared-json.ts";
+
+/**
+ * Returns a function that greets the driver of a live node, and says that walks need no digests. A driver may reject
+ * that field of `hello`, by an error or by exiting. It is then restarted, and it and all later ones get the plain `hello`,
+ * which the search's own driver has already accepted.
+ */
+function walkGreeter(nodes: number): (connection: Connection) => Driver {
+  let isRejected = false;
+  return (connection) => {
+    if (isRejected) return new Driver(connection, nodes);
+    try {
+      return new Driver(connection, nodes, { digest: false });
+    } catch (error) {
+      if (!(error instanceof RuleError)) throw error;
+      isRejected = true;
+      connection.restart();
+      return new Driver(connection, nodes);
+    }
+  };
+}
 
 export class LiveNodes implements LiveLibrary {
   /** By node, from 0. Nodes may share a driver, which then rebuilds a node whenever another one has acted. */
@@ -26,9 +47,8 @@ export class LiveNodes implements LiveLibrary {
 
   constructor({ driver, resets }: NodeGraph) {
     const connections = resets.map(() => driver.connection.another?.());
-    this.#drivers = connections.map((one) =>
-      one ? new Driver(one, resets.length, { digest: false }) : driver,
-    );
+    const greet = walkGreeter(resets.length);
+    this.#drivers = connections.map((one) => (one ? greet(one) : driver));
     this.#resets = resets;
     this.forget();
   }
