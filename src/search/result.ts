@@ -273,6 +273,8 @@ export interface SearchResult {
     readonly unended?: string;
     /** The networks whose `m.ignore` the audit had no time to check. */
     readonly unshown?: readonly string[];
+    /** For `memory`: the advice to lower `--workers`, if the workers took a notable part of the memory. */
+    readonly fewerWorkers?: string;
   } | null;
   readonly failure: SearchFailure | null;
   /** Set if the search skipped states. A trace may then not be the shortest. */

@@ -179,7 +179,10 @@ function stoppedInWords(
     case "seconds":
       return sentence(`STOPPED at --max-seconds ${limits.seconds ?? 0}: no verdict.`, raise);
     case "memory":
-      return sentence(`STOPPED at --max-memory ${bytes(limits.memoryBytes)}: no verdict.`, raise);
+      return sentence(
+        `STOPPED at --max-memory ${bytes(limits.memoryBytes)}: no verdict.`,
+        stopped.fewerWorkers === undefined ? raise : `${raise} ${stopped.fewerWorkers}.`,
+      );
     case "sample":
       if (sampled === undefined) return `NOTHING FOUND by simulation: no verdict. ${capital(message)}.`;
       if (sampled.walks !== undefined)

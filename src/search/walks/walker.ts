@@ -41,7 +41,7 @@ class Walker<State> {
 
   run(): void {
     const { seed, firstWalk } = this.#round;
-    while (this.#isOpen()) {
+    while (this.#isOpen() && !this.#isDismissed()) {
       // The counter only hands out numbers; no other memory access pairs with it.
       const claimed = Atomics.add(this.#control, WALKS.claimed, 1);
       const random = new Random(seed, firstWalk + claimed);
@@ -67,6 +67,12 @@ class Walker<State> {
     // Pairs with the load below in the other workers.
     if (isSpent || (endsIfStale && isStale)) Atomics.store(control, WALKS.isClosed, 1);
     return Atomics.load(control, WALKS.isClosed) === 0 && control[CONTROL.interrupt] === STOP.none;
+  }
+
+  #isDismissed(): boolean {
+    // Pairs with the store in search.ts.
+    const kept = Atomics.load(this.#control, WALKS.workersKept);
+    return kept !== 0 && this.#setup.worker >= kept;
   }
 
   #walk(system: WalkedSystem<State>, random: Random): Path<State> {
