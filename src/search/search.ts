@@ -24,7 +24,9 @@ import type {
 } from "./result.ts";
 import { callMemory } from "./spec-calls.ts";
 import { type Ended, resultOf } from "./summary.ts";
+import { WALKS } from "./walks/control.ts";
 import { Watch, type Watched } from "./watch.ts";
+import { type Work, WorkerMemory } from "./worker-memory.ts";
 import { WorkerReports } from "./worker-reports.ts";
 import type { FirstLoaded, WorkerData, WorkerMessage } from "./worker-thread.ts";
 
@@ -78,6 +80,9 @@ class RunningSearch {
   readonly #pool: Pool;
   readonly #workers: Worker[] = [];
   #started = 0;
+  #exited = 0;
+  /** Null until the first worker has loaded the spec. */
+  #workerMemory: WorkerMemory | null = null;
   /** The workers that have reported all their results except the causes of violations. */
   readonly #reported = new Set<number>();
   readonly #finished = new Set<Worker>();
@@ -104,7 +109,8 @@ class RunningSearch {
       control: this.#control,
       calls: this.#calls,
       giveUp: (unended) => this.#giveUp(unended),
-      useWorkers: (count) => this.#startUntil(count),
+      useWorkers: (count) => this.#startFitting("search", count),
+      onMemory: (residentBytes) => this.#dismissWalkers(residentBytes),
       conclude: (atLimit) => this.#conclude(atLimit),
     };
     this.#watch = new Watch(watched, options, hooks);
@@ -144,6 +150,7 @@ class RunningSearch {
   }
 
   #result(): SearchResult {
+    const running = this.#control[WALKS.workersKept] || this.#started;
     const ended: Ended = {
       control: this.#control,
       memory: this.#loaded?.memory ?? null,
@@ -152,6 +159,7 @@ class RunningSearch {
       violations: this.#reports.knownViolations,
       failure: this.#failure,
       givenUp: this.#givenUp,
+      ...(this.#workerMemory?.isCrowded(running) === true && { crowding: running }),
     };
     return resultOf(ended, this.#options, this.#watch);
   }
@@ -201,6 +209,7 @@ class RunningSearch {
       else this.#end(thrown);
     });
     thread.on("exit", (code) => {
+      this.#exited++;
       // A spec may end its own thread with any exit code. Fail, or the other workers would wait forever.
       if (this.#finished.has(thread)) return;
       if (code === NEVER_LOADED && this.#loaded === null) this.#end(new NeverLoaded());
@@ -222,8 +231,25 @@ class RunningSearch {
     while (this.#started < Math.min(count, this.#options.workers)) this.#start(this.#started);
   }
 
+  #startFitting(work: Work, count: number): void {
+    this.#startUntil(Math.min(count, this.#workerMemory!.fitting(work, this.#watch.residentBytes)));
+  }
+
+  /** Halves the number of workers that take walks, if memory is scarce and those dismissed earlier have exited. */
+  #dismissWalkers(residentBytes: number): void {
+    if (this.#options.walkRound === undefined || this.#workerMemory?.isScarce(residentBytes) !== true) return;
+    const kept = this.#control[WALKS.workersKept] || this.#started;
+    if (this.#started - this.#exited > kept) return;
+    // Pairs with the load in walks/walker.ts.
+    Atomics.store(this.#control, WALKS.workersKept, Math.ceil(kept / 2));
+  }
+
+  /** Returns the number of workers whose results the search needs. A worker that is still loading has none. */
   #taking(): number {
-    return (this.#options.others === "together" ? this.#options.workers : 1) + this.#control[CONTROL.joined];
+    const { others, walkRound, workers } = this.#options;
+    // Pairs with `admit` in barrier.ts, and with the addition in worker-thread.ts.
+    const joined = Atomics.load(this.#control, CONTROL.joined);
+    return (others === "together" && walkRound === undefined ? workers : 1) + joined;
   }
 
   #receive(message: WorkerMessage, from: Worker): void {
@@ -280,12 +306,15 @@ class RunningSearch {
   #begin(loaded: FirstLoaded): void {
     const memory = memoryOf(loaded.buffers);
     this.#loaded = { ...loaded, memory };
+    this.#workerMemory = new WorkerMemory(this.#options.memoryBytesMax, loaded.threadBytes);
     if (this.#options.walks) this.#options = { ...this.#options, others: "together" };
     else if (loaded.isOrdered) this.#options = { ...this.#options, workers: 1 };
     this.#hooks.onLoaded?.(loaded.loadInfo);
     this.#watch.begin(memory);
     if (!loaded.isOrdered) this.#checkpoints?.begin(memory);
-    if ((this.#options.others ?? "needed") !== "needed") this.#startUntil(this.#options.workers);
+    const { others = "needed", walkRound, workers } = this.#options;
+    if (walkRound !== undefined) this.#startFitting("walks", workers);
+    else if (others !== "needed") this.#startUntil(workers);
   }
 
   /** Ends the search after the verdict is reported. `atLimit` is true if a limit cut the analysis of causes short. */

@@ -17,6 +17,8 @@ interface Stop {
   /** The average number of permutations that symmetry reduction tried per generated state. */
   readonly ordersTried: number;
   readonly isTla?: boolean;
+  /** The number of workers, if they took a notable part of the memory. */
+  readonly crowding?: number | undefined;
 }
 
 /** An undecided temporal property. `bounds` names the bounds, budgets and constraints that may hide a violation. */
@@ -29,7 +31,17 @@ export interface Undecided {
 const ORDERS_MAX = 10;
 
 export function stoppedAt(
-  { stop, full, growing: grows, unended, ordersTried, isTla = false, undecided, unshown = [] }: Stop,
+  {
+    stop,
+    full,
+    growing: grows,
+    unended,
+    ordersTried,
+    isTla = false,
+    undecided,
+    unshown = [],
+    crowding,
+  }: Stop,
   options: SearchOptions,
   states: SearchResult["states"],
 ): SearchResult["stopped"] {
@@ -47,15 +59,20 @@ export function stoppedAt(
   // Walks store no states, so they have no counts.
   const reason = options.walkRound === undefined ? `${why}: ${where}` : `${why} during random walks`;
   const text = `${reason}; no verdict${claims}`;
+  const fewerWorkers =
+    stop === STOP.memory && crowding !== undefined
+      ? `Each of the ${crowding} workers needs memory of its own, so a lower --workers leaves more room`
+      : "";
   const message =
     unended === null
-      ? [text, growing || advice].filter((part) => part !== "").join(". ")
+      ? [text, growing || advice, fewerWorkers].filter((part) => part !== "").join(". ")
       : `${text}, because ${unended} did not return`;
   return {
     by,
     message,
     growing,
     ...(unended === null ? {} : { unended }),
+    ...(fewerWorkers === "" ? {} : { fewerWorkers }),
     ...(unshown.length === 0 ? {} : { unshown }),
   };
 }

@@ -19,6 +19,8 @@ export interface Ended {
   readonly failure: SearchFailure | null;
   /** Set if the workers had to be terminated. `unended`: the spec's function that did not return, if any. */
   readonly givenUp: { readonly unended: string | null } | null;
+  /** The number of workers, if they took a notable part of the memory. */
+  readonly crowding?: number;
 }
 
 export function resultOf(
@@ -81,6 +83,7 @@ export function resultOf(
         full: FULL[control[CONTROL.full]],
         growing: outcomes?.growing ?? "",
         unended: givenUp?.unended ?? null,
+        crowding: ended.crowding,
         undecided: outcomes?.undecided ?? [],
         unshown: outcomes?.unshown ?? [],
         isTla: outcomes?.isTla === true,

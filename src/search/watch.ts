@@ -60,8 +60,10 @@ export interface Watched {
   readonly giveUp: (unended: string | null) => void;
   /** Ends a search that has its verdict but is too slow at finding causes. `atLimit`: a limit was reached. */
   readonly conclude: (atLimit: boolean) => void;
-  /** Asks for `count` workers in total. */
+  /** Asks for `count` workers in total, as far as they fit in memory. */
   readonly useWorkers: (count: number) => void;
+  /** Called at each look at the resident memory. */
+  readonly onMemory: (residentBytes: number) => void;
 }
 
 export class Watch {
@@ -106,6 +108,11 @@ export class Watch {
     return this.#peakBytes;
   }
 
+  /** The memory that counts towards the limit. */
+  get residentBytes(): number {
+    return process.memoryUsage.rss() + (this.#hooks.bytesBeside?.() ?? 0);
+  }
+
   get seconds(): number {
     return this.secondsBefore + (performance.now() - this.#started) / 1000;
   }
@@ -128,9 +135,10 @@ export class Watch {
   look(): void {
     const now = performance.now();
     const { secondsMax, memoryBytesMax } = this.#options;
-    const resident = process.memoryUsage.rss() + (this.#hooks.bytesBeside?.() ?? 0);
+    const resident = this.residentBytes;
     this.#peakBytes = Math.max(this.#peakBytes, resident);
     if (this.#isAuditing) this.#auditedAt ??= now;
+    this.#watched.onMemory(resident);
     if (resident > memoryBytesMax) this.#stop(STOP.memory);
     if (secondsMax !== null && now - this.#started > secondsMax * 1000) this.#stop(STOP.seconds);
     this.#calls.look(now);
@@ -150,7 +158,8 @@ export class Watch {
     this.#reportedAt = now;
     if (this.#memory === null) return;
     this.#reportProgress(this.#memory, resident);
-    this.#watched.useWorkers(1 + Math.floor(this.#secondsLeft(this.#memory) / WORKER_SECONDS));
+    if (this.#askedAt === null)
+      this.#watched.useWorkers(1 + Math.floor(this.#secondsLeft(this.#memory) / WORKER_SECONDS));
   }
 
   /**

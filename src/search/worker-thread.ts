@@ -10,7 +10,13 @@ import type { Plans } from "../engine/split/plan.ts";
 import { splitModel } from "../engine/split/split-model.ts";
 import { SplitWanted } from "../engine/split/split-wanted.ts";
 import type { Full } from "../engine/stop.ts";
-import { buffersOf, type MemoryBuffers, memoryOf, type SharedMemory } from "../engine/store/memory.ts";
+import {
+  buffersOf,
+  CONTROL,
+  type MemoryBuffers,
+  memoryOf,
+  type SharedMemory,
+} from "../engine/store/memory.ts";
 import { type OuterChange, outerChanges } from "../guard/outer-changes.ts";
 import { watchEnvironment } from "../guard/patches/environment-reads.ts";
 import { mute } from "../guard/patches/spec-console.ts";
@@ -69,6 +75,8 @@ export interface FirstLoaded {
   readonly loadInfo: unknown;
   /** Whether the spec needs the ordered search, which has only one worker, or the walks of `dscheck tlc -simulate`. */
   readonly isOrdered: boolean;
+  /** The memory of this thread alone, with one copy of the spec. */
+  readonly threadBytes: number;
 }
 
 export interface WorkerData {
@@ -99,13 +107,16 @@ let model: Model | null = null;
 /** A second instance of the model, from a copy of the module. Only the first worker has one. */
 let copy: Model | null = null;
 
+/** The first worker has shown that loading ends. A later worker that still loads at a limit is only slow, not stuck. */
+const asLoading: typeof asSpecCall = (name, run) => (setup.worker === 0 ? asSpecCall(name, run) : run());
+
 async function load(spec: LoadedSpec): Promise<Model> {
   watchEnvironment(bundlePath(spec.moduleUrl));
-  const { default: loaded } = await asSpecCall(
+  const { default: loaded } = await asLoading(
     "the top level of the spec",
     () => import(spec.moduleUrl) as Promise<{ default: Spec }>,
   );
-  return asSpecCall(declarationName(loaded), () => loaded.instantiate(spec.parameters)).switchIgnoreOff(
+  return asLoading(declarationName(loaded), () => loaded.instantiate(spec.parameters)).switchIgnoreOff(
     setup.options.ignoreOff,
   );
 }
@@ -151,6 +162,7 @@ async function begin(): Promise<Begun | null> {
   }
   model = splitModel(prepared.model, setup.options.plans);
   const { actions } = model;
+  const { heapUsed, external } = process.memoryUsage();
   const { memoryBytesMax, workers, checkpoint } = setup.options;
   const needs = memoryNeeds(model, checkpoint?.isDisk === true ? workers : 0);
   const reserved = reserve(memoryBytesMax, workers, needs);
@@ -168,6 +180,7 @@ async function begin(): Promise<Begun | null> {
       actions: actions.map(({ name }) => name),
       loadInfo,
       isOrdered,
+      threadBytes: heapUsed + external,
     },
   });
   return { spec, memory };
@@ -218,6 +231,8 @@ async function takeWalks(
   const { walkRound } = await import("./walks/walker.ts");
   const { default: spec } = (await import(moduleUrl)) as { default: Spec };
   const given = { parameters, model: model! };
+  // Pairs with the load in search.ts. If the main thread has missed this, the round is closed, and no walk follows.
+  if (worker > 0) Atomics.add(memory.control, CONTROL.joined, 1);
   walkRound(
     { spec, given, memory, worker, options, post: (report) => post({ type: "walks", report }) },
     round,

@@ -18,7 +18,8 @@ test("a search that is given up while it works out a trace has the limit as its 
   callBegins("action Slow");
   const giveUp = vi.fn();
   const options = { ...DEFAULTS, secondsMax: 1, memoryBytesMax: 2 ** 40 };
-  const watch = new Watch({ control, calls, giveUp, useWorkers: vi.fn(), conclude: vi.fn() }, options, {});
+  const watched = { control, calls, giveUp, useWorkers: vi.fn(), onMemory: vi.fn(), conclude: vi.fn() };
+  const watch = new Watch(watched, options, {});
   vi.advanceTimersByTime(5000);
   watch.end();
   expect(giveUp).toHaveBeenCalledWith("action Slow");
