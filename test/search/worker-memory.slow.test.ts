@@ -1,4 +1,5 @@
 /** The number of workers under `--max-memory`. */
+import { readFileSync } from "node:fs";
 import { afterAll, expect, test, vi } from "vitest";
 import { dscheck, Scratch } from "../cli/binary.ts";
 import { bundledText } from "../support/engine.ts";
@@ -65,4 +66,37 @@ test("a later worker that is still loading at a limit is not reported as stuck",
   );
   spec.dispose();
   expect([stopped?.by, stopped?.unended]).toEqual(["interrupt", undefined]);
+});
+
+test("workers leave random walks when memory becomes scarce, and the first one continues", async () => {
+  const exits = scratch.write("exits", "");
+  const top = `import { appendFileSync } from "node:fs";
+    process.on("exit", () => appendFileSync(${JSON.stringify(exits)}, "x"));`;
+  const spec = await bundledText(counters({ top }));
+  const memoryBytesMax = 2 ** 32;
+  const seen = new SharedArrayBuffer(2 ** 24);
+  const walkRound = {
+    seed: 1,
+    firstWalk: 0,
+    stepsMax: null,
+    endsIfStale: false,
+    varies: false,
+    known: [],
+    seen,
+  };
+  const interrupt = new AbortController();
+  const onWalks = vi.fn();
+  const { stopped } = await spec.search(
+    { workers: 3, memoryBytesMax, secondsMax: 60, walkRound },
+    {},
+    {
+      onWalks,
+      signal: interrupt.signal,
+      bytesBeside: () =>
+        onWalks.mock.calls.length === 0 ? 0 : 0.9 * memoryBytesMax - process.memoryUsage.rss(),
+      onProgress: () => readFileSync(exits, "utf8") === "xx" && interrupt.abort(),
+    },
+  );
+  spec.dispose();
+  expect(stopped?.by).toBe("interrupt");
 });
