@@ -277,6 +277,10 @@ export interface SearchResult {
     readonly fewerWorkers?: string;
   } | null;
   readonly failure: SearchFailure | null;
+  /** The properties and actions that failed, if the run ended before their traces were built and checked. */
+  readonly unconfirmed?: readonly string[];
+  /** Set if a simulation found nothing, but must not count as a pass. It follows the word "because". */
+  readonly noEvidence?: string;
   /** Set if the search skipped states. A trace may then not be the shortest. */
   readonly sampled?: Sample;
   /** Set if `--simulate` did not search the whole model. */
@@ -284,6 +288,15 @@ export interface SearchResult {
     /** With violations: the value for `--repeat`, and how much of each budget the traces spend. */
     readonly repeat?: string;
     readonly spent?: Readonly<Record<string, number>>;
+    /** The lowest parameters of budgets and bounds that allow the traces, and the exhaustive search with them. */
+    readonly exhaustive?: {
+      readonly parameters: Readonly<Record<string, number | boolean | string>>;
+      /** The budgets of `spent` that depend on no parameter. */
+      readonly fixedBudgets: readonly string[];
+      readonly command: string;
+    };
+    /** Set if a trace keeps the messages that `m.ignore` drops. */
+    readonly keepsIgnored?: true;
     /** Set if `--repeat` was given, but led to no violation. */
     readonly isNotRepeated?: true;
     /** A failure of a walk, if the run ended before a search had confirmed it. */
@@ -295,6 +308,10 @@ export interface SearchResult {
 export interface WalkCoverage {
   readonly walks: number;
   readonly steps: number;
+  /** The number of walks that `--max-depth` ended. */
+  readonly cutWalks: number;
+  /** The invariants and step properties that walks check, including the safety parts of TLA+ formulas. */
+  readonly checked: readonly string[];
   /** The number of distinct values that steps gave to variables other than networks, counted by their hashes. */
   readonly values: number;
   /** When the last of these values was reported. */
@@ -304,6 +321,17 @@ export interface WalkCoverage {
   readonly neverReached: readonly string[];
   /** With `--vary`: the values that each varied parameter had. */
   readonly varied?: Readonly<Record<string, readonly (number | boolean | string)[]>>;
+}
+
+/** A failure that a run has found, but not reported yet. */
+export interface FoundFailure {
+  /** The name of the property or action, or "deadlock". */
+  readonly name: string;
+  /** "confirming" includes building the trace. "continuing": the run looks for further violations. */
+  readonly stage: "shrinking" | "confirming" | "continuing";
+  /** The command that repeats the failure. */
+  readonly command: string;
+  readonly isInterrupted?: true;
 }
 
 export interface Progress extends Omit<StateCounts, "boundTerminal"> {
@@ -317,6 +345,7 @@ export interface Progress extends Omit<StateCounts, "boundTerminal"> {
   readonly audited?: { readonly done: number; readonly count: number };
   /** Set while `--simulate` takes random walks, which store no states. */
   readonly walks?: WalkCoverage;
+  readonly found?: FoundFailure;
   /** Names the variables that keep growing in a long search; empty if there are none or the search is short. */
   readonly growing: string;
 }
@@ -342,6 +371,8 @@ export interface SearchHooks {
   readonly onLoaded?: (told: unknown) => void;
   readonly onProgress?: (progress: Progress) => void;
   readonly onWalks?: (report: WalkReport) => void;
+  /** Called with the names of all failures so far, when the workers have found another. Traces follow later. */
+  readonly onFound?: (names: readonly string[]) => void;
   /** Called for each new observation of each thread that runs the spec. Locations refer to the bundle. */
   readonly onObserved?: (observation: Observation) => void;
   /** Aborting ends the search with its results so far (`stopped` by `interrupt`). */

@@ -241,6 +241,7 @@ export const OPTION_TABLE = {
       repl: "stop the command until at N states (default: 10,000)",
     },
     decides: "stopped",
+    inConfig: true,
   },
   maxSeconds: {
     of: ["check", "resume", "explore", "ci", "conform"],

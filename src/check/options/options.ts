@@ -18,7 +18,7 @@ import { type Key, parseKeys } from "./repeat-keys.ts";
 
 export type { Caller, RawOptions };
 
-/** Defaults for a simulation, which might otherwise never end. */
+/** Defaults for a simulation, which might otherwise never end. A limit on states replaces the time limit. */
 export const SIMULATED = { seed: 1, secondsMax: 60, depthMax: 200 } as const;
 const SEED_MAX = 2 ** 31 - 1;
 
@@ -154,16 +154,18 @@ function readSearchOptions(reader: OptionReader, kind: SearchKind): SearchOption
   const { properties, checkpoint, trustsSymmetry } = kind;
   const isSimulated = kind.seed !== null;
   const skipsIdle = readSkipIdle(reader, kind);
+  const statesMax = reader.count("maxStates", 1, Number.MAX_SAFE_INTEGER);
   return {
     workers: reader.count("workers", 1, 1024) ?? processorCount(),
     symmetry: reader.flag("symmetry", true),
     deadlock: reader.flag("deadlock", !skipsIdle),
     ...(skipsIdle && { skipsIdle }),
     properties,
-    statesMax: reader.count("maxStates", 1, Number.MAX_SAFE_INTEGER),
+    statesMax,
     depthMax:
       reader.count("maxDepth", 0, Number.MAX_SAFE_INTEGER) ?? (isSimulated ? SIMULATED.depthMax : null),
-    secondsMax: reader.seconds("maxSeconds") ?? (isSimulated ? SIMULATED.secondsMax : null),
+    secondsMax:
+      reader.seconds("maxSeconds") ?? (isSimulated && statesMax === null ? SIMULATED.secondsMax : null),
     memoryBytesMax: reader.memory("maxMemory"),
     keepGoing: reader.flag("continue", false),
     audit: !trustsSymmetry && reader.audit(),

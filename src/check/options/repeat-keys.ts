@@ -1,17 +1,37 @@
 /**
  * The keys of `--repeat`. A key names the search that found a violation, so that the printed command gives the same
  * trace whatever the speed of the machine. `s4000` is a search of sampled levels with that width. `w` and `k` precede
- * the guide of a walk (search/walks/guide.ts); with `k`, the walk kept the messages that `m.ignore` would drop.
+ * the guide of a walk (search/walks/guide.ts). `n` and `m` precede the number of a walk, if the run ended before the
+ * walk had a guide. With `k` and `m`, the walk kept the messages that `m.ignore` would drop.
  */
-export type Key = { readonly width: number } | { readonly guide: string; readonly keepsIgnored: boolean };
+export interface SampleKey {
+  readonly width: number;
+}
+
+export interface GuideKey {
+  readonly guide: string;
+  readonly keepsIgnored: boolean;
+}
+
+export interface WalkKey {
+  readonly walk: number;
+  readonly keepsIgnored: boolean;
+}
+
+export type Key = SampleKey | GuideKey | WalkKey;
 
 const SAMPLED = /^s[1-9]\d{0,11}$/;
+const NUMBERED = /^[nm](0|[1-9]\d{0,11})$/;
 const STEP = /^[0-9a-z]+(-[0-9a-z]+){0,2}$/;
 
 export function keysText(keys: readonly Key[]): string {
-  return keys
-    .map((key) => ("width" in key ? `s${key.width}` : (key.keepsIgnored ? "k" : "w") + key.guide))
-    .join(",");
+  return keys.map(keyText).join(",");
+}
+
+function keyText(key: Key): string {
+  if ("width" in key) return `s${key.width}`;
+  if ("walk" in key) return (key.keepsIgnored ? "m" : "n") + key.walk;
+  return (key.keepsIgnored ? "k" : "w") + key.guide;
 }
 
 /** Returns null if the text is not a list of keys. */
@@ -23,6 +43,7 @@ export function parseKeys(text: string): Key[] | null {
 function parseKey(text: string): Key | null {
   const rest = text.slice(1);
   if (SAMPLED.test(text)) return { width: Number(rest) };
+  if (NUMBERED.test(text)) return { walk: Number(rest), keepsIgnored: text.startsWith("m") };
   const isGuide = /^[wk]/.test(text) && rest.split(".").every((step) => STEP.test(step));
   return isGuide ? { guide: rest, keepsIgnored: text.startsWith("k") } : null;
 }

@@ -133,6 +133,10 @@ export interface CheckReport extends TlaFiles {
   readonly sampled?: SearchResult["sampled"];
   /** What `--simulate` covered, unless it searched the whole model. */
   readonly simulation?: SearchResult["simulation"];
+  /** The properties and actions that failed, if the run ended before it had their traces. `command` repeats them. */
+  readonly unconfirmed?: readonly string[];
+  /** Why a simulation that found nothing does not count as a pass. */
+  readonly noEvidence?: string;
   readonly expected: Expected | null;
   readonly time: { readonly wallSeconds: number };
   readonly memory: SearchResult["memory"];
@@ -202,6 +206,8 @@ export function checkReport(
     stopped: result.stopped,
     ...(result.sampled === undefined ? {} : { sampled: result.sampled }),
     ...(result.simulation && { simulation: result.simulation }),
+    ...(result.unconfirmed && { unconfirmed: result.unconfirmed }),
+    ...(result.noEvidence && { noEvidence: result.noEvidence }),
     expected: ending.expected,
     time: { wallSeconds: Math.round(result.seconds * 1000) / 1000 },
     memory: result.memory,
