@@ -33,6 +33,8 @@ export interface Reporter {
   /** Reports the variables that keep growing in a long search; "" for none. */
   readonly growing: (growing: string) => void;
   readonly outcomes: (outcomes: Outcomes) => void;
+  /** Reports the names of all findings so far, in case the search ends before it has their traces. */
+  readonly found?: (names: readonly string[]) => void;
   readonly violation: (place: number, violation: Violation) => void;
   /** Reports the causes of a violation that was reported earlier. */
   readonly causes: (place: number, causes: readonly Cause[]) => void;

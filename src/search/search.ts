@@ -161,7 +161,7 @@ class RunningSearch {
       givenUp: this.#givenUp,
       ...(this.#workerMemory?.isCrowded(running) === true && { crowding: running }),
     };
-    return resultOf(ended, this.#options, this.#watch);
+    return this.#reports.withUnconfirmed(resultOf(ended, this.#options, this.#watch), this.#options);
   }
 
   async #terminateWorkers(): Promise<void> {
@@ -268,6 +268,9 @@ class RunningSearch {
         return;
       case "observed":
         return this.#hooks.onObserved?.(message.observation);
+      case "found":
+        this.#reports.add(message);
+        return this.#hooks.onFound?.(message.names);
       case "walks":
         return this.#hooks.onWalks?.(message.report);
       case "walked":

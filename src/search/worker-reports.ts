@@ -5,7 +5,7 @@ import type { Walked } from "../spec/model/ordered.ts";
 import { withCauses } from "../walk/ranking.ts";
 import type { Violation } from "../walk/trace.ts";
 import type { WalkerReport } from "./ordered/walk-program.ts";
-import type { SearchFailure } from "./result.ts";
+import type { SearchFailure, SearchOptions, SearchResult } from "./result.ts";
 import type { Outcomes } from "./result-data.ts";
 import type { WorkerMessage } from "./worker-thread.ts";
 
@@ -20,7 +20,7 @@ function byPlace(a: PlacedRefusal, b: PlacedRefusal): number {
 }
 
 /** A message that only adds to the result, and does not affect the course of the search. */
-type Finding = Extract<WorkerMessage, { type: "outcomes" | "violation" | "causes" | "refusal" }>;
+type Finding = Extract<WorkerMessage, { type: "found" | "outcomes" | "violation" | "causes" | "refusal" }>;
 
 export class WorkerReports {
   #outcomes: Outcomes | null = null;
@@ -28,6 +28,8 @@ export class WorkerReports {
   readonly changes: OuterChange[] = [];
   /** Ordered by length, kind and name. */
   readonly violations: Violation[] = [];
+  /** The names of the findings, which the workers report before the traces. */
+  readonly #found = new Set<string>();
   readonly #refusals: PlacedRefusal[] = [];
   /** The workers of `dscheck tlc -simulate` that have ended their walks. */
   readonly walkers: WalkerReport[] = [];
@@ -51,6 +53,9 @@ export class WorkerReports {
 
   add(message: Finding): void {
     switch (message.type) {
+      case "found":
+        for (const name of message.names) this.#found.add(name);
+        return;
       case "outcomes":
         this.#outcomes = message.outcomes;
         return;
@@ -63,6 +68,17 @@ export class WorkerReports {
       case "refusal":
         this.#refusals.push(message);
     }
+  }
+
+  /** Adds the findings that have no trace, because an interrupt, a limit or an error came first. */
+  withUnconfirmed(result: SearchResult, { keepGoing }: SearchOptions): SearchResult {
+    const { violations, failure } = result;
+    if (violations.length > 0 && !keepGoing) return result;
+    // The workers also record an action as failed if its driver dies. That is the search's error, and no finding.
+    const unconfirmed = [...this.#found].filter(
+      (name) => name !== failure?.action && violations.every(({ property }) => property !== name),
+    );
+    return unconfirmed.length === 0 ? result : { ...result, unconfirmed };
   }
 
   /** Returns the first spec error in a fixed order. All workers saw the same levels, so every run picks the same error. */

@@ -51,6 +51,7 @@ export type WorkerMessage =
   | { readonly type: "restart"; readonly why: string }
   | { readonly type: "growing"; readonly growing: string }
   | { readonly type: "observed"; readonly observation: Observation }
+  | { readonly type: "found"; readonly names: readonly string[] }
   | { readonly type: "outcomes"; readonly outcomes: Outcomes }
   | { readonly type: "violation"; readonly place: number; readonly violation: Violation }
   /** This worker has reported everything that the verdict depends on. Causes may follow. */
@@ -199,6 +200,7 @@ async function searchStates(memory: SharedMemory): Promise<void> {
     {
       restart: (why) => post({ type: "restart", why }),
       growing: (growing) => post({ type: "growing", growing }),
+      found: (names) => post({ type: "found", names }),
       outcomes: (outcomes) => post({ type: "outcomes", outcomes }),
       violation: (place, violation) => post({ type: "violation", place, violation }),
       causes: (place, causes) => post({ type: "causes", place, causes }),

@@ -71,6 +71,8 @@ export class WorkerProgram {
   readonly schema: CheckpointSchema;
   readonly #context: WorkerContext;
   readonly #setup: WorkerSetup;
+  /** The number of findings that this worker has reported by name. */
+  #foundCount = 0;
 
   constructor(model: Model, setup: WorkerSetup, reporter: Reporter) {
     const context = new WorkerContext(model, setup, reporter);
@@ -136,6 +138,13 @@ export class WorkerProgram {
     if (control[CONTROL.reindex] === 0) this.#advance();
   }
 
+  #reportFindings(): void {
+    const { engine, options, reporter } = this.#context;
+    const findings = engine.findings.violations().slice(0, options.keepGoing ? undefined : 1);
+    if (findings.length > this.#foundCount) reporter.found?.(findings.map(({ name }) => name));
+    this.#foundCount = findings.length;
+  }
+
   #advance(): void {
     const context = this.#context;
     const { control } = context;
@@ -143,6 +152,7 @@ export class WorkerProgram {
     control[CONTROL.postponed] = 0;
     const isRangeDone = postponed === 0 && control[CONTROL.levelNext] >= control[CONTROL.levelEnd];
     const phase = context.phase!;
+    this.#reportFindings();
     context.enter(phase.next(isRangeDone));
     if (isRangeDone && !phase.keepsCache) context.engine.forgetOutdated();
   }

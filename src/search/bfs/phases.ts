@@ -88,7 +88,8 @@ export function start(
 }
 
 export function limitStates({ control, options }: WorkerContext): void {
-  control[BFS.statesMax] = Math.min(options.statesMax ?? 0, 2 ** 31 - 1);
+  // A simulation's search stops only between levels, so that its counts do not depend on the timing of the workers.
+  control[BFS.statesMax] = options.sample === undefined ? Math.min(options.statesMax ?? 0, 2 ** 31 - 1) : 0;
 }
 
 /** Applies the VIEW, if any, to the level that was just completed. `first` is the id of its first state. */
