@@ -125,7 +125,7 @@ test("any text is either refused as a key, or is printed as itself and leads to 
   const system = systemOf(model);
   const rest = fc.string({ unit: fc.constantFrom(..."0001z..-,w") });
   fc.assert(
-    fc.property(fc.constantFrom(..."wksx"), rest, (first, text) => {
+    fc.property(fc.constantFrom(..."wksxnm"), rest, (first, text) => {
       const keys = parseKeys(` ${first}${text.toUpperCase()}\r\n`);
       fc.pre(keys !== null);
       expect(keysText(keys!)).toBe(first + text);

@@ -78,11 +78,13 @@ test("workers leave random walks when memory becomes scarce, and the first one c
   const walkRound = {
     seed: 1,
     firstWalk: 0,
-    stepsMax: null,
+    statesMax: null,
+    shrinkSecondsMax: null,
     endsIfStale: false,
     varies: false,
     known: [],
     seen,
+    walking: new SharedArrayBuffer(4 * 3),
   };
   const interrupt = new AbortController();
   const onWalks = vi.fn();

@@ -7,6 +7,8 @@ export const WALKS = controlRange(6, {
   isClosed: 1,
   /** 1 + the number, within the round, of the first walk that has failed; 0 if none has. */
   failed: 2,
+  /** With a budget: the states of the ended walks, plus those of a walk of full length for each running walk. */
+  reserved: 3,
   /** The workers from this number on must leave, because memory is scarce; 0 if all may stay. */
   workersKept: 7,
 });

@@ -8,36 +8,57 @@ const REPORT_MS = 200;
 const WINDOW_STEPS = 10_000;
 const NEW_VALUES_MIN = 100;
 
+/** A walk that has ended. It is not counted yet, because an earlier walk of another worker may still fail. */
+interface EndedWalk {
+  readonly number: number;
+  /** The action of each step. */
+  readonly actions: readonly string[];
+  /** The hashes of the values that the steps gave to variables. */
+  readonly values: readonly number[];
+  readonly reached: readonly string[];
+  readonly isCut: boolean;
+}
+
 export class Coverage {
   report = emptyReport();
   isStale = false;
   stepCount = 0;
+  /** The number of this worker's last walk. */
+  lastNumber = -1;
+  readonly #uncounted: EndedWalk[] = [];
+  readonly #depthMax: number;
   readonly #seen: Int32Array;
   readonly #post: (report: WalkReport) => void;
   #postedAt = 0;
   #window = { steps: 0, newValues: 0 };
 
-  constructor(seen: SharedArrayBuffer, post: (report: WalkReport) => void) {
+  constructor(seen: SharedArrayBuffer, depthMax: number, post: (report: WalkReport) => void) {
     this.#seen = new Int32Array(seen);
+    this.#depthMax = depthMax;
     this.#post = post;
   }
 
-  note<State>(system: WalkedSystem<State>, { start, steps }: Path<State>): void {
-    const { report } = this;
+  note<State>(number: number, system: WalkedSystem<State>, { start, steps, failure }: Path<State>): void {
+    const values: number[] = [];
     let from = system.starts[start];
-    let newValues = 0;
-    for (const { offer, to } of steps) {
-      const [name] = offer.move.words;
-      report.taken.set(name, (report.taken.get(name) ?? 0) + 1);
-      newValues += this.#countNew(system.changedValues(from, to));
+    for (const { to } of steps) {
+      for (const hash of system.changedValues(from, to)) values.push(hash);
       from = to;
     }
-    for (const goal of system.reached) report.reached.add(goal);
-    this.stepCount += steps.length;
-    report.walks++;
-    report.steps += steps.length;
-    report.newValues += newValues;
-    this.#advanceWindow(steps.length + 1, newValues);
+    this.lastNumber = number;
+    this.#uncounted.push({
+      number,
+      actions: steps.map(({ offer }) => offer.move.words[0]),
+      values,
+      reached: [...system.reached],
+      isCut: failure === null && steps.length === this.#depthMax,
+    });
+  }
+
+  /** Counts the noted walks whose number is below `end`. */
+  countBefore(end: number): void {
+    while (this.#uncounted.length > 0 && this.#uncounted[0].number < end)
+      this.#count(this.#uncounted.shift()!);
     if (performance.now() - this.#postedAt > REPORT_MS) this.post();
   }
 
@@ -45,6 +66,19 @@ export class Coverage {
     this.#post(this.report);
     this.report = emptyReport();
     this.#postedAt = performance.now();
+  }
+
+  #count({ actions, values, reached, isCut }: EndedWalk): void {
+    const { report } = this;
+    const newValues = this.#countNew(values);
+    for (const name of actions) report.taken.set(name, (report.taken.get(name) ?? 0) + 1);
+    for (const goal of reached) report.reached.add(goal);
+    this.stepCount += actions.length;
+    report.walks++;
+    report.steps += actions.length;
+    if (isCut) report.cutWalks++;
+    report.newValues += newValues;
+    this.#advanceWindow(actions.length + 1, newValues);
   }
 
   #advanceWindow(steps: number, newValues: number): void {

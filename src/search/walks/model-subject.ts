@@ -8,17 +8,23 @@ import { guideOf } from "./guide.ts";
 import type { Ids } from "./model-steps.ts";
 import { keepMessages, ModelSystem } from "./model-system.ts";
 import type { Random } from "./random.ts";
-import type { WalkReport, WalkRound } from "./round.ts";
+import type { Route, WalkRound, WalkScope } from "./round.ts";
 import { MixedSchedule, UniformSchedule } from "./schedule.ts";
 import { Shrinker } from "./shrink.ts";
-import { withSmallestParameters } from "./smallest.ts";
-import { depthOfWalks, type Shrunk, type Subject, type WalkerSetup } from "./subject.ts";
+import { type Lowering, type Reproduced, reproducedIn, withSmallestParameters } from "./smallest.ts";
+import { depthOfWalks, type Shrinking, type Subject, type WalkerSetup } from "./subject.ts";
 import type { Path } from "./system.ts";
 import { type Variant, Variants } from "./variants.ts";
 import type { Schedule } from "./walk.ts";
 
 /** The share of uniform walks, for the bugs that eager delivery makes unlikely. */
 const UNIFORM_SHARE = 0.03;
+
+/**
+ * One walk in this many keeps the messages that a written `m.ignore` test drops. Walks have no audit, and a wrong test
+ * would hide a bug from all the others.
+ */
+const KEEPING_PERIOD = 8;
 
 /** The range of the address space that one engine reserves. It uses only a fraction, because it is emptied early. */
 const ENGINE_BYTES = { min: 2 ** 26, max: 2 ** 30 } as const;
@@ -28,35 +34,42 @@ const FILL_BETWEEN_WALKS = 0.1;
 const FILL_WHILE_SHRINKING = 0.6;
 
 export class ModelSubject implements Subject<Ids> {
-  readonly varied: WalkReport["varied"] = new Map();
+  readonly varied: WalkScope["varied"];
   readonly staleStepsMax = Number.POSITIVE_INFINITY;
   readonly #setup: WalkerSetup;
   readonly #round: WalkRound;
   readonly #variants: Variants | null;
   readonly #walked: readonly Variant[];
+  /** For each walked variant that drops messages: a second instance, which keeps them. */
+  readonly #keeping = new Map<Variant, Variant>();
   readonly #systems = new Map<Variant, ModelSystem>();
-  /** The variant of the last walk. */
-  #variant: Variant;
+  /** The variant of the last walk, and whether that walk kept all messages. */
+  #last: { readonly variant: Variant; readonly keepsIgnored: boolean };
 
   constructor(setup: WalkerSetup, round: WalkRound) {
     const { spec, given, options } = setup;
     this.#setup = setup;
     this.#round = round;
-    this.#variant = given;
+    this.#last = { variant: given, keepsIgnored: false };
     this.#variants = round.varies ? new Variants(spec, given, options.properties) : null;
-    this.#walked = this.#variants?.generous() ?? [given];
-    for (const [name, value] of Object.entries(given.parameters)) {
-      const values = [...new Set(this.#walked.map(({ parameters }) => parameters[name]))];
-      if (values.some((other) => other !== value)) this.varied.set(name, values);
-    }
+    // Generous budgets may outlast a walk, which then misses a bug that needs a spent budget.
+    this.#walked = [...new Set([given, ...(this.#variants?.generous() ?? [])])];
+    this.varied = variedValues(this.#walked);
+    for (const variant of options.keepsIgnored ? [] : this.#walked)
+      if (variant.model.ignores.length > 0)
+        this.#keeping.set(variant, { ...variant, model: spec.instantiate(variant.parameters) });
   }
 
-  nextSystem(random: Random): ModelSystem {
-    this.#variant = random.pick(this.#walked);
-    const old = this.#systems.get(this.#variant) ?? null;
+  nextSystem(random: Random, walk: number): ModelSystem {
+    const variant = random.pick(this.#walked);
+    const keeping = (walk + 1) % KEEPING_PERIOD === 0 ? this.#keeping.get(variant) : undefined;
+    const keepsIgnored = keeping !== undefined || this.#setup.options.keepsIgnored === true;
+    this.#last = { variant, keepsIgnored };
+    const walked = keeping ?? variant;
+    const old = this.#systems.get(walked) ?? null;
     if (old !== null && old.engine.parts.fill - old.fillAtStart < FILL_BETWEEN_WALKS) return old;
-    const system = this.#newSystem(this.#variant, old);
-    this.#systems.set(this.#variant, system);
+    const system = this.#newSystem(walked, keepsIgnored, old);
+    this.#systems.set(walked, system);
     return system;
   }
 
@@ -64,31 +77,54 @@ export class ModelSubject implements Subject<Ids> {
     return random.chance(UNIFORM_SHARE) ? new UniformSchedule(random) : new MixedSchedule(random);
   }
 
-  shrunk(path: Path<Ids>, random: Random, isStopped: () => boolean): Shrunk {
-    const system = this.#systems.get(this.#variant)!;
+  shrink(path: Path<Ids>, { random, mustStop: isStopped, onRoute }: Shrinking): void {
+    let { keepsIgnored } = this.#last;
+    const keeping = keepsIgnored ? this.#keeping.get(this.#last.variant) : undefined;
+    const variant = keeping ?? this.#last.variant;
+    const system = this.#systems.get(variant)!;
     const mustStop = (): boolean => isStopped() || system.engine.parts.fill > FILL_WHILE_SHRINKING;
-    let best = { variant: this.#variant, system, path: new Shrinker(system, random, mustStop).shrunk(path) };
-    if (this.#variants !== null)
-      best = withSmallestParameters(best, {
-        variants: this.#variants,
-        systemOf: (variant) => this.#newSystem(variant, null),
-        random,
-        depthMax: depthOfWalks(this.#setup.options),
-        mustStop,
-      });
+    const lowering = (keeps: boolean): Lowering => ({
+      systemOf: (other) => this.#newSystem(other, keeps, null),
+      random,
+      depthMax: depthOfWalks(this.#setup.options),
+      mustStop,
+    });
+    let best: Reproduced = { variant, system, path };
+    onRoute(this.#routeOf(best, keepsIgnored));
+    best = { ...best, path: new Shrinker(system, random, mustStop).shrunk(path) };
+    // Prefer a path with m.ignore, because a scenario and an exhaustive search apply it.
+    const dropping = keeping && reproducedIn(this.#last.variant, best, lowering(false));
+    if (dropping) [best, keepsIgnored] = [dropping, false];
+    onRoute(this.#routeOf(best, keepsIgnored));
+    if (this.#variants === null) return;
+    onRoute(
+      this.#routeOf(withSmallestParameters(best, this.#variants, lowering(keepsIgnored)), keepsIgnored),
+    );
+  }
+
+  #routeOf({ variant, system, path }: Reproduced, keepsIgnored: boolean): Route {
     const given = this.#setup.given.parameters;
-    const changed = Object.entries(best.variant.parameters).filter(([name, value]) => given[name] !== value);
-    return { guide: guideOf(best.system, best.path), parameters: Object.fromEntries(changed) };
+    const changed = Object.entries(variant.parameters).filter(([name, value]) => given[name] !== value);
+    return { guide: guideOf(system, path), keepsIgnored, parameters: Object.fromEntries(changed) };
   }
 
   /** Reuses the memory of `old`, if that is given. */
-  #newSystem({ model }: Variant, old: ModelSystem | null): ModelSystem {
+  #newSystem({ model }: Variant, keepsIgnored: boolean, old: ModelSystem | null): ModelSystem {
     const { options } = this.#setup;
-    keepMessages(model, options.keepsIgnored);
+    keepMessages(model, keepsIgnored);
     if (old !== null) wipeMemory(old.engine.memory);
-    const memory = old?.engine.memory ?? engineMemory(model, options, this.#walked.length);
+    const memory =
+      old?.engine.memory ?? engineMemory(model, options, this.#walked.length + this.#keeping.size);
     return new ModelSystem(model, memory, { ...options, known: this.#round.known });
   }
+}
+
+/** Returns the parameters that differ between the variants, with their values. */
+function variedValues(variants: readonly Variant[]): WalkScope["varied"] {
+  const all = Object.keys(variants[0].parameters).map(
+    (name) => [name, [...new Set(variants.map(({ parameters }) => parameters[name]))]] as const,
+  );
+  return Object.fromEntries(all.filter(([, values]) => values.length > 1));
 }
 
 /** Reserves the memory for one of a worker's `engineCount` engines. */

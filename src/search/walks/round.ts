@@ -7,8 +7,10 @@ export interface WalkRound {
   readonly seed: number;
   /** The number of the round's first walk. A walk depends only on the seed and on its number. */
   readonly firstWalk: number;
-  /** The round ends after about this many steps; null for no limit. */
-  readonly stepsMax: number | null;
+  /** The round ends with the walk that reaches this many states, at most ROUND_STATES_MAX; null for no limit. */
+  readonly statesMax: number | null;
+  /** The time for shrinking a failure; null if only the shrinker's limit on steps applies. */
+  readonly shrinkSecondsMax: number | null;
   /** Whether the round ends when walks seldom find a new value, which is a sign of a small model. */
   readonly endsIfStale: boolean;
   /** Whether the walks vary the spec's parameters; see variants.ts. */
@@ -17,34 +19,58 @@ export interface WalkRound {
   readonly known: readonly string[];
   /** A bitmap with a bit for the hash of each value that a walk of any round has seen. */
   readonly seen: SharedArrayBuffer;
+  /** An Int32 for each worker: 1 + the number of its running walk, or 0. It is new in each round. */
+  readonly walking: SharedArrayBuffer;
+}
+
+/** The workers count a round's states in 32 bits. */
+export const ROUND_STATES_MAX = 2 ** 30;
+
+/** The facts that are the same for all walks of a round. */
+export interface WalkScope {
+  /** The parameters that are varied, with their values. */
+  readonly varied: Readonly<Record<string, readonly ParameterValue[]>>;
+  /** The invariants and step properties that walks check. In TLA+, these may be the safety parts of temporal formulas. */
+  readonly checked: readonly string[];
+  /** The networks from which walks drop messages by a written `m.ignore` test. */
+  readonly dropping: readonly string[];
 }
 
 /** The work of one worker since its last report. */
 export interface WalkReport {
   walks: number;
   steps: number;
+  /** The number of walks that ended because they had the greatest length. */
+  cutWalks: number;
   /** The number of values of variables, other than networks, that no earlier walk has seen. */
   newValues: number;
   /** The number of steps of each action. */
   readonly taken: Map<string, number>;
   readonly reached: Set<string>;
-  /** The parameters that were varied, with the values that they had. */
-  readonly varied: Map<string, ParameterValue[]>;
-  /** The name of a failure that the worker is about to shrink. */
-  shrinking?: string;
+  /** Set in a worker's first report. */
+  scope?: WalkScope;
+  /** It replaces an earlier candidate of the same walk. */
   candidate?: Candidate;
 }
 
-/** A shrunk failure that a search has yet to confirm. */
+/** The failure of a walk, which a search has yet to confirm. */
 export interface Candidate {
   readonly walk: number;
   readonly failure: string;
+  /** Null until the worker has converted the path. On a library, that takes driver commands. */
+  readonly route: Route | null;
+}
+
+/** The input of a guided search. */
+export interface Route {
   /** The path; see guide.ts. */
   readonly guide: string;
+  /** Whether the path keeps the messages that a written `m.ignore` test drops. */
+  readonly keepsIgnored: boolean;
   /** The parameters whose values differ from the given ones. */
   readonly parameters: ParameterValues;
 }
 
 export function emptyReport(): WalkReport {
-  return { walks: 0, steps: 0, newValues: 0, taken: new Map(), reached: new Set(), varied: new Map() };
+  return { walks: 0, steps: 0, cutWalks: 0, newValues: 0, taken: new Map(), reached: new Set() };
 }

@@ -1,5 +1,6 @@
 /** Lowers the parameters of a failure that `--vary` has found, as far as the failure can be reproduced. */
 
+import { SpecError } from "../../spec/errors.ts";
 import type { Ids } from "./model-steps.ts";
 import type { ModelSystem } from "./model-system.ts";
 import { Follower, planOf } from "./plan.ts";
@@ -23,23 +24,28 @@ export interface Reproduced {
 }
 
 export interface Lowering {
-  readonly variants: Variants;
   readonly systemOf: (variant: Variant) => ModelSystem;
   readonly random: Random;
   readonly depthMax: number;
   readonly mustStop: () => boolean;
 }
 
-export function withSmallestParameters(found: Reproduced, lowering: Lowering): Reproduced {
-  const { variants, random, mustStop } = lowering;
-  let best = variants.hasNodes ? withFewestNodes(found, lowering) : found;
+export function withSmallestParameters(
+  found: Reproduced,
+  variants: Variants,
+  lowering: Lowering,
+): Reproduced {
+  const { random, mustStop } = lowering;
+  let best = variants.hasNodes ? withFewestNodes(found, variants, lowering) : found;
   if (best !== found) best = { ...best, path: new Shrinker(best.system, random, mustStop).shrunk(best.path) };
-  return variants.limiting.reduce((smaller, name) => withLowestLimit(smaller, name, lowering), best);
+  return variants.limiting.reduce(
+    (smaller, name) => withLowestLimit(smaller, name, variants, lowering),
+    best,
+  );
 }
 
 /** Tries every count, because a bug may need an even or an odd number of nodes. */
-function withFewestNodes(found: Reproduced, lowering: Lowering): Reproduced {
-  const { variants } = lowering;
+function withFewestNodes(found: Reproduced, variants: Variants, lowering: Lowering): Reproduced {
   for (let count = variants.lowest("nodes"); count < Number(found.variant.parameters.nodes); count++) {
     const variant = variants.with(found.variant, "nodes", count);
     const smaller = reproducedIn(variant, found, lowering) ?? foundAgainIn(variant, found, lowering);
@@ -48,32 +54,50 @@ function withFewestNodes(found: Reproduced, lowering: Lowering): Reproduced {
   return found;
 }
 
-function withLowestLimit(found: Reproduced, name: string, lowering: Lowering): Reproduced {
+function withLowestLimit(
+  found: Reproduced,
+  name: string,
+  variants: Variants,
+  lowering: Lowering,
+): Reproduced {
   let best = found;
-  for (let low = lowering.variants.lowest(name); low < Number(best.variant.parameters[name]); ) {
+  for (let low = variants.lowest(name); low < Number(best.variant.parameters[name]); ) {
     const middle = Math.floor((low + Number(best.variant.parameters[name])) / 2);
-    const smaller = reproducedIn(lowering.variants.with(best.variant, name, middle), best, lowering);
+    const smaller = reproducedIn(variants.with(best.variant, name, middle), best, lowering);
     if (smaller === null) low = middle + 1;
     else best = smaller;
   }
   return best;
 }
 
-function reproducedIn(
+/** Returns null if a walk cannot start in the variant, for example because a property fails during `m.startAfter`. */
+function startableSystem(variant: Variant | null, { systemOf, mustStop }: Lowering): ModelSystem | null {
+  if (variant === null || mustStop()) return null;
+  try {
+    const system = systemOf(variant);
+    return system.starts.length === 0 ? null : system;
+  } catch (error) {
+    if (error instanceof SpecError) return null;
+    throw error;
+  }
+}
+
+/** Follows the failing path in another variant. Returns null if it does not fail there in the same way. */
+export function reproducedIn(
   variant: Variant | null,
   found: Reproduced,
-  { systemOf, random }: Lowering,
+  lowering: Lowering,
 ): Reproduced | null {
-  if (variant === null) return null;
-  const system = systemOf(variant);
-  if (system.starts.length === 0) return null;
+  const { random, mustStop } = lowering;
+  const system = startableSystem(variant, lowering);
+  if (variant === null || system === null) return null;
   const follower = new Follower(system, random);
   const { nodes } = found.system;
   const tries = system.nodes.length < nodes.length ? RENAMINGS_MAX : 1;
   const names = [...nodes];
   const start = Math.min(found.path.start, system.starts.length - 1);
   const empty = { start, steps: [], failure: system.startFailures[start] };
-  for (let tried = 0; tried < tries; tried++) {
+  for (let tried = 0; tried < tries && !mustStop(); tried++) {
     const plan = follower.renamed(
       planOf(found.path.steps),
       new Map(nodes.map((name, at) => [name, names[at]])),
@@ -88,10 +112,10 @@ function reproducedIn(
 
 /** Takes new walks, because other quorums often need other steps. */
 function foundAgainIn(variant: Variant | null, found: Reproduced, lowering: Lowering): Reproduced | null {
-  if (variant === null) return null;
-  const { systemOf, random, depthMax, mustStop } = lowering;
-  const system = systemOf(variant);
-  for (let stepCount = 0; stepCount < WALK_STEPS_MAX && system.starts.length > 0 && !mustStop(); ) {
+  const { random, depthMax, mustStop } = lowering;
+  const system = startableSystem(variant, lowering);
+  if (variant === null || system === null) return null;
+  for (let stepCount = 0; stepCount < WALK_STEPS_MAX && !mustStop(); ) {
     const empty = { start: random.below(system.starts.length), steps: [], failure: null };
     const path = walk(system, new MixedSchedule(random), empty, depthMax);
     if (path.failure === found.path.failure) return { variant, system, path };

@@ -3,7 +3,7 @@ import type { SharedMemory } from "../../engine/store/memory.ts";
 import type { Spec } from "../../spec/define-spec.ts";
 import type { SearchOptions } from "../result.ts";
 import type { Random } from "./random.ts";
-import type { Candidate, WalkReport } from "./round.ts";
+import type { Route, WalkReport, WalkScope } from "./round.ts";
 import type { Path, WalkedSystem } from "./system.ts";
 import type { Variant } from "./variants.ts";
 import type { Schedule } from "./walk.ts";
@@ -18,17 +18,22 @@ export interface WalkerSetup {
   readonly post: (report: WalkReport) => void;
 }
 
-export type Shrunk = Pick<Candidate, "guide" | "parameters">;
+export interface Shrinking {
+  readonly random: Random;
+  readonly mustStop: () => boolean;
+  /** Receives each route to the failure. The last one is the best. */
+  readonly onRoute: (route: Route) => void;
+}
 
 export interface Subject<State> {
-  readonly varied: WalkReport["varied"];
+  readonly varied: WalkScope["varied"];
   /** Stale walks end a round only during this many first steps of a worker. */
   readonly staleStepsMax: number;
-  /** Returns the system for the next walk. The states of earlier walks become invalid. */
-  nextSystem(random: Random): WalkedSystem<State>;
+  /** Returns the system for the walk with this number. The states of earlier walks become invalid. */
+  nextSystem(random: Random, walk: number): WalkedSystem<State>;
   nextSchedule(random: Random): Schedule;
-  /** Shrinks the path of the last walk. No walk may follow. */
-  shrunk(path: Path<State>, random: Random, mustStop: () => boolean): Shrunk;
+  /** Shrinks the path of the last walk. Reports a route even if shrinking throws. No walk may follow. */
+  shrink(path: Path<State>, shrinking: Shrinking): void;
 }
 
 /** A walk keeps its states, so its length needs a limit even if --max-depth is huge. */

@@ -4,6 +4,7 @@
  */
 import type { Spec } from "../../spec/define-spec.ts";
 import type { Model } from "../../spec/model/model.ts";
+import { Stepper } from "../../walk/stepper.ts";
 import type { ParameterValues } from "./round.ts";
 
 const NODE_COUNTS = [3, 4, 5, 7];
@@ -30,7 +31,7 @@ export class Variants {
     this.#selected = selected ?? [];
     this.hasNodes = spec.parameters.nodes?.type === "integer";
     this.limiting = Object.keys(given.parameters).filter(
-      (name) => name !== "nodes" && this.#isLimiting(name),
+      (name) => name !== "nodes" && this.limitsChangedBy(name).length > 0,
     );
   }
 
@@ -47,12 +48,15 @@ export class Variants {
     return name === "nodes" ? Math.min(Number(this.given.parameters.nodes), NODE_COUNTS[0]) : 0;
   }
 
-  /** Returns a variant with one parameter changed; null if the spec does not allow that value. */
+  /** Returns a variant with one parameter changed; null if the spec does not allow that value, or cannot start with it. */
   with({ parameters: old }: Variant, name: string, value: number): Variant | null {
     try {
       const parameters = this.#spec.resolve({ ...old, [name]: value });
       const model = this.#spec.instantiate(parameters);
-      return this.#isComparable(model) ? { parameters, model } : null;
+      if (!this.#isComparable(model)) return null;
+      // This throws if the steps of m.startAfter, or an m.initial, need other nodes or a larger budget.
+      if (model.hasInitial || model.givenSteps.length > 0) new Stepper(model).initialStates();
+      return { parameters, model };
     } catch {
       // A spec may refuse a value with any error. The report lists the values that were used.
       return null;
@@ -67,13 +71,16 @@ export class Variants {
     );
   }
 
-  #isLimiting(name: string): boolean {
+  /** Returns the budgets and bounds whose limits depend on a parameter. */
+  limitsChangedBy(name: string): string[] {
     const value = this.given.parameters[name];
-    if (typeof value !== "number" || value <= 0 || this.given.model.frontEnd !== null) return false;
+    if (typeof value !== "number" || value <= 0 || this.given.model.frontEnd !== null) return [];
     const other = this.with(this.given, name, value + 1) ?? this.with(this.given, name, value - 1);
-    if (other === null) return false;
+    if (other === null) return [];
     const limits = limitsOf(other.model);
-    return [...limitsOf(this.given.model)].some(([limit, size]) => limits.get(limit) !== size);
+    return [...limitsOf(this.given.model)].flatMap(([limit, size]) =>
+      limits.get(limit) === size ? [] : [limit],
+    );
   }
 
   #raised(variant: Variant, name: string): Variant {
@@ -94,7 +101,8 @@ export class Variants {
   }
 }
 
-function limitsOf({ bounds, variables }: Model): Map<string, number> {
+/** Returns the limit of each bound and budget. */
+export function limitsOf({ bounds, variables }: Model): Map<string, number> {
   const budgets = variables.filter(({ role }) => role === "budget");
   return new Map([...bounds, ...budgets].map(({ name, limit }) => [name, limit]));
 }

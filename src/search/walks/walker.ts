@@ -1,22 +1,21 @@
 /**
- * One worker's part of a round of walks. Workers claim the numbers of walks from a shared counter. After a failure, the
- * walks that have begun still end, and the failure with the lowest number counts. So the result does not depend on the
- * number of workers.
+ * One worker's part of a round of walks. After a failure, the walks that have begun still end, and the failure with the
+ * lowest number counts. So the result does not depend on the number of workers; see also walk-numbers.ts.
+ *
+ * The worker reports a failure at once, and again whenever it has a better route to it. So the main thread keeps the
+ * failure even if this thread is terminated.
  */
 import { STOP } from "../../engine/stop.ts";
-import { CONTROL, STATS, statsOf, total } from "../../engine/store/memory.ts";
-import { WALKS } from "./control.ts";
+import { CONTROL, STATS, statsOf } from "../../engine/store/memory.ts";
 import { Coverage } from "./coverage.ts";
 import { LiveSubject } from "./live/live-subject.ts";
 import { ModelSubject } from "./model-subject.ts";
 import { Random } from "./random.ts";
-import type { Candidate, WalkRound } from "./round.ts";
+import type { Route, WalkRound, WalkScope } from "./round.ts";
 import { depthOfWalks, type Subject, type WalkerSetup } from "./subject.ts";
 import type { Path, WalkedSystem } from "./system.ts";
 import { type Schedule, walk } from "./walk.ts";
-
-/** The shrinker has its own limit on steps. This limit applies only to specs with slow steps. */
-const SHRINK_MS_MAX = 20_000;
+import { WalkNumbers } from "./walk-numbers.ts";
 
 export function walkRound(setup: WalkerSetup, round: WalkRound): void {
   if (setup.given.model.driverHooks === null) new Walker(setup, round, new ModelSubject(setup, round)).run();
@@ -27,6 +26,7 @@ class Walker<State> {
   readonly #setup: WalkerSetup;
   readonly #round: WalkRound;
   readonly #control: Int32Array;
+  readonly #numbers: WalkNumbers;
   readonly #coverage: Coverage;
   readonly #subject: Subject<State>;
 
@@ -34,83 +34,90 @@ class Walker<State> {
     this.#setup = setup;
     this.#round = round;
     this.#control = setup.memory.control;
-    this.#coverage = new Coverage(round.seen, setup.post);
+    this.#numbers = new WalkNumbers(setup, round);
+    this.#coverage = new Coverage(round.seen, depthOfWalks(setup.options), setup.post);
     this.#subject = subject;
-    for (const [name, values] of subject.varied) this.#coverage.report.varied.set(name, values);
+    this.#coverage.report.scope = scopeOf(setup, subject);
   }
 
   run(): void {
-    const { seed, firstWalk } = this.#round;
-    while (this.#isOpen() && !this.#isDismissed()) {
-      // The counter only hands out numbers; no other memory access pairs with it.
-      const claimed = Atomics.add(this.#control, WALKS.claimed, 1);
-      const random = new Random(seed, firstWalk + claimed);
-      const system = this.#subject.nextSystem(random);
-      if (system.starts.length === 0) continue;
+    for (let number = this.#claim(); number !== null; number = this.#claim()) {
+      const random = new Random(this.#round.seed, this.#round.firstWalk + number);
+      const system = this.#subject.nextSystem(random, this.#round.firstWalk + number);
       const path = this.#walk(system, random);
-      statsOf(this.#setup.memory, this.#setup.worker)[STATS.generated] += path.steps.length + 1;
-      this.#coverage.note(system, path);
-      if (path.failure !== null && this.#isFirstFailure(claimed)) {
-        this.#coverage.report.shrinking = path.failure;
-        this.#coverage.post();
-        this.#coverage.report.candidate = this.#candidate(path, claimed, random);
-      }
+      const stateCount = path.steps.length + 1;
+      statsOf(this.#setup.memory, this.#setup.worker)[STATS.generated] += stateCount;
+      this.#coverage.note(number, system, path);
+      if (path.failure !== null) this.#noteFailure(number, path.failure);
+      this.#numbers.release(stateCount);
+      if (path.failure !== null) return this.#endAtFailure(number, path, random);
+      this.#coverage.countBefore(Math.min(this.#numbers.firstRunning, this.#numbers.firstFailed));
     }
-    this.#coverage.post();
+    this.#countRemaining();
   }
 
-  #isOpen(): boolean {
-    const control = this.#control;
-    const { stepsMax, endsIfStale } = this.#round;
-    const isSpent = stepsMax !== null && total(this.#setup.memory, STATS.generated) >= stepsMax;
+  get #isStopped(): boolean {
+    return this.#control[CONTROL.interrupt] !== STOP.none;
+  }
+
+  #claim(): number | null {
     const isStale = this.#coverage.isStale && this.#coverage.stepCount < this.#subject.staleStepsMax;
-    // Pairs with the load below in the other workers.
-    if (isSpent || (endsIfStale && isStale)) Atomics.store(control, WALKS.isClosed, 1);
-    return Atomics.load(control, WALKS.isClosed) === 0 && control[CONTROL.interrupt] === STOP.none;
-  }
-
-  #isDismissed(): boolean {
-    // Pairs with the store in search.ts.
-    const kept = Atomics.load(this.#control, WALKS.workersKept);
-    return kept !== 0 && this.#setup.worker >= kept;
+    if (this.#round.endsIfStale && isStale) this.#numbers.close();
+    return this.#isStopped ? null : this.#numbers.claim();
   }
 
   #walk(system: WalkedSystem<State>, random: Random): Path<State> {
+    // The constraints of a variant may exclude all its initial states.
+    if (system.starts.length === 0) return { start: 0, steps: [], failure: null };
     const start = random.below(system.starts.length);
     const empty = { start, steps: [], failure: system.startFailures[start] };
     if (empty.failure !== null) return empty;
     const schedule = this.#subject.nextSchedule(random);
     const untilStopped: Schedule = {
-      next: (walked, state) =>
-        this.#control[CONTROL.interrupt] === STOP.none ? schedule.next(walked, state) : null,
+      next: (walked, state) => (this.#isStopped ? null : schedule.next(walked, state)),
     };
     return walk(system, untilStopped, empty, depthOfWalks(this.#setup.options));
   }
 
-  /** Closes the round. Returns whether no walk with a lower number has failed so far. */
-  #isFirstFailure(claimed: number): boolean {
-    const control = this.#control;
-    // Pairs with the load in `#isOpen`.
-    Atomics.store(control, WALKS.isClosed, 1);
-    // From here on, a limit does not stop the workers, so a late failure is not lost.
-    control[CONTROL.explored] = 1;
-    for (let first = 0; first === 0 || first > claimed; ) {
-      // Pairs with the same call in other workers, and with the load in `#candidate`.
-      const found = Atomics.compareExchange(control, WALKS.failed, first, claimed + 1);
-      if (found === first) return true;
-      first = found;
-    }
-    return false;
+  #noteFailure(number: number, failure: string): void {
+    // From here on, a limit does not stop the workers, so a late failure still gets its trace.
+    this.#control[CONTROL.explored] = 1;
+    this.#numbers.noteFailure(number);
+    this.#postCandidate(number, failure, null);
   }
 
-  #candidate(path: Path<State>, claimed: number, random: Random): Candidate {
-    const control = this.#control;
-    const endAt = performance.now() + SHRINK_MS_MAX;
-    const mustStop = (): boolean =>
-      Atomics.load(control, WALKS.failed) !== claimed + 1 ||
-      control[CONTROL.interrupt] === STOP.interrupt ||
-      performance.now() > endAt;
-    const shrunk = this.#subject.shrunk(path, random, mustStop);
-    return { walk: this.#round.firstWalk + claimed, failure: path.failure!, ...shrunk };
+  #postCandidate(number: number, failure: string, route: Route | null): void {
+    this.#coverage.report.candidate = { walk: this.#round.firstWalk + number, failure, route };
+    this.#coverage.post();
   }
+
+  /** Counts and reports this worker's last walks, except those after the first failure. */
+  #countRemaining(): void {
+    this.#numbers.awaitWalksBefore(this.#coverage.lastNumber, () => this.#isStopped);
+    this.#coverage.countBefore(this.#numbers.firstFailed + 1);
+    this.#coverage.post();
+  }
+
+  #endAtFailure(number: number, path: Path<State>, random: Random): void {
+    this.#countRemaining();
+    if (this.#numbers.firstFailed !== number) return;
+    const endAt = performance.now() + 1000 * (this.#round.shrinkSecondsMax ?? Number.POSITIVE_INFINITY);
+    this.#subject.shrink(path, {
+      random,
+      mustStop: () => this.#control[CONTROL.interrupt] === STOP.interrupt || performance.now() > endAt,
+      onRoute: (route) => this.#postCandidate(number, path.failure!, route),
+    });
+  }
+}
+
+function scopeOf({ given: { model }, options }: WalkerSetup, { varied }: Subject<unknown>): WalkScope {
+  const safety = model
+    .checkedProperties(options.properties)
+    .filter(({ kind, role }) => (kind === "invariant" || kind === "step") && role === undefined);
+  const dropping = options.keepsIgnored ? [] : model.ignores.map(({ network }) => network.name);
+  return {
+    varied,
+    checked: [...new Set(safety.map(({ name }) => name))],
+    dropping: [...new Set(dropping)],
+  };
 }

@@ -3,10 +3,10 @@ import type { LiveLibrary } from "../../../spec/model/implementation.ts";
 import { engineMemory } from "../model-subject.ts";
 import { keepMessages, ModelSystem, type ModelSystemOptions } from "../model-system.ts";
 import type { Random } from "../random.ts";
-import type { WalkRound } from "../round.ts";
+import type { Route, WalkRound } from "../round.ts";
 import { MixedSchedule } from "../schedule.ts";
 import { Shrinker } from "../shrink.ts";
-import type { Shrunk, Subject, WalkerSetup } from "../subject.ts";
+import type { Shrinking, Subject, WalkerSetup } from "../subject.ts";
 import type { Path } from "../system.ts";
 import type { Schedule } from "../walk.ts";
 import { guideOfLivePath } from "./live-guide.ts";
@@ -27,7 +27,7 @@ const SHRINK_WORK_MAX = 15_000;
 const STALE_STEPS_MAX = 30_000;
 
 export class LiveSubject implements Subject<LiveState> {
-  readonly varied = new Map();
+  readonly varied = {};
   readonly staleStepsMax = STALE_STEPS_MAX;
   readonly #setup: WalkerSetup;
   readonly #checked: ModelSystemOptions;
@@ -55,12 +55,22 @@ export class LiveSubject implements Subject<LiveState> {
     return random.chance(MIXED_SHARE) ? new MixedSchedule(random) : new OutageSchedule(random);
   }
 
-  shrunk(path: Path<LiveState>, random: Random, mustStop: () => boolean): Shrunk {
+  shrink(path: Path<LiveState>, { random, mustStop, onRoute }: Shrinking): void {
+    let best = path;
+    try {
+      best = new Shrinker(this.#system, random, mustStop, SHRINK_WORK_MAX).shrunk(path);
+    } finally {
+      // The route needs no live node, so it survives the death of one.
+      onRoute(this.#routeOf(best));
+    }
+  }
+
+  #routeOf(path: Path<LiveState>): Route {
     const { given, options } = this.#setup;
-    const short = new Shrinker(this.#system, random, mustStop, SHRINK_WORK_MAX).shrunk(path);
     given.model.driverHooks!.endWalks();
     const system = new ModelSystem(given.model, engineMemory(given.model, options, 1), this.#checked);
-    return { guide: guideOfLivePath(this.#system, short, system), parameters: {} };
+    const guide = guideOfLivePath(this.#system, path, system);
+    return { guide, keepsIgnored: options.keepsIgnored === true, parameters: {} };
   }
 
   #newSystem(): LiveSystem {
