@@ -16,6 +16,12 @@ export function claimsAbsence(result: SearchResult): boolean {
 export function assumptionsText(run: RunInfo, result: SearchResult): string | null {
   // A counterexample needs no assumption, except those of a driver: repeated random numbers can invent a violation.
   const ofTrace = run.implementation && result.violations.length > 0 ? (result.assumed ?? []) : [];
-  const claims = claimsAbsence(result) ? assumptionsOf(run, result) : ofTrace;
+  // The evidence of a simulation that found nothing rests on the same assumptions as "holds".
+  const isNothingFound =
+    result.simulation !== undefined &&
+    result.verdict === "stopped" &&
+    result.stopped?.by === "sample" &&
+    !result.noEvidence;
+  const claims = claimsAbsence(result) || isNothingFound ? assumptionsOf(run, result) : ofTrace;
   return claims.length > 0 ? assumedInWords(claims) : null;
 }

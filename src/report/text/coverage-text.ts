@@ -88,7 +88,10 @@ export function coverageInWords(run: RunInfo, result: SearchResult, compact: boo
   if (run.selected !== null) {
     const { checked, declared, isEmpty } = run.selected;
     const option = isEmpty ? "--no-properties" : "--property";
-    texts.push(`only ${checked} of ${declared} properties checked (${option})`);
+    // Walks do not check every kind of property, so a simulation says only what was selected.
+    const verb = result.simulation === undefined ? "checked" : "selected";
+    if (verb === "checked" || checked < declared)
+      texts.push(`only ${checked} of ${declared} properties ${verb} (${option})`);
   }
   if (!compact) texts.push(...added.map(whyAdded));
   else if (added.length > 0)

@@ -1,30 +1,63 @@
 /** Describes what `--simulate` covered, and the budgets that its counterexamples spent. */
 import type { SearchResult, WalkCoverage } from "../../search/result.ts";
 import { isTemporal } from "../lasso.ts";
-import { duration, grouped, plural } from "../layout.ts";
-import type { RunInfo } from "../run-info.ts";
+import { duration, grouped, listed, plural } from "../layout.ts";
 
 /** Returns the "Walks" lines. After a violation or an error, the gaps in coverage do not matter. */
 export function walksInWords(result: SearchResult): string[] {
   const { simulation, violations, failure, properties, inOrder } = result;
   if (simulation === undefined) return [];
   if (inOrder !== undefined) return [`none, because ${inOrder} depends on the order of the search`];
-  const { walks, steps, varied = {}, isNotRepeated, unconfirmed } = simulation;
+  const {
+    walks,
+    steps,
+    cutWalks,
+    checked,
+    varied = {},
+    isNotRepeated,
+    unconfirmed,
+    keepsIgnored,
+  } = simulation;
   const texts = isNotRepeated ? ["--repeat gave no violation, so a new simulation followed"] : [];
+  if (keepsIgnored) texts.push("the trace keeps the messages that m.ignore drops");
   if (walks === 0) return texts;
-  texts.push(`${plural(walks, "walk")} with ${plural(steps, "step")}`);
-  if (unconfirmed !== undefined)
-    texts.push(`${unconfirmed} FAILED in a walk, but the run ended before a search confirmed that`);
+  texts.unshift(`${plural(walks, "walk")} with ${plural(steps, "step")}`);
   const values = Object.entries(varied).map(([name, all]) => `${name}=${all.join("/")}`);
   if (values.length > 0) texts.push(`tried ${values.join(", ")}`);
-  if (violations.length > 0 || failure !== null) return texts;
+  if (violations.length > 0 || failure !== null || unconfirmed !== undefined) return texts;
   const unchecked = properties.filter(({ kind, role }) => isTemporal(kind) || role !== undefined);
-  const names = [...unchecked.map(({ name }) => name), "whether a property is vacuous"];
+  const names = unchecked.map(({ name }) => (checked.includes(name) ? `the liveness part of ${name}` : name));
   return [
     ...texts,
+    ...(cutWalks === 0 ? [] : [`--max-depth cut ${percent(cutWalks / walks)} of the walks short`]),
     noveltyInWords(simulation),
     ...gapsInWords(simulation),
-    `not checked: ${names.join(", ")}`,
+    `not checked: ${[...names, "whether a property is vacuous"].join(", ")}`,
+  ];
+}
+
+/** Never rounds to 0% or 100%. */
+function percent(share: number): string {
+  return share === 1 ? "100%" : `${Math.min(99, Math.max(1, Math.round(100 * share)))}%`;
+}
+
+/** Returns the verdict of a simulation that must not count as a pass; null for other results. */
+export function noEvidenceInWords({ noEvidence, verdict }: SearchResult): string | null {
+  if (noEvidence === undefined || verdict !== "stopped") return null;
+  return `NO EVIDENCE: this simulation is no pass, because ${noEvidence}.`;
+}
+
+/** Returns the sentences on the findings that a verdict of another kind would hide. */
+export function findingsInWords({ unconfirmed, violations, failure }: SearchResult): string[] {
+  const traced = failure === null ? [] : [...new Set(violations.map(({ property }) => property))];
+  const it = unconfirmed?.length === 1 ? "it" : "them";
+  return [
+    ...(traced.length === 0 ? [] : [`Also FOUND, with a trace: ${listed(traced)}.`]),
+    ...(unconfirmed === undefined
+      ? []
+      : [
+          `FOUND, but not confirmed before the run ended: ${listed(unconfirmed)}. The printed command repeats ${it}.`,
+        ]),
   ];
 }
 
@@ -40,15 +73,13 @@ export function gapsInWords({ neverTaken, neverReached }: WalkCoverage): string[
   ];
 }
 
-/** Returns the "Spent" line. Budgets named PARAMETER.PART share one limit, so the line gives the highest use. */
-export function spentInWords({ parameters }: RunInfo, { simulation }: SearchResult): string[] {
-  const needed = new Map<string, number>();
-  for (const [budget, count] of Object.entries(simulation?.spent ?? {})) {
-    const [prefix] = budget.split(".");
-    const name = Object.hasOwn(parameters, prefix) ? prefix : budget;
-    needed.set(name, Math.max(count, needed.get(name) ?? 0));
-  }
-  const spent = [...needed].map(([name, count]) => `${name}=${count}`);
-  if (spent.length === 0) return [];
-  return [`${spent.join(", ")}; to check a repair, search with these budgets and without --simulate`];
+/** Returns the "Spent" line. The command of the exhaustive search follows it. */
+export function spentInWords({ simulation }: SearchResult): string[] {
+  if (simulation?.exhaustive === undefined) return [];
+  const { parameters, fixedBudgets } = simulation.exhaustive;
+  const spent = [
+    ...Object.entries(parameters).map(([name, value]) => `${name}=${value}`),
+    ...fixedBudgets.map((name) => `${simulation.spent![name]} of the budget ${name}, which has no parameter`),
+  ];
+  return [`${spent.join(", ")}; to check a repair, search exhaustively:`];
 }

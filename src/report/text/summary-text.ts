@@ -51,6 +51,7 @@ export function summaryLines(
   const isTooLarge = stopped !== null && TOO_LARGE.has(stopped.by);
   const isLarge = result.states.distinct >= LARGE_STATES;
   const outlook = run.next && outlookOf(run.next, result);
+  const exhaustive = result.simulation?.exhaustive;
   const details = [
     ...row("Outlook", outlook ? [outlook.text] : []),
     // Commands are not wrapped, so that they can be copied.
@@ -61,7 +62,8 @@ export function summaryLines(
     ...row("Faults", hasScope ? faultsInWords(run.faults ?? [], compact) : []),
     ...row("Coverage", coverageInWords(run, result, compact)),
     ...row("Walks", walksInWords(result)),
-    ...row("Spent", spentInWords(run, result)),
+    ...row("Spent", spentInWords(result)),
+    ...(exhaustive === undefined ? [] : ["".padEnd(10) + exhaustive.command]),
     ...row("Learned", learningInWords(result)),
     ...countRows(result, compact).flatMap(([label, text]) => row(label, [text])),
     ...row("Faster", speedAdvice(result, options.recipes)),

@@ -5,11 +5,16 @@ import { assumptionsText, claimsAbsence } from "../assumptions.ts";
 import { isTemporal, loopText } from "../lasso.ts";
 import { bytes, capital, grouped, listed, plural, unbroken } from "../layout.ts";
 import { isComplete, REFINES, type RunInfo } from "../run-info.ts";
+import { findingsInWords, noEvidenceInWords } from "./simulation-text.ts";
 import { thrower } from "./trace-text.ts";
 
 /** Returns the verdict. If it claims that something holds, appends the assumptions behind that claim. */
 export function verdictInWords(run: RunInfo, result: SearchResult): string {
-  const outcome = [outcomeInWords(run, result), ...skippingInWords(result)].join(" ");
+  const outcome = [
+    noEvidenceInWords(result) ?? outcomeInWords(run, result),
+    ...findingsInWords(result),
+    ...skippingInWords(result),
+  ].join(" ");
   const isAbsent = claimsAbsence(result);
   const isAuditCut =
     run.implementation && run.audited && result.stopped?.by === "seconds" && result.states.queued === 0;
