@@ -129,6 +129,14 @@ export function traceLengthOf(
   return found?.steps ?? null;
 }
 
+/** Returns whether a simulation has reached its normal end without a finding. */
+export function foundNothing({ verdict, stopped, unconfirmed }: SearchResult): boolean {
+  if (unconfirmed !== undefined) return false;
+  if (verdict === "holds" || verdict === "holds-within") return true;
+  // A simulation stops at its depth if it has searched all states that a walk could reach.
+  return verdict === "stopped" && (stopped?.by === "sample" || stopped?.by === "depth");
+}
+
 /** Returns whether the result meets the expectation. `warningCount` is the number of warnings in the report. */
 export function isMet(expectation: Expectation, result: SearchResult, warningCount = 0): boolean {
   const { outcome, name } = expectation;
@@ -155,11 +163,7 @@ export function isMet(expectation: Expectation, result: SearchResult, warningCou
         result.properties.some((p) => p.verdict === "unreached" && (name === null || p.name === name))
       );
     case "nothing-found":
-      if (result.simulation?.unconfirmed !== undefined) return false;
-      // A simulation stops at its depth if it has searched all states that a walk could reach.
-      return (
-        holds || (result.verdict === "stopped" && ["sample", "depth"].includes(result.stopped?.by ?? ""))
-      );
+      return foundNothing(result) && result.noEvidence === undefined;
     case "stopped":
       return result.verdict === "stopped";
   }

@@ -1,8 +1,9 @@
 /** The order of a simulation's searches, and how their results combine. */
 import { expect, test } from "vitest";
+import { isMet } from "../../src/check/exit-code.ts";
 import { checkOptions, type RawOptions } from "../../src/check/options/options.ts";
 import { Simulation } from "../../src/check/simulate/simulate.ts";
-import type { SearchResult } from "../../src/search/result.ts";
+import type { PropertyResult, SearchResult } from "../../src/search/result.ts";
 import { emptyReport } from "../../src/search/walks/round.ts";
 import { result, violation } from "../report/results.ts";
 
@@ -10,19 +11,26 @@ const sampled = { width: 1000, seed: 1 };
 const HOLDS = result({ verdict: "holds-within" });
 const VIOLATED = result({ verdict: "violated", violations: [violation()], sampled });
 const SKIPPED = result({ verdict: "stopped", stopped: { by: "sample", message: "", growing: "" }, sampled });
-const CANDIDATE = { walk: 0, failure: "Safe", guide: "0.1", parameters: {} };
+const CANDIDATE = { walk: 0, failure: "Safe", route: { guide: "0.1", keepsIgnored: false, parameters: {} } };
 
 /** Runs a simulation whose searches of states give these results in turn. */
 async function simulated(results: SearchResult[], walksFail = false, more: RawOptions = {}) {
   const rounds: unknown[] = [];
+  const timeLimits = new Set<unknown>();
   const options = checkOptions({ simulate: true, ...more }, "program");
   const { found } = await new Simulation(options, 1, {}, async (_, { onWalks }, round) => {
     rounds.push(round.walkRound ? "walks" : (round.guide ?? round.widthMax ?? round.sample!.width));
+    timeLimits.add(round.secondsMax).add(round.walkRound?.shrinkSecondsMax ?? null);
     if (!round.walkRound) return { found: results.shift()! };
-    onWalks!({ ...emptyReport(), walks: 1, ...(walksFail && { candidate: CANDIDATE }) });
+    onWalks!({
+      ...emptyReport(),
+      walks: 1,
+      steps: (round.walkRound.statesMax ?? 2) - 1,
+      ...(walksFail && { candidate: CANDIDATE }),
+    });
     return { found: result({ verdict: "stopped" }) };
   }).run();
-  return { rounds, found };
+  return { rounds, found, timeLimits };
 }
 
 test("after the walks, samples widen until one finds a violation", async () => {
@@ -87,4 +95,57 @@ test("an interrupt during shrinking keeps the violation", async () => {
     },
   ).run();
   expect(found.verdict).toBe("violated");
+});
+
+const AT_LIMIT = { ...SKIPPED, stopped: { by: "states", message: "", growing: "" } } as const;
+const passes = (found: SearchResult) => isMet({ outcome: "nothing-found", name: null, text: "" }, found);
+
+test("with only a budget of states, no search has a time limit, and the end of the budget is a pass", async () => {
+  const { rounds, found, timeLimits } = await simulated([SKIPPED, SKIPPED, AT_LIMIT], false, {
+    maxStates: 300_000,
+  });
+  expect(rounds).toEqual([100, "walks", 1000, "walks", 4000]);
+  expect(timeLimits).toEqual(new Set([null]));
+  expect(found.simulation).toMatchObject({ walks: 2, steps: 299_998 });
+  expect(passes(found)).toBe(true);
+});
+
+test("a simulation whose time ends before the first walk is no pass", async () => {
+  const { rounds, found } = await simulated([SKIPPED], false, { maxSeconds: 1e-9 });
+  expect(rounds).toEqual([100]);
+  expect(found.noEvidence).toContain("no step of a walk");
+  expect(passes(found)).toBe(false);
+});
+
+test("a spec that allows no walks passes only by an exhaustive search", async () => {
+  const ending = async (last: SearchResult) =>
+    (
+      await simulated(
+        [SKIPPED, last].map((one) => ({ ...one, inOrder: "TLCSet" })),
+        false,
+        { maxStates: 9 },
+      )
+    ).found;
+  expect(passes(await ending(AT_LIMIT))).toBe(false);
+  expect(passes(await ending(HOLDS))).toBe(true);
+});
+
+const property = (
+  name: string,
+  kind: PropertyResult["kind"],
+  verdict: PropertyResult["verdict"] = "undecided",
+): PropertyResult => ({ name, kind, verdict });
+const [SAFE, LIVE] = [property("Safe", "invariant"), property("Live", "temporal")];
+
+test.each<[string, boolean, PropertyResult[], RawOptions]>([
+  ["an invariant and a temporal property", true, [SAFE, LIVE], {}],
+  ["only a temporal property", false, [LIVE], {}],
+  ["a temporal property, and a lemma that was not selected", false, [SAFE, LIVE], { properties: ["Live"] }],
+  ["only a goal that is not reached", false, [property("Goal", "reachable")], {}],
+  ["only a goal that is reached", true, [property("Goal", "reachable", "reached")], {}],
+  ["only deadlocks", true, [], { properties: [] }],
+  ["nothing", false, [], { properties: [], deadlock: false }],
+])("whether walks that check %s are a pass: %s", async (_, isPass, properties, options) => {
+  const { found } = await simulated([{ ...AT_LIMIT, properties }], false, { maxStates: 9, ...options });
+  expect(passes(found)).toBe(isPass);
 });

@@ -197,3 +197,18 @@ test("one search of several has its name on a terminal, and in a log, where it i
     log.written.map((line) => /^check 2 of 3, specs\/raft\.ts: depth 12 .* (\S+)\n$/.exec(line)?.[1]),
   ).toEqual(["0:10", "0:30", "1:00"]);
 });
+
+test("a log names a slow stage of a failure once, with the command that repeats the failure", () => {
+  const written: string[] = [];
+  const line = progressLine({ write: (text) => written.push(text) });
+  const counts = { depth: 0, generated: 0, distinct: 0, queued: 0, levels: [], memoryBytes: 0, growing: "" };
+  const show = (stage: "shrinking" | "confirming", seconds: number) =>
+    line.show({ ...counts, seconds, found: { name: "Safe", stage, command: "COMMAND" } });
+  for (const seconds of [1, 2, 6, 7]) show("shrinking", seconds);
+  for (const seconds of [8, 13]) show("confirming", seconds);
+  expect(written).toEqual([
+    "Safe failed; shrinking the walk\n",
+    "Safe failed; to repeat that: COMMAND\n",
+    "Safe failed; confirming the trace\n",
+  ]);
+});

@@ -36,7 +36,9 @@ import { skippingSearch } from "../restart/skipping-search.ts";
 import { splitSearch } from "../restart/split-search.ts";
 import { unreducedIfAsymmetric } from "../restart/unreduced-search.ts";
 import { Simulation } from "../simulate/simulate.ts";
+import { withExhaustiveSearch } from "../simulate/spent.ts";
 import { packageVersion } from "../version.ts";
+import { FailureProgress } from "./failure-progress.ts";
 import { nextCommands } from "./next-commands.ts";
 import type { CheckRequest } from "./prepare.ts";
 
@@ -73,6 +75,7 @@ export async function checkHere(
   const file = displayPath(path);
   const bundling = bundleSpec(path, options.files);
   const notebook = new Notebook(path);
+  const progress = new FailureProgress(hooks);
   try {
     let checkpointing = { options, hooks: {} };
     if (options.search.checkpoint !== undefined) {
@@ -93,21 +96,25 @@ export async function checkHere(
         { ...searchHooks, ...checkpointing.hooks, onObserved: notebook.add },
         searchWith,
       );
+    const watched = progress.hooksFor(file, options);
     const { loadedInfo, found, repeating } =
       options.seed === null
-        ? { ...(await search(checkpointing.options, hooks)), repeating: options }
-        : await new Simulation(options, options.seed, hooks, search).run();
+        ? { ...(await search(checkpointing.options, watched)), repeating: options }
+        : await progress.repeatedDuring(new Simulation(options, options.seed, watched, search).run());
     const bundled = await bundling;
     const info =
       loadedInfo === null
         ? unloadedRun(file, options)
         : { ...loadedInfo, declared: declaredInSource(loadedInfo.declared, bundled) };
     const remarks = info.remarks && { remarks: [...info.remarks, ...fileWarnings(bundled.file)] };
-    const command = commandFor(file, repeating, found.stopped !== null);
+    // A limit that came between a finding and its trace would do so again.
+    const command = commandFor(file, repeating, found.stopped !== null && found.unconfirmed === undefined);
     const next = nextCommands(info, found, options, bundled.readers.length > 0);
     const run = { ...notebook.addedTo(info, found, bundled), ...remarks, command, ...(next && { next }) };
     const placed = await withRewrittenLine(withSourcePlaces(found, run, bundled, options.search.properties));
-    const result = await comparedWithRepair({ run, result: placed }, bundled, options, hooks);
+    const compared = await comparedWithRepair({ run, result: placed }, bundled, options, hooks);
+    const simulated = { run, result: compared, options: repeating, bundle: bundleData(bundled) };
+    const result = await withExhaustiveSearch(simulated, hooks.signal);
     const { expect } = options;
     const warningCount = warningsOf(run, result).length;
     const expected =
@@ -127,6 +134,7 @@ export async function checkHere(
       report: checkReport(run, result, ending, options.fullStates),
     };
   } finally {
+    progress.end();
     const bundled = await bundling.catch(() => null);
     if (bundled !== null) hooks.onRead?.(variablesRead(bundled));
     bundled?.dispose();
@@ -172,6 +180,7 @@ async function searched(
   let loadedInfo: RunInfo | null = null;
   const onLoaded = (loaded: unknown): void => {
     loadedInfo = loaded as RunInfo;
+    hooks.onLoaded?.(loaded);
   };
   try {
     const repeating = isTla(file) ? unreducedIfAsymmetric : ignoringSearch;
@@ -180,10 +189,18 @@ async function searched(
     const found = await skippingSearch(round, all, (now) =>
       repeating(now, all, (...given) => searchWith(spec, ...given)),
     );
-    return { found, loadedInfo };
+    return { found: withoutRefuted(found, loadedInfo), loadedInfo };
   } catch (error) {
     throw refusal(file, error);
   }
+}
+
+/** A spec that breaks a rule may cause false findings, so they are not named. A driver that dies does not refute one. */
+function withoutRefuted(found: SearchResult, run: RunInfo | null): SearchResult {
+  const { unconfirmed, ...others } = found;
+  const isRefused =
+    found.failure !== null && found.failure.kind !== "system" && run?.implementation === undefined;
+  return isRefused ? others : found;
 }
 
 /** Converts an error from loading or searching the spec into the error to show to the user. */

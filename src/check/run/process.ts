@@ -5,6 +5,7 @@
 import { type ChildProcess, fork } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { grouped } from "../../report/layout.ts";
+import { repeatText } from "../../report/progress/found-text.ts";
 import { inheritedArguments, inheritedEnvironment } from "../../search/node-options.ts";
 import type { Progress } from "../../search/result.ts";
 import { type ErrorData, thrownFrom } from "../error-data.ts";
@@ -78,7 +79,8 @@ export class CheckProcess {
     };
     try {
       return await new Promise<FinishedRun>((resolve, reject) => {
-        if (onEnding !== undefined) giveUp = () => reject(new UserError(EXIT.interrupted, "interrupted"));
+        if (onEnding !== undefined)
+          giveUp = () => reject(new UserError(EXIT.interrupted, `interrupted${foundText(seen)}`));
         child.on("message", (message: FromProcess) => {
           silence?.refresh();
           if (message.type === "done") resolve(message.checked);
@@ -128,5 +130,10 @@ function noResult(code: number | null, by: NodeJS.Signals | null, seen: Progress
   const after = seen === null ? "" : ` after ${grouped(seen.distinct)} distinct states, depth ${seen.depth}`;
   const how = by === null ? `exited with code ${code}` : `was killed by ${by}`;
   const why = by === "SIGKILL" ? ". The machine probably ran out of memory; lower --max-memory" : "";
-  return new UserError(EXIT.system, `the search process ${how}${after}${why}`);
+  return new UserError(EXIT.system, `the search process ${how}${after}${why}${foundText(seen)}`);
+}
+
+/** Returns the end of an error message for a child that had found a failure, but sent no result. */
+function foundText(seen: Progress | null): string {
+  return seen?.found === undefined ? "" : `. ${repeatText(seen.found)}`;
 }

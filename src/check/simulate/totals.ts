@@ -1,19 +1,26 @@
 /** Adds up the workers' reports of all rounds of walks. */
 import type { SearchResult, WalkCoverage } from "../../search/result.ts";
-import { emptyReport, type WalkReport } from "../../search/walks/round.ts";
+import { emptyReport, type WalkReport, type WalkScope } from "../../search/walks/round.ts";
 
 export class WalkTotals {
   readonly sum = emptyReport();
+  scope: WalkScope = { varied: {}, checked: [], dropping: [] };
   #lastNew: WalkCoverage["lastNew"] = null;
+
+  /** The states that all walks have visited, including their initial states. */
+  get stateCount(): number {
+    return this.sum.steps + this.sum.walks;
+  }
 
   add(report: WalkReport, seconds: number): void {
     const { sum } = this;
     sum.walks += report.walks;
     sum.steps += report.steps;
+    sum.cutWalks += report.cutWalks;
     sum.newValues += report.newValues;
     for (const [action, count] of report.taken) sum.taken.set(action, (sum.taken.get(action) ?? 0) + count);
     for (const goal of report.reached) sum.reached.add(goal);
-    for (const [name, values] of report.varied) sum.varied.set(name, values);
+    this.scope = report.scope ?? this.scope;
     if (report.newValues > 0) this.#lastNew = { walk: sum.walks, seconds };
   }
 
@@ -33,19 +40,28 @@ export class WalkTotals {
     };
   }
 
+  /** Returns the assumptions of a search together with those of the walks, which have no audit. A trace needs neither. */
+  assumptionsOf({ assumed = [], violations }: SearchResult): Pick<SearchResult, "assumed"> {
+    const claims = this.scope.dropping.map((name) => `m.ignore(${name}) drops only messages without effect`);
+    return claims.length === 0 || violations.length > 0 ? {} : { assumed: [...assumed, ...claims] };
+  }
+
   /** Returns what the walks and a sampled search have covered together. */
   coverage(result: SearchResult): WalkCoverage {
-    const { walks, steps, newValues, varied } = this.sum;
+    const { walks, steps, cutWalks, newValues } = this.sum;
+    const { varied, checked } = this.scope;
     const { coverage, properties } = this.mergedInto(result);
     const goals = properties.filter(({ kind, verdict }) => kind === "reachable" && verdict === "undecided");
     return {
       walks,
       steps,
+      cutWalks,
+      checked,
       values: newValues,
       lastNew: this.#lastNew,
       neverTaken: Object.keys(coverage.actions).filter((name) => coverage.actions[name].generated === 0),
       neverReached: goals.map(({ name }) => name),
-      ...(varied.size > 0 && { varied: Object.fromEntries(varied) }),
+      ...(Object.keys(varied).length > 0 && { varied }),
     };
   }
 }

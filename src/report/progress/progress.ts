@@ -8,11 +8,14 @@ import type { Progress } from "../../search/result.ts";
 import { type StatesLeft, statesLeft } from "../estimate.ts";
 import { bytes, capital, clock, hang, short } from "../layout.ts";
 import { gapsInWords } from "../text/simulation-text.ts";
+import { repeatText, stageText } from "./found-text.ts";
 
 const INTERVAL_MS = 200;
 const COLUMNS_MAX = 80;
 const PLAIN_SECONDS = 30;
 const NAMED_SECONDS = 10;
+/** Without a terminal, shrinking or confirming is logged once it has taken this long. */
+const STAGE_SECONDS = 5;
 /** Speeds are averaged over this window, because a state costs more in some levels than in others. */
 const SPEED_SECONDS = 5;
 /** No estimate is shown if less time than this is left. */
@@ -45,7 +48,34 @@ export function progressLine(
 ): ProgressLine {
   if (stream === null) return { show() {}, clear() {} };
   const options = { estimate, name, now };
-  return stream.isTTY === true ? movingLines(stream, options) : plainLines(stream, options);
+  const lines = stream.isTTY === true ? movingLines(stream, options) : plainLines(stream, options);
+  return withFailures(stream, lines, name);
+}
+
+/** Adds lasting lines on a failure. After an interrupt, they come at once, because a second one ends the process. */
+function withFailures(stream: ProgressStream, lines: ProgressLine, name: string | null): ProgressLine {
+  const start = name === null ? "" : `${name}: `;
+  let stage = { text: "", since: 0, isLogged: false };
+  let printed = "";
+  return {
+    show(progress) {
+      const { found, seconds } = progress;
+      if (found === undefined) return lines.show(progress);
+      if (stageText(found) !== stage.text)
+        stage = { text: stageText(found), since: seconds, isLogged: false };
+      const isSlow =
+        stream.isTTY !== true && found.stage !== "continuing" && seconds - stage.since >= STAGE_SECONDS;
+      if (isSlow && !stage.isLogged) stream.write(`${start}${stage.text}\n`);
+      stage.isLogged ||= isSlow;
+      if (printed !== found.name && (isSlow || found.isInterrupted)) {
+        lines.clear();
+        stream.write(`${start}${repeatText(found)}\n`);
+        printed = found.name;
+      }
+      lines.show(progress);
+    },
+    clear: () => lines.clear(),
+  };
 }
 
 function movingLines(
@@ -69,7 +99,8 @@ function movingLines(
       const columns = Math.min(stream.columns || COLUMNS_MAX, COLUMNS_MAX);
       const lines = [...(name === null ? [] : [name]), progressText(progress, speed.generated)];
       const left = estimate ? leftText(progress, speed.expanded) : null;
-      if (progress.walks !== undefined) lines.push(...gapsInWords(progress.walks));
+      if (progress.found?.stage === "continuing") lines.push(stageText(progress.found));
+      if (progress.walks !== undefined) lines.push(...gapsOf(progress));
       else if (left !== null) lines.push(left);
       else if (progress.growing !== "") lines.push(...hang("", capital(progress.growing), columns - 1));
       // Leave the last column empty, because a full line makes some terminals wrap.
@@ -108,13 +139,18 @@ function plainLines(stream: ProgressStream, { estimate, name }: Required<Progres
       due = (Math.floor(progress.seconds / PLAIN_SECONDS) + 1) * PLAIN_SECONDS;
       const left = estimate ? leftText(progress, speed.expanded) : null;
       stream.write(`${start}${progressText(progress, speed.generated)}${left === null ? "" : `  ${left}`}\n`);
-      if (progress.walks !== undefined) stream.write(`${start}${gapsInWords(progress.walks).join("; ")}\n`);
+      if (gapsOf(progress).length > 0) stream.write(`${start}${gapsOf(progress).join("; ")}\n`);
       const { growing } = progress;
       if (left === null && growing !== "" && growing !== lastGrowing) stream.write(`${capital(growing)}\n`);
       lastGrowing = growing;
     },
     clear() {},
   };
+}
+
+/** Returns what the walks have not covered. That no longer matters after a failure. */
+function gapsOf({ walks, found }: Progress): string[] {
+  return walks === undefined || found !== undefined ? [] : gapsInWords(walks);
 }
 
 /** Returns a function that takes each progress update, and returns the recent speeds in states per second. */
@@ -134,7 +170,10 @@ function speedometer(): (progress: Progress) => Record<"generated" | "expanded",
 }
 
 export function progressText(progress: Progress, perSecond: number): string {
-  const { depth, generated, distinct, queued, seconds, memoryBytes, isDeciding } = progress;
+  const { depth, generated, distinct, queued, seconds, memoryBytes, isDeciding, found } = progress;
+  // The audit of a driver has its own line.
+  if (found !== undefined && found.stage !== "continuing" && progress.audited === undefined)
+    return `${stageText(found)}  ${bytes(memoryBytes)}  ${clock(seconds)}`;
   if (progress.walks !== undefined) {
     const { walks, steps, lastNew } = progress.walks;
     const counts = `${short(walks)} walks  ${short(steps)} steps  ${short(perSecond)}/s`;

@@ -1,0 +1,52 @@
+/**
+ * Decides whether "nothing found" means anything. A simulation must have taken a step in a walk, or searched every
+ * state. It must also have checked at least one of the selected properties.
+ */
+import { listed } from "../../report/layout.ts";
+import type { PropertyResult, SearchOptions, SearchResult } from "../../search/result.ts";
+import { isExhaustive } from "./outcome.ts";
+
+export interface Effort {
+  readonly options: SearchOptions;
+  readonly deadlockChecked: boolean;
+  /** The steps of all walks, and the properties that the walks check. */
+  readonly steps: number;
+  readonly checked: readonly string[];
+  /** A search for which `skipsNothing` is true, or null. */
+  readonly full: SearchResult | null;
+}
+
+/** Returns whether a search has expanded every state that a walk with the same parameters can reach. */
+export function skipsNothing(result: SearchResult): boolean {
+  return isExhaustive(result) || (result.stopped?.by === "depth" && result.states.depth > 0);
+}
+
+/** Returns why a simulation that found nothing must not count as a pass; null if it may. */
+export function missingEvidence(result: SearchResult, effort: Effort): string | null {
+  const { options, deadlockChecked, steps, checked, full } = effort;
+  if (steps === 0 && full === null) return whyNoWalk(result, options);
+  const selected = result.properties.filter(({ name }) => options.properties?.includes(name) ?? true);
+  if (selected.length === 0)
+    return deadlockChecked ? null : "it checked neither a property nor deadlocks; select an invariant";
+  const isChecked = ({ name, kind, role }: PropertyResult): boolean =>
+    ((kind === "invariant" || kind === "step") && role === undefined) ||
+    checked.includes(name) ||
+    full?.properties.some((one) => one.name === name && ["holds", "vacuous"].includes(one.verdict)) === true;
+  if (selected.some(isChecked) || reachesAllGoals(selected)) return null;
+  if (result.verdict === "holds" || result.verdict === "holds-within") return null;
+  const names = listed(selected.map(({ name }) => name));
+  return `it decided no selected property (${names}). Walks check no temporal property, and cannot show that a goal is unreachable; select an invariant, or search without --simulate`;
+}
+
+function reachesAllGoals(properties: readonly PropertyResult[]): boolean {
+  const goals = properties.filter(({ kind, verdict }) => kind === "reachable" && verdict !== "not-checked");
+  return goals.length > 0 && goals.every(({ verdict }) => verdict === "reached");
+}
+
+function whyNoWalk({ inOrder, seconds }: SearchResult, { secondsMax, depthMax }: SearchOptions): string {
+  if (inOrder !== undefined)
+    return `it took no walk: ${inOrder} depends on the order of the search; search without --simulate`;
+  if (secondsMax !== null && seconds >= secondsMax)
+    return `it took no step of a walk within --max-seconds ${secondsMax}: raise the limit, or use --max-states instead`;
+  return depthMax === 0 ? "--max-depth 0 allows no step" : "no walk took a step; raise --max-states";
+}

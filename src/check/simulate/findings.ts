@@ -1,0 +1,75 @@
+/** The failures that a simulation has found, and the keys that repeat them. */
+import { failureName } from "../../search/walks/failure-names.ts";
+import type { ParameterValues } from "../../search/walks/round.ts";
+import type { Violation } from "../../walk/trace.ts";
+import type { GivenParameter } from "../options/option-table.ts";
+import type { CheckedOptions } from "../options/options.ts";
+import { type Key, keysText } from "../options/repeat-keys.ts";
+
+/** A failure that has no confirmed trace yet. */
+export interface Suspect {
+  readonly failure: string;
+  readonly key: Key;
+  /** The parameters that the key needs instead of the given ones. */
+  readonly parameters: ParameterValues;
+}
+
+export class Findings {
+  readonly violations: Violation[] = [];
+  suspect: Suspect | null = null;
+  readonly #keys: Key[] = [];
+
+  /** The names of the confirmed failures. */
+  get names(): string[] {
+    return this.violations.map(failureName);
+  }
+
+  get isEmpty(): boolean {
+    return this.violations.length === 0 && this.suspect === null;
+  }
+
+  /** Whether a trace keeps the messages that `m.ignore` drops. */
+  get keepsIgnored(): boolean {
+    return this.#keys.some((key) => "guide" in key && key.keepsIgnored);
+  }
+
+  /** The value for `--repeat`; empty if nothing was found. */
+  get repeat(): string {
+    return keysText([...this.#keys, ...(this.suspect === null ? [] : [this.suspect.key])]);
+  }
+
+  /** Records the new violations of the search that `key` names. Returns whether there are any. */
+  add(key: Key, violations: readonly Violation[]): boolean {
+    const { names } = this;
+    const added = violations.filter((one) => !names.includes(failureName(one)));
+    this.violations.push(...added);
+    if (added.length > 0) this.#keys.push(key);
+    return added.length > 0;
+  }
+
+  /** Returns the first of these properties that has no confirmed violation. */
+  firstUnknown(properties: readonly string[] = []): string | undefined {
+    return properties.find((name) => this.violations.every(({ property }) => property !== name));
+  }
+
+  /** Returns the options of a command that repeats all findings. */
+  repeating(options: CheckedOptions): CheckedOptions {
+    const { repeat, suspect } = this;
+    if (repeat === "") return options;
+    // The number of a walk names the same walk only with the same options.
+    if (suspect !== null && "walk" in suspect.key) return { ...options, given: { ...options.given, repeat } };
+    const { vary, ...given } = options.given;
+    return { ...withParameters(options, suspect?.parameters ?? {}), given: { ...given, repeat } };
+  }
+}
+
+export function withParameters(options: CheckedOptions, values: ParameterValues): CheckedOptions {
+  const parameters = new Map<string, GivenParameter>(options.parameters.map((one) => [one.name, one]));
+  for (const [name, value] of Object.entries(values))
+    parameters.set(name, {
+      name,
+      value,
+      by: parameters.get(name)?.by ?? (name === "nodes" ? "nodes" : "set"),
+    });
+  return { ...options, varies: false, parameters: [...parameters.values()] };
+}

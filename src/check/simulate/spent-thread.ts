@@ -1,0 +1,118 @@
+/**
+ * The thread program that lowers the parameters of budgets and bounds as far as some counterexamples allow. A parameter
+ * may also change what the spec does, so each lower value is tested by a replay.
+ */
+import { isDeepStrictEqual } from "node:util";
+import { messagesFor } from "../../engine/evaluation/instances.ts";
+import type { ParameterValues } from "../../search/walks/round.ts";
+import { limitsOf, type Variant, Variants } from "../../search/walks/variants.ts";
+import type { Model } from "../../spec/model/model.ts";
+import type { IgnoreOff } from "../../spec/state/ignoring.ts";
+import { firstByKey } from "../../util/maps.ts";
+import { argumentsOf } from "../../walk/step-text.ts";
+import { type Parts, readerOf, Stepper, type Successor } from "../../walk/stepper.ts";
+import type { TraceStep, Violation } from "../../walk/trace.ts";
+import { type BundleFile, openBundle } from "../load/bundle.ts";
+import { openSpec } from "../load/load-spec.ts";
+
+/** The text of a step may fit several outcomes. A replay follows at most this many states at once. */
+const STATES_MAX = 100;
+
+export interface NeededRequest {
+  readonly file: string;
+  readonly bundle: BundleFile;
+  readonly parameters: ParameterValues;
+  readonly selected: readonly string[] | null;
+  readonly spent: Readonly<Record<string, number>>;
+  readonly violations: readonly Violation[];
+  readonly ignoreOff: readonly IgnoreOff[];
+}
+
+export interface Needed {
+  readonly parameters: ParameterValues;
+  /** The budgets of `spent` that depend on no parameter. */
+  readonly fixedBudgets: readonly string[];
+}
+
+export async function neededParameters(request: NeededRequest): Promise<Needed> {
+  const { file, bundle, parameters, selected, spent, violations, ignoreOff } = request;
+  const loaded = await openSpec(file, openBundle(bundle));
+  const given = { parameters, model: loaded.instantiate(parameters) };
+  const variants = new Variants(loaded.spec, given, selected);
+  const replays = (model: Model): boolean =>
+    violations.every((one) => failsAlong(new Stepper(model.switchIgnoreOff(ignoreOff)), one));
+  // A replay on a library is slow. Without a replay, nothing says how far a bound may fall.
+  const canReplay = given.model.driverHooks === null && replays(given.model);
+  const fits = ({ model }: Variant): boolean => {
+    const limits = limitsOf(model);
+    if (Object.entries(spent).some(([name, count]) => (limits.get(name) ?? 0) < count)) return false;
+    return canReplay
+      ? replays(model)
+      : given.model.bounds.every(({ name, limit }) => limits.get(name) === limit);
+  };
+  const lowest = variants.limiting.reduce((variant, name) => lowered(variants, variant, name, fits), given);
+  const settable = variants.limiting.flatMap((name) => variants.limitsChangedBy(name));
+  return {
+    parameters: Object.fromEntries(variants.limiting.map((name) => [name, lowest.parameters[name]])),
+    fixedBudgets: Object.keys(spent).filter((name) => !settable.includes(name)),
+  };
+}
+
+function lowered(variants: Variants, from: Variant, name: string, fits: (one: Variant) => boolean): Variant {
+  let best = from;
+  for (let low = 0; low < Number(best.parameters[name]); ) {
+    const middle = Math.floor((low + Number(best.parameters[name])) / 2);
+    const smaller = variants.with(best, name, middle);
+    if (smaller !== null && fits(smaller)) best = smaller;
+    else low = middle + 1;
+  }
+  return best;
+}
+
+/** Returns whether the model can take steps with the texts of the trace, and then fails in the same way. */
+function failsAlong(stepper: Stepper, violation: Violation): boolean {
+  let states = stepper.initialStates();
+  let last: Successor[] = [];
+  for (const step of violation.trace.slice(1)) {
+    last = successorsLike(stepper, states, step).slice(0, STATES_MAX);
+    states = firstByKey(
+      last.map(({ parts }) => parts),
+      (parts) => stepper.keyOf(parts),
+    );
+  }
+  const isViolated = ({ property }: { readonly property: { readonly name: string } }): boolean =>
+    property.name === violation.property;
+  return (
+    last.some((step) => stepper.violatedSteps(step.from, step).some(isViolated)) ||
+    states.some(
+      (parts) => stepper.violatedInvariants(parts).some(isViolated) || endsIn(stepper, parts, violation),
+    )
+  );
+}
+
+/** Prefers the steps that deliver the same message as the trace. Its content may depend on a parameter. */
+function successorsLike(stepper: Stepper, states: readonly Parts[], step: TraceStep): Successor[] {
+  const instances = stepper.instances.filter(({ action }) => action.name === step.actionName);
+  const expanded = (parts: Parts): Successor[] =>
+    instances.flatMap((instance) =>
+      messagesFor(instance, readerOf(parts)).flatMap(
+        (one) => stepper.expandBy(instance, one, parts).successors,
+      ),
+    );
+  const named = states
+    .filter((parts) => stepper.isInside(parts))
+    .flatMap(expanded)
+    .filter(({ text }) => text === step.action);
+  const same = named.filter((one) =>
+    isDeepStrictEqual(argumentsOf(one.instance, one.argument), step.arguments),
+  );
+  return same.length > 0 ? same : named;
+}
+
+/** Returns whether a state is the deadlock of the violation, or lets its action throw. */
+function endsIn(stepper: Stepper, parts: Parts, { kind, property }: Violation): boolean {
+  if (kind !== "deadlock" && kind !== "assertion" && kind !== "action-error") return false;
+  const { successors, errors, cut } = stepper.expand(parts);
+  if (kind !== "deadlock") return errors.some(({ action }) => action === property);
+  return successors.length === 0 && !cut && !stepper.isFinal(parts);
+}
