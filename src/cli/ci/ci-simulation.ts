@@ -1,6 +1,6 @@
 /**
  * The rules for a check with `simulate`. It passes if nothing is found, and is never reported as holding. How far a
- * simulation gets depends on the machine, so it has no expected counts, no coverage rule and no cached result.
+ * simulation gets may depend on the machine, so it has no expected counts, no coverage rule and no cached result.
  */
 import { SIMULATED } from "../../check/options/options.ts";
 import { withoutVerdict } from "../../check/simulate/outcome.ts";
@@ -10,16 +10,30 @@ import type { CheckConfig } from "./config.ts";
 
 export const NOTHING_FOUND = "nothing-found";
 
-/** Returns why a simulation cannot have these fields; null if it can. */
-export function simulationMistake(expect: string, hasCounts: boolean): string | null {
+/** Returns why the fields of a check do not fit its `simulate`; null if they do. */
+export function simulationMistake(
+  { simulate, maxStates, expect }: CheckConfig & { readonly expect: string },
+  hasCounts: boolean,
+): string | null {
+  if (!simulate)
+    return maxStates === undefined
+      ? null
+      : `"maxStates" is the budget of a simulation; add "simulate", or use "maxSeconds"`;
   if (![NOTHING_FOUND, "violated", "deadlock"].includes(expect.split(":")[0]))
     return `a check with "simulate" cannot expect "${expect}"; remove "expect", so that the check passes if nothing is found`;
   return hasCounts ? `the counts of a simulation differ between runs; remove "counts" or "simulate"` : null;
 }
 
 /** Returns the check's own time limit. */
-export function secondsOf({ maxSeconds, simulate }: CheckConfig): number {
-  return maxSeconds ?? (simulate ? SIMULATED.secondsMax : Number.POSITIVE_INFINITY);
+export function secondsOf({ maxSeconds, maxStates, simulate }: CheckConfig): number {
+  return (
+    maxSeconds ?? (simulate && maxStates === undefined ? SIMULATED.secondsMax : Number.POSITIVE_INFINITY)
+  );
+}
+
+/** Whether a check is a simulation that only its states limit. A time limit would change what it does, and let it pass early. */
+export function isUntimed(check: CheckConfig): boolean {
+  return check.simulate === true && !Number.isFinite(secondsOf(check));
 }
 
 /** Removes the verdict of a simulation that covered its whole model. No coverage rule has ruled out a vacuous pass. */

@@ -62,7 +62,7 @@ export function ciRowLines(row: CiRow, paint: Paint): string[] {
     lines.push(...hang(`${indent}  `, text, WIDTH));
   };
   say(resultText(row));
-  if (input !== null && isNothingFound(input.result)) {
+  if (input !== null && isNothingFound(input.result) && input.result.noEvidence === undefined) {
     const { result } = input;
     for (const text of result.simulation ? walksInWords(result) : [result.stopped!.message]) say(text);
   }
@@ -91,6 +91,7 @@ function isNothingFound({ verdict, stopped }: SearchResult): boolean {
 }
 
 export function verdictLabel(result: SearchResult): string {
+  if (result.noEvidence !== undefined) return "NO EVIDENCE";
   return isNothingFound(result) ? "NOTHING FOUND" : result.verdict;
 }
 

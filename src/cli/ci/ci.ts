@@ -24,7 +24,7 @@ import type { Base } from "./ci-base.ts";
 import type { CiCheckpoints, SavedSearch } from "./ci-checkpoints.ts";
 import { comparedWithBase } from "./ci-comparison.ts";
 import { rowWithNotes } from "./ci-notes.ts";
-import { NOTHING_FOUND, secondsOf, withoutHolds } from "./ci-simulation.ts";
+import { isUntimed, NOTHING_FOUND, secondsOf, withoutHolds } from "./ci-simulation.ts";
 import type { CiRow } from "./ci-text.ts";
 import { rowWithTypes, type TypesOf } from "./ci-types.ts";
 import { coverageOf } from "./coverage.ts";
@@ -117,6 +117,7 @@ async function rowOf(looked: LookedUp, options: CiOptions, secondsLeft: number):
   // A check that gets no time has no result, so it must not count as a pass.
   if (secondsLeft < SECONDS_MIN)
     return { ...notRun(check, `--max-seconds ${options.secondsMax} was reached`), ...more, good: false };
+  if (isUntimed(check)) return { ...(await untimedRow(check, options, secondsLeft)), ...more };
   // A simulation that is cut short would pass too easily.
   if (check.expect === NOTHING_FOUND && secondsLeft < secondsOf(check)) {
     const why = `--max-seconds ${options.secondsMax} leaves less than the ${secondsOf(check)} s of this simulation; raise it, or lower maxSeconds`;
@@ -140,6 +141,23 @@ async function rowOf(looked: LookedUp, options: CiOptions, secondsLeft: number):
     return { ...notRun(check, `interrupted${next}`), ...more, ...resumed };
   }
   return { ...rowFrom(check, found, resumed), ...more };
+}
+
+/** The longest delay that a timer of Node.js accepts. */
+const TIMER_MS_MAX = 2 ** 31 - 1;
+
+/** Runs a simulation that has no time limit. If the time of all checks ends first, it is interrupted and unfinished. */
+async function untimedRow(check: CiCheck, options: CiOptions, secondsLeft: number): Promise<CiRow> {
+  const timeUp = new AbortController();
+  const leftMs = 1000 * secondsLeft;
+  const timer = leftMs < TIMER_MS_MAX ? setTimeout(() => timeUp.abort(), leftMs) : undefined;
+  const signal = AbortSignal.any([options.signal, timeUp.signal]);
+  const found = await runCheck(check, { ...options, signal }, null);
+  clearTimeout(timer);
+  if (found !== null) return rowFrom(check, found);
+  if (options.signal.aborted) return notRun(check, "interrupted");
+  const why = `--max-seconds ${options.secondsMax} was reached before this simulation ended; raise it, or lower maxStates`;
+  return { ...notRun(check, why), good: false };
 }
 
 /** Returns null if the check has no key, or if its spec cannot be bundled. Running the check reports that error. */
@@ -226,7 +244,7 @@ function differencesOf(check: CiCheck, { run, result, report }: ReportInput): st
 /** The number of states that this run restored from a checkpoint, and the number that it saved for the next run. */
 type Resumed = Pick<CiRow, "statesBefore" | "statesKept">;
 
-/** Runs a check in a new process. Returns null if it was interrupted; an error becomes a failed result. */
+/** Runs a check in a new process. Returns null if it was interrupted without a finding; an error becomes a failed result. */
 async function runCheck(
   check: CiCheck,
   { resources, signal, onProgress }: CiOptions,
@@ -243,7 +261,8 @@ async function runCheck(
       signal,
       onProgress: (progress) => onProgress(check, progress),
     });
-    if (signal.aborted) return null;
+    const { violations, unconfirmed } = checked.result;
+    if (signal.aborted && violations.length === 0 && unconfirmed === undefined) return null;
     return check.simulate ? withoutHolds(checked) : checked;
   } catch (error) {
     if (signal.aborted) return null;

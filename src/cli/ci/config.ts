@@ -43,6 +43,8 @@ export interface CheckConfig
   readonly allow?: Allowances;
   /** The time limit of the search in one run of `dscheck ci`, in seconds. */
   readonly maxSeconds?: number;
+  /** Only with `simulate`: a budget of states. Without `maxSeconds`, the result is the same on every machine. */
+  readonly maxStates?: number;
 }
 
 export interface ExpectedCounts {

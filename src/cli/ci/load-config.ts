@@ -166,7 +166,7 @@ function validated(file: string, argument: unknown, callLine: number): LoadedCon
     const valid = { ...check, spec, parameters, counts, allow, expect } as CheckConfig & {
       readonly expect: string;
     };
-    const mistake = valid.simulate ? simulationMistake(valid.expect, check.counts !== undefined) : null;
+    const mistake = simulationMistake(valid, check.counts !== undefined);
     if (mistake !== null) throw wrong(what, mistake, spec);
     const files = mapFiles(foundFiles(path, valid, directory), displayPath);
     return {

@@ -1,0 +1,153 @@
+/** What a simulation with a budget of states finds, and when it counts as a pass. */
+import { afterAll, expect, test } from "vitest";
+import { dscheck, Scratch } from "./binary.ts";
+
+const scratch = new Scratch();
+afterAll(() => scratch.remove());
+
+function written(name: string, parameters: string, body: string): string {
+  return scratch.write(
+    `${name}.ts`,
+    `import { defineSpec, integer } from "dscheck";
+import { List } from "immutable";
+const count = (value) => integer({ default: value, meaning: "a count" });
+export default defineSpec({ name: "${name}", parameters: { ${parameters} }, model(m, p) { ${body} } });`,
+  );
+}
+
+const reportOf = (words: string[]) => JSON.parse(dscheck([...words, "--format", "json"]).stdout);
+const wordsOf = (command: string) => command.split(" ").slice(2);
+const simulated = (file: string, ...more: string[]) =>
+  reportOf([
+    file,
+    "--simulate",
+    "--max-states",
+    "8000",
+    "--types",
+    "off",
+    "--expect",
+    "nothing-found",
+    ...more,
+  ]);
+
+const counters = written(
+  "counters",
+  "most: count(99)",
+  `const nodes = m.orderedIds("node", 6);
+  const at = m.perNode("at", nodes, 0);
+  const steps = m.budget("steps", 30);
+  m.action("Step", { i: nodes }, (s, { i }) => s.spend(steps).update(at, i, (n) => n + 1));
+  m.invariant("Low", { i: nodes }, (s, { i }) => s.get(at, i) < p.most);
+  m.fair("weak", "Step");
+  m.eventually("Finishes", (s) => s.left(steps) < 0);`,
+);
+
+test.each([
+  ["nothing is found", "99", 0],
+  ["a walk fails", "19", 1],
+])("a budget gives the same counts with one and three workers if %s", (_, most, exitCode) => {
+  const [one, three] = ["1", "3"].map((workers) => {
+    const report = simulated(counters, "--set", `most=${most}`, "--workers", workers);
+    const { lastNew, ...simulation } = report.simulation;
+    return { exitCode: report.exitCode, states: report.states, violations: report.violations, simulation };
+  });
+  expect(one.exitCode).toBe(exitCode);
+  expect(one.simulation.walks).toBeGreaterThan(1);
+  expect(three).toEqual(one);
+});
+
+test("ci takes a budget of states, and fails a simulation that checks no selected property", () => {
+  const check = { spec: "counters.ts", simulate: true, maxStates: 300 };
+  const checks = ["Low", "Finishes"].map((name) => ({ ...check, properties: [name] }));
+  const config = `import { defineConfig } from "dscheck"; export default defineConfig(${JSON.stringify({ checks })});`;
+  scratch.write("dscheck.config.ts", config);
+  const { code, stdout } = dscheck(["ci", "--workers", "1", "--no-cache"], scratch.directory);
+  expect(stdout).toMatch(/^ok .*Low.*\n +NOTHING FOUND/m);
+  expect(stdout).toMatch(/^FAILED .*Finishes.*\n +NO EVIDENCE/m);
+  expect(code).toBe(1);
+});
+
+test("the time limit of ci does not let a simulation pass before its budget is spent", () => {
+  const checks = [{ spec: "counters.ts", simulate: true, maxStates: 1e12, properties: ["Low"] }];
+  const config = `import { defineConfig } from "dscheck"; export default defineConfig(${JSON.stringify({ checks })});`;
+  scratch.write("dscheck.config.ts", config);
+  const { code, stdout } = dscheck(["ci", "--workers", "1", "--max-seconds", "2"], scratch.directory);
+  expect(stdout).toContain("1 unfinished");
+  expect(code).toBe(1);
+});
+
+test("--vary skips budgets that m.startAfter exceeds, and the printed search finds the violation", () => {
+  const file = written(
+    "prefix",
+    "maxElections: count(2), requests: count(2)",
+    `const [term, log] = [m.cell("term", 0), m.cell("log", 0)];
+    const [elections, requests] = [m.budget("elections", p.maxElections), m.budget("requests", 2 * p.requests)];
+    m.action("Elect", (s) => s.spend(elections).update(term, (n) => n + 1));
+    m.action("Request", (s) => s.spend(requests).update(log, (n) => n + 1));
+    m.invariant("LogFits", (s) => s.get(log) < 6);
+    m.startAfter(["Elect"]);`,
+  );
+  const { exhaustive } = simulated(file, "--vary", "--workers", "1").simulation;
+  expect(exhaustive.parameters).toEqual({ maxElections: 1, requests: 3 });
+  const searched = reportOf(wordsOf(exhaustive.command));
+  expect(searched.violations).toMatchObject([{ property: "LogFits", steps: 6 }]);
+  expect(searched.sampled).toBeUndefined();
+});
+
+const atEnd = (kept: number) =>
+  written(
+    "end",
+    "requests: count(20)",
+    `const log = m.cell("log", List());
+    const requests = m.budget("requests", p.requests);
+    m.action("Request", { v: [1, 2, 3] }, (s, { v }) => s.spend(requests).update(log, (all) => all.push(v).takeLast(${kept})));
+    m.invariant("AllKept", (s) => s.left(requests) > 0 || s.get(log).size === p.requests);`,
+  );
+
+test("--vary also walks on the given budgets, which a walk is long enough to spend", () => {
+  const { parameters, violations } = simulated(atEnd(16), "--vary", "--max-depth", "30", "--workers", "1");
+  expect(violations).toMatchObject([{ property: "AllKept", steps: 17 }]);
+  expect(parameters).toEqual({ requests: 17 });
+});
+
+test("the report gives the share of walks that the depth cut", () => {
+  const { stdout } = dscheck([atEnd(99), "--simulate", "--max-states", "300", "--max-depth", "9"]);
+  expect(stdout).toMatch(/--max-depth cut 9\d% of the walks short/);
+});
+
+const ignoring = (remembered: number) =>
+  written(
+    "ignoring",
+    "requests: count(2)",
+    `const nodes = m.scalarset("node", 1);
+    const net = m.network("net", nodes, { kind: "bag" });
+    const [recent, applied] = [m.perNode("recent", nodes, List()), m.cell("applied", 0)];
+    const requests = m.budget("requests", p.requests);
+    m.action("SendTwice", { to: nodes }, (s, { to }) => {
+      const put = { type: "Put", to, id: s.left(requests) };
+      return s.spend(requests).send(net, put, put);
+    });
+    m.receive("Put", net, "Put", (s, { to, id }) => s.get(recent, to).includes(id) ? s
+      : s.update(recent, to, (ids) => ids.push(id).takeLast(${remembered})).update(applied, (n) => n + 1));
+    m.ignore(net, recent, (ids, put) => ids.includes(put.id));
+    m.invariant("AtMostOnce", (s) => s.get(applied) <= p.requests - s.left(requests));`,
+  );
+
+test("some walks keep the messages that a wrong m.ignore test drops", () => {
+  const report = simulated(ignoring(4), "--vary", "--workers", "1");
+  expect(report.violations).toMatchObject([{ property: "AtMostOnce" }]);
+  expect(report.simulation.keepsIgnored).toBe(true);
+  expect(reportOf(wordsOf(report.command)).violations).toEqual(report.violations);
+});
+
+test("a simulation that finds nothing names m.ignore as an assumption", () => {
+  const { stdout } = dscheck([ignoring(99), "--simulate", "--vary", "--max-states", "300", "--workers", "1"]);
+  expect(stdout.replaceAll(/\s+/g, " ")).toContain("ASSUMED, not checked: m.ignore(net) drops only messages");
+});
+
+test("a key that release 0.4.0 printed gives its violation", () => {
+  const words = "specs/raft.ts --nodes 5 --set bug=vote-granted-twice --property ElectionSafety --simulate";
+  const { violations, simulation } = reportOf([...words.split(" "), "--repeat", "w0.1.3.c.a.v.15.m.17.k.x"]);
+  expect(violations).toMatchObject([{ property: "ElectionSafety", steps: 10 }]);
+  expect(simulation.walks).toBe(0);
+});
