@@ -29,7 +29,10 @@ function ci(checks: readonly object[], ...words: string[]) {
 const COUNTER = { spec: "specs/counter.ts", simulate: true };
 
 test("a simulation that finds nothing passes, and no report says that it holds", () => {
-  const { code, stdout, stderr } = ci([COUNTER, { spec: "tree.ts", simulate: true, seed: 7, maxSeconds: 5 }]);
+  const { code, stdout, stderr } = ci([
+    COUNTER,
+    { spec: "tree.ts", simulate: true, seed: 7, maxStates: 500 },
+  ]);
   expect(code, stdout + stderr).toBe(0);
   expect(stdout.match(/NOTHING FOUND/g)).toHaveLength(2);
   for (const file of ["junit.xml", "results.sarif", "summary.md"]) {

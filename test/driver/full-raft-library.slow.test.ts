@@ -110,8 +110,7 @@ describe("a correct library", () => {
     "gets every input in a simulation with %s links",
     (links) => {
       const { text } = search({ bug: "none", set: "nodes=3", links }, "--simulate", "--max-states", "8000");
-      // The speed of the machine decides which limit ends the run.
-      expect(text).toMatch(/Verdict (NOTHING FOUND|STOPPED at --max-states)/);
+      expect(text).toContain("Verdict NOTHING FOUND");
       expect(text).toContain("every action was taken");
     },
     300_000,
