@@ -151,3 +151,23 @@ test("a key that release 0.4.0 printed gives its violation", () => {
   expect(violations).toMatchObject([{ property: "ElectionSafety", steps: 10 }]);
   expect(simulation.walks).toBe(0);
 });
+
+test.each([
+  ["an assertion", "assert(n < 99), ", 0],
+  ["no assertion", "", 152],
+])(
+  "a simulation without properties and deadlock check passes only with assertions: %s",
+  (name, test, code) => {
+    const file = scratch.write(
+      `${name.replace(" ", "-")}.ts`,
+      `import { assert, defineSpec } from "dscheck";
+    export default defineSpec({ name: "bare", model(m) {
+      const nodes = m.orderedIds("node", 6);
+      const at = m.perNode("at", nodes, 0);
+      m.action("Step", { i: nodes }, (s, { i }) => s.update(at, i, (n) => (${test}(n + 1) % 50)));
+    } });`,
+    );
+    const options = ["--simulate", "--max-states", "1000", "--no-deadlock", "--expect", "nothing-found"];
+    expect(dscheck([file, ...options]).code).toBe(code);
+  },
+);

@@ -9,6 +9,7 @@ import { isExhaustive } from "./outcome.ts";
 export interface Effort {
   readonly options: SearchOptions;
   readonly deadlockChecked: boolean;
+  readonly hasAssertions: boolean;
   /** The steps of all walks, and the properties that the walks check. */
   readonly steps: number;
   readonly checked: readonly string[];
@@ -23,11 +24,13 @@ export function skipsNothing(result: SearchResult): boolean {
 
 /** Returns why a simulation that found nothing must not count as a pass; null if it may. */
 export function missingEvidence(result: SearchResult, effort: Effort): string | null {
-  const { options, deadlockChecked, steps, checked, full } = effort;
+  const { options, deadlockChecked, hasAssertions, steps, checked, full } = effort;
   if (steps === 0 && full === null) return whyNoWalk(result, options);
   const selected = result.properties.filter(({ name }) => options.properties?.includes(name) ?? true);
   if (selected.length === 0)
-    return deadlockChecked ? null : "it checked neither a property nor deadlocks; select an invariant";
+    return deadlockChecked || hasAssertions
+      ? null
+      : "it checked neither a property nor deadlocks; select an invariant";
   const isChecked = ({ name, kind, role }: PropertyResult): boolean =>
     ((kind === "invariant" || kind === "step") && role === undefined) ||
     checked.includes(name) ||

@@ -433,6 +433,7 @@ export class Simulation<Found extends Searched> {
     const why = missingEvidence(found, {
       options: this.#options.search,
       deadlockChecked: round.loadedInfo?.deadlockChecked ?? this.#options.search.deadlock,
+      hasAssertions: round.loadedInfo?.hasAssertions === true,
       steps: this.#totals.sum.steps,
       checked: this.#totals.scope.checked,
       full: this.#full,
