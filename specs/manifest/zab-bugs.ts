@@ -52,7 +52,7 @@ const BUGS: Readonly<Record<Exclude<Bug, "none">, Shown>> = {
   "last-transaction-not-persisted": { bounds: RESTART, first: ["CommittedOnQuorum", 12] },
   "epoch-not-later": { first: ["LeadershipEver", 11] },
   "promise-not-kept": { first: ["LeadershipEver", 11] },
-  "commit-without-quorum": { first: ["CommittedOnQuorum", 14] },
+  "commit-without-quorum": { first: ["CommittedOnQuorum", 9] },
   "commit-by-one-acknowledgement": { first: ["NothingStuck", 16] },
 };
 

@@ -181,7 +181,7 @@ export default defineSpec({
       const me = s.get(server, i);
       if (me.role !== "looking") return;
       const leader = me.merge({ role: "leading", phase: "discovery", highestEpoch: me.acceptedEpoch });
-      return s.set(server, i, leader).set(oracle, i);
+      return proposeEpoch(s.set(server, i, leader).set(oracle, i), i);
     });
 
     // --- phase 1: discovery ---
@@ -198,20 +198,27 @@ export default defineSpec({
     }
     m.action("Join", { i: nodes, j: nodes }, join, { by: ["i", "j"] });
 
-    // l.1.1: The leader proposes an epoch above all that a quorum has reported. A late follower gets the same epoch.
-    // [steps] Here and below, the reply that completes a quorum and the leader's reaction are one step.
-    // Unsound if the leader waits for more replies than a quorum, or a property needs the state in between.
+    // The leader notes the highest reported epoch. A late follower gets the epoch that the leader has proposed.
     m.receive("CEPOCH", net, "CEPOCH", (s, { from: j, to: i, epoch }) => {
       const me = withProgress(s.get(server, i), j, "CEPOCH");
       if (me.phase !== "discovery" || me.bestOffer !== null)
         return s.set(server, i, me).send(net, { type: "NEWEPOCH", from: i, to: j, epoch: me.acceptedEpoch });
-      const replied = me.replied.add(j);
       const highestEpoch = Math.max(me.highestEpoch, epoch);
-      if (!isQuorum(replied.size)) return s.set(server, i, me.merge({ replied, highestEpoch }));
-      const acceptedEpoch = highestEpoch + 1;
-      const next = me.merge({ acceptedEpoch, replied: Set(), highestEpoch: 0, bestOffer: offerOf(me) });
-      return broadcast(s.set(server, i, next), i, ["CEPOCH"], { type: "NEWEPOCH", epoch: acceptedEpoch });
+      return proposeEpoch(s.set(server, i, me.merge({ replied: me.replied.add(j), highestEpoch })), i);
     });
+
+    // l.1.1: The leader proposes an epoch above all that a quorum has reported.
+    // Here and below, the leader also tests for a quorum before the first reply, in case it needs no follower.
+    // [steps] The reply that completes a quorum and the leader's reaction are one step.
+    // Unsound if the leader waits for more replies than a quorum, or a property needs the state in between.
+    function proposeEpoch(s: State, i: Node): State {
+      const me = s.get(server, i);
+      if (!isQuorum(me.replied.size)) return s;
+      const acceptedEpoch = me.highestEpoch + 1;
+      const next = me.merge({ acceptedEpoch, replied: Set(), highestEpoch: 0, bestOffer: offerOf(me) });
+      const proposal: Body = { type: "NEWEPOCH", epoch: acceptedEpoch };
+      return synchronize(broadcast(s.set(server, i, next), i, ["CEPOCH"], proposal), i);
+    }
 
     // f.1.2: A follower promises the new epoch, and offers its history. It leaves a leader of an earlier epoch.
     // The paper requires a later epoch. As in ZooKeeper, a follower also accepts an equal one, so that it can rejoin
@@ -231,24 +238,26 @@ export default defineSpec({
       { by: "to" },
     );
 
-    // l.1.2: The most recent history of a quorum becomes the initial history. A late follower gets the present history.
+    // l.1.2: The leader keeps the most recent history that is offered. A late follower gets the present history.
     m.receive("ACKEPOCH", net, "ACKEPOCH", (s, { from: j, to: i, offer, isNewPromise }) => {
       const me = withProgress(s.get(server, i), j, "ACKEPOCH");
       if (me.bestOffer === null) return s.set(server, i, me).send(net, { ...newLeader(me), from: i, to: j });
       if (!isNewPromise) return s.set(server, i, me);
-      const replied = me.replied.add(j);
       const bestOffer = isMoreRecent(offer, me.bestOffer) ? offer : me.bestOffer;
-      if (!isQuorum(replied.size)) return s.set(server, i, me.merge({ replied, bestOffer }));
-      return synchronize(s, i, me.merge({ history: bestOffer.history, replied: Set(), bestOffer: null }));
+      return synchronize(s.set(server, i, me.merge({ replied: me.replied.add(j), bestOffer })), i);
     });
 
     // --- phase 2: synchronization ---
 
-    // l.2.1: The leader proposes itself, with the initial history, to the followers that have promised its epoch.
-    function synchronize(s: State, i: Node, me: Server): State {
+    // l.2.1: The most recent history of a quorum becomes the initial history. The leader proposes itself, with that
+    // history, to the followers that have promised its epoch.
+    function synchronize(s: State, i: Node): State {
+      const { replied, bestOffer } = s.get(server, i);
+      if (bestOffer === null || !isQuorum(replied.size)) return s;
+      const me = s.get(server, i).merge({ history: bestOffer.history, replied: Set(), bestOffer: null });
       const next = me.merge({ currentEpoch: me.acceptedEpoch, phase: "synchronization" });
       const recorded = s.set(server, i, next).record(leaders, next.currentEpoch);
-      return broadcast(recorded, i, ["ACKEPOCH"], newLeader(next));
+      return establish(broadcast(recorded, i, ["ACKEPOCH"], newLeader(next)), i);
     }
 
     function newLeader({ currentEpoch, history }: Server): Body {
@@ -270,7 +279,7 @@ export default defineSpec({
       { by: "to" },
     );
 
-    // l.2.2: Once a quorum has the initial history, the leader commits that history, and is established.
+    // The leader notes which transactions a follower has adopted.
     m.receive("ACKLD", net, "ACKLD", (s, { from: j, to: i, zxid }) => {
       const before = withProgress(s.get(server, i), j, "ACKLD");
       const me = before.set("acked", before.acked.set(j, positionOf(before.history, zxid)));
@@ -279,12 +288,17 @@ export default defineSpec({
         const reply: Message = { type: "COMMITLD", from: i, to: j, zxid: deliveredBy(me).last(0) };
         return commitAcknowledged(s.set(server, i, me).send(net, reply), i);
       }
-      const replied = me.replied.add(j);
-      if (!isQuorum(replied.size)) return s.set(server, i, me.set("replied", replied));
+      return establish(s.set(server, i, me.set("replied", me.replied.add(j))), i);
+    });
+
+    // l.2.2: Once a quorum has the initial history, the leader commits that history, and is established.
+    function establish(s: State, i: Node): State {
+      const me = s.get(server, i);
+      if (!isQuorum(me.replied.size)) return s;
       const next = s.set(server, i, me.merge({ phase: "broadcast", replied: Set() }));
       const delivered = deliverAtLeader(next.record(established, offerOf(me)), i, me.history.size);
       return broadcast(delivered, i, ["ACKLD"], { type: "COMMITLD", zxid: me.history.last(0) });
-    });
+    }
 
     // f.2.2: A follower delivers the committed history.
     m.receive("COMMITLD", net, "COMMITLD", (s, { to: j, zxid }) =>
@@ -300,7 +314,7 @@ export default defineSpec({
       if (me.role !== "leading" || me.phase !== "broadcast") return;
       const zxid = nextZxid(me.history.last(0), me.currentEpoch);
       const next = s.spend(requests).set(server, i, me.set("history", me.history.push(zxid)));
-      return broadcast(next, i, ["ACKEPOCH", "ACKLD"], { type: "PROPOSE", zxid });
+      return commitAcknowledged(broadcast(next, i, ["ACKEPOCH", "ACKLD"], { type: "PROPOSE", zxid }), i);
     });
 
     // A follower accepts a proposal: it appends the transaction to its history, and acknowledges it.

@@ -8,6 +8,7 @@ import { Set } from "immutable";
 import { atomicConnections, lazyConnections } from "./connections.ts";
 import { declareElection, type ElectionName } from "./elections.ts";
 import { type Calm, calmed } from "./liveness.ts";
+import { declareLoneLeader } from "./lone-leader.ts";
 import {
   following,
   isSupported,
@@ -372,6 +373,8 @@ export function declareEnsemble(
   receive("ACK", "follower", (me, message) => onACK(me, message, rules));
   receive("COMMIT", "leader", onCOMMIT);
 
+  const loneActions = declareLoneLeader(m, { nodes, server, rules, requests, maxEpoch, take });
+
   // --- restarts ----------------------------------------------------------------------------------------------
 
   // Server i crashes and restarts from stable storage. If it takes no more steps, this models a permanent crash.
@@ -418,6 +421,7 @@ export function declareEnsemble(
     histories,
     leave,
     resign,
+    loneActions,
     forgets: asked.has("forgetting"),
   };
 }

@@ -44,7 +44,7 @@ export interface Parameters {
 export function declareLiveness(
   m: Model,
   p: Parameters,
-  { nodes, server, net, resign }: Variables,
+  { nodes, server, net, resign, loneActions = [] }: Variables,
   rules: Rules,
   calm: Calm | null,
 ): void {
@@ -77,6 +77,7 @@ export function declareLiveness(
     ...(p.giveUp && p.election !== "coarse" ? ["GiveUp"] : []),
     ...(p.lazy ? ["FollowerNotices", "LeaderNotices"] : []),
     ...(p.split ? ["Propose"] : []),
+    ...loneActions,
     "Join",
     "CEPOCH",
     "NEWEPOCH",

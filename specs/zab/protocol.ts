@@ -157,12 +157,19 @@ function forgetCommitted(me: ServerRecord): ServerRecord {
 export function onCEPOCH(before: ServerRecord, message: MessageOf<"CEPOCH">, rules: Rules): Turn {
   const { from: j, to: i, epoch } = message;
   const me = withStage(before, j, "asked");
-  const propose = (leader: ServerRecord) => (to: Node) =>
-    ({ type: "NEWEPOCH", from: i, to, epoch: leader.acceptedEpoch }) as const;
-  if (me.best !== null || me.phase !== "discovery") return { me, says: [propose(me)(j)] };
+  if (me.best !== null || me.phase !== "discovery") return { me, says: [newEpoch(me, i, j)] };
   const counted = me.counted.add(j);
   const heard = Math.max(me.heard, epoch);
   if (!rules.isQuorum(counted.size + 1)) return { me: me.merge({ counted, heard }) };
+  return proposeEpoch(me, i, heard, rules);
+}
+
+function newEpoch({ acceptedEpoch }: ServerRecord, from: Node, to: Node): Message {
+  return { type: "NEWEPOCH", from, to, epoch: acceptedEpoch };
+}
+
+/** Leader i proposes an epoch. `heard` is the highest epoch that its quorum has promised. */
+function proposeEpoch(me: ServerRecord, i: Node, heard: number, rules: Rules): Turn {
   const { currentEpoch, history } = me;
   const proposing = me.merge({
     acceptedEpoch: rules.newEpoch(heard),
@@ -170,7 +177,8 @@ export function onCEPOCH(before: ServerRecord, message: MessageOf<"CEPOCH">, rul
     heard: 0,
     best: value({ epoch: currentEpoch, history }),
   });
-  return { me: proposing, says: toFollowers(proposing, (stage) => stage === "asked", propose(proposing)) };
+  const proposal = (to: Node): Message => newEpoch(proposing, i, to);
+  return { me: proposing, says: toFollowers(proposing, (stage) => stage === "asked", proposal) };
 }
 
 /**
@@ -205,15 +213,22 @@ export function onNEWEPOCH(me: ServerRecord, message: MessageOf<"NEWEPOCH">, rul
 export function onACKEPOCH(before: ServerRecord, message: MessageOf<"ACKEPOCH">, rules: Rules): Turn {
   const { from: j, to: i, epoch, history, counts } = message;
   const me = withStage(before, j, "promised");
-  const initial = (leader: ServerRecord) => (to: Node) =>
-    ({ type: "NEWLEADER", from: i, to, epoch: leader.currentEpoch, history: leader.history }) as const;
   if (me.best === null)
-    return me.phase === "discovery" ? { me, surprise: "state" } : { me, says: [initial(me)(j)] };
+    return me.phase === "discovery" ? { me, surprise: "state" } : { me, says: [newLeader(me, i, j)] };
   if (!counts) return { me };
   const reported: Summary = value({ epoch, history });
   const best = rules.isMoreRecent(reported, me.best) ? reported : me.best;
   const counted = me.counted.add(j);
   if (!rules.isQuorum(counted.size + 1)) return { me: me.merge({ counted, best }) };
+  return adoptHistory(me, i, best);
+}
+
+function newLeader({ currentEpoch, history }: ServerRecord, from: Node, to: Node): Message {
+  return { type: "NEWLEADER", from, to, epoch: currentEpoch, history };
+}
+
+/** Leader i ends its discovery, and makes the history of `best` the initial history of its epoch. */
+function adoptHistory(me: ServerRecord, i: Node, best: Summary): Turn {
   const leader = me.merge({
     currentEpoch: me.acceptedEpoch,
     history: best.history,
@@ -223,7 +238,8 @@ export function onACKEPOCH(before: ServerRecord, message: MessageOf<"ACKEPOCH">,
     acked: Map(),
     proposed: best.history.size,
   });
-  return { me: leader, says: toFollowers(leader, (stage) => stage === "promised", initial(leader)) };
+  const initial = (to: Node): Message => newLeader(leader, i, to);
+  return { me: leader, says: toFollowers(leader, (stage) => stage === "promised", initial) };
 }
 
 // --- phase 2: synchronization -----------------------------------------------------------------------------------
@@ -261,23 +277,23 @@ export function onACKLD(before: ServerRecord, message: MessageOf<"ACKLD">, rules
   const position = positionOf(before.history, zxid);
   if (position < 0 || before.phase === "discovery") return { me: before, surprise: "state" };
   const me = withStage(before, j, "synced").update("acked", (acked) => acked.set(j, position));
-  const commit =
-    (last: Zxid) =>
-    (to: Node): Message => ({ type: "COMMITLD", from: i, to, zxid: last });
   if (me.phase === "broadcast") {
-    const reply = commit(rules.committedFor(me, zxid))(j);
+    const reply: Message = { type: "COMMITLD", from: i, to: j, zxid: rules.committedFor(me, zxid) };
     if (!rules.commitsAll) return { me, says: [reply] };
     const next = committed(me, i, rules);
     return { me: next.me, says: [reply, ...next.says] };
   }
   const counted = me.counted.add(j);
   if (!rules.isQuorum(counted.size + 1)) return { me: me.set("counted", counted) };
+  return establish(me, i);
+}
+
+/** Leader i delivers its initial history, and starts to broadcast. */
+function establish(me: ServerRecord, i: Node): Turn {
   const leader = me.merge({ phase: "broadcast", counted: Set(), delivered: me.history.size });
-  const last = lastZxid(leader.history);
-  return {
-    me: forgetCommitted(leader),
-    says: toFollowers(leader, (stage) => stage === "synced", commit(last)),
-  };
+  const zxid = lastZxid(leader.history);
+  const commit = (to: Node): Message => ({ type: "COMMITLD", from: i, to, zxid });
+  return { me: forgetCommitted(leader), says: toFollowers(leader, (stage) => stage === "synced", commit) };
 }
 
 /** A follower delivers the initial history. */
@@ -326,17 +342,18 @@ export function onACK(before: ServerRecord, message: MessageOf<"ACK">, rules: Ru
   return rules.commitsAll || position === me.delivered + 1 ? committed(me, i, rules) : { me };
 }
 
-/** The leader delivers, in order, the transactions that a quorum has, and sends a COMMIT for each. */
+/** The leader delivers, in order, the transactions up to position `last` that a quorum has, and sends a COMMIT for each. */
 function committed(
   me: ServerRecord,
   i: Node,
   rules: Rules,
+  last = me.history.size,
 ): { readonly me: ServerRecord; readonly says: readonly Message[] } {
   const says: Message[] = [];
   let { delivered } = me;
   const isAccepted = (position: number): boolean =>
     rules.mayCommit(me.acked.count((acked) => acked >= position) + 1);
-  while (delivered < me.history.size && isAccepted(delivered + 1)) {
+  while (delivered < last && isAccepted(delivered + 1)) {
     const zxid = zxidOf(me.history.get(delivered)!);
     says.push(
       ...toFollowers(
@@ -356,4 +373,20 @@ export function onCOMMIT(me: ServerRecord, { zxid }: MessageOf<"COMMIT">): Turn 
   const next: Txn | undefined = me.history.get(me.delivered);
   if (next === undefined || zxidOf(next) !== zxid) return { me, surprise: "commit" };
   return { me: me.update("delivered", (delivered) => delivered + 1) };
+}
+
+// --- a leader that needs no follower ----------------------------------------------------------------------------------
+
+/** Leader i, which is a quorum by itself, stops waiting for replies. Returns null if it is already broadcasting. */
+export function proceedAlone(me: ServerRecord, i: Node, rules: Rules): Turn | null {
+  if (me.phase === "synchronization") return establish(me, i);
+  if (me.phase !== "discovery") return null;
+  return me.best === null ? proposeEpoch(me, i, me.heard, rules) : adoptHistory(me, i, me.best);
+}
+
+/** Leader i commits its open proposals without waiting for an ACK. Returns null if the rules let it commit none. */
+export function commitAlone(me: ServerRecord, i: Node, rules: Rules): Turn | null {
+  if (me.phase !== "broadcast") return null;
+  const turn = committed(me, i, rules, Math.min(me.proposed, me.history.size));
+  return turn.me.delivered > me.delivered ? turn : null;
 }

@@ -33,6 +33,8 @@ export interface Variables {
   readonly histories: Histories | null;
   /** Makes leader i resign and close its connections. */
   readonly resign: (s: State, i: Node) => State;
+  /** The names of the actions in which a leader needs no follower; see lone-leader.ts. */
+  readonly loneActions?: readonly string[];
   /** Whether the reduction `forgetting` clears a server's leader and follower fields when it starts looking again. */
   readonly forgets?: boolean;
 }

@@ -25,7 +25,7 @@ const ELECTED: Readonly<Record<string, readonly [Parameters, string, number]>> =
   "last-transaction-not-persisted": [RESTART, "CommittedOnQuorum", 11],
   "epoch-not-later": [{}, "LeadershipEver", 9],
   "promise-not-kept": [{}, "LeadershipEver", 9],
-  "commit-without-quorum": [{}, "CommittedOnQuorum", 13],
+  "commit-without-quorum": [{}, "CommittedOnQuorum", 8],
   "commit-by-one-acknowledgement": [{}, "NothingStuck", 15],
 };
 
