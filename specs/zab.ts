@@ -159,6 +159,12 @@ export interface Variation extends Extension {
   readonly declare?: (m: Model, zab: DeclaredEnsemble & { readonly rules: Rules }) => void;
 }
 
+/** Returns the size of the smallest majority that the rules accept as a quorum, or of any majority if they accept none. */
+function quorumSizeOf({ majority, size }: IdSet<Node>, { isQuorum }: Rules): number {
+  for (let count = majority; count <= size; count++) if (isQuorum(count)) return count;
+  return majority;
+}
+
 export function declareZab(m: Model, p: Values, variation: Variation | null): void {
   // In the fast election the greater server id breaks ties, so the ids must be ordered.
   const nodes: IdSet<Node> =
@@ -177,11 +183,13 @@ export function declareZab(m: Model, p: Values, variation: Variation | null): vo
   const calm = p.calm && !isElected(p.election) ? m.cell<Node | null>("calm", null) : null;
   const ensemble = declareEnsemble(m, nodes, { ...p, calm, rules, reductions }, variation);
 
-  // Some lemmas and goals depend on the version of the protocol, which a variant may change. Quorums remain majorities.
+  // Some lemmas and goals depend on the version of the protocol, which a variant may change. The guarantees count
+  // majorities whatever the rules say, but progress is expected only once a leader has the quorum that it waits for.
   const intended = { ...version, ...changed };
+  const quorumSize = quorumSizeOf(nodes, intended);
   const settings = { ...p, atomicWrites: intended.writes.length === 1, equalEpoch: equalEpochOf(intended) };
-  declareProperties(m, settings, ensemble, version);
-  if (p.calm) declareLiveness(m, p, ensemble, version, calm);
+  declareProperties(m, { ...settings, quorumSize }, ensemble, version);
+  if (p.calm) declareLiveness(m, p, ensemble, { ...version, isQuorum: (count) => count >= quorumSize }, calm);
   variation?.declare?.(m, { ...ensemble, rules });
 }
 

@@ -37,6 +37,8 @@ export interface Parameters {
   /** Whether a follower writes an epoch and its initial history in one step. */
   readonly atomicWrites: boolean;
   readonly equalEpoch: "uncounted" | "strict" | "counted";
+  /** The number of servers that a leader waits for, if a variant needs more than a majority. */
+  readonly quorumSize?: number;
   /**
    * The properties need to know whether the reduction `forgetting` is on. They use the first of these that is given:
    * `Variables.forgets`, `reductions`, `unreduced`.
@@ -49,6 +51,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
   const { nodes, server, net, surprises, histories } = variables;
   const one = { i: nodes };
   const two = { i: nodes, j: nodes };
+  const { quorumSize = 0 } = p;
 
   const historyOf = (s: StateView, i: Node): Transactions => s.get(server, i).history;
   const epochAt = (s: StateView, i: Node): number => s.get(server, i).currentEpoch;
@@ -109,7 +112,8 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
       const waiting = s.get(server, i).delivered + 1;
       if (waiting > historyOf(s, i).size) return true;
       const { acked } = s.get(server, i);
-      if (!rules.isQuorum(acked.count((position) => position >= waiting) + 1)) return true;
+      const count = acked.count((position) => position >= waiting) + 1;
+      if (!rules.isQuorum(count) || count < quorumSize) return true;
       return nodes.some((j) => !s.channel(net, i, j).isEmpty() || !s.channel(net, j, i).isEmpty());
     },
     { meaning: "once its links are idle, a leader has committed every transaction that a quorum acked" },
@@ -357,6 +361,10 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
   // Reachability goals guard against a vacuous pass. `expected` says whether the bounds suffice, as found by trial.
   function declareGoals(): void {
     const faults = p.disconnect + p.restart;
+    const needed = Math.max(nodes.majority, quorumSize);
+    const hasSpareServer = needed < nodes.size;
+    /** Any two quorums share this many servers. Each of them needs a fault to leave the first of two leaders. */
+    const overlap = 2 * needed - nodes.size;
     const others = (s: StateView, i: Node, test: (me: ServerRecord) => boolean): boolean =>
       nodes.others(i).every((j) => test(s.get(server, j)));
 
@@ -389,7 +397,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
       },
       {
         meaning: "the transaction for a client request has been removed from every history",
-        expected: p.requests >= 1 && faults >= 1 && p.maxEpoch >= 2 && nodes.size >= 3,
+        expected: p.requests >= 1 && faults >= 1 && p.maxEpoch >= 2 && hasSpareServer,
       },
     );
 
@@ -402,11 +410,11 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
         }),
       {
         meaning: "a follower joins a leader that has an uncommitted transaction",
-        expected: p.requests >= 1 && p.lateJoin && nodes.size >= 3,
+        expected: p.requests >= 1 && p.lateJoin && hasSpareServer,
       },
     );
 
-    const leaves = faults >= 1 && nodes.size >= 3;
+    const leaves = faults >= 1 && hasSpareServer;
 
     m.reachable(
       "FollowerLost",
@@ -440,7 +448,7 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
 
     m.reachable("TwoLeaders", (s) => nodes.count((i) => isPrimary(s, i) && inBroadcast(s, i)) >= 2, {
       meaning: "two servers are leaders in the broadcast phase at the same time",
-      expected: p.lazy && p.disconnect >= 1 && p.maxEpoch >= 2 && nodes.size >= 3,
+      expected: p.lazy && p.disconnect >= 1 && faults >= overlap && p.maxEpoch >= 2 && hasSpareServer,
     });
   }
 }
