@@ -410,9 +410,16 @@ export default defineSpec({
 
     const one = { i: nodes };
 
-    m.invariant("LeadershipEver", (s) => s.get(leaders).every((count) => count === 1), {
-      meaning: "no epoch ever has two leaders",
-    });
+    // The count covers past leaders. The comparison covers a leader that changes its epoch without an election.
+    m.invariant(
+      "LeadershipEver",
+      (s) => {
+        const leading = nodes.filter((i) => s.get(server, i).role === "leading");
+        const epochs = leading.map((i) => s.get(server, i).currentEpoch);
+        return s.get(leaders).every((count) => count === 1) && Set(epochs).size === epochs.size;
+      },
+      { meaning: "no epoch ever has two leaders" },
+    );
     // A transaction is represented by its zxid. That is sound only if no epoch has two leaders.
     m.restsOn("payload", ["LeadershipEver"]);
 

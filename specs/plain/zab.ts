@@ -33,7 +33,8 @@ type Zxid = number;
 const COUNTERS = 100;
 
 // [payload] A transaction is only its zxid.
-// Unsound if a rule reads the content, or a leader can give two transactions the same zxid.
+// Unsound if a rule reads the content, or two transactions can get the same zxid. The action Request and the invariant
+// OneLeaderPerEpoch report a reused zxid.
 type History = List<Zxid>;
 
 /** A server's current epoch with its history. The leader chooses the initial history among these. */
@@ -313,6 +314,8 @@ export default defineSpec({
       const me = s.get(server, i);
       if (me.role !== "leading" || me.phase !== "broadcast") return;
       const zxid = nextZxid(me.history.last(0), me.currentEpoch);
+      const isReused = s.left(requests) > 0 && nodes.some((j) => s.get(server, j).history.includes(zxid));
+      assert(!isReused, "a request gets the zxid of a transaction that a server already has");
       const next = s.spend(requests).set(server, i, me.set("history", me.history.push(zxid)));
       return commitAcknowledged(broadcast(next, i, ["ACKEPOCH", "ACKLD"], { type: "PROPOSE", zxid }), i);
     });
@@ -440,9 +443,17 @@ export default defineSpec({
       { meaning: "a transaction that is ever committed is in the initial history of every later epoch" },
     );
 
-    // A zxid identifies a transaction only while this invariant holds, so every run checks it.
-    m.invariant("OneLeaderPerEpoch", (s) => s.get(leaders).every((count) => count === 1), {
-      meaning: "at most one leader completes the discovery of an epoch",
+    // A zxid identifies a transaction only while this invariant holds, so every run checks it. The count covers past
+    // leaders. The comparison covers a leader that changes its epoch without a discovery.
+    function oneLeaderPerEpoch(s: StateView): boolean {
+      const isPrimary = ({ role, phase }: Server) => role === "leading" && phase !== "discovery";
+      const epochs = nodes
+        .filter((i) => isPrimary(s.get(server, i)))
+        .map((i) => s.get(server, i).currentEpoch);
+      return s.get(leaders).every((count) => count === 1) && Set(epochs).size === epochs.size;
+    }
+    m.invariant("OneLeaderPerEpoch", oneLeaderPerEpoch, {
+      meaning: "at most one server ever leads an epoch beyond its discovery",
     });
     m.restsOn("payload", ["OneLeaderPerEpoch"]);
 

@@ -65,17 +65,16 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
     const { role, phase } = s.get(server, i);
     return role === "leading" && phase !== "discovery";
   };
+  const leadOneEpoch = (s: StateView, i: Node, j: Node): boolean =>
+    i !== j && isPrimary(s, i) && isPrimary(s, j) && epochAt(s, i) === epochAt(s, j);
   const inBroadcast = (s: StateView, i: Node): boolean => s.get(server, i).phase === "broadcast";
   const isComparable = (a: Transactions, b: Transactions): boolean => isPrefix(a, b) || isPrefix(b, a);
 
   // --- guarantees ----------------------------------------------------------------------------------------
 
-  m.invariant(
-    "Leadership",
-    two,
-    (s, { i, j }) => i === j || !isPrimary(s, i) || !isPrimary(s, j) || epochAt(s, i) !== epochAt(s, j),
-    { meaning: "two leaders that have both finished Zab's discovery phase never have the same epoch" },
-  );
+  m.invariant("Leadership", two, (s, { i, j }) => !leadOneEpoch(s, i, j), {
+    meaning: "two leaders that have both finished Zab's discovery phase never have the same epoch",
+  });
 
   m.invariant(
     "PrefixConsistency",
@@ -269,9 +268,14 @@ export function declareProperties(m: Model, p: Parameters, variables: Variables,
 
   // These invariants read the history variables, so they apply even after servers forget a commit in a restart.
   function declareEver({ leaders, established, committed }: Histories): void {
-    m.invariant("LeadershipEver", (s) => s.get(leaders).every((count) => count === 1), {
-      meaning: "no epoch ever has two leaders",
-    });
+    // The count covers past leaders. The comparison covers a leader that changes its epoch without a discovery.
+    m.invariant(
+      "LeadershipEver",
+      (s) =>
+        s.get(leaders).every((count) => count === 1) &&
+        !nodes.some((i) => nodes.some((j) => leadOneEpoch(s, i, j))),
+      { meaning: "no epoch ever has two leaders" },
+    );
 
     m.invariant(
       "CommittedStable",
