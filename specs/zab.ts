@@ -56,11 +56,23 @@ import {
 } from "dscheck";
 import { BUG_NAMES, type Bug, NEEDS, withBug } from "./zab/bugs.ts";
 import { ELECTIONS, type ElectionName } from "./zab/elections.ts";
-import { type DeclaredEnsemble, declareEnsemble, type Extension } from "./zab/ensemble.ts";
+import {
+  type DeclaredEnsemble,
+  declareEnsemble,
+  type EnsembleOptions,
+  type Extension,
+} from "./zab/ensemble.ts";
 import { declareLiveness } from "./zab/liveness.ts";
 import { declareProperties } from "./zab/properties.ts";
 import { equalEpochOf, PAPER, type Rules } from "./zab/protocol.ts";
-import { REDUCTIONS, reductionsFor, reductionsOfVariant } from "./zab/reductions.ts";
+import {
+  numberedInVariant,
+  type Part,
+  REDUCTIONS,
+  reductionsFor,
+  reductionsOfVariant,
+} from "./zab/reductions.ts";
+import { notingUnused, replacedIn } from "./zab/replaced-rules.ts";
 import { COUNTER_MAX, type Node } from "./zab/server.ts";
 
 const WRITES = {
@@ -155,6 +167,8 @@ export const ASSUMPTIONS: readonly { readonly holds: (p: Values) => boolean; rea
 
 /** The differences of a variant from Zab. `defineZab` (zab/define.ts) builds them from the variant's `change`. */
 export interface Variation extends Extension {
+  /** Adapts the rules to the extra fields of the variant's servers. */
+  readonly extended?: (rules: Rules) => Rules;
   readonly rules: (rules: Rules) => Partial<Rules>;
   readonly declare?: (m: Model, zab: DeclaredEnsemble & { readonly rules: Rules }) => void;
 }
@@ -165,6 +179,17 @@ function quorumSizeOf({ majority, size }: IdSet<Node>, { isQuorum }: Rules): num
   return majority;
 }
 
+function reducingVariant(
+  m: Model,
+  p: Values,
+  variation: Variation,
+  replaced: readonly Part[],
+): Pick<EnsembleOptions, "reductions" | "numberedRequests"> {
+  const added = (["afterMessage", "declare"] as const).filter((key) => variation[key] !== undefined);
+  const parts = [...replaced, ...added];
+  return { reductions: reductionsOfVariant(m, p, parts), numberedRequests: numberedInVariant(p, parts) };
+}
+
 export function declareZab(m: Model, p: Values, variation: Variation | null): void {
   // In the fast election the greater server id breaks ties, so the ids must be ordered.
   const nodes: IdSet<Node> =
@@ -173,15 +198,22 @@ export function declareZab(m: Model, p: Values, variation: Variation | null): vo
   const paper: Rules = { ...PAPER, isQuorum, mayCommit: isQuorum };
   const version: Rules = { ...paper, writes: WRITES[p.write], equalEpoch: p.equalEpoch };
   const seeded = withBug(version, p.bug);
-  const changed = variation?.rules(seeded) ?? {};
-  const rules = { ...seeded, ...changed };
+  const extended = variation?.extended?.(seeded) ?? seeded;
+  const changed = variation?.rules(extended) ?? {};
+  const replaced = [...new Set([...replacedIn(seeded, version), ...replacedIn(changed, extended)])];
+  const rules = { ...extended, ...changed };
   if (p.election === "coarse" && rules.isQuorum !== isQuorum)
     throw new Error(
       "election=coarse always elects by a majority, so it would ignore the changed rule isQuorum; choose another election",
     );
-  const reductions = variation === null ? reductionsFor(rules, paper, p) : reductionsOfVariant(m, p);
+  const reducing =
+    variation === null
+      ? // No seeded bug makes one leader use a zxid twice.
+        { reductions: reductionsFor(rules, paper, p), numberedRequests: "none" as const }
+      : reducingVariant(m, p, variation, replaced);
+  const watched = notingUnused(m, rules, replaced);
   const calm = p.calm && !isElected(p.election) ? m.cell<Node | null>("calm", null) : null;
-  const ensemble = declareEnsemble(m, nodes, { ...p, calm, rules, reductions }, variation);
+  const ensemble = declareEnsemble(m, nodes, { ...p, ...reducing, calm, rules: watched }, variation);
 
   // Some lemmas and goals depend on the version of the protocol, which a variant may change. The guarantees count
   // majorities whatever the rules say, but progress is expected only once a leader has the quorum that it waits for.
@@ -190,7 +222,7 @@ export function declareZab(m: Model, p: Values, variation: Variation | null): vo
   const settings = { ...p, atomicWrites: intended.writes.length === 1, equalEpoch: equalEpochOf(intended) };
   declareProperties(m, { ...settings, quorumSize }, ensemble, version);
   if (p.calm) declareLiveness(m, p, ensemble, { ...version, isQuorum: (count) => count >= quorumSize }, calm);
-  variation?.declare?.(m, { ...ensemble, rules });
+  variation?.declare?.(m, { ...ensemble, rules: watched });
 }
 
 export default defineSpec({

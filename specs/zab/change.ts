@@ -55,27 +55,32 @@ export function variationOf(name: string, change: Change): Variation {
   const Extended = Record({ ...Server().toObject(), ...fields }, "Server");
   return {
     initial: Extended(),
+    extended: (rules) => withLostFields(change, rules),
     rules: (rules) => changedRules(name, change, rules),
     ...(afterMessage && { afterMessage }),
     ...(declare && { declare }),
   };
 }
 
-function changedRules(name: string, change: Change, rules: Rules): Partial<Rules> {
+/** Returns the rules with a restart that also resets the extra fields which are not persistent. */
+function withLostFields(change: Change, rules: Rules): Rules {
   const persistent: readonly string[] = change.persistent ?? [];
   const lost = Object.fromEntries(
     Object.entries(change.fields ?? {}).filter(([field]) => !persistent.includes(field)),
   );
-  const restarted: Rules["restarted"] = (me) => rules.restarted(me).merge(lost);
-  if (change.rules === undefined) return { restarted };
-  const replaced = typeof change.rules === "function" ? change.rules({ ...rules, restarted }) : null;
+  return { ...rules, restarted: (me) => rules.restarted(me).merge(lost) };
+}
+
+function changedRules(name: string, change: Change, rules: Rules): Partial<Rules> {
+  if (change.rules === undefined) return {};
+  const replaced = typeof change.rules === "function" ? change.rules({ ...rules }) : null;
   if (typeof replaced !== "object" || replaced === null)
     throw new Error(
       `${name}: \`rules\` must be a function that returns an object, as in rules: () => ({ commitsAll: false })`,
     );
   expectKnown(`${name} replaces the rule`, Object.keys(replaced), Object.keys(rules));
   checkRuleValues(name, replaced, rules);
-  return { restarted, ...replaced };
+  return replaced;
 }
 
 /** Refuses values that the protocol would misread. For example, it would take a function for `true`. */

@@ -31,6 +31,7 @@ import {
 } from "./protocol.ts";
 import {
   declareGrounds,
+  declareUncovered,
   isOn,
   lookingAgain,
   REDUCTIONS,
@@ -48,6 +49,7 @@ import {
   type Summary,
   type Zxid,
 } from "./server.ts";
+import { type Numbered, transactionMaker } from "./transactions.ts";
 import { declareHistories, type Histories, type Variables } from "./variables.ts";
 
 export type { Commit, Histories, Variables } from "./variables.ts";
@@ -79,9 +81,11 @@ export interface EnsembleOptions {
   readonly unreduced?: Unreduced;
   /**
    * The reductions to use; by default all that the rules allow. A reduction is always off if the spec lacks a property
-   * that it depends on.
+   * that it depends on. The verdict names the default ones as an assumption.
    */
   readonly reductions?: Reductions;
+  /** The transactions that carry the number of their request; "clashing" by default. */
+  readonly numberedRequests?: Numbered;
 }
 
 /** The additions of a variant to each server; see change.ts. */
@@ -127,8 +131,12 @@ function reductionsOf(
     ? rules.isQuorum
     : majority;
   const paper = { ...PAPER, isQuorum, mayCommit: isQuorum };
+  const asked = REDUCTIONS.filter((name) => isOn(unreduced, name));
+  // The caller has not chosen the reductions, and may add actions and properties that the arguments do not cover.
+  const inEffect = asked.filter((name) => name !== "notifications" || options.election === "fast");
+  declareUncovered(m, inEffect, ["declare"], false);
   return {
-    asked: new globalThis.Set(REDUCTIONS.filter((name) => isOn(unreduced, name))),
+    asked: new globalThis.Set(asked),
     allowed: supportedIn(m, reductionsFor(rules, paper, { unreduced, ghosts })),
   };
 }
@@ -350,12 +358,14 @@ export function declareEnsemble(
     const me = s.get(server, i);
     return take(s, i, me, propose(me, i, rules));
   };
+  const { numberedRequests: numbered = "clashing" } = options;
+  const txnOf = transactionMaker({ nodes, server, requests, numbered });
   m.action("Request", { i: nodes }, (s, { i }) => {
     const me = s.get(server, i);
     if (me.role !== "leading" || me.phase !== "broadcast") return;
     const zxid: Zxid = nextZxid(me);
     const isZxidEnough = usedZxids === null ? reductions.has("payload") : !s.get(usedZxids).has(zxid);
-    const txn = isZxidEnough ? zxid : value({ zxid, by: i });
+    const txn = txnOf(s, i, isZxidEnough ? zxid : value({ zxid, by: i }));
     const noted = usedZxids === null ? s : s.update(usedZxids, (all) => all.add(zxid));
     const next = noted.spend(requests).set(
       server,

@@ -5,6 +5,9 @@
  * from the paper, as with a seeded bug, or if the spec does not declare one of its properties. Every run checks these
  * properties, even if the user selects others (m.restsOn), because injected faults may violate them too.
  *
+ * For a variant, AFFECTED lists the reductions whose argument each part of its change can break. The verdict names them
+ * as an assumption. test/nightly/zab-variants.test.ts compares generated variants with and without the reductions.
+ *
  * `--set unreduced=NAME` runs the model without the named reduction, and `unreduced=all` without any. The manifest has
  * such a run for each value, with the same verdict.
  *
@@ -20,7 +23,9 @@
  *                the server could do only two things: wait, or give up on that leader and look again.
  * payload        A transaction is represented by its zxid. Two leaders of one epoch could propose different
  *                transactions with the same zxid. The argument therefore depends on one leader per epoch, and on the
- *                rules for epochs that ensure it.
+ *                rules for epochs that ensure it. Without the reduction, a transaction also names its leader. One leader
+ *                never uses a zxid twice, because it only appends, and each of its epochs is later than its last one.
+ *                If a variant can break that, transactions.ts adds the number of the request.
  * notifications  Applies to `election: "fast"`. Only the latest notification from one server to another is in flight,
  *                as in the send queue of ZooKeeper's QuorumCnxManager. Even that one is dropped if the receiver can
  *                never learn anything from it. A server that has found a leader replies to a vote in the step in which
@@ -31,6 +36,7 @@ import type { Model } from "dscheck";
 import { isBetter, type Notification, type Voter } from "./fast-election.ts";
 import { equalEpochOf, type Rules } from "./protocol.ts";
 import { looking, type ServerRecord } from "./server.ts";
+import type { Numbered } from "./transactions.ts";
 
 export const REDUCTIONS = ["forgetting", "joining", "payload", "notifications"] as const;
 export type Reduction = (typeof REDUCTIONS)[number];
@@ -55,6 +61,40 @@ const GROUNDS = {
   notifications: { rules: [], properties: [] },
 } as const satisfies { readonly [Name in Reduction]: Ground };
 
+/** A part of a variant's change: a rule that it replaces, or code that it adds. */
+export type Part = keyof Rules | "afterMessage" | "declare";
+
+/**
+ * Only a looking server has the old values that `forgetting` clears, and only a follower without a leader is in the
+ * state that `joining` omits. Code that returns a server or a state can create such a server, and `restarted` and
+ * `declare` can read one. Such code can also lower an epoch or shorten a history, so that a leader uses a zxid twice.
+ */
+const ANY_SERVER = ["forgetting", "joining", "payload"] as const;
+
+/** The reductions whose argument a part can break. A rule that never gets a server cannot see what they change. */
+const AFFECTED: { readonly [Name in Part]: readonly Reduction[] } = {
+  isQuorum: [],
+  mayCommit: [],
+  newEpoch: ["payload"],
+  promised: ANY_SERVER,
+  equalEpoch: [],
+  followsEqualEpoch: [],
+  countsEqualEpoch: [],
+  isMoreRecent: [],
+  writes: [],
+  getsProposals: [],
+  // It gets only a leader, whose fields were cleared when it began to lead, and it returns only a zxid.
+  committedFor: [],
+  commitsAll: [],
+  knowsRepetitions: [],
+  restarted: ANY_SERVER,
+  afterMessage: ANY_SERVER,
+  declare: ANY_SERVER,
+};
+
+const affects = (parts: readonly Part[], reduction: Reduction): boolean =>
+  parts.some((part) => AFFECTED[part].includes(reduction));
+
 /** The reduction that the user has switched off. */
 export type Unreduced = "nothing" | Reduction | "all";
 /** The reductions that are on. */
@@ -73,19 +113,62 @@ export function reductionsFor(
   return new Set(REDUCTIONS.filter((name) => isOn(unreduced, name) && isGrounded(GROUNDS[name])));
 }
 
+/** The parameters that decide which reductions a variant has. */
+interface Settings {
+  readonly unreduced: Unreduced;
+  readonly election: string;
+  readonly requests?: number;
+  readonly calm?: boolean;
+}
+
 /**
- * Returns the reductions for a variant, whose own actions the arguments above do not cover. `payload` is off.
- * `forgetting` only clears fields, which belongs to the server that the variant extends. The others become assumptions.
+ * Returns the reductions for a variant with these parts. `payload` is off. The others stay on, and become an assumption
+ * if a part can affect them. The argument for `notifications` is not known to cover any change.
  */
-export function reductionsOfVariant(
+export function reductionsOfVariant(m: Model, p: Settings, parts: readonly Part[] = ["declare"]): Reductions {
+  const on = REDUCTIONS.filter((name) => isOn(p.unreduced, name));
+  const isAssumed = (name: Reduction): boolean => {
+    if (name === "notifications") return p.election === "fast";
+    // The earlier transaction with the same zxid may survive only in a message, or in a variable of the variant.
+    if (name === "payload") return numberedInVariant(p, parts) === "clashing";
+    return affects(parts, name);
+  };
+  const assumed = on.filter(isAssumed);
+  const isSeen = (part: Part): boolean =>
+    assumed.some((name) => name === "notifications" || affects([part], name));
+  const allowsAll = p.calm !== true && p.election !== "coarse" && p.election !== "fast";
+  declareUncovered(m, assumed, parts.filter(isSeen), allowsAll);
+  return new Set(on.filter((name) => name !== "payload"));
+}
+
+/** Returns which transactions of a variant with these parts carry the number of their request. */
+export function numberedInVariant({ unreduced, requests = 0 }: Settings, parts: readonly Part[]): Numbered {
+  if (requests < 2 || !affects(parts, "payload")) return "none";
+  return isOn(unreduced, "payload") ? "clashing" : "all";
+}
+
+/** Adds an assumption to the verdict: the reductions in `on` hide no violation in spite of these parts. */
+export function declareUncovered(
   m: Model,
-  { unreduced, election }: { readonly unreduced: Unreduced; readonly election: string },
-): Reductions {
-  const reductions = new Set(REDUCTIONS.filter((name) => name !== "payload" && isOn(unreduced, name)));
-  if (reductions.has("joining")) m.assume("the change keeps the reduction joining sound");
-  if (reductions.has("notifications") && election === "fast")
-    m.assume("the change keeps the reduction notifications sound");
-  return reductions;
+  on: readonly Reduction[],
+  parts: readonly Part[],
+  hasSwitch: boolean,
+): void {
+  if (on.length === 0 || parts.length === 0) return;
+  const rules = parts.filter((part) => part !== "afterMessage" && part !== "declare");
+  const causes = [
+    ...named("replaced rule", rules),
+    ...(parts.includes("afterMessage") ? ["afterMessage"] : []),
+    ...(parts.includes("declare") ? ["the spec's own actions and properties"] : []),
+  ];
+  const stay = on.length === 1 ? "stays" : "stay";
+  const remedy = hasSwitch ? " (set unreduced=all to drop this assumption)" : "";
+  m.assume(`${named("reduction", on)[0]} ${stay} sound with ${causes.join(" and ")}${remedy}`);
+}
+
+/** Returns a phrase such as `the reductions a, b` in a one-element list, or an empty list if there are no names. */
+function named(noun: string, names: readonly string[]): string[] {
+  return names.length === 0 ? [] : [`the ${noun}${names.length === 1 ? "" : "s"} ${names.join(", ")}`];
 }
 
 /** Returns whether a reduction is on. If `reductions` is a name, it says which reductions are off. */

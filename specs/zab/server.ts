@@ -21,9 +21,10 @@ export const COUNTER_MAX = COUNTERS - 1;
 
 /**
  * A transaction is represented by its zxid. Zxids are unique as long as each epoch has one leader, which an invariant
- * checks. In models where an epoch can have two leaders, `by` adds the leader that created the transaction.
+ * checks. In models where an epoch can have two leaders, `by` adds the leader that created the transaction. If one
+ * leader may use a zxid twice, `request` adds the number of the client's request; see transactions.ts.
  */
-export type Txn = Zxid | Value<{ readonly zxid: Zxid; readonly by: Node }>;
+export type Txn = Zxid | Value<{ readonly zxid: Zxid; readonly by: Node; readonly request?: number }>;
 export type History = List<Txn>;
 
 /** The current epoch and history that a server reports in ACKEPOCH. The leader picks the most recent summary. */
