@@ -1,0 +1,38 @@
+/**
+ * Generated variants of Zab have the same verdicts with the reductions as with `unreduced=all`, unless the verdict names
+ * the reduction that makes the difference.
+ *
+ * A run takes all variants, for about 15 minutes.
+ * `-t` selects variants by their names: `npm run test:nightly -- zab-variants -t "restarted reads"`.
+ */
+import { describe, expect, test } from "vitest";
+import { OWN_INVARIANTS, READING, REPLACING, type Variant } from "../support/zab-variants/generate.ts";
+import { compare, type Values } from "../support/zab-variants/search.ts";
+
+const LATE_JOINERS = READING.filter(({ name }) => name.startsWith("committedFor"));
+
+/** Every setting has a fault, so a second election can happen. */
+const SETTINGS: readonly (readonly [Values, readonly Variant[]])[] = [
+  [{ nodes: 3 }, [...REPLACING, OWN_INVARIANTS, ...LATE_JOINERS]],
+  [{ nodes: 3, disconnect: 0, restart: 1 }, REPLACING],
+  [{ nodes: 3, requests: 0, lazy: true, election: "free" }, REPLACING],
+  [{ nodes: 2, requests: 2, restart: 1 }, REPLACING],
+  [{ nodes: 2, lazy: true, split: true, yields: true, restart: 1 }, REPLACING],
+  [{ nodes: 2, election: "fast", unreduced: "notifications" }, REPLACING],
+  [{ nodes: 2, restart: 1 }, READING],
+  [{ nodes: 3, requests: 0, disconnect: 0, restart: 1 }, READING],
+];
+
+/** Only this code gets a server that has no leader and does not lead, so only its verdicts may differ. */
+const SEES_IDLE_SERVERS = /^(restarted reads|own action reads|own invariants)/;
+
+describe.each(SETTINGS)("%j", (values, variants) => {
+  test.for(variants.map((one) => [one.name, one] as const))("%s", async ([name, variant], { annotate }) => {
+    const { differing, unnamed, isViolated, states } = compare(variant, { maxEpoch: 2, ...values });
+    await annotate(
+      `${states} states, ${isViolated ? "violated" : "holds"}, ${differing.length} verdicts differ`,
+    );
+    expect(unnamed, "verdicts that a reduction changes, although the verdict does not name it").toEqual([]);
+    if (!SEES_IDLE_SERVERS.test(name)) expect(differing).toEqual([]);
+  });
+});
