@@ -68,6 +68,7 @@ jobs:
           node-version: "22"
           cache: npm
       - run: npm ci
+      - run: npm run test:nightly -- zab-variants
       - run: npm run test:nightly -- split
       - run: npm run test:nightly -- patterns
       - run: npm run test:nightly -- raft-modules
