@@ -214,8 +214,9 @@ export default defineSpec({
     // Unsound if the leader waits for more replies than a quorum, or a property needs the state in between.
     function proposeEpoch(s: State, i: Node): State {
       const me = s.get(server, i);
-      if (!isQuorum(me.replied.size)) return s;
-      const acceptedEpoch = me.highestEpoch + 1;
+      const { replied, highestEpoch } = me;
+      if (!isQuorum(replied.size)) return s;
+      const acceptedEpoch = highestEpoch + 1;
       const next = me.merge({ acceptedEpoch, replied: Set(), highestEpoch: 0, bestOffer: offerOf(me) });
       const proposal: Body = { type: "NEWEPOCH", epoch: acceptedEpoch };
       return synchronize(broadcast(s.set(server, i, next), i, ["CEPOCH"], proposal), i);
