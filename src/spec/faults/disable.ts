@@ -20,6 +20,7 @@ import { SENDING } from "../state/state-variable.ts";
 import type { Addressed } from "../state/variables.ts";
 import { type Id, isId } from "../values/ids.ts";
 import { Unordered } from "../values/unordered.ts";
+import { argumentsOf } from "../values/value.ts";
 import type { AppliedFault } from "./applied.ts";
 import { assumedOfTime, type Environment, endsOf, type FaultContext } from "./environment.ts";
 import { type FaultKind, isRestart, kindOf } from "./kinds.ts";
@@ -69,7 +70,7 @@ export function unlessDisabled(action: ActionDefinition, environment: Environmen
       const before = { ...environment.asked };
       const { made: outcome, read } = State.readsOf(s, () => {
         // The reads that compute a range count as reads of the step.
-        for (const { values } of action.computed) values(s, argument as Record<string, unknown>);
+        for (const { values } of action.computed) values(s, fixedIn(action, argument));
         return allOf(action.run(s, argument));
       });
       const isAsked = (what: keyof typeof before): boolean => environment.asked[what] > before[what];
@@ -115,6 +116,12 @@ export function unlessDisabled(action: ActionDefinition, environment: Environmen
       return outcome;
     },
   };
+}
+
+/** Returns the parameters that a computed range gets: those with fixed ranges. */
+function fixedIn({ bindings }: ActionDefinition, argument: unknown): Record<string, unknown> {
+  const given = argument as Record<string, unknown>;
+  return argumentsOf(Object.fromEntries(bindings.map(({ name }) => [name, given[name]])));
 }
 
 /** Wraps a fault that happens to its actors. A restart without actors happens to all nodes inside its arguments. */

@@ -17,6 +17,7 @@ import {
 } from "./definitions.ts";
 import type { ActionOptions, FairnessOptions, ReceiveOptions } from "./options.ts";
 import { bindingsOf, type ComputedRanges, fixedAndCells, isCell, type Ranges } from "./ranges.ts";
+import { unranged } from "./unranged.ts";
 
 type Body = ActionDefinition["run"];
 
@@ -38,7 +39,7 @@ export function addAction(model: Declarations, name: string, given: readonly unk
     bindings: bindingsOf(name, fixed),
     computed: [...cells, ...Object.entries(computed).map(([name, values]) => ({ name, values }))],
     receive: null,
-    run,
+    run: at === 0 ? unranged(model, run) : run,
   });
 }
 

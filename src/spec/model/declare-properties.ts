@@ -5,6 +5,7 @@ import { type Declarations, expectDeclaring } from "./declarations.ts";
 import type { PropertyDefinition } from "./definitions.ts";
 import type { InvariantOptions } from "./options.ts";
 import { bindingsOf, type Ranges } from "./ranges.ts";
+import { unranged } from "./unranged.ts";
 
 export const PROPERTY_DEFAULTS = {
   test: () => true,
@@ -15,23 +16,37 @@ export const PROPERTY_DEFAULTS = {
   expected: true,
 } as const;
 
+type Definition = Pick<PropertyDefinition, "name" | "kind"> & Partial<PropertyDefinition>;
+
+/** `ranges` is null if the spec has used the form without ranges. */
 export function addProperty(
   model: Declarations,
-  definition: Pick<PropertyDefinition, "name" | "kind"> & Partial<PropertyDefinition>,
-  ranges: Ranges,
+  definition: Definition,
+  ranges: Ranges | null,
   options: InvariantOptions | undefined,
 ): void {
-  const bindings = bindingsOf(definition.name, ranges);
+  const bindings = bindingsOf(definition.name, ranges ?? {});
   expectDeclaring(model, `the property ${definition.name}`);
   if (model.properties.some((property) => property.name === definition.name))
     throw new SpecError(`two properties are named ${definition.name}`);
   model.properties.push({
     ...PROPERTY_DEFAULTS,
     feature: model.building.feature.value,
-    ...definition,
+    ...(ranges === null ? withoutParameters(model, definition) : definition),
     bindings,
     meaning: options?.meaning ?? "",
     location: callSite(),
     ordinal: model.properties.length,
   });
+}
+
+function withoutParameters(model: Declarations, definition: Definition): Definition {
+  const { test, step, premise, sees } = definition;
+  return {
+    ...definition,
+    ...(test && { test: unranged(model, test) }),
+    ...(premise && { premise: unranged(model, premise) }),
+    // The third argument holds the actions that the property sees.
+    ...(step && sees === undefined && { step: unranged(model, step, 2) }),
+  };
 }

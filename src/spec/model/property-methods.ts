@@ -70,7 +70,7 @@ export class PropertyMethods extends Declarations {
     for (const kind of exceptFaults) checkFaultKind(name, kind);
     const steps = { exceptFaults, except: options?.except ?? [], only: options?.only ?? null };
     const sees = options?.sees;
-    if (sees !== undefined) checkSees(name, sees, Object.keys(ranges));
+    if (sees !== undefined) checkSees(name, sees, Object.keys(ranges ?? {}));
     const premise = options?.premise ?? null;
     addProperty(
       this,
@@ -173,9 +173,9 @@ export class PropertyMethods extends Declarations {
 
 type Test = PropertyDefinition["test"];
 
-/** `rest` holds a method's arguments after the name. Returns them, with empty ranges in front if there are none. */
-function withRanges<Others extends unknown[]>(rest: readonly unknown[]): [Ranges, ...Others] {
-  return (typeof rest[0] === "function" ? [{}, ...rest] : rest) as [Ranges, ...Others];
+/** `rest` holds a method's arguments after the name. Returns them, with null in front if there are no ranges. */
+function withRanges<Others extends unknown[]>(rest: readonly unknown[]): [Ranges | null, ...Others] {
+  return (typeof rest[0] === "function" ? [null, ...rest] : rest) as [Ranges | null, ...Others];
 }
 
 function addTemporal(model: Declarations, kind: TemporalKind, name: string, rest: readonly unknown[]): void {

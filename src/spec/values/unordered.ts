@@ -15,6 +15,7 @@ import { Map as ImmutableMap, Set as ImmutableSet, is, isSet } from "immutable";
 import { RuleError } from "../errors.ts";
 import { mustTestAll } from "./early-stops.ts";
 import { noteOrderRead } from "./order-reads.ts";
+import { getsPositions } from "./positions.ts";
 import { INSPECT } from "./printing.ts";
 
 let isDeclaring = false;
@@ -197,10 +198,13 @@ export class Unordered<T> extends Array<T> {
   override reduce<U>(step: (value: U, one: T, position: number, all: T[]) => U, ...given: [initial?: U]): U {
     noteUseOf(behind(this));
     const items = Unordered.itemsOf(this);
-    if (given.length === 0) return items.reduce(step as never) as unknown as U;
+    const ask: typeof step = getsPositions(step, 2, behind(this).#origin === "ordered")
+      ? step
+      : (value, item) => (step as (value: U, one: T) => U)(value, item);
+    if (given.length === 0) return items.reduce(ask as never) as unknown as U;
     const initial = given[0] as U;
     return items.reduce((value, item, at) => {
-      const next = step(value, item, at, this);
+      const next = ask(value, item, at, this);
       if (next === undefined && initial !== undefined && initial !== null)
         throw new RuleError("calls reduce() with a function that returns nothing; did you forget return?");
       return next;
@@ -330,10 +334,9 @@ export class Unordered<T> extends Array<T> {
     run: Called<T, Answer>,
     self: unknown,
   ): (item: T, at: number) => Answer {
-    const origin = behind(all).#origin;
-    const sees = origin === "ordered" || (origin === "declared" ? asksForPositions(run) : seesPositions(run));
-    if (!sees) return (item) => (run as (one: T) => Answer).call(self, item);
-    if (origin !== "ordered") noteUseOf(behind(all));
+    const isOrdered = behind(all).#origin === "ordered";
+    if (!getsPositions(run, 1, isOrdered)) return (item) => (run as (one: T) => Answer).call(self, item);
+    if (!isOrdered) noteUseOf(behind(all));
     return (item, at) => run.call(self, item, at, all);
   }
 }
@@ -373,25 +376,6 @@ function refuseSequence(items: readonly unknown[], wanted: unknown, method: stri
     throw new RuleError(
       `calls ${method}() on sets of ids with an array or another collection that equals none of them; convert it with Set(...) of Immutable.js`,
     );
-}
-
-/** Matches an arrow function with at most one parameter, which may be destructured but has no default value. */
-const SEES_ONE = /^(?:\(\s*(?:[\w$]+|\{[^{}()=]*\}|\[[^[\]()=]*\])?\s*\)|[\w$]+)\s*=>/;
-
-/** Returns whether a function may read more than its first argument. */
-export function seesPositions(run: unknown): boolean {
-  return (
-    typeof run === "function" && (run.length > 1 || !SEES_ONE.test(Function.prototype.toString.call(run)))
-  );
-}
-
-/**
- * Returns whether a function explicitly takes more than one argument. Default parameters do not count, so
- * `nodes.every(isUp)` passes no position to `const isUp = (i, strict = false) => ...`.
- */
-function asksForPositions(run: unknown): boolean {
-  if (typeof run !== "function" || !seesPositions(run)) return false;
-  return run.length > 1 || /^[^{=]*\.\.\.|\barguments\b/.test(Function.prototype.toString.call(run));
 }
 
 /**
