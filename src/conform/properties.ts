@@ -8,6 +8,7 @@ import type { Codec } from "../engine/parts/codec.ts";
 import { EvaluationError } from "../spec/errors.ts";
 import type { PropertyDefinition } from "../spec/model/definitions.ts";
 import { withStep } from "../spec/model/sees.ts";
+import { stutteringRule } from "../spec/model/stuttering.ts";
 import { boundText } from "../walk/step-text.ts";
 import type { Parts } from "../walk/stepper.ts";
 import { isSame } from "./equality.ts";
@@ -41,9 +42,11 @@ export function failureFinder(properties: readonly PropertyDefinition[], steps: 
       step?.operations.some(({ kind, slot }) =>
         kind.role === "budget" ? from[slot] !== to[slot] : !isSame(codec, before(slot), after(slot)),
       ) ?? true;
-    if (!isChange) return null;
-    const label = step && labelOf(codec, step.instance.action, step.argument);
+    const seen = step && labelOf(codec, step.instance.action, step.argument);
+    if (!isChange && seen === null) return null;
+    const label = isChange ? seen : ({ ...seen!, isStuttering: true } as const);
     for (const unlabelled of questions) {
+      if (!isChange && stutteringRule(unlabelled.property, seen!.action) === "exempt") continue;
       const bound = withStep(unlabelled.property, unlabelled.bound, label);
       // An answer for one label says nothing about other steps, so it neither uses nor updates `held`.
       const question = bound === unlabelled.bound ? unlabelled : { ...unlabelled, bound, held: null };

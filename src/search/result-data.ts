@@ -9,8 +9,9 @@ import { perNodeValuesOf, storedValuesOf } from "../engine/split/stored-values.t
 import { STOP } from "../engine/stop.ts";
 import { CONTROL, coverageOf, STATS, total } from "../engine/store/memory.ts";
 import type { AuditedShare } from "../guard/audit/audit-plan.ts";
-import { isTemporal } from "../spec/model/definitions.ts";
+import { type ActionDefinition, isTemporal } from "../spec/model/definitions.ts";
 import { appliedView } from "../spec/model/front-end.ts";
+import { stutteringRule } from "../spec/model/stuttering.ts";
 import type { StateVariable } from "../spec/state/state-variable.ts";
 import { AUDIT } from "./audit/control.ts";
 import { BFS } from "./bfs/control.ts";
@@ -322,7 +323,9 @@ export class ResultData {
       ({ ordinal }) => !check.except.has(ordinal) && this.total(STATS.first + 2 * ordinal + 1) > 0,
     );
     if (made.length === 0) return "the property applies only to actions that are never taken";
-    return !this.#seesAllEvaluations || made.some((action) => transitions.refused.everWrote(action))
+    const isChecked = (action: ActionDefinition): boolean =>
+      transitions.refused.everWrote(action) || stutteringRule(check.property!, action.name) === "checked";
+    return !this.#seesAllEvaluations || made.some(isChecked)
       ? null
       : "the property applies only to actions that never change the state";
   }

@@ -8,6 +8,7 @@ import { toItf } from "../engine/itf.ts";
 import { callSite } from "../spec/call-site.ts";
 import { AssertionFailure } from "../spec/errors.ts";
 import { type SeenStep, withStep } from "../spec/model/sees.ts";
+import { stutteringRule } from "../spec/model/stuttering.ts";
 import { HIDDEN } from "../spec/values/value.ts";
 import { attemptedStep, boundText, callText } from "./step-text.ts";
 import { type Parts, readerOf, type Stepper } from "./stepper.ts";
@@ -41,14 +42,13 @@ function questionsOf(stepper: Stepper, { states, actions }: Path): Question[] {
   const { model } = stepper;
   const last = actions.at(-1);
   const [before, after] = [states.at(-2), states.at(-1)!];
-  // Step properties are not checked on a stuttering step.
   const moved = before !== undefined && stepper.keyOf(before) !== stepper.keyOf(after);
   const asked = model.properties.flatMap((of): Question[] => {
     const { kind, expected, except, premise } = of;
     if (of.isInitial === true && before !== undefined) return [];
     const isAsked =
       kind === "step"
-        ? moved && last !== undefined && !except.includes(last)
+        ? last !== undefined && (moved ? !except.includes(last) : stutteringRule(of, last) === "checked")
         : kind === "invariant" || expected;
     return [
       ...(isAsked ? [{ kind, of }] : []),

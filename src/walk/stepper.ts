@@ -29,6 +29,7 @@ import type { FaultKind } from "../spec/faults/kinds.ts";
 import type { PropertyDefinition, PropertyKind } from "../spec/model/definitions.ts";
 import type { Model } from "../spec/model/model.ts";
 import { withStep } from "../spec/model/sees.ts";
+import { stutteringRule } from "../spec/model/stuttering.ts";
 import { initializerName } from "../spec/model/wording.ts";
 import type { Operation, StateView } from "../spec/state/state.ts";
 import { Disabled, SENDING, type StateVariable } from "../spec/state/state-variable.ts";
@@ -241,10 +242,15 @@ export class Stepper {
     return this.#answering("reachable", true, isAsked, parts);
   }
 
-  /** Returns the step properties that are false, or throw, for a step. A stuttering step violates none. */
+  /** Returns the step properties that are false, or throw, for a step. For stuttering, see stuttering.ts. */
   violatedSteps(before: Parts, step: Successor, isAsked = ALL): PropertyInstance[] {
-    if (before.every((part, slot) => this.isEqual(part, step.parts[slot]))) return [];
-    return this.#answering("step", false, isAsked, before, step);
+    if (!before.every((part, slot) => this.isEqual(part, step.parts[slot])))
+      return this.#answering("step", false, isAsked, before, { ...step, label: this.labelOf(step) });
+    const { name } = step.instance.action;
+    const applies = (property: PropertyDefinition): boolean => stutteringRule(property, name) !== "exempt";
+    if (!this.model.properties.some(applies)) return [];
+    const label = { ...this.labelOf(step)!, isStuttering: true } as const;
+    return this.#answering("step", false, (one) => applies(one) && isAsked(one), before, { ...step, label });
   }
 
   /** Returns the action and the arguments that step properties see of a step; null if none sees its action. */
@@ -275,11 +281,11 @@ export class Stepper {
     wanted: boolean,
     isAsked: (property: PropertyDefinition) => boolean,
     before: Parts,
-    step: Successor | null = null,
+    step: (Successor & { readonly label: StepLabel | null }) | null = null,
   ): PropertyInstance[] {
     const after = step?.parts ?? before;
     const action = step?.instance.action.name ?? null;
-    const label = step && this.labelOf(step);
+    const label = step?.label ?? null;
     const found: PropertyInstance[] = [];
     for (const property of this.model.properties) {
       if (property.kind !== kind || (action !== null && property.except.includes(action))) continue;

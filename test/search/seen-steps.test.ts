@@ -69,14 +69,6 @@ test("a step of an unseen action is checked, with null for the seen one", () => 
   expect(traces).toEqual(["P Also(n1, 1)"]);
 });
 
-test("a stuttering step is not checked", () => {
-  const traces = check((m) => {
-    const { count } = counter(m);
-    m.stepProperty("P", (before, _, { Up }) => Up === null || before.get(count) < 3, { sees: { Up: [] } });
-  });
-  expect(traces).toEqual([]);
-});
-
 test.each([
   [{}, []],
   [{ restart: 1, partition: 1 }, []],

@@ -28,12 +28,17 @@ export function labelOf(codec: Codec, action: ActionDefinition, argument: unknow
   return decodedLabel(codec, { action: name, ordinal }, bytes);
 }
 
+/** Returns a number above 0 for a label's action, which also tells whether the step stutters. */
+export function actionCodeOf({ ordinal, isStuttering }: StepLabel): number {
+  return 2 * ordinal + (isStuttering ? 2 : 1);
+}
+
 /** Returns a label with encoded values. Decoding leaves no proxies, and orders each Set by its content alone. */
 export function decodedLabel(
   codec: Codec,
-  { action, ordinal }: Pick<StepLabel, "action" | "ordinal">,
+  step: Omit<StepLabel, "key" | "values">,
   bytes: Uint8Array,
 ): StepLabel {
   const key = Buffer.from(bytes).toString("latin1");
-  return { action, ordinal, key, values: codec.decode(bytes) as SeenStep["values"] };
+  return { ...step, key, values: codec.decode(bytes) as SeenStep["values"] };
 }

@@ -32,6 +32,8 @@ export interface Check {
   readonly except: ReadonlySet<number>;
   /** The ordinals of the actions whose arguments this step property sees. Their steps are never skipped. */
   readonly seen: ReadonlySet<number>;
+  /** The ordinals in `seen` on whose stuttering steps the property is evaluated (spec/model/stuttering.ts). */
+  readonly stuttering: ReadonlySet<number>;
   /** False once the search need not evaluate it: it was violated or, for a goal or premise, seen to be true. */
   active: boolean;
 }

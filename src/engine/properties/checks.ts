@@ -9,7 +9,7 @@ import { ask, finalThrew, type Question } from "../evaluation/evaluate-spec.ts";
 import { productOf } from "../evaluation/instances.ts";
 import { type Read, Recorder } from "../evaluation/observe.ts";
 import { type PlainEvaluation, PlainEvaluations } from "../evaluation/plain-evaluations.ts";
-import type { StepLabel } from "../evaluation/step-label.ts";
+import { actionCodeOf, type StepLabel } from "../evaluation/step-label.ts";
 import { mapped } from "../mapped.ts";
 import type { PartStore } from "../parts/part-store.ts";
 import { StateValues } from "../parts/state-values.ts";
@@ -120,6 +120,7 @@ export class Checks {
         return instance;
       });
       const ordinal = this.all.length;
+      const rules = kind === "step" ? [...(property!.stutteringRules ?? [])] : [];
       this.all.push({
         ordinal,
         kind,
@@ -131,6 +132,9 @@ export class Checks {
         renamed: new RenamedInstances(of.name, instances, parts),
         except: new Set(property?.except.map((action) => actionOrdinal.get(action)!)),
         seen: new Set(Object.keys(property?.sees ?? {}).flatMap((action) => actionOrdinal.get(action) ?? [])),
+        stuttering: new Set(
+          rules.flatMap(([name, rule]) => (rule === "exempt" ? [] : actionOrdinal.get(name)!)),
+        ),
         active: kind === "reachable" ? property!.expected : property?.isInitial !== true,
       });
     };
@@ -283,9 +287,10 @@ export class Checks {
    * Returns the separate root for the steps with one label, or 0 if memory is full. The path to it spells the action,
    * the key's length and the key. The edge 0 is left for the steps of unseen actions.
    */
-  #rootForLabel(root: number, { ordinal, key }: StepLabel): number {
+  #rootForLabel(root: number, label: StepLabel): number {
+    const { key } = label;
     const tree = this.#tree;
-    let node = tree.grow(root, ordinal + 1);
+    let node = tree.grow(root, actionCodeOf(label));
     if (node !== 0) node = tree.grow(node, key.length);
     // Beyond the end of the key, charCodeAt returns NaN, which the shifts turn into 0.
     for (let at = 0; at < key.length && node !== 0; at += 3)

@@ -187,11 +187,18 @@ export class Findings {
 
   /** Returns the FOUND bits of a step property for all steps of an action between two states; 0 if they are exempt. */
   evaluateStep(check: Check, action: number, before: Int32Array, after: Int32Array): number {
-    if (check.except.has(action) || equalWords(before, 0, after, after.length)) return 0;
+    if (check.except.has(action)) return 0;
+    const isStuttering = equalWords(before, 0, after, after.length);
+    if (isStuttering && !check.stuttering.has(action)) return 0;
     if (!check.seen.has(action)) return this.#checks.evaluate(check, before, after, null);
     let found = 0;
     for (const label of this.#labels.between(action, before, after))
-      found |= this.#checks.evaluateLabelled(check, label, before, after);
+      found |= this.#checks.evaluateLabelled(
+        check,
+        isStuttering ? { ...label, isStuttering } : label,
+        before,
+        after,
+      );
     return found;
   }
 

@@ -10,7 +10,8 @@ import { equalWords } from "../parts/words.ts";
 import type { Transitions } from "./transitions.ts";
 
 interface LabelledStep {
-  readonly label: StepLabel;
+  /** Null for an idle step that `--skip-idle` has turned into a stuttering step. */
+  readonly label: StepLabel | null;
   readonly to: Int32Array;
 }
 
@@ -38,7 +39,7 @@ export class StepLabels {
     try {
       const all = cached(this.#steps, action, () => this.#stepsOf(action));
       const steps = all.filter((step) => equalWords(step.to, 0, to, to.length));
-      if (steps.length > 0) return steps.map(({ label }) => label);
+      if (steps.length > 0) return steps.flatMap(({ label }) => label ?? []);
       const { name } = model.actions[action];
       throw impure(`action ${name}`, IMPURITY.action, name);
     } catch (error) {
@@ -58,7 +59,7 @@ export class StepLabels {
       for (const { outcomes } of replay.memoizedEvaluationsOf(instance, this.#from))
         for (const { steps, label } of outcomes) {
           const to = replay.applyTo(steps, this.#from);
-          if (to !== null) found.push({ label: label!, to });
+          if (to !== null) found.push({ label: label ?? null, to });
         }
     return found;
   }

@@ -1,6 +1,6 @@
 /** The audit's adapter for an evaluation of a property, a premise, a constraint or a final-state test. */
 
-import { decodedLabel, type StepLabel } from "../../engine/evaluation/step-label.ts";
+import { actionCodeOf, decodedLabel, type StepLabel } from "../../engine/evaluation/step-label.ts";
 import { avalanche } from "../../engine/parts/words.ts";
 import { instanceOn } from "../../engine/properties/check.ts";
 import type { CheckAnswer, CheckEvaluation } from "../../engine/properties/checks.ts";
@@ -103,7 +103,7 @@ function hashOf(label: StepLabel | null): number {
   if (label === null) return 0;
   return [...label.key].reduce(
     (hash, byte) => avalanche(hash + byte.charCodeAt(0) + 1),
-    avalanche(label.ordinal + 1),
+    avalanche(actionCodeOf(label)),
   );
 }
 

@@ -73,7 +73,8 @@ export class BreadthFirst implements Pass {
     this.#engine = engine;
     this.#isFull = options.isFull;
     this.#onSteps = options.onSteps ?? null;
-    this.skipsStuttering = this.#onSteps === null;
+    this.skipsStuttering =
+      this.#onSteps === null && checks.all.every(({ stuttering }) => stuttering.size === 0);
     this.#space = space;
     this.#memory = memory;
     this.#checks = checks;

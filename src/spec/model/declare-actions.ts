@@ -17,6 +17,7 @@ import {
 } from "./definitions.ts";
 import type { ActionOptions, FairnessOptions, ReceiveOptions } from "./options.ts";
 import { bindingsOf, type ComputedRanges, fixedAndCells, isCell, type Ranges } from "./ranges.ts";
+import { onlyReads } from "./stuttering.ts";
 import { unranged } from "./unranged.ts";
 
 type Body = ActionDefinition["run"];
@@ -40,6 +41,8 @@ export function addAction(model: Declarations, name: string, given: readonly unk
     computed: [...cells, ...Object.entries(computed).map(([name, values]) => ({ name, values }))],
     receive: null,
     run: at === 0 ? unranged(model, run) : run,
+    // A restart changes its node's status, whatever its function does.
+    ...(!options?.fault && onlyReads(run) && { isReadOnly: true }),
   });
 }
 
@@ -71,7 +74,7 @@ function add(
   model: Declarations,
   { fault, meaning, by }: ActionOptions = {},
   parameters: readonly string[],
-  action: Pick<ActionDefinition, "name" | "bindings" | "computed" | "receive" | "run">,
+  action: Pick<ActionDefinition, "name" | "bindings" | "computed" | "receive" | "run" | "isReadOnly">,
 ): void {
   const { name } = action;
   if (typeof fault === "string") checkFaultKind(name, fault);

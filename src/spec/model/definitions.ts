@@ -78,6 +78,8 @@ export interface ActionDefinition {
   readonly by?: readonly string[];
   /** The parameters or message fields that step properties see. Absent if no property sees the action (sees.ts). */
   readonly seenArguments?: readonly string[];
+  /** Set if the text of the action's function shows that it cannot change the state (stuttering.ts). */
+  readonly isReadOnly?: true;
   /** The action's function. `argument` is an object of its parameters or, for a delivery, the message. */
   readonly run: (state: State, argument: unknown) => Outcome;
   /** `run` without the test whether a fault disables the action. Absent if no fault can disable it. */
@@ -119,6 +121,9 @@ export interface FairnessDefinition {
 /** By action: the names of the parameters, or of the message's fields, that a step property sees. */
 export type Sees = Readonly<Record<string, readonly string[]>>;
 
+/** Whether a step property that fails on a stuttering step is violated, gets a note, or is not evaluated there. */
+export type StutteringRule = "checked" | "noted" | "exempt";
+
 /** One TLA+ formula may become several definitions of different kinds, with the same name. */
 export interface PropertyDefinition {
   readonly name: string;
@@ -141,6 +146,10 @@ export interface PropertyDefinition {
   readonly only: readonly string[] | null;
   /** If set, the `bound` of `step` must come from `withStep` (sees.ts). */
   readonly sees?: Sees;
+  /** The option `stuttering`, if the spec gives it. */
+  readonly stuttering?: boolean;
+  /** The rule for each action in `sees`. Set when the model is sealed. */
+  readonly stutteringRules?: ReadonlyMap<string, StutteringRule>;
   /** The name of the `m.feature()` that declared the property, or null. */
   readonly feature: string | null;
   /** For reachability: false if the parameters are too small to reach the goal. The property is then not checked. */

@@ -71,6 +71,8 @@ export interface StepOptions<S extends Sees = Sees> extends InvariantOptions {
    * these arguments on a step of the action, and null on other steps. A delivery's arguments are its message's fields.
    */
   readonly sees?: S;
+  /** Whether the property also applies to those steps of the actions in `sees` that change nothing, such as reads. */
+  readonly stuttering?: boolean;
 }
 
 export type ReachableOptions = InvariantOptions & {

@@ -12,7 +12,7 @@ import { checkDeclaration } from "./declared.ts";
 import type { PropertyDefinition, Sees, TemporalKind } from "./definitions.ts";
 import type { InvariantOptions, PremiseOptions, ReachableOptions, StepOptions } from "./options.ts";
 import type { OneOfEach, Ranges } from "./ranges.ts";
-import { checkSees, type SeenArguments } from "./sees.ts";
+import { checkSees, checkStuttering, type SeenArguments } from "./sees.ts";
 
 type SeesNothing = Record<never, never>;
 
@@ -62,7 +62,7 @@ export class PropertyMethods extends Declarations {
   stepProperty(name: string, ...rest: readonly unknown[]): void {
     type Options = StepOptions & PremiseOptions<Ranges>;
     const [ranges, step, options] = withRanges<[PropertyDefinition["step"], Options?]>(rest);
-    const known = ["except", "exceptFaults", "only", "sees", "premise", "meaning"];
+    const known = ["except", "exceptFaults", "only", "sees", "stuttering", "premise", "meaning"];
     checkDeclaration({ method: "stepProperty", name, run: step, options, known });
     if (options?.except !== undefined && options.only !== undefined)
       throw new SpecError(`${name}: the option "except" cannot be combined with "only"; remove one`);
@@ -71,13 +71,11 @@ export class PropertyMethods extends Declarations {
     const steps = { exceptFaults, except: options?.except ?? [], only: options?.only ?? null };
     const sees = options?.sees;
     if (sees !== undefined) checkSees(name, sees, Object.keys(ranges ?? {}));
+    const stuttering = options?.stuttering;
+    checkStuttering(name, stuttering, sees);
+    const seeing = { ...(sees && { sees }), ...(stuttering !== undefined && { stuttering }) };
     const premise = options?.premise ?? null;
-    addProperty(
-      this,
-      { name, kind: "step", step, premise, ...steps, ...(sees && { sees }) },
-      ranges,
-      options,
-    );
+    addProperty(this, { name, kind: "step", step, premise, ...steps, ...seeing }, ranges, options);
   }
 
   /** Declares a test that must hold in at least one reachable state, for at least one combination of any ranges. */

@@ -8,9 +8,11 @@ import { didYouMean, isProbe } from "../did-you-mean.ts";
 import { RuleError, SpecError } from "../errors.ts";
 import { isLeftOut } from "../faults/add-faults.ts";
 import { isOptional } from "../source-facts.ts";
+import { show } from "../values/show.ts";
 import { isPlainObject } from "../values/value.ts";
 import type { Declarations } from "./declarations.ts";
-import type { ActionDefinition, PropertyDefinition, Sees } from "./definitions.ts";
+import type { ActionDefinition, PropertyDefinition, Sees, StutteringRule } from "./definitions.ts";
+import { noteUnless, ruleFor, stutteringRule } from "./stuttering.ts";
 
 type Fields = Record<string, unknown>;
 
@@ -23,6 +25,8 @@ export type SeenArguments<S extends Sees> = {
 export interface SeenStep {
   readonly action: string;
   readonly values: Readonly<Fields>;
+  /** Set if the step changes nothing. The caller may omit it if the property's rule is "checked" (stuttering.ts). */
+  readonly isStuttering?: true;
 }
 
 // A symbol, so that the step is no part of the printed name of a property instance.
@@ -52,20 +56,35 @@ export function checkSees(property: string, sees: Sees, parameters: readonly str
     );
 }
 
+export function checkStuttering(property: string, stuttering: unknown, sees: Sees | undefined): void {
+  if (stuttering === undefined) return;
+  if (typeof stuttering !== "boolean")
+    throw new SpecError(
+      `${property}: the option "stuttering" must be true or false, got ${show(stuttering)}`,
+    );
+  if (sees === undefined)
+    throw new SpecError(
+      `${property}: the option "stuttering" applies only to the actions in "sees"; list them there, as in { sees: { Read: [] } }`,
+    );
+}
+
 /** Validates the names in each `sees`, and prepares the actions and properties. Call it once `except` is complete. */
 export function applySees(model: Declarations): void {
   for (const [at, property] of model.properties.entries()) {
     const { sees, except } = property;
     if (sees === undefined) continue;
+    const stutteringRules = new Map<string, StutteringRule>();
     for (const [name, wanted] of Object.entries(sees)) {
       const action = seenAction(model, property, name);
       if (action === null) continue;
       checkArguments(property.name, action, wanted);
       const seenArguments = [...new Set([...(action.seenArguments ?? []), ...wanted])];
       model.actions[action.ordinal] = { ...action, seenArguments };
+      stutteringRules.set(name, ruleFor(property, action));
     }
     const seesAll = model.actions.every(({ name }) => except.includes(name) || seesAction(property, name));
-    model.properties[at] = { ...property, step: seeingTest(property.step, sees, seesAll) };
+    const prepared = { ...property, stutteringRules };
+    model.properties[at] = { ...prepared, step: seeingTest(prepared, sees, seesAll) };
   }
 }
 
@@ -102,7 +121,7 @@ function checkArguments(property: string, action: ActionDefinition, wanted: read
 type Test = PropertyDefinition["step"];
 
 /** Wraps the spec's test, to pass it a parameter for each action. `seesAll`: it applies to no other action. */
-function seeingTest(test: Test, sees: Sees, seesAll: boolean): Test {
+function seeingTest(property: PropertyDefinition, sees: Sees, seesAll: boolean): Test {
   return (before, after, bound) => {
     const step = (bound as { readonly [STEP]?: SeenStep })[STEP];
     // The search also tries a property on (s, s), as a step of an unseen action. This test need not expect one.
@@ -112,7 +131,10 @@ function seeingTest(test: Test, sees: Sees, seesAll: boolean): Test {
       given[action] = step?.action === action ? argumentsIn(step, names) : null;
     const refusal = (name: string): string =>
       `reads ${name}, which is neither one of its parameters nor an action in "sees"${didYouMean(name, Object.keys(given))}`;
-    return test(before, after, strict(given, refusal));
+    const test = (): boolean => property.step(before, after, strict(given, refusal));
+    if (step?.isStuttering !== true || stutteringRule(property, step.action) === "checked") return test();
+    noteUnless(test, property, step.action);
+    return true;
   };
 }
 
