@@ -97,17 +97,23 @@ export class ModelSteps {
     const row = transitions.evaluate(transitions.instances[offer.move.ordinal], offer.message, state);
     const { rows } = transitions.trees;
     const steps: Step<Ids>[] = [];
+    let stutters = false;
     let at = row + ROW.reads + rows[row + ROW.readCount];
     for (let left = rows[row + ROW.outcomes]; left > 0; left--) {
       const isFault = rows[at] !== 0;
       const writes = rows.subarray(at + 2, at + 2 + 2 * rows[at + 1]);
       at += 2 + writes.length;
       const to = this.#applied(state, writes);
-      if (to === null || equalWords(state, 0, to, to.length)) continue;
+      if (to === null) continue;
+      if (equalWords(state, 0, to, to.length)) {
+        stutters = true;
+        continue;
+      }
       const [node, spendsBudget] = [this.#actor(offer.move, writes), this.#spends(writes)];
       steps.push({ offer, outcome: steps.length, to, node, isFault, spendsBudget, threw: false });
     }
-    if (rows[row + ROW.error] !== 0)
+    const threw = rows[row + ROW.error] !== 0;
+    if (threw || (stutters && this.failsByStuttering(state, offer.move.kind)))
       steps.push({
         offer,
         outcome: steps.length,
@@ -115,9 +121,14 @@ export class ModelSteps {
         node: offer.move.to,
         isFault: false,
         spendsBudget: false,
-        threw: true,
+        threw,
       });
     return steps;
+  }
+
+  /** Whether a stuttering step of an action violates a step property. Only then does `steps` return such a step. */
+  protected failsByStuttering(_state: Ids, _action: number): boolean {
+    return false;
   }
 
   /** Returns the state after the writes of an outcome (see CompiledOutcome), or null if one is not possible. */

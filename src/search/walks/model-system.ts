@@ -88,6 +88,13 @@ export class ModelSystem extends ModelSteps implements WalkedSystem<Ids> {
     return isInside(checks, to) ? "inside" : "outside";
   }
 
+  protected override failsByStuttering(state: Ids, action: number): boolean {
+    const { findings } = this.engine;
+    return this.#checks.some(
+      (check) => check.stuttering.has(action) && findings.evaluateStep(check, action, state, state) !== 0,
+    );
+  }
+
   checkEnd(state: Ids): string | null {
     const { transitions, checks } = this.engine;
     const { deadlock, known } = this.#options;

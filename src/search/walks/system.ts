@@ -54,7 +54,7 @@ export interface System<State> {
   offersOf(state: State, move: Move): readonly Offer[];
   /** Returns the offers of all moves, as a new array. */
   offers(state: State): Offer[];
-  /** Returns the non-stuttering steps of an offer; none if it is disabled. */
+  /** Returns the steps of an offer that change the state or violate a step property; none if it is disabled. */
   steps(state: State, offer: Offer): readonly Step<State>[];
   /** Estimates, without a step, the limit of the budget that an offer spends: Infinity for none, null if disabled. */
   budgetOf?(state: State, offer: Offer): number | null;

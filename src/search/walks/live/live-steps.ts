@@ -83,7 +83,10 @@ export class LiveSteps {
     const steps: LiveStep[] = [];
     for (const { operations, fault, argument } of outcomes) {
       const parts = this.#applied(state.parts, operations);
-      if (parts === null || parts.every((part, slot) => part === state.parts[slot])) continue;
+      if (parts === null) continue;
+      const label = this.stepper.labelOf({ instance, argument });
+      const isStuttering = parts.every((part, slot) => part === state.parts[slot]);
+      if (isStuttering && this.stutteringFailure(state.shown, label) === null) continue;
       const spending = operations.find(({ code }) => code === "spend");
       if (spending !== undefined && role !== "delivery") this.#budgets[kind] = spending.slot;
       steps.push({
@@ -94,10 +97,15 @@ export class LiveSteps {
         isFault: fault !== null,
         spendsBudget: spending !== undefined,
         threw: false,
-        label: this.stepper.labelOf({ instance, argument }),
+        label,
       });
     }
     return steps;
+  }
+
+  /** Returns the name of a step property that a stuttering step violates, or null. */
+  protected stutteringFailure(_parts: Parts, _label: SeenStep | null): string | null {
+    return null;
   }
 
   budgetOf(state: LiveState, offer: Offer): number | null {

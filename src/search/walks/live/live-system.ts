@@ -8,6 +8,8 @@ import { productOf } from "../../../engine/evaluation/instances.ts";
 import { avalanche } from "../../../engine/parts/words.ts";
 import type { LiveLibrary } from "../../../spec/model/implementation.ts";
 import type { Model } from "../../../spec/model/model.ts";
+import type { SeenStep } from "../../../spec/model/sees.ts";
+import { stutteringRule } from "../../../spec/model/stuttering.ts";
 import { HIDDEN } from "../../../spec/values/value.ts";
 import type { Parts } from "../../../walk/stepper.ts";
 import { failureName, NO_CRASH } from "../failure-names.ts";
@@ -42,14 +44,28 @@ export class LiveSystem extends LiveSteps implements WalkedSystem<LiveState> {
     const { to, offer, threw } = step;
     const [action] = offer.move.words;
     if (threw) return this.#options.known.includes(action) ? "outside" : { failure: action };
-    // A search with digests may take this for a stuttering step, which violates no step property.
-    if (to.shown.every((part, slot) => part === before[slot])) return "inside";
+    // A search with digests may take this for a stuttering step.
+    if (to.shown.every((part, slot) => part === before[slot])) {
+      const failure = this.stutteringFailure(before, step.label ?? null);
+      return failure === null ? "inside" : { failure };
+    }
     const failure =
       this.#failure(before, to.shown, step) &&
       this.#failure(this.#normalizedParts(before), this.#normalizedParts(to.shown), step);
     if (failure === NO_CRASH) return this.#crashIn(to.shown);
     if (failure !== null) return { failure };
     return this.stepper.isInside(to.shown) ? "inside" : "outside";
+  }
+
+  protected override stutteringFailure(parts: Parts, seen: SeenStep | null): string | null {
+    if (seen === null) return null;
+    const label = { ...seen, isStuttering: true } as const;
+    const failed = this.#checks.find(({ question, instances }) => {
+      if (question.kind !== "step" || stutteringRule(question.of, seen.action) === "exempt") return false;
+      const normalized = this.#normalizedParts(parts);
+      return instances.some((one) => one.answer(normalized, normalized, label) !== true);
+    });
+    return failed?.question.of.name ?? null;
   }
 
   checkEnd(state: LiveState): string | null {
