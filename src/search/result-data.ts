@@ -12,6 +12,7 @@ import type { AuditedShare } from "../guard/audit/audit-plan.ts";
 import { type ActionDefinition, isTemporal } from "../spec/model/definitions.ts";
 import { appliedView } from "../spec/model/front-end.ts";
 import { stutteringRule } from "../spec/model/stuttering.ts";
+import { note } from "../spec/notes.ts";
 import type { StateVariable } from "../spec/state/state-variable.ts";
 import { AUDIT } from "./audit/control.ts";
 import { BFS } from "./bfs/control.ts";
@@ -150,7 +151,6 @@ export class ResultData {
               values.declared,
               (variable) => this.#valuesOf(variable, given.isOnDisk),
               (variable) => transitions.groups.isRead(variable),
-              (action) => transitions.refused.everMissedMessage(action),
             ),
       whyNever: model.frontEnd === null ? this.#whyNever() : {},
       // Networks are left out, because a new network value is cheap: it needs no evaluation of the spec.
@@ -283,7 +283,7 @@ export class ResultData {
         const kind = check.kind as PropertyResult["kind"];
         const premise = premises.get(check.name);
         const isAsked = premise === undefined || findings.seenAt(premise) !== null;
-        const reason = this.#neverAsked(check) ?? (isAsked ? this.#neverReturned(check) : null);
+        const reason = this.#neverAsked(check);
         let verdict: PropertyResult["verdict"] = complete ? "holds" : "undecided";
         if (violated.has(check.name)) verdict = "violated";
         else if (kind === "reachable") {
@@ -293,6 +293,7 @@ export class ResultData {
         } else if (isTemporal(kind))
           verdict = (isGrounded && findings.decisionOf(check)?.verdict) || "undecided";
         else if (complete && (!isAsked || reason !== null)) verdict = "vacuous";
+        if (verdict === "holds" && !this.isUnverified) this.#noteUnreturned(check);
         const why = verdict === "vacuous" ? (reason ?? check.property!.whyVacuous ?? null) : null;
         const isInitial = model.properties.every((one) => one.name !== check.name || one.isInitial);
         return {
@@ -305,10 +306,12 @@ export class ResultData {
       });
   }
 
-  /** Returns the reason why `m.linearizable` is vacuous for some types of operation; else null. */
-  #neverReturned({ name }: Check): string | null {
+  /** Notes the types of operation whose results `m.linearizable` never checks. A protocol may never answer its writes. */
+  #noteUnreturned({ name, property }: Check): void {
     const types = this.#seesAllEvaluations ? this.#engine.parts.clientCalls.unreturned(name) : [];
-    return types.length === 0 ? null : `no operation of type ${types.join(" or ")} ever returns`;
+    if (types.length === 0) return;
+    const message = `No operation of type ${types.join(" or ")} ever returns, so ${name} checks no result of that type. If such operations should return, call returns() where they end`;
+    note("unreturned", name, message, property!.location);
   }
 
   /** Returns the reason why a property is vacuous regardless of its predicate, e.g. an empty range; else null. */

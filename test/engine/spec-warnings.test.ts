@@ -4,6 +4,7 @@ import { describe, expect, test } from "vitest";
 import { specWarningsIn, VALUES_MAX } from "../../src/engine/evaluation/spec-warnings.ts";
 import { type Model, type ModelValue, type Network, type State, value } from "../../src/index.ts";
 import { explore, modelOf } from "../support/engine.ts";
+import { notesMade } from "../support/notes.ts";
 
 type Node = ModelValue<"node">;
 
@@ -104,8 +105,8 @@ describe("messages", () => {
 
 describe("a receiver that looks into its own mailbox", () => {
   type Message = { readonly type: "Go" | "Stop"; readonly to: Node };
-  const slipsOf = (kind: "bag" | "fifo", look: (s: State, net: Network<Message>, to: Node) => boolean) =>
-    explore(
+  const notesOf = (kind: "bag" | "fifo", look: (s: State, net: Network<Message>, to: Node) => boolean) => {
+    const { specWarnings } = explore(
       modelOf((m) => {
         const nodes = m.scalarset("node", 2);
         const seen = m.cell("seen", false);
@@ -117,24 +118,26 @@ describe("a receiver that looks into its own mailbox", () => {
         m.receive("Take", net, "Go", (s, { to }) => s.set(seen, look(s, net as never, to)));
         m.receive("Drop", net, "Stop", (s) => s);
       }),
-    ).specWarnings.map(({ message }) => message);
-  const warning =
-    "Action Take receives a message and also reads the mailbox, but does not see that message there: m.receive() removes the message from net before the action runs. The action would behave differently if the message were still in the mailbox";
+    );
+    expect(specWarnings).toEqual([]);
+    return notesMade();
+  };
+  const note = "mailbox:Take";
 
-  test("for the type that it handles is warned of", () => {
-    expect(slipsOf("bag", (s, net, to) => s.mailbox(net, to).isEmpty())).toEqual([warning]);
-    expect(slipsOf("bag", (s, net, to) => s.mailbox(net, to).some((_, { type }) => type === "Go"))).toEqual([
-      warning,
+  test("for the type that it handles gets a note", () => {
+    expect(notesOf("bag", (s, net, to) => s.mailbox(net, to).isEmpty())).toEqual([note]);
+    expect(notesOf("bag", (s, net, to) => s.mailbox(net, to).some((_, { type }) => type === "Go"))).toEqual([
+      note,
     ]);
-    expect(slipsOf("fifo", (s, net, to) => s.mailbox(net, to).isEmpty())).toEqual([warning]);
+    expect(notesOf("fifo", (s, net, to) => s.mailbox(net, to).isEmpty())).toEqual([note]);
   });
 
-  test("for something else is not", () => {
-    expect(slipsOf("bag", (s, net, to) => s.mailbox(net, to).some((_, { type }) => type === "Stop"))).toEqual(
+  test("for something else gets none", () => {
+    expect(notesOf("bag", (s, net, to) => s.mailbox(net, to).some((_, { type }) => type === "Stop"))).toEqual(
       [],
     );
-    expect(slipsOf("bag", (s, net, to) => s.mailbox(net, to).size > 9)).toEqual([]);
-    expect(slipsOf("bag", () => true)).toEqual([]);
+    expect(notesOf("bag", (s, net, to) => s.mailbox(net, to).size > 9)).toEqual([]);
+    expect(notesOf("bag", () => true)).toEqual([]);
   });
 });
 
@@ -144,7 +147,6 @@ test("variables of many values are not looked at", () => {
     specWarningsIn(
       model,
       () => (count > VALUES_MAX ? null : [value({ term: 1 }), value({ trem: 1 })]),
-      () => false,
       () => false,
     );
   expect([asked(VALUES_MAX), asked(VALUES_MAX + 1)].map((found) => found.length)).toEqual([1, 0]);

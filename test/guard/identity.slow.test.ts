@@ -108,8 +108,8 @@ const FORMS: readonly (readonly [expression: string, answer: boolean | string])[
   ["same(me.accepted, NONE) && same(me, you) && same(me.seen, ISet([NONE]))", true],
   ["same(Yes(), No()) || same(List([1]), Stack([1])) || same(IMap([[1, Yes()]]), IMap([[1, No()]]))", false],
   ["same(me.accepted, { ballot: 0 })", "calls same() with an array, a plain object"],
-  ["same(IMap([[1, List([1])]]), List([1]).groupBy((n) => n))", "an ordered and an unordered collection"],
-  ["same(ISet([1, 2]), ISet([2, 1]).sort())", "an ordered and an unordered collection"],
+  ["same(IMap([[1, List([1])]]), List([1]).groupBy((n) => n))", false],
+  ["same(ISet([1, 2]), ISet([2, 1]).sort())", false],
   ["same(ISet([1, 2]), ISet([3, 1]).sort())", false],
   [
     "same(IMap([[1, List([1])]]), List([1]).groupBy((n) => n).toMap()) && same(ISet([1, 2]), ISet([2, 1]).sort().toSet())",

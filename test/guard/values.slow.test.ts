@@ -1,6 +1,7 @@
 /** Expressions on ids and collections that plain JavaScript would silently answer with false or undefined. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { type BundledSpec, bundledText } from "../support/engine.ts";
+import { searchWithNotes } from "../support/notes.ts";
 
 const LENGTH = "reads length of an Immutable.js List, which is always undefined; use size";
 const INDEX = "reads [0] of an Immutable.js List, which is always undefined; use get(...)";
@@ -60,9 +61,18 @@ const TRUE = {
   ],
 };
 
-const REFUSED: readonly (readonly [expression: string, message: string])[] = [
-  ["pairs.has(List(two))", "calls has() on sets of ids with an array or another collection"],
+type Rows = readonly (readonly [expression: string, message: string])[];
+
+const REFUSED: Rows = [
   ["ISet([votes]).has(nodes)", "call toSet() on it"],
+  ["(IMap()[west] = true)", "assigns to [west] of an Immutable.js Map"],
+  ["same(1, cell)", "calls same() with the variable cell instead of its value"],
+  ["is(cell, 1)", "calls is() with the variable cell"],
+  ["value({}).equals(cell)", "calls equals() with the variable cell"],
+];
+
+const NOTED: Rows = [
+  ["pairs.has(List(two))", "calls has() on sets of ids with an array or another collection"],
   ["is(sites, sites.filter(() => true).reverse())", "the same ids in different orders"],
   ["log.length > log.size", LENGTH],
   ["(({ log })?.log.length ?? 0) > 0", LENGTH],
@@ -73,15 +83,11 @@ const REFUSED: readonly (readonly [expression: string, message: string])[] = [
   ["votes.length > 1", "reads length of an Immutable.js Set"],
   ["log.valueSeq().length > 1", "reads length of an Immutable.js sequence"],
   ["sites.toMap(() => 1)[west] > 0", "reads [west] of an Immutable.js Map"],
-  ["(IMap()[west] = true)", "assigns to [west] of an Immutable.js Map"],
-  ['i.name === "n1"', "uses a model value of node by its name"],
-  ["i.number > 1", "uses a model value of node by its number"],
+  ['i.name === "n1"', "reads the name of a model value of node"],
+  ["i.number > 1", "reads the number of a model value of node"],
   [`"lock/" + west === \`lock/\${west}\``, JOINED],
   ['west + ":key" === west.name + ":key"', JOINED],
   ['"path/" + west === "path/west"', JOINED],
-  ["same(1, cell)", "calls same() with the variable cell instead of its value"],
-  ["is(cell, 1)", "calls is() with the variable cell"],
-  ["value({}).equals(cell)", "calls equals() with the variable cell"],
   ["same(List([Entry()]), List([value({ term: 0 })]))", "with a Record and a value object"],
   ["is(IMap({ term: 0 }), Entry())", "with a Map and a Record"],
   ["same(ISet([2, 1]), log)", SET_AND_LIST],
@@ -89,7 +95,7 @@ const REFUSED: readonly (readonly [expression: string, message: string])[] = [
   ["log.toSet().equals(log.toSet().sort())", "an ordered and an unordered collection"],
 ];
 
-const FORMS = [...Object.values(TRUE), ...REFUSED.map(([expression]) => [expression])];
+const FORMS = [...Object.values(TRUE), ...[...REFUSED, ...NOTED].map(([expression]) => [expression])];
 
 let spec: BundledSpec;
 beforeAll(async () => {
@@ -112,8 +118,8 @@ export default defineSpec({ name: "forms", parameters: { form: integer({ default
 afterAll(() => spec.dispose());
 
 test.each(Object.keys(TRUE).map((topic, form) => ({ topic, form })))("$topic", async ({ form }) => {
-  const { failure, violations, states } = await spec.search({ deadlock: false }, { form });
-  expect([failure, violations, states.distinct]).toEqual([null, [], 1]);
+  const { failure, violations, states, notes } = await searchWithNotes(spec, { form });
+  expect([failure, violations, states.distinct, notes]).toEqual([null, [], 1, []]);
 });
 
 describe("refused", () => {
@@ -121,5 +127,13 @@ describe("refused", () => {
     const form = FORMS.findIndex(([first]) => first === expression);
     const { failure } = await spec.search({ deadlock: false }, { form });
     expect(failure?.message).toContain(message);
+  });
+});
+
+describe("noted", () => {
+  test.each(NOTED)("%s", async (expression, message) => {
+    const form = FORMS.findIndex(([first]) => first === expression);
+    const { failure, notes } = await searchWithNotes(spec, { form });
+    expect([failure, notes]).toEqual([null, [expect.stringContaining(message)]]);
   });
 });

@@ -1,12 +1,12 @@
 /** `arrange` gives one order of interchangeable ids. These tests cover the specs for which one order is not enough. */
 import { expect, test } from "vitest";
-import type { SearchResult } from "../../src/search/result.ts";
 import { bundledText } from "../support/engine.ts";
+import { searchWithNotes } from "../support/notes.ts";
 
 const TWICE = "calls arrange() twice for node, but both calls give the same order";
 const PICKS = "calls arrange() for node, and also picks one of these ids in another way";
 
-async function searched(declarations: string): Promise<SearchResult> {
+async function searched(declarations: string) {
   const spec = await bundledText(`import { defineSpec } from "dscheck";
 import { List } from "immutable";
 export default defineSpec({ name: "arranged", model(m) {
@@ -15,7 +15,7 @@ export default defineSpec({ name: "arranged", model(m) {
   ${declarations}
 } });`);
   try {
-    return await spec.search({ deadlock: false });
+    return await searchWithNotes(spec);
   } finally {
     spec.dispose();
   }
@@ -30,34 +30,31 @@ test.each([
   // The node in y is the first, second or third of the chain.
   ["((chain) => nodes.map((i) => s.set(x, chain).set(y, i)))(List(arrange(nodes)))", 3],
 ])("%s gives %d states up to symmetry", async (outcome, distinct) => {
-  const { failure, specWarnings, states } = await searched(`m.initial((s, arrange) => ${outcome});`);
-  expect([failure, specWarnings, states.distinct]).toEqual([null, [], distinct]);
+  const { failure, notes, states } = await searched(`m.initial((s, arrange) => ${outcome});`);
+  expect([failure, notes, states.distinct]).toEqual([null, [], distinct]);
+});
+
+test("arrange() of other values is refused", async () => {
+  const { failure } = await searched("m.initial((s, arrange) => s.set(x, arrange([1, 2])[0]));");
+  expect(failure?.message).toContain("calls arrange() with [1, 2]; pass a scalarset");
 });
 
 test.each([
   ["s.set(x, arrange(nodes)[0]).set(y, nodes.toSet().first())", PICKS],
   ["s.set(x, arrange(nodes)[0]).set(own, nodes[2], true)", PICKS],
-  ["s.set(x, arrange([1, 2])[0])", "calls arrange() with [1, 2]; pass a scalarset"],
-])("%s is refused", async (outcome, message) => {
-  const { failure } = await searched(`m.initial((s, arrange) => ${outcome});`);
-  expect(failure?.message).toContain(message);
+  ["nodes.reduce((next, i) => next.set(own, i, List(arrange(nodes))), s)", TWICE],
+  ["nodes.reduce((next, i) => next.set(own, i, arrange(nodes.others(i))[0]), s)", TWICE],
+  ["s.set(x, arrange(nodes)[0]).set(y, arrange(nodes)[0])", TWICE],
+])("%s gets a note", async (outcome, message) => {
+  const { failure, notes } = await searched(`m.initial((s, arrange) => ${outcome});`);
+  expect([failure, notes]).toEqual([null, [expect.stringContaining(message)]]);
 });
 
-test.each([
-  "nodes.reduce((next, i) => next.set(own, i, List(arrange(nodes))), s)",
-  "nodes.reduce((next, i) => next.set(own, i, arrange(nodes.others(i))[0]), s)",
-  "s.set(x, arrange(nodes)[0]).set(y, arrange(nodes)[0])",
-])("%s gets a warning", async (outcome) => {
-  const { failure, specWarnings } = await searched(`m.initial((s, arrange) => ${outcome});`);
-  expect(failure).toBe(null);
-  expect(specWarnings.map(({ message }) => message)).toEqual([expect.stringContaining(TWICE)]);
-});
-
-test("two initial functions that take the same id get a warning", async () => {
-  const { specWarnings } = await searched(
+test("two initial functions that take the same id get a note", async () => {
+  const { notes } = await searched(
     "for (const cell of [x, y]) m.initial((s, arrange) => s.set(cell, arrange(nodes)[0]));",
   );
-  expect(specWarnings.map(({ message }) => message)).toEqual([expect.stringContaining(TWICE)]);
+  expect(notes).toEqual([expect.stringContaining(TWICE)]);
 });
 
 test("the steps of m.startAfter are taken from every order", async () => {

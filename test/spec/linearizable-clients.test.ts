@@ -5,6 +5,7 @@ import { assert, type BlockingObject, keyValueStore, type Model, register, value
 import { eventText } from "../../src/report/timeline.ts";
 import type { FaultBudgets } from "../../src/spec/faults/add-faults.ts";
 import { type Explored, explore, modelOf } from "../support/engine.ts";
+import { notesMade } from "../support/notes.ts";
 import { Reference } from "../support/reference.ts";
 
 const READ = { type: "read" } as const;
@@ -111,15 +112,16 @@ describe("a type of operation that never returns", () => {
     ["write", "read"],
     [{ op: "write" }, { op: "read" }],
     [Record({ written: 1 }, "write")(), Record({ wanted: 1 }, "read")()],
-  ])("makes the property vacuous (%#)", (returned, forgotten) => {
-    expect(checked(forgetting(returned, forgotten, 1)).properties).toMatchObject([
-      { verdict: "vacuous", why: "no operation of type read ever returns" },
-    ]);
+  ])("gets a note (%#)", (returned, forgotten) => {
+    notesMade();
+    expect(verdictOf(forgetting(returned, forgotten, 1))).toBe("holds");
+    expect(notesMade()).toEqual(["unreturned:L"]);
   });
 
   test("does not count if a budget disables its call, or if another call of the type returns", () => {
     expect(verdictOf(forgetting(WRITE, READ, 0))).toBe("holds");
     expect(verdictOf(forgetting(WRITE, { ...WRITE, value: 2 }, 1))).toBe("holds");
+    expect(notesMade()).toEqual([]);
   });
 });
 

@@ -2,9 +2,9 @@
 import { expect, test } from "vitest";
 import { refiningSpec } from "../../src/diff/refinement/refining-spec.ts";
 import { defineRefinement, defineSpec, type Model } from "../../src/index.ts";
-import { takeSpecError } from "../../src/spec/errors.ts";
 import type { Id } from "../../src/spec/values/ids.ts";
 import { explore, modelOf } from "../support/engine.ts";
+import { notesMade } from "../support/notes.ts";
 
 function declarePings(m: Model, type = "Ping") {
   const nodes = m.scalarset("node", 2);
@@ -14,7 +14,7 @@ function declarePings(m: Model, type = "Ping") {
 }
 
 test.each(["mailbox", "unignored", "sent"] as const)(
-  "%s() with a sender is refused if no message has one",
+  "%s() with a sender gets a note if no message has one",
   (method) => {
     const model = modelOf((m) => {
       const { nodes, net } = declarePings(m);
@@ -24,8 +24,8 @@ test.each(["mailbox", "unignored", "sent"] as const)(
         (s, { i, j }) => i === j || s[method](net, i, j).isEmpty(),
       );
     });
-    expect(() => explore(model)).toThrow('no message there has a node in its field "from"');
-    takeSpecError();
+    expect(explore(model).violations).toEqual([]);
+    expect(notesMade()).toEqual(["sender:net"]);
   },
 );
 
@@ -39,6 +39,7 @@ test("a network may mix messages with and without senders", () => {
   });
   // Any subset of two pings and two notes.
   expect(explore(model, { symmetry: false })).toMatchObject({ distinct: 16, violations: [] });
+  expect(notesMade()).toEqual([]);
 });
 
 test.each([

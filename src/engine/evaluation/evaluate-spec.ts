@@ -17,12 +17,14 @@ import {
   takeSpecError,
 } from "../../spec/errors.ts";
 import type {
+  ActionDefinition,
   IgnoreDefinition,
   PredicateDefinition,
   PropertyDefinition,
   PropertyKind,
 } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
+import { note } from "../../spec/notes.ts";
 import { type Operation, type Outcome, type Source, State, type StateView } from "../../spec/state/state.ts";
 import type { OperationCode, StateVariable } from "../../spec/state/state-variable.ts";
 import type { Addressed, Bound } from "../../spec/state/variables.ts";
@@ -88,8 +90,6 @@ export interface ActionResult<Stored = ActionOutcome> {
   readonly argument: unknown;
   /** Whether the action depended on the order of an unordered collection. */
   readonly readsOrder: boolean;
-  /** Whether the action looked for the received message in the network, and would act differently if it found it. */
-  readonly missesMessage: boolean;
 }
 
 /** Evaluates an action for all values of its computed ranges or, if it is a delivery, for one message. */
@@ -125,9 +125,20 @@ export function evaluateAction(
   const bounded = made.bounded.map((one) => detachedArgument(instance.action, one, source));
   const argument = error === null ? made.argument : detachedArgument(instance.action, made.argument, source);
   source.close();
-  const missesMessage = source.looksForReceived && error === null && needsMessage(instance, message, parts);
+  if (source.looksForReceived && error === null && needsMessage(instance, message, parts))
+    noteMissedMessage(instance.action);
   const { boundsHit } = source;
-  return { outcomes, boundsHit, bounded, isRangeBounded, error, argument, readsOrder, missesMessage };
+  return { outcomes, boundsHit, bounded, isRangeBounded, error, argument, readsOrder };
+}
+
+/** This is no error, because the action may mean the other messages, such as the next one in a queue. */
+function noteMissedMessage({ name, receive, location }: ActionDefinition): void {
+  note(
+    "mailbox",
+    name,
+    `Action ${name} receives a message and also reads the mailbox, but does not see that message there: m.receive() removes the message from ${receive!.network.name} before the action runs. The action would behave differently if the message were still in the mailbox. To see it there, add the option { keep: true } and remove it with s.discard()`,
+    location,
+  );
 }
 
 /** Whether a receiving action would have other outcomes if the received message were left in the network. */
@@ -158,7 +169,7 @@ function areSame(some: readonly Operation[], others: readonly Operation[]): bool
   );
 }
 
-type Performed = Made & Omit<ActionResult, "outcomes" | "boundsHit" | "missesMessage">;
+type Performed = Made & Omit<ActionResult, "outcomes" | "boundsHit">;
 
 function perform(
   instance: Instance,

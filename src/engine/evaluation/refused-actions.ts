@@ -8,9 +8,9 @@ import type { NamedWords } from "../store/savepoint.ts";
 
 /**
  * Flags per action. `ran`: the action was called. `hadOutcome`: it returned a state, even if an operation then blocked
- * the step. `wrote`: it returned a changed state. `missed`: see `missesMessage` in evaluate-spec.ts.
+ * the step. `wrote`: it returned a changed state. Stored searches may also have the bit 8.
  */
-const KNOWN = { ran: 1, hadOutcome: 2, wrote: 4, missed: 8 } as const;
+const KNOWN = { ran: 1, hadOutcome: 2, wrote: 4 } as const;
 /** Words per action: the KNOWN flags, and a mask of the bounds that it hit and the budgets that it spent. */
 const WORDS = 2;
 
@@ -37,13 +37,10 @@ export class RefusedActions {
   }
 
   /** Records one evaluation. `wrote`: whether each outcome writes. `limits`: the bounds hit and budgets spent, as bits. */
-  note(action: number, wrote: readonly boolean[], limits: number, missesMessage: boolean): void {
+  note(action: number, wrote: readonly boolean[], limits: number): void {
     const at = WORDS * action;
     const known =
-      KNOWN.ran |
-      (wrote.length > 0 ? KNOWN.hadOutcome : 0) |
-      (wrote.includes(true) ? KNOWN.wrote : 0) |
-      (missesMessage ? KNOWN.missed : 0);
+      KNOWN.ran | (wrote.length > 0 ? KNOWN.hadOutcome : 0) | (wrote.includes(true) ? KNOWN.wrote : 0);
     // No worker waits for these bits: they are read after the search has ended, behind a barrier.
     if ((this.#words[at] & known) !== known) Atomics.or(this.#words, at, known);
     if ((this.#words[at + 1] & limits) !== limits) Atomics.or(this.#words, at + 1, limits);
@@ -51,11 +48,6 @@ export class RefusedActions {
 
   everWrote({ ordinal }: ActionDefinition): boolean {
     return (this.#words[WORDS * ordinal] & KNOWN.wrote) !== 0;
-  }
-
-  /** Whether `missesMessage` (see evaluate-spec.ts) was true for any evaluation of an action. */
-  everMissedMessage({ ordinal }: ActionDefinition): boolean {
-    return (this.#words[WORDS * ordinal] & KNOWN.missed) !== 0;
   }
 
   /** Returns why an action was never enabled, as the end of a sentence. */

@@ -10,7 +10,6 @@ import { isCollection, isMap, isRecord } from "immutable";
 import type { SourceLocation } from "../../spec/call-site.ts";
 import { isNear, isProbe } from "../../spec/did-you-mean.ts";
 import { type Monitor, withInterrupted } from "../../spec/linearizable/monitor.ts";
-import type { ActionDefinition } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { placeOfWord } from "../../spec/source-facts.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
@@ -24,8 +23,8 @@ import { partsOf, Recorder } from "./observe.ts";
 export const VALUES_MAX = 2_000;
 
 export interface SpecWarning {
-  readonly kind: "field" | "unreceived" | "unsent" | "outside" | "mailbox" | "arrange";
-  /** A state variable; a module variable for "outside", an action for "unsent" and "mailbox", ids for "arrange". */
+  readonly kind: "field" | "unreceived" | "unsent" | "outside";
+  /** A state variable; a module variable for "outside", and an action for "unsent". */
   readonly name: string;
   /** The text of the warning, without a final full stop. */
   readonly message: string;
@@ -34,13 +33,12 @@ export interface SpecWarning {
 
 /**
  * Returns the warnings about a model. `valuesOf` gives a variable's values or a network's messages, or null if there
- * are too many. `isRead` says whether any action read a network. `missesMessage`: see ActionResult.
+ * are too many. `isRead` says whether any action read a network.
  */
 export function specWarningsIn(
   model: Model,
   valuesOf: (variable: StateVariable) => readonly unknown[] | null,
   isRead: (variable: StateVariable) => boolean,
-  missesMessage: (action: ActionDefinition) => boolean,
 ): SpecWarning[] {
   const valuesIn = new Map(
     model.variables.map((variable) => [variable, variable.role === "budget" ? null : valuesOf(variable)]),
@@ -56,23 +54,7 @@ export function specWarningsIn(
     if (variable.network === null) return fieldSlips(variable, values);
     return [...fieldSlips(variable, values), ...messageSlips(model, variable, values, isRead(variable))];
   });
-  return [
-    ...specWarnings,
-    ...missedFields(model, (variable) => valuesIn.get(variable)!),
-    ...model.actions.filter(missesMessage).map(mailboxSlip),
-    ...arrangeSlips(model),
-  ];
-}
-
-function arrangeSlips({ arrangements: { doubtful } }: Model): SpecWarning[] {
-  if (doubtful === null) return [];
-  const { set, message, location } = doubtful;
-  return [{ kind: "arrange", name: set, message: `The spec ${message}`, location }];
-}
-
-function mailboxSlip({ name, receive, location }: ActionDefinition): SpecWarning {
-  const message = `Action ${name} receives a message and also reads the mailbox, but does not see that message there: m.receive() removes the message from ${receive!.network.name} before the action runs. The action would behave differently if the message were still in the mailbox`;
-  return { kind: "mailbox", name, message, location };
+  return [...specWarnings, ...missedFields(model, (variable) => valuesIn.get(variable)!)];
 }
 
 /** Finds fields that a property reads but no value object has, by evaluating each property on the initial values. */

@@ -1,4 +1,4 @@
-/** Refuses comparisons by `same`, `is` and `equals` that TypeScript accepts, but that can never be true. */
+/** Finds comparisons by `same`, `is` and `equals` that TypeScript accepts, but that can never be true. */
 import {
   type Collection,
   Map as ImmutableMap,
@@ -10,6 +10,7 @@ import {
   isRecord,
 } from "immutable";
 import { RuleError } from "../../spec/errors.ts";
+import { note } from "../../spec/notes.ts";
 import { StateVariable } from "../../spec/state/state-variable.ts";
 import { isPlainObject, isValueObject } from "../../spec/values/value.ts";
 
@@ -32,17 +33,28 @@ export function refuseVariable(given: unknown, comparison: Comparison): void {
     );
 }
 
-/** Call this for two values that compared unequal. Throws if they differ only in kind, as a Set and a List can. */
-export function refuseOtherKind(a: unknown, b: unknown, comparison: Comparison): false {
+/**
+ * Call this for two values that compared unequal. Makes a note if they differ only in kind, as a Set and a List can.
+ * That is no error, because a variable may hold values of both kinds.
+ */
+export function noteOtherKind(a: unknown, b: unknown, comparison: Comparison): false {
   const [ours, theirs] = [kindOf(a), kindOf(b)];
   if (ours === null || theirs === null) return false;
   if (ours === theirs && isOrdered(a) === isOrdered(b)) return false;
   if (hasKeys(ours) !== hasKeys(theirs) || !haveSameMembers(contentsOf(a), contentsOf(b))) return false;
-  throw new RuleError(
+  note(
+    "comparison",
     ours === theirs
-      ? `calls ${comparison}() with an ordered and an unordered collection that have the same members; groupBy() and sort() return ordered collections, so call toMap() or toSet() on their result`
-      : `calls ${comparison}() with a ${ours} and a ${theirs}, which have the same contents but are never equal; convert one to the type of the other`,
+      ? `ordered-${ours}`
+      : [ours, theirs]
+          .map((kind) => kind.split(" ")[0])
+          .sort()
+          .join("-"),
+    ours === theirs
+      ? `The spec calls ${comparison}() with an ordered and an unordered collection that have the same members but are never equal; groupBy() and sort() return ordered collections, so call toMap() or toSet() on their result`
+      : `The spec calls ${comparison}() with a ${ours} and a ${theirs}, which have the same contents but are never equal; to compare the contents, convert one to the type of the other`,
   );
+  return false;
 }
 
 function kindOf(value: unknown): Kind | null {

@@ -23,7 +23,7 @@ import { areIdSets, haveSameIds } from "../../spec/values/unordered.ts";
 import { isValueObject } from "../../spec/values/value.ts";
 import { proxyOf } from "../evaluation/record-proxy.ts";
 import { sameByChanges } from "../split/collection-proxy.ts";
-import { refuseOtherKind, refuseVariable } from "./mismatches.ts";
+import { noteOtherKind, refuseVariable } from "./mismatches.ts";
 
 type AnyRecord = ImmutableRecord<Record<string, unknown>>;
 type AnyCollection = Collection<unknown, unknown>;
@@ -54,7 +54,7 @@ export function haveSameContent(a: unknown, b: unknown): boolean {
  */
 export function same(a: unknown, b: unknown): boolean {
   if (a === b) return true;
-  if (isCompound(a) && isCompound(b)) return compare(a, b, same) || refuseOtherKind(a, b, "same");
+  if (isCompound(a) && isCompound(b)) return compare(a, b, same) || noteOtherKind(a, b, "same");
   refuseVariable(a, "same");
   refuseVariable(b, "same");
   if (!isObject(a) || !isObject(b) || isId(a) || isId(b)) return false;

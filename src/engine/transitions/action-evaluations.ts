@@ -245,7 +245,7 @@ export class ActionEvaluations {
     const evaluation = this.observe(instance, message, ids);
     const wrote = mapped(evaluation.outcomes, (outcome) => outcome.wrote);
     const limits = evaluation.boundsHit | this.#spentBy(evaluation);
-    this.refused.note(instance.action.ordinal, wrote, limits, evaluation.missesMessage);
+    this.refused.note(instance.action.ordinal, wrote, limits);
     this.onReads?.(instance.action.ordinal, evaluation);
     const beyond = this.onEvaluation?.(instance, message, ids, evaluation) ?? [];
     const reduced = this.reduce?.(instance, ids, evaluation);
@@ -327,7 +327,7 @@ export class ActionEvaluations {
       for (const { steps } of evaluation.outcomes)
         for (const slot of this.recordedOften(steps)) recorder.note(0, slot, null);
     // List the fields explicitly, because spreading `evaluation` would take a tenth of the whole call's time.
-    const { outcomes, bounded, isRangeBounded, error, argument, readsOrder, missesMessage } = evaluation;
+    const { outcomes, bounded, isRangeBounded, error, argument, readsOrder } = evaluation;
     const { reads } = recorder;
     return {
       outcomes,
@@ -338,7 +338,6 @@ export class ActionEvaluations {
       argument,
       reads,
       readsOrder,
-      missesMessage,
     };
   }
 

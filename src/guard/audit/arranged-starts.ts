@@ -1,20 +1,26 @@
 /** Tests the claim behind `arrange`: another order of the ids would only rename the initial states. */
-import { RuleError } from "../../spec/errors.ts";
 import { otherOrder } from "../../spec/model/arrange.ts";
 import type { Model } from "../../spec/model/model.ts";
+import { note } from "../../spec/notes.ts";
 import { type IdSet, membersOf, PERMUTED_MAX, permutationsOf } from "../../spec/values/ids.ts";
 import { renamed, startsOf, swapOf } from "../../walk/starts.ts";
 import { type Parts, Stepper } from "../../walk/stepper.ts";
 
-/** Throws if another order gives a new initial state, because the spec also singles out an id in another way. */
+/**
+ * Makes a note if another order gives a new initial state, because the spec also singles out an id in another way.
+ * That is no error, because the spec may mean the first id of the order.
+ */
 export function auditArrangement(model: Model): void {
   if (!model.arrangements.isUsed) return;
   const stepper = new Stepper(model, { keepsIgnored: true });
   const starts = stepper.declaredStates();
   for (const set of model.arrangedSets)
     if (set.size > 1 && !followsOrder(stepper, starts, set) && !coversAllOrders(stepper, starts, set))
-      throw new RuleError(
-        `initial state: calls arrange() for ${set.name}, and also picks one of these ids in another way, such as first() or [0], so other combinations would be missed; take that id from the result of arrange(), or return a state for each id`,
+      note(
+        "arrange-pick",
+        set.name,
+        `The spec calls arrange() for ${set.name}, and also picks one of these ids in another way, such as first() or [0], so other combinations are missed. Take that id from the result of arrange(), or return a state for each id`,
+        null,
       );
 }
 

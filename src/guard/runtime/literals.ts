@@ -19,7 +19,7 @@ import {
   Stack,
 } from "immutable";
 import { currentAttempt } from "../../engine/identity/comparisons.ts";
-import { refuseOtherKind, refuseVariable, variableBehind } from "../../engine/identity/mismatches.ts";
+import { noteOtherKind, refuseVariable, variableBehind } from "../../engine/identity/mismatches.ts";
 import { haveSameContent, isObject } from "../../engine/identity/same.ts";
 import { RuleError } from "../../spec/errors.ts";
 import { areIdSets, haveSameIds, Unordered } from "../../spec/values/unordered.ts";
@@ -114,20 +114,20 @@ export function is(a: unknown, b: unknown): boolean {
   if (variableBehind(a) === null) refuseVariable(b, "is");
   else if (variableBehind(b) === null) refuseVariable(a, "is");
   if (!isObject(a) || !isObject(b) || areIdSets(a, b)) return false;
-  if (currentAttempt() !== null) refuseOtherKind(a, b, "is");
+  if (currentAttempt() !== null) noteOtherKind(a, b, "is");
   const [native, other] = isImmutable(a) ? [b, a] : [a, b];
   // An object literal may be a sentinel on purpose.
   if (isCollection(other) && isNative(native) && !isPlainObject(native)) refuseNative();
   return refuseLookalikes(a, b);
 }
 
-/** Wraps an object whose `equals` a spec calls, so that a value of another kind with equal contents is refused. */
+/** Wraps an object whose `equals` a spec calls, so that a value of another kind with equal contents gets a note. */
 export function equated(given: unknown): unknown {
   if (currentAttempt() === null || !(isImmutable(given) || isValueObject(given))) return given;
   return {
     equals(other: unknown): boolean {
       refuseVariable(other, "equals");
-      return given.equals(other) || refuseOtherKind(given, other, "equals");
+      return given.equals(other) || noteOtherKind(given, other, "equals");
     },
   };
 }

@@ -1,10 +1,12 @@
 /**
- * Refuses reads that would silently be undefined (lint/missing-members.ts). Each hook gets the object of a member
- * expression. It returns most objects unchanged, and the suspect ones behind a proxy that sees the member's name.
+ * Notes reads that are silently undefined (lint/missing-members.ts). They are no errors, because a value may have
+ * several types, as in `key[0] === "/"` for a string or a List. Each hook gets the object of a member expression. It
+ * returns most objects unchanged, and the suspect ones behind a proxy that sees the member's name.
  */
 import { Collection, isKeyed, isList, isSet } from "immutable";
 import { isProbe } from "../../spec/did-you-mean.ts";
-import { ModelValueMisuse, RuleError } from "../../spec/errors.ts";
+import { RuleError } from "../../spec/errors.ts";
+import { note } from "../../spec/notes.ts";
 import { ModelValue } from "../../spec/values/ids.ts";
 
 function kindOf(collection: object): string {
@@ -25,9 +27,12 @@ const AS_ARRAY: ProxyHandler<object> = {
     if (found !== undefined || typeof key === "symbol" || !asksForContents(collection, key)) return found;
     const getter = isSet(collection) ? "has(...)" : "get(...)";
     const [member, remedy] = key === "length" ? [key, "size"] : [`[${key}]`, getter];
-    throw new RuleError(
-      `reads ${member} of an Immutable.js ${kindOf(collection)}, which is always undefined; use ${remedy}`,
+    note(
+      "undefined",
+      `${kindOf(collection)}.${key === "length" ? key : "index"}`,
+      `The spec reads ${member} of an Immutable.js ${kindOf(collection)}, which is always undefined; use ${remedy}`,
     );
+    return undefined;
   },
   set(collection, key, value) {
     if (typeof key === "symbol" || !asksForContents(collection, key))
@@ -45,7 +50,12 @@ export function indexed(given: unknown): unknown {
 
 const AS_ORDERED_ID: ProxyHandler<ModelValue> = {
   get(id, key) {
-    if (key === "name" || key === "number") throw new ModelValueMisuse(id.set, `by its ${key}`);
+    if (key === "name" || key === "number")
+      note(
+        "undefined",
+        `${id.set}.${key}`,
+        `The spec reads the ${key} of a model value of ${id.set}, which is always undefined, because members of a scalarset are interchangeable. Compare ids only with ===, or declare ${id.set} with m.orderedIds()`,
+      );
     return Reflect.get(id, key);
   },
 };

@@ -8,7 +8,7 @@ import { finish } from "../finish.ts";
 import { PHASE, type PhaseId, type Phases } from "../phase.ts";
 import { firstTarget } from "../trace/phases.ts";
 import { AUDIT } from "./control.ts";
-import { expectSenders, watchSenders } from "./senders.ts";
+import { noteMissingSenders, watchSenders } from "./senders.ts";
 
 export function auditPhases(context: WorkerContext): Phases {
   watchSenders(context);
@@ -36,7 +36,7 @@ function auditDigests(context: WorkerContext): void {
 export function endExploration(context: WorkerContext): PhaseId {
   const { control } = context;
   expectSameAsWhole(context.engine, context.options.keepGoing);
-  expectSenders(context);
+  noteMissingSenders(context);
   control[CONTROL.explored] = 1;
   control[CONTROL.stoppedBy] = control[CONTROL.interrupt];
   control[CONTROL.interrupt] = STOP.none;

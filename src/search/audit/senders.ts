@@ -1,12 +1,12 @@
 /**
- * Refuses a spec that asks for the messages of one sender, on a network whose messages have no sender. The answer is
- * always empty, so a property about it holds falsely. A network may mix messages with and without senders, so only a
- * search that has seen all messages can decide this.
+ * Notes a spec that asks for the messages of one sender, on a network whose messages have no sender. The answer is
+ * always empty, so a property about it may hold falsely. A network may mix messages with and without senders, so only a
+ * search that has seen all messages can tell. Even then, other parameters may give a message a sender.
  */
 import type { PartStore } from "../../engine/parts/part-store.ts";
 import { STOP } from "../../engine/stop.ts";
 import { CONTROL } from "../../engine/store/memory.ts";
-import { RuleError } from "../../spec/errors.ts";
+import { note } from "../../spec/notes.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 import type { Addressed } from "../../spec/state/variables.ts";
 import type { WorkerContext } from "../context.ts";
@@ -24,23 +24,24 @@ export function watchSenders(context: WorkerContext): void {
   const { control } = context;
   for (const [bit, network] of watched(context).entries())
     network.onAskedBySender = () => {
-      // Pairs with the read in `expectSenders`, which comes after a barrier.
+      // Pairs with the read in `noteMissingSenders`, which comes after a barrier.
       Atomics.or(control, AUDIT.askedBySender, 1 << bit);
       network.onAskedBySender = null;
     };
 }
 
 /** Call this when the exploration has ended. */
-export function expectSenders(context: WorkerContext): void {
+export function noteMissingSenders(context: WorkerContext): void {
   const { control, engine, resultData, options } = context;
   const hasEndedEarly = !options.keepGoing && engine.findings.violations().length > 0;
   if (control[CONTROL.interrupt] !== STOP.none || resultData.isSampled || hasEndedEarly) return;
   for (const [bit, network] of watched(context).entries()) {
     if ((control[AUDIT.askedBySender] & (1 << bit)) === 0 || !lacksSenders(engine.parts, network)) continue;
     const { name, owners, place } = network;
-    throw new RuleError(
-      `the spec asks for one sender's messages on ${name}, as in s.mailbox(${name}, to, from), but no message there has a ${owners[0].name} in its field "from", so the answer is always empty; set "from" in the messages, or omit the third argument`,
-      null,
+    note(
+      "sender",
+      name,
+      `The spec asks for one sender's messages on ${name}, as in s.mailbox(${name}, to, from), but no message there has a ${owners[0].name} in its field "from", so the answer is always empty. Set "from" in the messages, or omit the third argument`,
       place,
     );
   }

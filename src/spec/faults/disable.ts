@@ -28,8 +28,8 @@ import {
   mapStates,
   type NodeFault,
   nodeFaultOf,
-  refuseRestartAsOutcome,
-  refuseUnnamedRestart,
+  noteRestartAsOutcome,
+  noteUnnamedRestart,
 } from "./own-faults.ts";
 
 const BY_THE_NETWORK: ReadonlySet<FaultKind | null> = new Set<FaultKind>([
@@ -83,7 +83,7 @@ export function unlessDisabled(action: ActionDefinition, environment: Environmen
         return null;
       };
       if (environment.down !== null && action.receive === null && !asksDown && actors.some(isNode))
-        refuseRestartAsOutcome(everyStateIn(outcome));
+        noteRestartAsOutcome(action, everyStateIn(outcome));
       if (action.fault !== null) return outcome;
       const made = statesIn(outcome).map(State.operationsOf);
       for (const operations of made) {
@@ -138,7 +138,7 @@ function asNodeFault(action: ActionDefinition, fault: NodeFault, environment: En
       const nodes = named.filter((i) => environment.context.nodes.has(i));
       if (!nodes.every((i) => fault.reaches(environment, s, i))) return undefined;
       return mapStates(allOf(action.run(s, argument)), (made) => {
-        if (named.length === 0 && needsNode) refuseUnnamedRestart(made, environment);
+        if (named.length === 0 && needsNode) noteUnnamedRestart(action, made, environment);
         return nodes.reduce((next, i) => fault.leaves(environment, next, i), made);
       });
     },

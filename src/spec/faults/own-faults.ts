@@ -3,8 +3,8 @@
  * so the node need not run. Each kind reaches the same nodes as the built-in fault of that kind. The action changes the
  * node's data, and this file changes its status, because a spec cannot write the variables of the Environment.
  */
-import { RuleError } from "../errors.ts";
 import type { ActionDefinition } from "../model/definitions.ts";
+import { type Note, note } from "../notes.ts";
 import { type Outcome, State } from "../state/state.ts";
 import type { Id } from "../values/ids.ts";
 import type { Environment } from "./environment.ts";
@@ -48,37 +48,51 @@ export function mapStates(outcome: Outcome, change: (s: State) => State): Outcom
   return outcome instanceof State ? change(outcome) : outcome;
 }
 
-/** Refuses a restart without a node among its arguments, if it changes a crashed node. That node would stay down. */
-export function refuseUnnamedRestart(next: State, environment: Environment): void {
+/** Notes a restart without a node among its arguments, if it changes a crashed node. That node stays down. */
+export function noteUnnamedRestart(action: ActionDefinition, next: State, environment: Environment): void {
   for (const { kind, slot } of State.operationsOf(next))
     if (kind.role === "perNode" && environment.isDown(next, kind.ownerIds(slot)[0]))
-      throw new RuleError(
-        `is a restart and changes ${kind.name} of a node that is down, but does not say which nodes restart. Make them a parameter, such as { i: nodes } or { all: [nodes.toSet()] }. If the node stays down, add the action option { by: null }`,
+      note(
+        "restart",
+        action.name,
+        `Action ${action.name} is a restart and changes ${kind.name} of a node that is down, but does not say which nodes restart, so that node stays down. Make the nodes a parameter, such as { i: nodes } or { all: [nodes.toSet()] }. If the node should stay down, add the action option { by: null }`,
+        action.location,
       );
 }
 
 /**
- * Refuses an ordinary action that does nothing but restart its node. A crashed node could never take it. If the action
- * also has other outcomes, the restart interrupts the work of a running node.
+ * Notes an ordinary action that does nothing but restart its node. A crashed node can never take it. That is right for
+ * a running node that panics. If the action also has other outcomes, the restart clearly interrupts a running node.
  */
-export function refuseRestartAsOutcome(states: readonly State[]): void {
+export function noteRestartAsOutcome({ name, location }: ActionDefinition, states: readonly State[]): void {
   const kinds = states.map(State.faultOf);
   if (kinds.length > 0 && kinds.every(isRestart))
-    throw new RuleError(
-      `marks every outcome with asFault("${kinds[0]}"), but a crash disables the action, so it cannot bring a crashed node back. Add the action option { fault: "${kinds[0]}" }. If only a running node may take the step, test isDown() of m.faults() first`,
+    note(
+      "restart",
+      name,
+      `In some state, action ${name} marks every outcome with asFault("${kinds[0]}"), but a crash disables the action, so it brings no crashed node back. If only a running node may take the step, test isDown() of m.faults() first. Otherwise move the restart to an action with the option { fault: "${kinds[0]}" }`,
+      location,
     );
 }
 
-/** Returns an assumption for each action that is named like a restart, but cannot end a crash. */
-export function assumedOfRestarts({ down, context }: Environment): string[] {
+/** Matches the names of things that a running node restarts, as in `RestartTimer`. */
+const NO_NODE = /timer|timeout|election|round|clock|countdown|heartbeat|lease|transaction|request|transfer/i;
+
+function isNamedLikeRestart({ name, fault }: ActionDefinition): boolean {
+  if (fault !== null) return /restart|reboot|recover/i.test(name);
+  return /reboot/i.test(name) || (/restart/i.test(name) && !NO_NODE.test(name));
+}
+
+/** Returns a note for each action that is named like the restart of a node, but cannot end a crash. */
+export function notesOfRestarts({ down, context }: Environment): Note[] {
   if (down === null) return [];
   return context.actions
-    .filter(
-      ({ name, fault, receive }) =>
-        receive === null && (/restart|reboot/i.test(name) || (fault !== null && /recover/i.test(name))),
-    )
+    .filter((action) => action.receive === null && isNamedLikeRestart(action))
     .filter((action) => !isRestart(kindOf(action)) || action.by?.length === 0)
-    .map(
-      ({ name }) => `${name} brings no crashed node back (that needs a node's action with fault: "restart")`,
-    );
+    .map(({ name, location }) => ({
+      kind: "restart",
+      name,
+      message: `Action ${name} brings no crashed node back; that needs a node's action with the option { fault: "restart" }`,
+      location,
+    }));
 }

@@ -2,13 +2,13 @@
  * Implements the `arrange` of `m.initial`. Each scalarset has one order, and a subset gets its members in that order.
  *
  * By symmetry, one order represents all others, but only if nothing else in the initial state depends on an order:
- * - Two calls do not give independent orders. This file reports an id that a spec takes from two calls.
+ * - Two calls do not give independent orders. This file notes an id that a spec takes from two calls.
  * - `first()` and the like must not single out an id. guard/audit/arranged-starts.ts tests that.
  * - The steps of `m.startAfter` name ids, so the stepper takes them from every order.
  */
 import { cached } from "../../util/maps.ts";
-import { callSite, type SourceLocation } from "../call-site.ts";
 import { RuleError } from "../errors.ts";
+import { note } from "../notes.ts";
 import { Scoped } from "../scoped.ts";
 import type { Outcome, State } from "../state/state.ts";
 import { type Id, type IdSet, indexOfId, isId, membersOf } from "../values/ids.ts";
@@ -19,13 +19,6 @@ import { Unordered } from "../values/unordered.ts";
 export type Arrange = <Member extends Id>(ids: IdSet<Member> | Iterable<Member>) => Member[];
 
 type Make = (state: State, arrange: Arrange) => Outcome;
-
-/** Two calls of `arrange` from which a spec has taken the same id. */
-export interface Repetition {
-  readonly set: string;
-  readonly message: string;
-  readonly location: SourceLocation | null;
-}
 
 /** One evaluation of a function of `m.initial`. */
 interface Evaluation {
@@ -43,8 +36,6 @@ export const otherOrder = new Scoped<{ readonly set: IdSet; readonly positions: 
 export class Arrangements {
   /** Whether a function of `m.initial` has a parameter for `arrange`, or has called it. */
   isUsed = false;
-  /** The first repetition. It is only a warning, because the calls may build separate states or be meant to agree. */
-  doubtful: Repetition | null = null;
   readonly #declared: readonly IdSet[];
   readonly #arranged: Set<IdSet>;
   /** For each id, the first initializer that took it. */
@@ -103,11 +94,15 @@ export class Arrangements {
     const { initializer, takenFrom } = evaluation;
     const isRepeated = cached(takenFrom, id, () => order) !== order;
     const isShared = cached(this.#takenBy, id, () => initializer) !== initializer;
-    if (isRepeated || isShared) this.doubtful ??= repetitionOf(id);
+    if (isRepeated || isShared) noteRepetition(id);
   }
 }
 
-function repetitionOf({ set }: Id): Repetition {
-  const message = `calls arrange() twice for ${set}, but both calls give the same order, so states with different orders would be missed; for one order, call it once and reuse the result; for independent orders, declare ${set} with m.orderedIds() and use permutations()`;
-  return { set, message, location: callSite() };
+/** This is no error, because the two calls may build separate states or be meant to agree. */
+function noteRepetition({ set }: Id): void {
+  note(
+    "arrange",
+    set,
+    `The spec calls arrange() twice for ${set}, but both calls give the same order, so states with different orders are missed. For one order, call it once and reuse the result. For independent orders, declare ${set} with m.orderedIds() and use permutations()`,
+  );
 }

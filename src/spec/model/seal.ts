@@ -5,7 +5,7 @@ import { didYouMean } from "../did-you-mean.ts";
 import { SpecError } from "../errors.ts";
 import { declareFaults, isLeftOut } from "../faults/add-faults.ts";
 import { kindOf } from "../faults/kinds.ts";
-import { assumedOfRestarts } from "../faults/own-faults.ts";
+import { notesOfRestarts } from "../faults/own-faults.ts";
 import type { StateVariable } from "../state/state-variable.ts";
 import { takeOrderRead } from "../values/order-reads.ts";
 import { noteDeclaring } from "../values/unordered.ts";
@@ -23,7 +23,7 @@ export function seal(model: Declarations): void {
   model.picksByOrder = takeOrderRead();
   noteDeclaring(false);
   declareFaults(model);
-  if (building.faults !== null) model.assumed.push(...assumedOfRestarts(building.faults.environment));
+  if (building.faults !== null) model.notes.push(...notesOfRestarts(building.faults.environment));
   for (const rule of model.ignores)
     rule.network.ignoring = {
       rules: [...(rule.network.ignoring?.rules ?? []), rule],

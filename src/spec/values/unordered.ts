@@ -13,6 +13,7 @@
  */
 import { Map as ImmutableMap, Set as ImmutableSet, is, isSet } from "immutable";
 import { RuleError } from "../errors.ts";
+import { note } from "../notes.ts";
 import { mustTestAll } from "./early-stops.ts";
 import { noteOrderRead } from "./order-reads.ts";
 import { getsPositions } from "./positions.ts";
@@ -111,7 +112,7 @@ export class Unordered<T> extends Array<T> {
   has(one: unknown): boolean {
     const items = Unordered.itemsOf(this);
     for (const item of items) if (is(item, one)) return true;
-    refuseSequence(items, one, "has");
+    noteSequence(items, one, "has");
     return false;
   }
 
@@ -171,7 +172,7 @@ export class Unordered<T> extends Array<T> {
   /** Returns all items except `one`. */
   others(one: T): Unordered<T> {
     const items = Unordered.itemsOf(this);
-    refuseSequence(items, one, "others");
+    noteSequence(items, one, "others");
     // In a list with a set of ids for each node, another node's equal set must stay.
     const isOwnSet = Unordered.holdsIds(one) && items.includes(one);
     return Unordered.#made(
@@ -356,9 +357,12 @@ export function haveSameIds(a: unknown, b: unknown): boolean {
   const theirs = Unordered.itemsOf(b as Unordered<unknown>);
   if (theirs.length !== ids.length || !ids.every((id) => theirs.includes(id))) return false;
   if (ids.every((id, at) => id === theirs[at])) return true;
-  throw new RuleError(
-    "compares two arrays that have the same ids in different orders; convert both with toSet() to ignore the order, or with List() to compare it",
+  note(
+    "comparison",
+    "id-order",
+    "The spec compares two arrays that have the same ids in different orders, and so are not equal; convert both with toSet() to ignore the order, or with List() to compare it",
   );
+  return false;
 }
 
 /**
@@ -369,12 +373,14 @@ export function areOneSubset(a: unknown, b: unknown): boolean {
   return (Unordered.isSubset(a) || Unordered.isSubset(b)) && areIdSets(a, b) && haveSameIds(a, b);
 }
 
-/** Refuses to look for an array, a List or the like among sets of ids, because it equals none of them. */
-function refuseSequence(items: readonly unknown[], wanted: unknown, method: string): void {
+/** Notes a search for an array, a List or the like among sets of ids, because it equals none of them. */
+function noteSequence(items: readonly unknown[], wanted: unknown, method: string): void {
   if (!Unordered.holdsIds(items[0]) || typeof wanted !== "object" || wanted === null) return;
   if (Symbol.iterator in wanted && !isSetLike(wanted) && items.every(Unordered.holdsIds))
-    throw new RuleError(
-      `calls ${method}() on sets of ids with an array or another collection that equals none of them; convert it with Set(...) of Immutable.js`,
+    note(
+      "comparison",
+      "id-sets",
+      `The spec calls ${method}() on sets of ids with an array or another collection that equals none of them; convert it with Set(...) of Immutable.js`,
     );
 }
 

@@ -4,6 +4,7 @@ import type { Model, State } from "../../../src/index.ts";
 import { takeSpecError } from "../../../src/spec/errors.ts";
 import type { Id } from "../../../src/spec/values/ids.ts";
 import { explore, modelOf } from "../../support/engine.ts";
+import { notesMade } from "../../support/notes.ts";
 
 afterEach(() => void takeSpecError());
 
@@ -58,11 +59,13 @@ test("a restart of a Set of nodes brings them back", () => {
   expect(violatedWith(declare)).toEqual(RETURNS);
 });
 
-test("a restart that names no node is refused, unless it says so", () => {
+test("a restart that names no node gets a note, unless it says so", () => {
   const outage = (options: { by?: null }) =>
     violatedWith((m, { strikeAll }) => m.action("Outage", strikeAll, { fault: "restart", ...options }));
   expect(outage({ by: null })).toEqual(["Untouched"]);
-  expect(() => outage({})).toThrow("does not say which nodes restart");
+  expect(notesMade()).toEqual([]);
+  expect(outage({})).toEqual(["Untouched"]);
+  expect(notesMade()).toEqual(["restart:Outage"]);
 });
 
 test("a crashed node receives no message, even if that would restart it", () => {
@@ -74,22 +77,25 @@ test("a crashed node receives no message, even if that would restart it", () => 
   expect(violatedWith(declare)).toEqual([]);
 });
 
-test("asFault may interrupt a step with a restart, but may not be the whole action", () => {
+test("asFault may interrupt a step with a restart, and gets a note if it is the whole action", () => {
   const write = (others: (s: State) => State[]) =>
     violatedWith((m, { nodes, strike }) =>
       m.action("Write", { i: nodes }, (s, node) => [...others(s), strike(s, node).asFault("restart")]),
     );
   expect(write((s) => [s])).toEqual([]);
-  expect(() => write(() => [])).toThrow('Add the action option { fault: "restart" }');
+  expect(notesMade()).toEqual([]);
+  expect(write(() => [])).toEqual([]);
+  expect(notesMade()).toEqual(["restart:Write"]);
 });
 
-test("the verdict names an action that only looks like a restart", () => {
-  const { assumed } = modelWith((m, { nodes, strike }) => {
+test("an action that only looks like the restart of a node gets a note", () => {
+  const { notes } = modelWith((m, { nodes, strike }) => {
     m.action("Reboot", { i: nodes }, strike, { fault: true });
     m.action("RestartNode", { i: nodes }, strike, { fault: "restart" });
-    m.action("RecoverLog", { i: nodes }, strike);
+    for (const name of ["RecoverLog", "RestartTimer", "ElectionRestart", "RestartServer"])
+      m.action(name, { i: nodes }, strike);
   });
-  expect(assumed).toEqual([expect.stringMatching(/^Reboot brings no crashed node back/)]);
+  expect(notes.map(({ name }) => name)).toEqual(["Reboot", "RestartServer"]);
 });
 
 test("exceptFaults and hasFaultAction find a later action by its kind", () => {
