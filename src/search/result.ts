@@ -241,7 +241,7 @@ export interface SearchResult {
   readonly whyWhole?: SearchFailure;
   /** Likely typos and omissions, judged by the values that occurred; see src/engine/evaluation/spec-warnings.ts. */
   readonly specWarnings: readonly (Remark & {
-    readonly kind: "field" | "unreceived" | "unsent" | "outside" | "mailbox" | "arrange";
+    readonly kind: "field" | "unreceived" | "unsent" | "outside";
   })[];
   /** For each action that was never enabled: the reason, as the end of a sentence. Absent if not known. */
   readonly whyNever?: Readonly<Record<string, string>>;
