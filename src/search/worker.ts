@@ -14,6 +14,7 @@ import { refuseTooLarge } from "../engine/parts/size.ts";
 import { CONTROL, headerOf, type MemoryNeeds, type SharedMemory } from "../engine/store/memory.ts";
 import { PairTable } from "../engine/store/pair-table.ts";
 import type { Model } from "../spec/model/model.ts";
+import { limitLists } from "../spec/values/sizes.ts";
 import { AuditHooks } from "./audit/hooks.ts";
 import { auditPhases } from "./audit/phases.ts";
 import { bfsPhases, start } from "./bfs/phases.ts";
@@ -76,6 +77,7 @@ export class WorkerProgram {
 
   constructor(model: Model, setup: WorkerSetup, reporter: Reporter) {
     const context = new WorkerContext(model, setup, reporter);
+    limitLists(context.options.memoryBytesMax);
     for (const phasesOf of PHASES) Object.assign(context.phases, phasesOf(context, setup));
     this.schema = schemaOf(context.engine, context.options.learned);
     this.#context = context;

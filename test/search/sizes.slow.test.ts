@@ -253,7 +253,7 @@ fullDescribe("actions", () => {
   });
 
   test("are refused when they are more", () => {
-    expect(() => withActions(65_537)).toThrow("the spec has 65537 actions, and the limit is 65536");
+    expect(() => withActions(65_537)).toThrow("the spec has at least 65537 actions, and the limit is 65536");
   });
 });
 

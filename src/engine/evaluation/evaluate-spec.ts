@@ -30,6 +30,7 @@ import type { OperationCode, StateVariable } from "../../spec/state/state-variab
 import type { Addressed, Bound } from "../../spec/state/variables.ts";
 import { withNames } from "../../spec/values/ids.ts";
 import { show } from "../../spec/values/show.ts";
+import { expectRoom } from "../../spec/values/sizes.ts";
 import { Unordered } from "../../spec/values/unordered.ts";
 import { argumentsOf, argumentsWith } from "../../spec/values/value.ts";
 import { type Copies, copyOf } from "../identity/copies.ts";
@@ -218,6 +219,7 @@ function performOnce(
           fault: State.faultOf(state) ?? action.fault,
           argument,
         });
+      expectRoom(outcomes.length, "successors");
       if (source.boundsHit.length > hits) bounded.push(argument);
       hits = source.boundsHit.length;
     }
@@ -243,7 +245,8 @@ function computedBindings(
       action.members?.range(state, bound, entry, !source.isSplit) ?? values(state, bound);
     if (!isSeveral(range))
       throw new RuleError(`the range of its parameter ${name} must be a set or list, got ${show(range)}`);
-    const members = Unordered.itemsOf(range);
+    const members = Unordered.listOf(range, `values of the parameter ${name}`);
+    expectRoom(rows.length * members.length, "combinations of parameter values");
     const longer: Record<string, unknown>[] = [];
     for (const row of rows) for (const member of members) longer.push(argumentsWith(row, name, member));
     rows = longer;

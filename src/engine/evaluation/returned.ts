@@ -1,5 +1,6 @@
 import { RuleError } from "../../spec/errors.ts";
 import { type Outcome, State } from "../../spec/state/state.ts";
+import { expectRoom } from "../../spec/values/sizes.ts";
 import { Unordered } from "../../spec/values/unordered.ts";
 import type { ObservedSource } from "./observe.ts";
 
@@ -15,7 +16,8 @@ export function forced(outcome: Outcome, source: ObservedSource): State[] {
     throw new RuleError(`returned ${what}; an action must return its successor states, or nothing`);
   }
   const states: State[] = [];
-  for (const one of Unordered.itemsOf(outcome)) for (const state of forced(one, source)) states.push(state);
+  for (const one of outcome instanceof Unordered ? Unordered.itemsOf(outcome) : outcome)
+    for (const state of forced(one, source)) expectRoom(states.push(state), "successors");
   return states;
 }
 

@@ -279,7 +279,7 @@ export function allOf(outcome: Outcome): Outcome {
     !(outcome instanceof State) &&
     (outcome instanceof Unordered || Symbol.iterator in outcome);
   return isSeveral
-    ? Unordered.itemsOf(outcome as Iterable<State>).map((one) => allOf(one) as State)
+    ? Unordered.listOf(outcome as Iterable<State>, "successors").map((one) => allOf(one) as State)
     : outcome;
 }
 

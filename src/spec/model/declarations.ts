@@ -37,6 +37,12 @@ class Building {
   readonly owned: OwnVariable[] = [];
   /** The id set of each id's name, and whether the spec chose that name. */
   readonly members = new Map<string, { readonly set: string; readonly isNamed: boolean }>();
+  /** The names that have been declared. Searching the lists instead would take quadratic time. */
+  readonly names = {
+    actions: new Set<string>(),
+    properties: new Set<string>(),
+    variables: new Set<string>(),
+  };
   clocks: Clocks | null = null;
   /** The arguments and the result of `m.faults()`; null until it is called. */
   faults: { nodes: IdSet; limits: Map<StandardFaultName, number>; environment: Environment } | null = null;

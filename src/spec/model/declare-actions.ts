@@ -20,6 +20,9 @@ import { bindingsOf, type ComputedRanges, fixedAndCells, isCell, type Ranges } f
 import { onlyReads } from "./stuttering.ts";
 import { unranged } from "./unranged.ts";
 
+/** The search stores the ordinal of an action in 16 bits. */
+const ACTIONS_MAX = 65_536;
+
 type Body = ActionDefinition["run"];
 
 /** Implements `m.action(name, ...given)`. */
@@ -85,8 +88,13 @@ function add(
       `${name}: the option "by" names the unknown parameter ${show(unknown)}${didYouMean(show(unknown), parameters)}`,
     );
   expectDeclaring(model, `the action ${name}`);
-  if (model.actions.some((other) => other.name === name))
-    throw new SpecError(`two actions are named ${name}`);
+  const { actions: names } = model.building.names;
+  if (names.has(name)) throw new SpecError(`two actions are named ${name}`);
+  names.add(name);
+  if (names.size > ACTIONS_MAX)
+    throw new SpecError(
+      `the spec has at least ${names.size} actions, and the limit is ${ACTIONS_MAX}; merge similar actions into one action with parameters`,
+    );
   model.actions.push({
     ...action,
     fault: typeof fault === "string" ? fault : fault === true ? "other" : null,

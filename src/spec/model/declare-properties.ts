@@ -27,8 +27,11 @@ export function addProperty(
 ): void {
   const bindings = bindingsOf(definition.name, ranges ?? {});
   expectDeclaring(model, `the property ${definition.name}`);
-  if (model.properties.some((property) => property.name === definition.name))
+  const { properties: names } = model.building.names;
+  // The front end for TLA+ renames and removes properties, so a name that was declared may be free again.
+  if (names.has(definition.name) && model.properties.some((property) => property.name === definition.name))
     throw new SpecError(`two properties are named ${definition.name}`);
+  names.add(definition.name);
   model.properties.push({
     ...PROPERTY_DEFAULTS,
     feature: model.building.feature.value,

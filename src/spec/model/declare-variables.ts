@@ -62,8 +62,9 @@ export function addVariable(
   expectDeclaring(model, `the variable ${options.name}`);
   checkName(options.name);
   if (options.role === "budget") claimBoundName(model, options.name);
-  if (model.variables.some((variable) => variable.name === options.name))
-    throw new SpecError(`two state variables are named ${options.name}`);
+  const { variables: names } = model.building.names;
+  if (names.has(options.name)) throw new SpecError(`two state variables are named ${options.name}`);
+  names.add(options.name);
   const variable = new StateVariable(model.variables.length, model.slotCount, {
     ...options,
     feature: model.building.feature.value,

@@ -5,6 +5,7 @@ import type { State } from "../state/state.ts";
 import { StateVariable } from "../state/state-variable.ts";
 import type { Cell } from "../state/variables.ts";
 import { show } from "../values/show.ts";
+import { listWithin } from "../values/sizes.ts";
 import { Unordered } from "../values/unordered.ts";
 import type { Binding, ComputedBinding } from "./definitions.ts";
 
@@ -65,6 +66,6 @@ export function bindingsOf(declared: string, ranges: Ranges): Binding[] {
       throw new SpecError(
         `${declared}: the range of the parameter ${name} must be an id set, an array or a collection, got ${show(values)}`,
       );
-    return { name, values: [...values] };
+    return { name, values: listWithin(values, `values of the parameter ${name} of ${declared}`) };
   });
 }

@@ -14,9 +14,6 @@ import { receiverVariables } from "./declare-actions.ts";
 import { isTemporal, type PropertyDefinition } from "./definitions.ts";
 import { applySees } from "./sees.ts";
 
-/** The search stores the ordinal of an action in 16 bits. */
-const ACTIONS_MAX = 65_536;
-
 export function seal(model: Declarations): void {
   const { building } = model;
   building.isSealed = true;
@@ -36,14 +33,10 @@ export function seal(model: Declarations): void {
       );
   // Dropping messages is unsafe if a fault erases a node's memory. The `m.ignore` rules then only filter `s.unignored`.
   if (building.forgets) model.ignores.length = 0;
-  if (model.actions.length > ACTIONS_MAX)
-    throw new SpecError(
-      `the spec has ${model.actions.length} actions, and the limit is ${ACTIONS_MAX}; merge similar actions into one action with parameters`,
-    );
   for (const variable of model.variables) checkPersistent(variable);
   for (const property of model.properties)
     for (const name of [...property.except, ...(property.only ?? [])])
-      if (!model.actions.some((action) => action.name === name) && !isLeftOut(model, name))
+      if (!building.names.actions.has(name) && !isLeftOut(model, name))
         throw new SpecError(
           `${property.name}: the option "${property.only === null ? "except" : "only"}" names the action ${name}, which does not exist`,
         );
@@ -98,9 +91,10 @@ function checkReductions({ reductions, properties }: Declarations): void {
 
 function checkFairness(model: Declarations): void {
   const names = model.actions.map(({ name }) => name);
+  const actionNamed = new Map(model.actions.map((action) => [action.name, action]));
   const fair = new Set<string>();
   for (const name of model.fairness.flatMap(({ actions }) => actions)) {
-    const action = model.actions.find((one) => one.name === name);
+    const action = actionNamed.get(name);
     if (action === undefined)
       throw new SpecError(
         `m.fair() names the action ${name}, which does not exist${didYouMean(name, names)}`,

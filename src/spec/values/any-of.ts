@@ -12,7 +12,7 @@ export class AnyOf<T> {
 
 /** Gives a variable several initial values. Each value, chosen separately for each owner, makes an initial state. */
 export function anyOf<T>(values: Iterable<T>): AnyOf<T> {
-  const all = Unordered.itemsOf(values);
+  const all = Unordered.listOf(values, "values in anyOf()");
   if (all.length === 0) throw new SpecError("anyOf() requires at least one initial value");
   return new AnyOf(all);
 }

@@ -18,6 +18,7 @@ import { mustTestAll } from "./early-stops.ts";
 import { noteOrderRead } from "./order-reads.ts";
 import { getsPositions } from "./positions.ts";
 import { INSPECT } from "./printing.ts";
+import { expectFewSubsets, listWithin } from "./sizes.ts";
 
 let isDeclaring = false;
 
@@ -219,12 +220,15 @@ export class Unordered<T> extends Array<T> {
         `calls subsets() with the size ${size}; the size must be an integer of at least 0, such as nodes.majority or Math.floor(nodes.size / 2) + 1`,
       );
     const items = Unordered.itemsOf(this);
+    expectFewSubsets(items.length, size);
     const content = Unordered.holdsIds(this) ? "subset" : "items";
     const found: Unordered<T>[] = [];
     const extend = (from: number, chosen: readonly T[]): void => {
       if (size === undefined || chosen.length === size) found.push(Unordered.#made(this, chosen, content));
       if (chosen.length === size) return;
-      for (let at = from; at < items.length; at++) extend(at + 1, [...chosen, items[at]!]);
+      // A later start would leave too few items to reach the size.
+      const end = size === undefined ? items.length : items.length - (size - chosen.length) + 1;
+      for (let at = from; at < end; at++) extend(at + 1, [...chosen, items[at]!]);
     };
     extend(0, []);
     return Unordered.#made(this, found);
@@ -307,6 +311,11 @@ export class Unordered<T> extends Array<T> {
     const items: T[] = [];
     for (let at = 0; at < all.length; at++) items.push(all[at]!);
     return items;
+  }
+
+  /** Like `itemsOf`, for what a spec gives, which may be lazy or endless. `what` names the items in an error. @internal */
+  static listOf<T>(range: Iterable<T>, what: string): readonly T[] {
+    return range instanceof Unordered ? Unordered.itemsOf(range) : listWithin(range, what);
   }
 
   /** Freezes a declared set. A spec may still change the arrays that it derives from the set. @internal */

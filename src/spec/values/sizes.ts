@@ -1,0 +1,53 @@
+/** Refuses lists that are too long for memory, before they fill it. Otherwise the search would stop without a reason. */
+import { RuleError } from "../errors.ts";
+
+/** A successor takes more memory than this while its action is evaluated and memoized. */
+const SUCCESSOR_BYTES_MIN = 400;
+
+/** So many items fit in any process. If the memory limit is lower still, the search stops and says so. */
+const ITEMS_ALWAYS_ALLOWED = 100_000;
+
+/** The limit on the results of one `subsets()`. It equals the limit on the instances of actions. */
+const SUBSETS_MAX = 2 ** 20;
+
+/** The default suits the largest heap that Node.js gives a thread by itself. */
+let itemsMax = Math.floor(2 ** 32 / SUCCESSOR_BYTES_MIN);
+
+/** Sets the memory limit of the search that runs in this thread. */
+export function limitLists(memoryBytesMax: number): void {
+  itemsMax = Math.max(ITEMS_ALWAYS_ALLOWED, Math.floor(memoryBytesMax / SUCCESSOR_BYTES_MIN));
+}
+
+/** Throws if one call of a spec's function has too many results. `what` names them, as in "successors". */
+export function expectRoom(count: number, what: string): void {
+  if (count > itemsMax)
+    throw new RuleError(
+      `has more than ${grouped(itemsMax)} ${what}, which do not fit in memory; raise --max-memory, or split the choice into several steps`,
+    );
+}
+
+/** Lists an iterable that may be lazy or endless. */
+export function listWithin<T>(items: Iterable<T>, what: string): T[] {
+  const listed: T[] = [];
+  for (const item of items) expectRoom(listed.push(item), what);
+  return listed;
+}
+
+/** Throws if `itemCount` items have too many subsets of this size, or of any size if it is undefined. */
+export function expectFewSubsets(itemCount: number, size: number | undefined): void {
+  const count = size === undefined ? 2n ** BigInt(itemCount) : binomial(itemCount, size);
+  if (count > SUBSETS_MAX)
+    throw new RuleError(
+      `calls subsets(${size ?? ""}) on ${itemCount} members, which gives ${grouped(count)} subsets, and the limit is ${grouped(SUBSETS_MAX)}; use fewer members, or test a quorum with count()`,
+    );
+}
+
+function binomial(all: number, chosen: number): bigint {
+  let count = chosen > all ? 0n : 1n;
+  for (let k = 0; k < Math.min(chosen, all - chosen); k++) count = (count * BigInt(all - k)) / BigInt(k + 1);
+  return count;
+}
+
+function grouped(count: number | bigint): string {
+  return count.toLocaleString("en-US");
+}
