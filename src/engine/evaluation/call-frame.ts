@@ -1,5 +1,6 @@
 /** Wraps each call of a spec function: catches errors, and detects dependence on iteration order or object identity. */
 import { isImmutable } from "immutable";
+import { unboundText } from "../../spec/bound-methods.ts";
 import { callSite } from "../../spec/call-site.ts";
 import { takeFailedAssertion, takeSpecError, UnsupportedError, withoutHooks } from "../../spec/errors.ts";
 import type { PropertyKind } from "../../spec/model/definitions.ts";
@@ -57,8 +58,15 @@ export class Thrown {
   readonly error: Error;
   constructor(thrown: unknown) {
     this.error = thrown instanceof Error ? thrown : new Error((isImmutable(thrown) ? show : String)(thrown));
-    if (thrown instanceof TypeError) Reflect.set(thrown, "message", withoutHooks(thrown.message));
+    if (thrown instanceof TypeError) Reflect.set(thrown, "message", explained(thrown.message));
   }
+}
+
+/** Matches the errors of V8 for a method of State that was called without a state. */
+const UNBOUND_STATE = /^Cannot read properties of undefined \(reading '(?:_?State|#source|#last)'\)/;
+
+function explained(message: string): string {
+  return UNBOUND_STATE.test(message) ? `it ${unboundText("the state", "s.get(x)")}` : withoutHooks(message);
 }
 
 export function call<T>(

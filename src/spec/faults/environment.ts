@@ -1,5 +1,6 @@
 /** The current faults of a state: which nodes are down or paused, and which links are cut. */
 import type { Set as ImmutableSet } from "immutable";
+import { bindMethods } from "../bound-methods.ts";
 import type { ActionDefinition } from "../model/definitions.ts";
 import type { State, StateView } from "../state/state.ts";
 import type { StateVariable } from "../state/state-variable.ts";
@@ -66,6 +67,7 @@ export class Environment {
 
   constructor(transport: Environment["transport"]) {
     this.transport = transport;
+    bindMethods(this);
   }
 
   /** @deprecated It belongs to the engine. */

@@ -3,6 +3,7 @@
  * variables, actions and properties. Features are plain functions that take the model and some variables.
  */
 
+import { bindMethods } from "../bound-methods.ts";
 import { callSite } from "../call-site.ts";
 import { SpecError } from "../errors.ts";
 import { addFaults, type FaultBudgets, possibleFaults, setFaults } from "../faults/add-faults.ts";
@@ -63,6 +64,7 @@ export class Model extends PropertyMethods {
   /** @internal */
   constructor() {
     super();
+    bindMethods(this);
     requirePatches().watchOrderReads();
     takeOrderRead();
     noteDeclaring(true);

@@ -11,7 +11,7 @@ import { didYouMean } from "../did-you-mean.ts";
 import { ModelValueMisuse, RuleError, SpecError } from "../errors.ts";
 import { Scoped } from "../scoped.ts";
 import { INSPECT, printedId } from "./printing.ts";
-import { NoSubsets, Unordered } from "./unordered.ts";
+import { expectSet, NoSubsets, Unordered } from "./unordered.ts";
 
 /** Whether model values convert to their names at the moment (see `withNames`). */
 const isNamed = new Scoped(false);
@@ -161,6 +161,7 @@ export class IdSet<Member extends Id = Id> extends Unordered<Member> {
   }
 
   override subsets(size?: number): Unordered<Unordered<Member>> {
+    expectSet(this);
     // Asking for subsets larger than the set is a mistake, such as a wrong quorum size. Sizes up to 2 are allowed,
     // because a claim about all pairs is rightly true when there is only one node.
     return size !== undefined && Number.isInteger(size) && size > Math.max(this.size, 2)
@@ -196,6 +197,7 @@ export class OrderedIdSet<
 
   /** Returns the member with this name: `roles.named("writer")`. */
   override named(name: Names): Member {
+    expectSet(this);
     const found = this.members.find((one) => one.name === name);
     if (found !== undefined) return found;
     const names = this.members.map(nameOfId);
@@ -206,6 +208,7 @@ export class OrderedIdSet<
 
   /** Returns the members in every order, for example to make an initial state for each ring or chain. */
   permutations(): readonly (readonly Member[])[] {
+    expectSet(this);
     if (this.size > PERMUTED_MAX)
       throw new SpecError(
         `${this.name} has ${this.size} members, but permutations() supports at most ${PERMUTED_MAX}`,

@@ -12,6 +12,7 @@
  * members. A result of `map` may be meant as a bag or as a value for each id, so two of them are compared by identity.
  */
 import { Map as ImmutableMap, Set as ImmutableSet, is, isSet } from "immutable";
+import { unboundText } from "../bound-methods.ts";
 import { RuleError } from "../errors.ts";
 import { note } from "../notes.ts";
 import { mustTestAll } from "./early-stops.ts";
@@ -67,8 +68,14 @@ type Content = "ids" | "subset" | "items";
 
 type Called<T, Answer> = (one: T, position: number, all: T[]) => Answer;
 
+/** Throws if a method was called without its set of ids. */
+export function expectSet(self: unknown): void {
+  if (self === undefined) throw new RuleError(unboundText("a set of ids", "nodes.has(i)"));
+}
+
 /** Returns the array behind a proxy. It holds the private fields, which are many times slower on a proxy. */
 function behind<T>(all: Unordered<T>): Unordered<T> {
+  expectSet(all);
   return (all as { readonly [BEHIND]?: Unordered<T> })[BEHIND] ?? all;
 }
 
@@ -99,7 +106,7 @@ export class Unordered<T> extends Array<T> {
 
   /** @internal */
   [INSPECT](): unknown {
-    return new Set(Unordered.itemsOf(this));
+    return new Set(Unordered.itemsOf(behind(this)));
   }
 
   /** The size of the smallest strict majority. */
@@ -111,7 +118,7 @@ export class Unordered<T> extends Array<T> {
   has<Member>(this: Unordered<Unordered<Member>>, one: ImmutableSet<Member>): boolean;
   has(one: T): boolean;
   has(one: unknown): boolean {
-    const items = Unordered.itemsOf(this);
+    const items = Unordered.itemsOf(behind(this));
     for (const item of items) if (is(item, one)) return true;
     noteSequence(items, one, "has");
     return false;
@@ -136,14 +143,14 @@ export class Unordered<T> extends Array<T> {
   override every(test: Called<T, boolean>, self?: unknown): boolean {
     const ask = Unordered.#caller(this, test, self);
     const passes = (item: T, at: number): boolean => isYes(ask(item, at), "every", test);
-    const items = Unordered.itemsOf(this);
+    const items = Unordered.itemsOf(behind(this));
     return Unordered.#stopsEarly(this) ? items.every(passes) : items.map(passes).every(Boolean);
   }
 
   override some(test: Called<T, boolean>, self?: unknown): boolean {
     const ask = Unordered.#caller(this, test, self);
     const passes = (item: T, at: number): boolean => isYes(ask(item, at), "some", test);
-    const items = Unordered.itemsOf(this);
+    const items = Unordered.itemsOf(behind(this));
     return Unordered.#stopsEarly(this) ? items.some(passes) : items.map(passes).some(Boolean);
   }
 
@@ -153,7 +160,10 @@ export class Unordered<T> extends Array<T> {
 
   /** Returns the number of items that pass the test. */
   count(test: (one: T) => boolean): number {
-    return Unordered.itemsOf(this).reduce((n, item) => (isYes(test(item), "count", test) ? n + 1 : n), 0);
+    return Unordered.itemsOf(behind(this)).reduce(
+      (n, item) => (isYes(test(item), "count", test) ? n + 1 : n),
+      0,
+    );
   }
 
   override filter<S extends T>(
@@ -165,14 +175,14 @@ export class Unordered<T> extends Array<T> {
     const ask = Unordered.#caller(this, test, self);
     return Unordered.#made(
       this,
-      Unordered.itemsOf(this).filter((item, at) => isYes(ask(item, at), "filter", test)),
+      Unordered.itemsOf(behind(this)).filter((item, at) => isYes(ask(item, at), "filter", test)),
       Unordered.holdsIds(this) ? "ids" : "items",
     );
   }
 
   /** Returns all items except `one`. */
   others(one: T): Unordered<T> {
-    const items = Unordered.itemsOf(this);
+    const items = Unordered.itemsOf(behind(this));
     noteSequence(items, one, "others");
     // In a list with a set of ids for each node, another node's equal set must stay.
     const isOwnSet = Unordered.holdsIds(one) && items.includes(one);
@@ -188,7 +198,7 @@ export class Unordered<T> extends Array<T> {
     const ask = Unordered.#caller(this, make, self);
     return Unordered.#made(
       this,
-      Unordered.itemsOf(this).map((item, at) => ask(item, at)),
+      Unordered.itemsOf(behind(this)).map((item, at) => ask(item, at)),
     );
   }
 
@@ -199,7 +209,7 @@ export class Unordered<T> extends Array<T> {
   override reduce<U>(step: (value: U, one: T, position: number, all: T[]) => U, initial: U): U;
   override reduce<U>(step: (value: U, one: T, position: number, all: T[]) => U, ...given: [initial?: U]): U {
     noteUseOf(behind(this));
-    const items = Unordered.itemsOf(this);
+    const items = Unordered.itemsOf(behind(this));
     const ask: typeof step = getsPositions(step, 2, behind(this).#origin === "ordered")
       ? step
       : (value, item) => (step as (value: U, one: T) => U)(value, item);
@@ -219,7 +229,7 @@ export class Unordered<T> extends Array<T> {
       throw new RuleError(
         `calls subsets() with the size ${size}; the size must be an integer of at least 0, such as nodes.majority or Math.floor(nodes.size / 2) + 1`,
       );
-    const items = Unordered.itemsOf(this);
+    const items = Unordered.itemsOf(behind(this));
     expectFewSubsets(items.length, size);
     const content = Unordered.holdsIds(this) ? "subset" : "items";
     const found: Unordered<T>[] = [];
@@ -236,12 +246,12 @@ export class Unordered<T> extends Array<T> {
 
   /** Returns the items as a Set, which can be part of a state. */
   toSet(): ImmutableSet<T> {
-    return ImmutableSet(Unordered.itemsOf(this));
+    return ImmutableSet(Unordered.itemsOf(behind(this)));
   }
 
   /** Returns a Map with a value for each item, which can be part of a state. */
   toMap<V>(make: (one: T) => V): ImmutableMap<T, V> {
-    const made = Unordered.itemsOf(this).map((item): [T, V] => [item, make(item)]);
+    const made = Unordered.itemsOf(behind(this)).map((item): [T, V] => [item, make(item)]);
     // While the model is declared, there is no state that could make the results differ between ids. So if they do
     // differ, `make` may depend on the order of its calls, as `() => counter++` does.
     if (isDeclaring && made.some(([, one]) => !is(one, made[0][1]))) noteOrderRead();
@@ -251,7 +261,7 @@ export class Unordered<T> extends Array<T> {
   /** @deprecated Use `has`. */
   override includes(one: T, from?: number): boolean {
     if (from !== undefined) noteUseOf(behind(this));
-    return Unordered.itemsOf(this).indexOf(one, from) >= 0;
+    return Unordered.itemsOf(behind(this)).indexOf(one, from) >= 0;
   }
 
   // These redeclare inherited array members, to mark them as deprecated.
