@@ -95,7 +95,7 @@ export class Declarations {
   readonly arrangements = new Arrangements(this.idSets, this.arrangedSets);
   /** Whether the spec calls `m.initial()`. @internal */
   hasInitial = false;
-  /** Whether a function without ranges can take more arguments than its states (unranged.ts). @internal */
+  /** Whether a function without ranges can take more arguments than its states (../unranged.ts). @internal */
   hasExtraParameters = false;
   /** Null unless the spec calls `m.implementation()`. @internal */
   driverHooks: DriverHooks | null = null;

@@ -18,7 +18,7 @@ import {
 import type { ActionOptions, FairnessOptions, ReceiveOptions } from "./options.ts";
 import { bindingsOf, type ComputedRanges, fixedAndCells, isCell, type Ranges } from "./ranges.ts";
 import { onlyReads } from "./stuttering.ts";
-import { unranged } from "./unranged.ts";
+import { unranged } from "../unranged.ts";
 
 /** The search stores the ordinal of an action in 16 bits. */
 const ACTIONS_MAX = 65_536;

@@ -5,7 +5,7 @@ import { type Declarations, expectDeclaring } from "./declarations.ts";
 import type { PropertyDefinition } from "./definitions.ts";
 import type { InvariantOptions } from "./options.ts";
 import { bindingsOf, type Ranges } from "./ranges.ts";
-import { unranged } from "./unranged.ts";
+import { unranged } from "../unranged.ts";
 
 export const PROPERTY_DEFAULTS = {
   test: () => true,

@@ -2,12 +2,12 @@
  * Adapts the functions of actions and properties that have no ranges. The engine passes an object of parameters to
  * every function. Here it would replace the default in `(s, limit = 1) => ...`, so the function gets only its states.
  */
-import { takeSpecError } from "../errors.ts";
-import { allOf } from "../faults/disable.ts";
-import { extraParameterOf } from "../signatures.ts";
-import type { Outcome } from "../state/state.ts";
-import { argumentsOf } from "../values/value.ts";
-import type { Declarations } from "./declarations.ts";
+import { takeSpecError } from "./errors.ts";
+import { allOf } from "./faults/disable.ts";
+import { extraParameterOf } from "./signatures.ts";
+import type { Outcome } from "./state/state.ts";
+import { argumentsOf } from "./values/value.ts";
+import type { Declarations } from "./model/declarations.ts";
 
 type Callback = (...given: never[]) => unknown;
 type Call = (...given: unknown[]) => unknown;
