@@ -191,7 +191,8 @@ export class OptionReader {
     return pairs.map((pair) => {
       const at = pair.indexOf("=");
       const name = pair.slice(0, Math.max(0, at)).trim();
-      if (name === "" || pair.slice(at + 1).trim() === "")
+      // A text parameter may be empty. Other types refuse the empty value themselves.
+      if (name === "" || (key === "faults" && pair.slice(at + 1).trim() === ""))
         throw wrongOption(
           `${this.label(key)} ${pair}: expected ${key === "set" ? "name=value" : "fault=count, or several such pairs separated by commas"}`,
         );
