@@ -4,10 +4,10 @@
  */
 import { takeSpecError } from "./errors.ts";
 import { allOf } from "./faults/disable.ts";
+import type { Declarations } from "./model/declarations.ts";
 import { extraParameterOf } from "./signatures.ts";
 import type { Outcome } from "./state/state.ts";
 import { argumentsOf } from "./values/value.ts";
-import type { Declarations } from "./model/declarations.ts";
 
 type Callback = (...given: never[]) => unknown;
 type Call = (...given: unknown[]) => unknown;

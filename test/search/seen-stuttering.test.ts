@@ -146,7 +146,7 @@ test("a search that skips idle steps checks the reads", () => {
     m.action("Read", same);
     m.stepProperty("Early", (s, _, { Read }) => Read === null || !s.get(got), { sees: { Read: [] } });
   });
-  expect(tracesOf(explore(model, { skipIdle: true, deadlock: false }))).toEqual(["Send(n1) Take(n1) Read"]);
+  expect(tracesOf(explore(model, { skipsIdle: true, deadlock: false }))).toEqual(["Send(n1) Take(n1) Read"]);
 });
 
 test.each([

@@ -28,7 +28,7 @@ function declareSystem(m: Model) {
 }
 
 type System = ReturnType<typeof declareSystem>;
-type Callback = (...given: never[]) => never;
+type Callback = (...given: unknown[]) => never;
 
 /** Returns a callback that returns the result of `body`, and has a default after its documented parameters. */
 type Spy = (body: (first: never) => unknown) => Callback;
@@ -47,7 +47,7 @@ function spyOn(documented: number, extras: Set<unknown>): Spy {
       (first: never, _b: never, extra = DEFAULT) => call(first, extra),
       (first: never, _b: never, _c: never, extra = DEFAULT) => call(first, extra),
     ];
-    return byCount[documented] as Callback;
+    return byCount[documented] as unknown as Callback;
   };
 }
 
@@ -79,7 +79,11 @@ const CALLBACKS: readonly (readonly [string, number, Declare])[] = [
   ["m.final", 1, (m, spy) => m.final("F", spy(yes))],
   ["an action", 1, (m, spy) => m.action("A", spy(no))],
   ["an action with ranges", 2, (m, spy, { nodes }) => m.action("A", { i: nodes }, spy(no))],
-  ["a computed range", 2, (m, spy) => m.action("A", {}, { k: spy(() => [1]) }, no)],
+  [
+    "a computed range",
+    2,
+    (m, spy) => m.action("A", {}, { k: spy(() => [1]) as () => number[] }, () => undefined),
+  ],
   ["m.receive", 2, (m, spy, { net }) => m.receive("A", net, spy(no))],
   ["m.ignore", 2, (m, spy, { net, nodes }) => m.ignore(net, m.perNode("v", nodes, 0), spy(no))],
   ["m.initial", 2, (m, spy) => m.initial(spy(itself))],

@@ -14,6 +14,7 @@ import { AssertionFailure, takeSpecError } from "../../src/spec/errors.ts";
 import { isTemporal, type PropertyDefinition } from "../../src/spec/model/definitions.ts";
 import type { Model } from "../../src/spec/model/model.ts";
 import { withStep } from "../../src/spec/model/sees.ts";
+import { stutteringRule } from "../../src/spec/model/stuttering.ts";
 import { type Operation, State } from "../../src/spec/state/state.ts";
 import {
   type Channel,
@@ -149,7 +150,7 @@ export class Oracle {
           const { parts, fault } = step;
           const faults = node.faults + (fault ? 1 : 0);
           const key = this.#keyOf(parts);
-          if (key !== node.key) this.#checkStep(node.parts, step, depth + 1, faults);
+          this.#checkStep(node.parts, step, key === node.key, depth + 1, faults);
           enter(key, parts, depth + 1, faults, next);
         }
       }
@@ -272,6 +273,7 @@ export class Oracle {
   #checkStep(
     before: Parts,
     { parts: after, action, argument }: Successor,
+    isStuttering: boolean,
     depth: number,
     faults: number,
   ): void {
@@ -279,6 +281,7 @@ export class Oracle {
     for (const property of this.properties) {
       const { name, kind, except } = property;
       if (kind !== "step" || except.includes(action)) continue;
+      if (isStuttering && stutteringRule(property, action) !== "checked") continue;
       const decided = this.#false.get(name);
       if (decided !== undefined && decided.depth < depth) continue;
       for (const bound of productOf(property.bindings)) {

@@ -227,7 +227,7 @@ export class ActionEvaluations {
 
   #addPlain(instance: Instance, ids: Int32Array, outcomes: readonly number[][], reads: number[]): number {
     const wrote = mapped(outcomes, ({ length }) => length > 0);
-    this.refused.note(instance.action.ordinal, wrote, 0, false);
+    this.refused.note(instance.action.ordinal, wrote, 0);
     this.groups.noteReads(instance, reads);
     const rows = [outcomes.length, 0, 0, 0, reads.length];
     for (const read of reads) rows.push(read);

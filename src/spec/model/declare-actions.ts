@@ -5,6 +5,7 @@ import { SpecError } from "../errors.ts";
 import { checkFaultKind } from "../faults/kinds.ts";
 import type { IgnoreOff } from "../state/ignoring.ts";
 import type { StateVariable } from "../state/state-variable.ts";
+import { unranged } from "../unranged.ts";
 import { membersOf } from "../values/ids.ts";
 import { show } from "../values/show.ts";
 import { type Declarations, expectDeclaring } from "./declarations.ts";
@@ -18,7 +19,6 @@ import {
 import type { ActionOptions, FairnessOptions, ReceiveOptions } from "./options.ts";
 import { bindingsOf, type ComputedRanges, fixedAndCells, isCell, type Ranges } from "./ranges.ts";
 import { onlyReads } from "./stuttering.ts";
-import { unranged } from "../unranged.ts";
 
 /** The search stores the ordinal of an action in 16 bits. */
 const ACTIONS_MAX = 65_536;

@@ -1,11 +1,11 @@
 /** Adds a property to a model. */
 import { callSite } from "../call-site.ts";
 import { SpecError } from "../errors.ts";
+import { unranged } from "../unranged.ts";
 import { type Declarations, expectDeclaring } from "./declarations.ts";
 import type { PropertyDefinition } from "./definitions.ts";
 import type { InvariantOptions } from "./options.ts";
 import { bindingsOf, type Ranges } from "./ranges.ts";
-import { unranged } from "../unranged.ts";
 
 export const PROPERTY_DEFAULTS = {
   test: () => true,
