@@ -3,9 +3,7 @@
 import { SpecError } from "../../spec/errors.ts";
 import type { Binding } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
-
-/** Largest number of instances of all actions, or of all properties. */
-const INSTANCES_MAX = 2 ** 20;
+import { INSTANCES_MAX } from "../../spec/values/sizes.ts";
 
 /**
  * Limit on (action instances * slots), because the engine keeps half a byte per pair to record who reads which slot.

@@ -4,8 +4,9 @@ import { SpecError } from "../errors.ts";
 import type { State } from "../state/state.ts";
 import { StateVariable } from "../state/state-variable.ts";
 import type { Cell } from "../state/variables.ts";
+import { deferredLength } from "../values/deferred.ts";
 import { show } from "../values/show.ts";
-import { listWithin } from "../values/sizes.ts";
+import { grouped, INSTANCES_MAX, listWithin } from "../values/sizes.ts";
 import { Unordered } from "../values/unordered.ts";
 import type { Binding, ComputedBinding } from "./definitions.ts";
 
@@ -57,6 +58,11 @@ function membersIn(collection: Range<unknown>): Range<unknown> {
 
 export function bindingsOf(declared: string, ranges: Ranges): Binding[] {
   return Object.entries(ranges).map(([name, values]) => {
+    const length = deferredLength(values) ?? 0;
+    if (length > INSTANCES_MAX)
+      throw new SpecError(
+        `${declared}: the parameter ${name} has ${grouped(length)} values, and the limit is ${grouped(INSTANCES_MAX)} instances; use fewer members, or test a quorum with count()`,
+      );
     if (values instanceof Unordered) return { name, values: Unordered.itemsOf(values) };
     if ((values as { readonly kind?: unknown })?.kind instanceof StateVariable)
       throw new SpecError(

@@ -7,8 +7,11 @@ const SUCCESSOR_BYTES_MIN = 400;
 /** So many items fit in any process. If the memory limit is lower still, the search stops and says so. */
 const ITEMS_ALWAYS_ALLOWED = 100_000;
 
-/** The limit on the results of one `subsets()`. It equals the limit on the instances of actions. */
-const SUBSETS_MAX = 2 ** 20;
+/** The limit on the instances of all actions, and on those of all properties. */
+export const INSTANCES_MAX = 2 ** 20;
+
+/** The limit on the results of one `subsets()`. So many take about 6 GiB in each worker. */
+const SUBSETS_MAX = 2 ** 24;
 
 /** The default suits the largest heap that Node.js gives a thread by itself. */
 let itemsMax = Math.floor(2 ** 32 / SUCCESSOR_BYTES_MIN);
@@ -33,13 +36,14 @@ export function listWithin<T>(items: Iterable<T>, what: string): T[] {
   return listed;
 }
 
-/** Throws if `itemCount` items have too many subsets of this size, or of any size if it is undefined. */
-export function expectFewSubsets(itemCount: number, size: number | undefined): void {
+/** Returns the number of subsets of this size, or of any size if it is undefined. Throws if there are too many. */
+export function countSubsets(itemCount: number, size: number | undefined): number {
   const count = size === undefined ? 2n ** BigInt(itemCount) : binomial(itemCount, size);
   if (count > SUBSETS_MAX)
     throw new RuleError(
       `calls subsets(${size ?? ""}) on ${itemCount} members, which gives ${grouped(count)} subsets, and the limit is ${grouped(SUBSETS_MAX)}; use fewer members, or test a quorum with count()`,
     );
+  return Number(count);
 }
 
 function binomial(all: number, chosen: number): bigint {
@@ -48,6 +52,6 @@ function binomial(all: number, chosen: number): bigint {
   return count;
 }
 
-function grouped(count: number | bigint): string {
+export function grouped(count: number | bigint): string {
   return count.toLocaleString("en-US");
 }

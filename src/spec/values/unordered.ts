@@ -15,11 +15,12 @@ import { Map as ImmutableMap, Set as ImmutableSet, is, isSet } from "immutable";
 import { unboundText } from "../bound-methods.ts";
 import { RuleError } from "../errors.ts";
 import { note } from "../notes.ts";
+import { deferred } from "./deferred.ts";
 import { mustTestAll } from "./early-stops.ts";
 import { noteOrderRead } from "./order-reads.ts";
 import { getsPositions } from "./positions.ts";
 import { INSPECT } from "./printing.ts";
-import { expectFewSubsets, listWithin } from "./sizes.ts";
+import { countSubsets, INSTANCES_MAX, listWithin } from "./sizes.ts";
 
 let isDeclaring = false;
 
@@ -230,18 +231,25 @@ export class Unordered<T> extends Array<T> {
         `calls subsets() with the size ${size}; the size must be an integer of at least 0, such as nodes.majority or Math.floor(nodes.size / 2) + 1`,
       );
     const items = Unordered.itemsOf(behind(this));
-    expectFewSubsets(items.length, size);
+    const count = countSubsets(items.length, size);
     const content = Unordered.holdsIds(this) ? "subset" : "items";
-    const found: Unordered<T>[] = [];
+    const all = Unordered.#made<Unordered<T>>(this, []);
+    const found = behind(all);
     const extend = (from: number, chosen: readonly T[]): void => {
-      if (size === undefined || chosen.length === size) found.push(Unordered.#made(this, chosen, content));
+      if (size === undefined || chosen.length === size)
+        found[found.length] = Unordered.#made(this, chosen, content);
       if (chosen.length === size) return;
       // A later start would leave too few items to reach the size.
       const end = size === undefined ? items.length : items.length - (size - chosen.length) + 1;
       for (let at = from; at < end; at++) extend(at + 1, [...chosen, items[at]!]);
     };
+    if (count > INSTANCES_MAX) {
+      // The subsets of ordered ids have no other proxy that returns the array.
+      Object.defineProperty(found, BEHIND, { value: found });
+      return deferred(all, count, () => extend(0, []));
+    }
     extend(0, []);
-    return Unordered.#made(this, found);
+    return all;
   }
 
   /** Returns the items as a Set, which can be part of a state. */
