@@ -1,6 +1,7 @@
 /** The views of a library's nodes, as values in a spec. */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { type BundledSpec, bundledText } from "../support/engine.ts";
+import { searchWithNotes } from "../support/notes.ts";
 
 let spec: BundledSpec;
 beforeAll(async () => {
@@ -30,10 +31,13 @@ test("an unchanged view or field is one object before and after a step, even if 
   expect([failure, violations, states.distinct]).toEqual([null, [], 3 * 3]);
 });
 
-test.each([
-  ["=== on the equal views of two nodes", 1, "compares two equal values by object identity"],
-  ["length of an array, which has become a List,", 2, "reads length of an Immutable.js List"],
-])("%s is refused", async (_, form, message) => {
-  const { failure } = await spec.search({ deadlock: false }, { form });
-  expect(failure?.message).toContain(message);
+test("=== on the equal views of two nodes is refused", async () => {
+  const { failure } = await spec.search({ deadlock: false }, { form: 1 });
+  expect(failure?.message).toContain("compares two equal values by object identity");
+});
+
+test("length of an array, which has become a List, gets a note", async () => {
+  const { failure, notes } = await searchWithNotes(spec, { form: 2 });
+  expect(failure).toBeNull();
+  expect(notes).toEqual([expect.stringContaining("reads length of an Immutable.js List")]);
 });
