@@ -237,8 +237,11 @@ fullDescribe("actions", () => {
   function withActions(count: number): Model {
     const model = new EmptyModel();
     const on = model.cell("on", false);
-    for (let ordinal = 0; ordinal < count - 1; ordinal++)
-      model.action(`Never${ordinal}`, {}, () => undefined);
+    model.action("Never", {}, () => undefined);
+    const [never] = model.actions;
+    // Declaring each would take seconds.
+    for (let ordinal = 1; ordinal < count - 1; ordinal++)
+      model.actions.push({ ...never!, name: `Never${ordinal}`, ordinal });
     model.action("Last", {}, (s) => (s.get(on) ? undefined : s.set(on, true)));
     return model.seal();
   }

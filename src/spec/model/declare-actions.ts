@@ -91,9 +91,9 @@ function add(
   const { actions: names } = model.building.names;
   if (names.has(name)) throw new SpecError(`two actions are named ${name}`);
   names.add(name);
-  if (names.size > ACTIONS_MAX)
+  if (model.actions.length >= ACTIONS_MAX)
     throw new SpecError(
-      `the spec has at least ${names.size} actions, and the limit is ${ACTIONS_MAX}; merge similar actions into one action with parameters`,
+      `the spec has at least ${model.actions.length + 1} actions, and the limit is ${ACTIONS_MAX}; merge similar actions into one action with parameters`,
     );
   model.actions.push({
     ...action,
