@@ -60,6 +60,13 @@ export function listenToNotes(next: (observation: Observation) => void): void {
   for (const observation of observations.values()) next(observation);
 }
 
+/** Returns this thread's observations and forgets them. Tests use it, because they run many specs in one thread. */
+export function takeObservations(): Observation[] {
+  const taken = [...observations.values()];
+  observations.clear();
+  return taken;
+}
+
 function observe(key: string, observation: Observation): void {
   if (observations.has(key)) return;
   observations.set(key, observation);

@@ -1,9 +1,9 @@
 /** Notes: where they come from, where they are shown, and that only `--strict` lets them change an exit code. */
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
-import { check } from "../../dist/index.js";
-import { dscheck, Scratch } from "./binary.ts";
+import { type CheckOptions, type CheckReport, check } from "../../dist/index.js";
+import { dscheck, ROOT, Scratch } from "./binary.ts";
 
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
@@ -30,9 +30,10 @@ export default defineSpec({
 `,
 );
 
-const run = (...words) => dscheck(words, scratch.directory);
-const idsOf = ({ notes = [] }) => notes.map(({ kind, name }) => `${kind}:${name}`);
-const checked = (options) => check(SPEC, { workers: 1, ...options });
+const run = (...words: string[]) => dscheck(words, scratch.directory);
+const idsOf = ({ notes = [] }: Pick<CheckReport, "notes">) =>
+  notes.map(({ kind, name }) => `${kind}:${name}`);
+const checked = (options: CheckOptions) => check(SPEC, { workers: 1, ...options });
 
 describe("m.noteIfUnused", () => {
   test("gives a note only for a function that a whole search never calls", async () => {
@@ -72,7 +73,7 @@ describe("exit codes", () => {
 
   test("strict fails on a note that is not allowed by its id or its kind", async () => {
     const report = await checked({ set, strict: true, allowNotes: ["spec:small"] });
-    expect([report.verdict, report.exitCode, report.error.code]).toEqual(["holds", 150, 150]);
+    expect([report.verdict, report.exitCode, report.error?.code]).toEqual(["holds", 150, 150]);
     expect(idsOf(report)).toEqual(["unused:late"]);
     const allowed = await checked({ set, strict: true, allowNotes: ["spec:small", "unused"] });
     expect([allowed.exitCode, allowed.error, idsOf(allowed)]).toEqual([0, null, []]);
@@ -121,14 +122,14 @@ test("every report of a check shows the notes", () => {
   expect(junit).toMatch(/name="note spec:small"[^>]*>\s*<failure/);
   expect(markdown).toMatch(/Note: counter\.ts:9: The counter stops at (?!<2>)/);
   const [{ results, invocations }] = JSON.parse(sarif).runs;
-  expect(results.map(({ ruleId, level }) => [ruleId, level])).toEqual(
+  expect(results.map(({ ruleId, level }: Record<string, string>) => [ruleId, level])).toEqual(
     Array(2).fill(["dscheck/note", "error"]),
   );
   expect(invocations[0].executionSuccessful).toBe(true);
 });
 
 test("dscheck ci applies strict and allowNotes also to cached results", () => {
-  const ci = (top, own, ...flags) => {
+  const ci = (top: string, own: string, ...flags: string[]) => {
     scratch.write(
       "dscheck.config.ts",
       `import { defineConfig } from "dscheck";
@@ -143,4 +144,14 @@ export default defineConfig({ ${top} checks: [{ spec: "counter.ts", parameters: 
   expect(ci("strict: true,", "strict: false")).toEqual([0, true, ["unused:late"]]);
   expect(ci("", "", "--strict")).toEqual([1, true, ["unused:late"]]);
   expect(ci("", "", "--strict", "--allow-note", "unused")).toEqual([0, true, []]);
+});
+
+test("the manual lists every kind of note", () => {
+  const sources = readdirSync(join(ROOT, "src"), { recursive: true, encoding: "utf8" })
+    .filter((file) => file.endsWith(".ts"))
+    .map((file) => readFileSync(join(ROOT, "src", file), "utf8"));
+  const kinds = [...sources.join("").matchAll(/(?<![.\w])note\(\s*"([\w-]+)"/g)].map(([, kind]) => kind);
+  const [, section] = readFileSync(join(ROOT, "docs/CLI.md"), "utf8").split(/^## (?:Notes|Type errors)$/m);
+  expect(kinds).toContain("mailbox");
+  expect(kinds.filter((kind) => !section.includes(`\`${kind}\``))).toEqual([]);
 });

@@ -96,7 +96,7 @@ test("a replaced rule that is never used gets a note that names the fault", () =
   const { code, report } = checked(file);
   expect(code).toBe(0);
   expect(report.notes).toMatchObject([
-    { name: "restarted", message: expect.stringContaining("--faults restart=1") },
+    { name: "restarted", location: null, message: expect.stringContaining("--faults restart=1") },
   ]);
   expect(checked(file, "--faults", "restart=1").report.notes ?? []).toEqual([]);
 });

@@ -74,7 +74,7 @@ export function obstacleTo(committed: Committed, now: PresentSearch): Obstacle |
 /** Returns the names that give the slots, counts and findings their meaning. */
 function namesIn({ model, notes }: CountsSchema): unknown {
   const checks = model.checks.map(([kind, name]) => [kind, name]);
-  return [model.sets, model.variables, model.actions, model.limits, checks, notes];
+  return [model.sets, model.variables, model.actions, model.limits, checks, notes, model.corrected];
 }
 
 /**

@@ -60,6 +60,8 @@ interface ModelSchema {
   readonly ignoreOff?: readonly IgnoreOff[];
   /** Absent unless an `m.ignore` without a test is past its first round. */
   readonly learned?: Learned;
+  /** The model's constructs that engines before 15 misread; absent if it has none. Their checkpoints then differ here. */
+  readonly corrected?: readonly string[];
 }
 
 /** The data that a thread without the model needs to write a checkpoint. */
@@ -74,6 +76,10 @@ export function schemaOf(engine: Engine, learned?: Learned): CheckpointSchema {
   const { model, parts, checks, transitions, ignored, findings, values } = engine;
   const renamed = new Set(parts.names.sets);
   const kinds = persistedKinds(parts);
+  const corrected = [
+    ...(model.hasExtraParameters ? ["extra parameters"] : []),
+    ...(model.properties.some(({ sees }) => sees !== undefined) ? ["sees"] : []),
+  ];
   return {
     model: {
       sets: model.idSets.map((set) => [set.name, set.size, renamed.has(set)]),
@@ -86,6 +92,7 @@ export function schemaOf(engine: Engine, learned?: Learned): CheckpointSchema {
       ...(Object.keys(values.plans).length > 0 && { plans: values.plans }),
       ...(model.ignoreOff.length > 0 && { ignoreOff: model.ignoreOff }),
       ...(learned && { learned }),
+      ...(corrected.length > 0 && { corrected }),
     },
     tables: [checks.reads, ignored, transitions, findings].flatMap(({ persisted }) => persisted),
     kinds,

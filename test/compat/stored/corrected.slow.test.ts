@@ -1,6 +1,6 @@
 /**
  * Stored searches whose first states are wrong, because a release misread their specs. Continuing one of them would give
- * a false HOLDS. In `corrected`, `saved` is from fbedefea, and `default-limit` from c6424319. `continued` is `saved`
+ * a false HOLDS. In `corrected`, `saved` is from fbedefea, and the two limits from c6424319. `continued` is `saved`
  * after c6424319 has wrongly continued it.
  */
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
@@ -42,4 +42,13 @@ test("repeating the first levels reveals a correction that no list names", () =>
   expect(found).toEqual({ code: 12, property: "NoEarlyQuorum", steps: 2 });
   expect(stderr).toContain("does not agree with this version of dscheck: NoEarlyQuorum now fails");
   expect(stderr).not.toContain("continues");
+});
+
+test("an optional parameter, which the bundle does not show, gives the model another schema", () => {
+  const modelIn = (directory: string) =>
+    JSON.parse(readFileSync(join(scratch.directory, directory, "checkpoint.json"), "utf8")).search.model;
+  const words = ["optional-limit.ts", "--continue", "--checkpoint", "new", "--max-states", "100"];
+  dscheck(words, scratch.directory);
+  expect(modelIn("new")).toEqual({ ...modelIn("optional-limit"), corrected: ["extra parameters"] });
+  expect(resumed("optional-limit")).toMatchObject({ code: 12, property: "NoneAboveOne", steps: 2 });
 });
