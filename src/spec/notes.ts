@@ -27,6 +27,7 @@ export type Observation =
   | { readonly type: "gap" };
 
 const observations = new Map<string, Observation>();
+const watchedFunctions = new WeakMap<object, object>();
 let listener: ((observation: Observation) => void) | null = null;
 
 /**
@@ -51,7 +52,17 @@ export function recordingUse<Given extends readonly unknown[], Result>(
     isUsed = true;
     return Reflect.apply(watched, this, given);
   }
-  return Object.defineProperty(recording, "length", { value: watched.length });
+  watchedFunctions.set(recording, watched);
+  return Object.defineProperties(recording, {
+    length: { value: watched.length },
+    name: { value: watched.name },
+  });
+}
+
+/** Returns the function behind any wrappers of `recordingUse`. Only its text shows which arguments it takes. */
+export function unwrapped<Run extends object>(run: Run): Run {
+  const watched = watchedFunctions.get(run);
+  return watched === undefined ? run : unwrapped(watched as Run);
 }
 
 /** Passes this thread's earlier and later observations to `next`, which replaces the previous listener. */

@@ -2,11 +2,12 @@
  * Reads from a function's source text which arguments it takes. `length` cannot tell: it stops counting at the first
  * default or rest parameter, and it counts a parameter that TypeScript marks as optional.
  */
-import { isOptional } from "./source-facts.ts";
+import { unwrapped } from "./notes.ts";
+import { isOptionalParameter } from "./source-facts.ts";
 
 /**
  * How a function takes the argument after the documented ones. `any`: it has a rest parameter or reads `arguments`.
- * `optional`: the spec marks that name with `?` somewhere. `unknown`: the function has no source text.
+ * `optional`: some function of the spec marks a parameter of that name with `?`. `unknown`: the function has no source text.
  */
 export type ExtraParameter = "none" | "required" | "optional" | "default" | "any" | "unknown";
 
@@ -18,11 +19,12 @@ const TOKENS = /"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|`(?:\\.|[^`\\])*`|\/\*[\s\S]
 
 /** `documented` is the number of arguments that the function is meant to take, at least 1. */
 export function extraParameterOf(run: (...given: never[]) => unknown, documented: number): ExtraParameter {
-  const text = Function.prototype.toString.call(run);
+  const text = Function.prototype.toString.call(unwrapped(run));
   if (TAKES_ONE.test(text)) return "none";
   const parameters = parametersIn(text);
   const extra = parameters[documented];
-  if (run.length > documented) return extra !== undefined && isOptional(extra) ? "optional" : "required";
+  if (run.length > documented)
+    return extra !== undefined && isOptionalParameter(extra) ? "optional" : "required";
   if (text.endsWith("{ [native code] }")) return "unknown";
   if (extra !== undefined) return extra.startsWith("...") ? "any" : "default";
   return parameters.at(-1)?.startsWith("...") || /\barguments\b/.test(text) ? "any" : "none";

@@ -19,6 +19,8 @@ export type CallRange = readonly [line: number, first: number, last: number];
 export interface SourceFacts {
   /** The parameter and argument names that the spec treats as optional. Reading any other missing name is an error. */
   readonly optionalNames: readonly string[];
+  /** The names of the function parameters that the spec's types mark with `?`. */
+  readonly optionalParameters: readonly string[];
   readonly callsWithUndefined: readonly CallRange[];
   /**
    * The first location of each field name, of `byzantineQuorum()`, of ASSERT_CALL, and of each message type in the form
@@ -73,6 +75,10 @@ export function textOfFunction(run: unknown): string {
 export function isOptional(name: string): boolean {
   for (const { optionalNames } of registered().values()) if (optionalNames.includes(name)) return true;
   return false;
+}
+
+export function isOptionalParameter(name: string): boolean {
+  return [...registered().values()].some(({ optionalParameters }) => optionalParameters.includes(name));
 }
 
 /** Returns whether the call at this location has a literal `undefined` among its arguments. */

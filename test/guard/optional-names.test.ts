@@ -2,7 +2,7 @@
 
 import { transformSync } from "esbuild";
 import { expect, test } from "vitest";
-import { optionalInTypes } from "../../src/check/load/optional-types.ts";
+import { optionalInTypes, optionalParametersIn } from "../../src/check/load/optional-types.ts";
 import { lintText } from "./lint-text.ts";
 
 test.each([
@@ -28,4 +28,9 @@ test.each([
 ])("%s", (source, names) => {
   const { facts } = lintText(transformSync(source, { loader: "ts", target: "node20" }).code);
   expect([...optionalInTypes([source]), ...facts!.optionalNames]).toEqual(names);
+});
+
+test("an optional field is no optional parameter", () => {
+  const source = "type Reply = { index?: number }; function f(max?: number, o?: { slow?: 1 }) {}";
+  expect(optionalParametersIn([source])).toEqual(["max", "o"]);
 });

@@ -227,6 +227,31 @@ test("a generator without ranges may read an object of parameters late", () => {
   expect(explore(model).distinct).toBe(2);
 });
 
+describe.each(["find", "findIndex", "findLast", "findLastIndex", "flatMap", "forEach"] as const)(
+  "%s",
+  (name) => {
+    const call = (ids: object, run: unknown) => Reflect.get(ids, name).call(ids, run);
+
+    test("of a set of ids keeps a default, and passes the position to a callback that asks for it", () => {
+      const seen: unknown[] = [];
+      modelOf((m) => {
+        const nodes = m.scalarset("node", 1);
+        call(nodes, (_: Id, limit = DEFAULT) => void seen.push(limit));
+        call(
+          nodes.filter(Boolean),
+          m.noteIfUnused("rule", "Unused", (_: Id, limit = DEFAULT) => void seen.push(limit)),
+        );
+        call(nodes, (_: Id, position: number) => void seen.push(position));
+      });
+      expect(seen).toEqual([DEFAULT, DEFAULT, 0]);
+    });
+  },
+);
+
+test("reduceRight of a set of ids keeps a default", () => {
+  modelOf((m) => expect(m.scalarset("node", 1).reduceRight((_, __, limit = 7) => limit, 0)).toBe(7));
+});
+
 test("ordered ids pass the position as an array does, with a note if it replaces a default", () => {
   const placeOf = (_: Id, at = -1): number => at;
   modelOf((m) => expect([...m.orderedIds("rank", 2).map(placeOf)]).toEqual([0, 1]));

@@ -7,7 +7,7 @@ import { writePrinted } from "../../guard/printed.ts";
 import { EXIT, UserError } from "../errors.ts";
 import { RUNTIME_URL } from "./compile.ts";
 import { sourceFilesOf } from "./metafile.ts";
-import { optionalInTypes } from "./optional-types.ts";
+import { optionalInTypes, optionalParametersIn } from "./optional-types.ts";
 import { locator, sourcePlace } from "./source-map.ts";
 
 interface Compiled {
@@ -30,6 +30,7 @@ export function lintBundle(
     rules,
     runtimeUrl: RUNTIME_URL,
     optionalNames: optionalInTypes(sources),
+    optionalParameters: optionalParametersIn(sources),
   });
   if ("mistake" in linted) {
     const place = sourcePlace({ file, ...linted.position }, locator(file))!;

@@ -4,6 +4,7 @@ import type { Node, NodeOf } from "./syntax.ts";
 
 export class Findings {
   readonly optionalNames = new Set<string>();
+  readonly optionalParameters = new Set<string>();
   readonly callsWithUndefined = new Set<NodeOf<"CallExpression">>();
   readonly words = new Map<string, Node>();
   readonly watched: { node: Node; name: string; kind: SourceFacts["watched"][number][1] }[] = [];
@@ -21,6 +22,7 @@ export class Findings {
     };
     return {
       optionalNames: [...this.optionalNames].sort(),
+      optionalParameters: [...this.optionalParameters].sort(),
       callsWithUndefined: [...this.callsWithUndefined].map(rangeOf),
       words: [...this.words].map(([word, { start }]) => [word, pointOf(start)]),
       recordsCalls: this.recordsCalls,

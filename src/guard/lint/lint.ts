@@ -47,13 +47,14 @@ export interface LintOptions {
   readonly runtimeUrl?: string;
   /** Names that the types of the spec declare as optional. */
   readonly optionalNames?: readonly string[];
+  readonly optionalParameters?: readonly string[];
 }
 
 /** Lints a module as esbuild prints it. Returns the edited module, or the first mistake. */
 export function lint(
   text: string,
   files: readonly SourceFile[],
-  { rules = [], optionalNames = [], runtimeUrl }: LintOptions = {},
+  { rules = [], optionalNames = [], optionalParameters = [], runtimeUrl }: LintOptions = {},
 ): Linted | { readonly mistake: string; readonly position: Position } {
   let module: ParsedModule;
   try {
@@ -71,6 +72,7 @@ export function lint(
   if (first !== undefined) return { mistake: first.message, position: module.edits.positionOf(first.at) };
   const { edits, found, program } = module;
   for (const name of optionalNames) found.optionalNames.add(name);
+  for (const name of optionalParameters) found.optionalParameters.add(name);
   edits.insertBefore({ start: program.body[0]?.start ?? text.length, end: text.length + 1 }, REGISTER_FACTS);
   if (runtimeUrl !== undefined) edits.append(`import * as ${RUNTIME} from ${JSON.stringify(runtimeUrl)};`);
   const { text: edited, shifts } = edits.apply();

@@ -2,6 +2,17 @@
 import { note } from "../notes.ts";
 import { extraParameterOf } from "../signatures.ts";
 
+/** The array methods that a set of ids inherits, with the number of arguments that precede the position. */
+export const INHERITED_CALLBACKS = {
+  find: 1,
+  findIndex: 1,
+  findLast: 1,
+  findLastIndex: 1,
+  flatMap: 1,
+  forEach: 1,
+  reduceRight: 2,
+} as const;
+
 /**
  * `documented` is the number of arguments before the position. Interchangeable ids have no position, so a callback
  * must ask for one: `nodes.every(isUp)` keeps the default in `const isUp = (i, strict = false) => ...`. Ordered ids
@@ -18,8 +29,21 @@ export function getsPositions(
   return isOrdered || (extra !== "none" && extra !== "default" && extra !== "unknown");
 }
 
-function noteReplaced(run: (...given: never[]) => unknown): void {
-  const name = run.name || "callback";
+/** Returns a callback for an array method that passes the position to `run` only if `getsPositions` says so. */
+export function withoutUnwantedPosition(
+  run: (...given: unknown[]) => unknown,
+  documented: number,
+  isOrdered: boolean,
+): unknown {
+  if (typeof run !== "function" || getsPositions(run, documented, isOrdered)) return run;
+  return function (this: unknown, ...given: unknown[]): unknown {
+    return Reflect.apply(run, this, given.slice(0, documented));
+  };
+}
+
+/** A function without a name is written for this one call, so its author means the position. */
+function noteReplaced({ name }: (...given: never[]) => unknown): void {
+  if (name === "") return;
   note(
     "position",
     name,

@@ -18,7 +18,7 @@ import { note } from "../notes.ts";
 import { deferred } from "./deferred.ts";
 import { mustTestAll } from "./early-stops.ts";
 import { noteOrderRead } from "./order-reads.ts";
-import { getsPositions } from "./positions.ts";
+import { getsPositions, INHERITED_CALLBACKS, withoutUnwantedPosition } from "./positions.ts";
 import { INSPECT } from "./printing.ts";
 import { countSubsets, INSTANCES_MAX, listWithin } from "./sizes.ts";
 
@@ -270,6 +270,20 @@ export class Unordered<T> extends Array<T> {
   override includes(one: T, from?: number): boolean {
     if (from !== undefined) noteUseOf(behind(this));
     return Unordered.itemsOf(behind(this)).indexOf(one, from) >= 0;
+  }
+
+  // The inherited methods with a callback pass a position only if `every` would.
+  static {
+    for (const [name, documented] of Object.entries(INHERITED_CALLBACKS))
+      Object.defineProperty(Unordered.prototype, name, {
+        value(this: Unordered<unknown>, run: (...given: unknown[]) => unknown, ...more: unknown[]): unknown {
+          const isOrdered = behind(this).#origin === "ordered";
+          const called = withoutUnwantedPosition(run, documented, isOrdered);
+          return Reflect.apply(Reflect.get(Array.prototype, name), this, [called, ...more]);
+        },
+        writable: true,
+        configurable: true,
+      });
   }
 
   // These redeclare inherited array members, to mark them as deprecated.
