@@ -34,8 +34,8 @@ export interface ScenarioStep {
     networks: readonly string[],
   ) => ValueDifference[];
   /**
-   * Compares a candidate step's arguments with the recorded arguments. Returns null to reject the candidate. It is used
-   * only with `stepsOnly`, and then replaces the pattern `arguments`.
+   * Compares a candidate step's arguments with the recorded arguments. Returns null to reject the candidate. With
+   * `stepsOnly`, it replaces the pattern `arguments`. With `nameOnly`, it decides between steps to the same state.
    */
   readonly argumentDifferences?: (given: Readonly<Record<string, Itf>>) => ValueDifference[] | null;
 }
@@ -244,6 +244,9 @@ function successorFor(
       differences(before, stepper.stateOf(one.parts), recording.networks),
     );
   }
+  // Steps to one state still differ if a property sees their arguments, and a trace with only names needs those.
+  const same = left.filter((one) => argumentDifferences?.(given(one))?.length === 0);
+  if (wanted.nameOnly === true && same.length > 0) left = same;
   if (wanted.choice !== undefined) {
     const chosen = left[wanted.choice - 1];
     if (chosen === undefined) throw new ScenarioError(step, { kind: "no-choice", count: left.length });
@@ -255,7 +258,7 @@ function successorFor(
     before: stepper.stateOf(parts),
     alternatives: left.map((one) => ({
       state: stepper.stateOf(one.parts),
-      choice: stepChoice(stepper, one)!,
+      choice: stepChoice(stepper, one) ?? { of: left.length, arguments: given(one), place: null },
     })),
   });
 }

@@ -228,3 +228,19 @@ describe("replay()", () => {
     expect(evaluate(options)).toEqual({ code, message });
   });
 });
+
+test("an ITF trace replays a step that differs from another only in an argument that a property sees", () => {
+  scratch.write(
+    "reads.ts",
+    `import { defineSpec } from "dscheck";
+export default defineSpec({ name: "reads", model(m) {
+  const nodes = m.orderedIds("node", 3);
+  m.cell("x", 0);
+  m.action("Read", { i: nodes }, (s) => s);
+  m.stepProperty("NotSecond", (_, __, { Read }) => Read?.i.number !== 2, { sees: { Read: ["i"] } });
+} });`,
+  );
+  expect(dscheck(["reads.ts", "--report", "itf=reads.itf.json"], scratch.directory).code).toBe(13);
+  const { code, stdout } = dscheck(["replay", "reads.itf.json", "--format", "json"], scratch.directory);
+  expect([code, JSON.parse(stdout).trace.at(-1).action]).toEqual([0, "Read(n2)"]);
+});
