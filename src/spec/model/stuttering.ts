@@ -20,6 +20,9 @@ export function stutteringRule({ stutteringRules }: PropertyDefinition, action: 
   return stutteringRules?.get(action) ?? "exempt";
 }
 
+/** Matches the last branch of a function if it disables the action: `: undefined` or `return;`. */
+const DISABLED_END = /(?::|\breturn)\s*(?:void 0|undefined|null|false)?[\s;}]*$/;
+
 /** Matches an arrow function whose last expression is its first parameter. The groups are that name and the body. */
 const RETURNS_FIRST = /^\(?\s*(\w+)\b[^=]*=>([\s\S]*)\b\1[\s;}]*$/;
 
@@ -28,7 +31,7 @@ const RETURNS_FIRST = /^\(?\s*(\w+)\b[^=]*=>([\s\S]*)\b\1[\s;}]*$/;
  * reading methods of `s`. A function that passes `s` to a helper does not count.
  */
 export function onlyReads(run: ActionDefinition["run"]): boolean {
-  const [, state, body] = RETURNS_FIRST.exec(String(run)) ?? [];
+  const [, state, body] = RETURNS_FIRST.exec(String(run).replace(DISABLED_END, "")) ?? [];
   if (state === undefined) return false;
   const otherUse = new RegExp(`\\b${state}\\b(?!\\.(?:get|left|mailbox|unignored|sent|channel|within)\\()`);
   return !otherUse.test(body);
