@@ -71,7 +71,7 @@ export function compare(replace: Replace, values: Values, claims: Claims = {}): 
   const all = orThrows(() => unreducedVerdicts(replace, values));
   const { violated } = all;
   const none = { violated, hidden: [], invented: [] };
-  if (!all.isComplete && violated.length === 0) return { outcome: "same", ...none };
+  if (!all.isComplete && violated.length === 0) return { outcome: "open", ...none };
   const properties = all.isComplete || violated.includes(THROWS) ? null : violated;
   const reduced = orThrows(() => verdictsOf(replace, values, { properties }, claims));
   if (reduced.violated.includes(THROWS)) return { outcome: "refused", ...none };
