@@ -155,3 +155,21 @@ test("the manual lists every kind of note", () => {
   expect(kinds).toContain("mailbox");
   expect(kinds.filter((kind) => !section.includes(`\`${kind}\``))).toEqual([]);
 });
+
+test("a resumed search still notes a sender that the spec asked for only before the checkpoint", async () => {
+  const file = scratch.write(
+    "sender.ts",
+    `import { defineSpec } from "dscheck";
+export default defineSpec({ name: "sender", model(m) {
+  const nodes = m.scalarset("node", 2);
+  const net = m.network("net", nodes, { kind: "bag" });
+  const time = m.cell("time", 0);
+  m.action("Send", { i: nodes }, (s, { i }) => s.get(time) === 0 && s.set(time, 1).send(net, { to: i }));
+  m.action("Tick", (s) => s.get(time) > 0 && s.update(time, (now) => Math.min(now + 1, 500)));
+  m.invariant("NoSelfSend", { i: nodes }, (s, { i }) => s.get(time) > 3 || s.mailbox(net, i, i).isEmpty());
+} });`,
+  );
+  const options = { workers: 1, checkpoint: join(scratch.directory, "asked") };
+  expect((await check(file, { ...options, maxStates: 100 })).verdict).toBe("stopped");
+  expect(idsOf(await check(file, { ...options, resume: true }))).toEqual(["sender:net"]);
+});

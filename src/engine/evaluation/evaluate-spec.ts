@@ -133,7 +133,7 @@ export function evaluateAction(
 }
 
 /** This is no error, because the action may mean the other messages, such as the next one in a queue. */
-function noteMissedMessage({ name, receive, location }: ActionDefinition): void {
+export function noteMissedMessage({ name, receive, location }: ActionDefinition): void {
   note(
     "mailbox",
     name,

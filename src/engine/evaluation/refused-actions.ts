@@ -8,9 +8,9 @@ import type { NamedWords } from "../store/savepoint.ts";
 
 /**
  * Flags per action. `ran`: the action was called. `hadOutcome`: it returned a state, even if an operation then blocked
- * the step. `wrote`: it returned a changed state. Stored searches may also have the bit 8.
+ * the step. `wrote`: it returned a changed state. Only checkpoints of engine 14 have `missed`; see `hasMissedMessage`.
  */
-const KNOWN = { ran: 1, hadOutcome: 2, wrote: 4 } as const;
+const KNOWN = { ran: 1, hadOutcome: 2, wrote: 4, missed: 8 } as const;
 /** Words per action: the KNOWN flags, and a mask of the bounds that it hit and the budgets that it spent. */
 const WORDS = 2;
 
@@ -48,6 +48,11 @@ export class RefusedActions {
 
   everWrote({ ordinal }: ActionDefinition): boolean {
     return (this.#words[WORDS * ordinal] & KNOWN.wrote) !== 0;
+  }
+
+  /** Whether the stored search had found that the action looks for its received message in the network. */
+  hasMissedMessage({ ordinal }: ActionDefinition): boolean {
+    return (this.#words[WORDS * ordinal] & KNOWN.missed) !== 0;
   }
 
   /** Returns why an action was never enabled, as the end of a sentence. */

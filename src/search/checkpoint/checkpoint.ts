@@ -24,6 +24,7 @@ import { CONTROL, headerOf, type SharedMemory, STATS } from "../../engine/store/
 import { PairTable } from "../../engine/store/pair-table.ts";
 import { beginningOf, type NamedWords, type Saved } from "../../engine/store/savepoint.ts";
 import type { IgnoreOff, Learned } from "../../spec/state/ignoring.ts";
+import { AUDIT } from "../audit/control.ts";
 import { BFS } from "../bfs/control.ts";
 import { DISK } from "../disk/control.ts";
 import { type CheckpointFiles, StateFiles } from "../disk/state-files.ts";
@@ -39,6 +40,7 @@ const PERSISTED = {
   boundsHit: BFS.boundsHit,
   onDisk: DISK.onDisk,
   returnedSame: CONTROL.returnedSame,
+  askedBySender: AUDIT.askedBySender,
 } as const;
 
 const COUNTED = ["generated", "distinct", "boundTerminal", "expanded", "faultTerminal", "idle"] as const;
@@ -77,8 +79,8 @@ export function schemaOf(engine: Engine, learned?: Learned): CheckpointSchema {
   const renamed = new Set(parts.names.sets);
   const kinds = persistedKinds(parts);
   const corrected = [
-    ...(model.hasExtraParameters ? ["extra parameters"] : []),
-    ...(model.properties.some(({ sees }) => sees !== undefined) ? ["sees"] : []),
+    ...(model.hasExtraParameters ? ["optional parameters"] : []),
+    ...(model.properties.some(({ sees }) => sees !== undefined) ? ["the option sees"] : []),
   ];
   return {
     model: {
@@ -171,7 +173,7 @@ export function isUnderstood({ search }: Checkpoint, { model, tables }: Checkpoi
 export function restore(engine: Engine, { tables }: CheckpointSchema, { search, fill }: Checkpoint): void {
   const { memory, parts, checks } = engine;
   const { control, levels, stats } = memory;
-  for (const [name, at] of Object.entries(PERSISTED)) control[at] = search.control[name];
+  for (const [name, at] of Object.entries(PERSISTED)) control[at] = search.control[name] ?? 0;
   for (const name of COUNTED) stats[STATS[name]] = search.counted[name];
   for (const [at, counts] of search.actions.entries()) stats.set(counts, STATS.first + 2 * at);
   for (const { name, at } of tables) memory.tables.set(search.tables[name] ?? [], at);

@@ -1,4 +1,5 @@
 /** Continues a search from a checkpoint. Runs in the first serial section, instead of `start`. */
+import { noteMissedMessage } from "../../engine/evaluation/evaluate-spec.ts";
 import { CapacityError } from "../../engine/parts/capacity-error.ts";
 import { CONTROL } from "../../engine/store/memory.ts";
 import { BFS } from "../bfs/control.ts";
@@ -24,7 +25,7 @@ export function resume(context: WorkerContext, schema: CheckpointSchema, stored:
   const { control, options } = context;
   const { isAtStart, putOff, files } = checkpoint.search;
   if (!isUnderstood(checkpoint, schema)) {
-    context.reporter.restart?.("stores the model in a form that this dscheck version cannot use");
+    context.reporter.restart?.(whyUnusable(checkpoint, schema));
     return start(context, files?.last);
   }
   try {
@@ -47,6 +48,13 @@ export function resume(context: WorkerContext, schema: CheckpointSchema, stored:
   } else for (const state of putOff) context.engine.space.deferred.push(state);
 }
 
+/** Continues the phrase "the checkpoint". */
+function whyUnusable({ search }: Checkpoint, { model }: CheckpointSchema): string {
+  return model.corrected !== undefined && search.model.corrected === undefined
+    ? `may be affected by a correction that only the loaded spec reveals: ${model.corrected.join("; ")}`
+    : "stores the model in a form that this dscheck version cannot use";
+}
+
 /**
  * Loads the checkpoint and rebuilds the derived data. The checkpoint also records which slots each property and action
  * has read. Without this record, the search would wrongly skip checks after a step changes one of those slots.
@@ -54,6 +62,8 @@ export function resume(context: WorkerContext, schema: CheckpointSchema, stored:
 function restoreEngine(context: WorkerContext, schema: CheckpointSchema, checkpoint: Checkpoint): void {
   const { engine, control } = context;
   restore(engine, schema, checkpoint);
+  for (const action of engine.model.actions)
+    if (engine.transitions.refused.hasMissedMessage(action)) noteMissedMessage(action);
   engine.clearEvaluations();
   limitStates(context);
   context.audit.restore();

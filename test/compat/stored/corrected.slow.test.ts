@@ -1,6 +1,6 @@
 /**
  * Stored searches whose first states are wrong, because a release misread their specs. Continuing one of them would give
- * a false HOLDS. In `corrected`, `saved` is from fbedefea, and the two limits from c6424319. `continued` is `saved`
+ * a false HOLDS. In `corrected`, `saved` is from fbedefea, and the two limits and `mailbox` from c6424319. `continued` is `saved`
  * after c6424319 has wrongly continued it.
  */
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
@@ -49,6 +49,12 @@ test("an optional parameter, which the bundle does not show, gives the model ano
     JSON.parse(readFileSync(join(scratch.directory, directory, "checkpoint.json"), "utf8")).search.model;
   const words = ["optional-limit.ts", "--continue", "--checkpoint", "new", "--max-states", "100"];
   dscheck(words, scratch.directory);
-  expect(modelIn("new")).toEqual({ ...modelIn("optional-limit"), corrected: ["extra parameters"] });
+  expect(modelIn("new")).toEqual({ ...modelIn("optional-limit"), corrected: ["optional parameters"] });
   expect(resumed("optional-limit")).toMatchObject({ code: 12, property: "NoneAboveOne", steps: 2 });
+});
+
+test("a warning that c6424319 has stored becomes a note, although the remaining states do not show it", () => {
+  const { code, stdout, stderr } = dscheck(["resume", "mailbox", "--format", "json"], scratch.directory);
+  expect([code, stderr]).toEqual([0, expect.stringContaining("the search continues")]);
+  expect(JSON.parse(stdout).notes).toMatchObject([{ kind: "mailbox", name: "Get" }]);
 });
