@@ -129,7 +129,7 @@ export default defineSpec({
         { i: nodes },
         (s, { i }) => {
           const me = s.get(server, i);
-          const next = rules.restarted(me);
+          const next = cluster.rules.restarted(me);
           const isStopped = environment.isDown(s, i) || environment.isPaused(s, i);
           return (next.equals(me) && !isStopped) || isCalm(s) ? null : s.spend(restart).set(server, i, next);
         },

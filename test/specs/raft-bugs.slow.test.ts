@@ -1,5 +1,6 @@
 /** A seeded bug that changes nothing would tell a user that no property needs the rule that it breaks. */
 import { describe, expect, test } from "vitest";
+import { takeObservations } from "../../src/spec/notes.ts";
 import { firstFailure } from "../nightly/comparison.ts";
 import { CLIENTS, RAFT } from "../nightly/raft.ts";
 import { sampleOf } from "../support/full.ts";
@@ -10,6 +11,11 @@ describe.each([RAFT, CLIENTS])("$spec.name", ({ spec, bugs }) => {
   });
 
   test.each(sampleOf(2, Object.entries(bugs)))("bug=%s violates a property, with %j", (bug, values) => {
+    takeObservations();
+    const { notesIfUnused } = spec.instantiate(spec.resolve({ ...values, bug }));
     expect(firstFailure(spec, { ...values, bug })).not.toBeNull();
+    // The rule that causes the failure must not be called behind the back of its note.
+    const used = takeObservations().filter(({ type }) => type === "used");
+    expect(used.length > 0).toBe(notesIfUnused.length > 0);
   });
 });

@@ -9,7 +9,7 @@ export const REVISED_FILES: readonly string[] = [
   "raft-library.ts 1f9af0ccad291fa0",
   "raft-modules.ts e8fdd162e8b11526 215c95f3db9077dc",
   "raft-pre-vote.ts 5fd1593be8809037 6b7ea65c29b296f7",
-  "raft.ts 36e77b21fea78386 dff724a829f1b365 5d108f25f16ecd67",
+  "raft.ts 145e2682c33dfac2 dff724a829f1b365 5d108f25f16ecd67",
   "raft/availability.ts a96ee0daf11640b2 bd393e5ba89f4628",
   "raft/bugs.ts 661dd9bc2986d4cb 73d06fa7006e1daf",
   "raft/cluster.ts c3141062e4034f28 4b94cfe2b567731f 6286bd9924bb7296",
