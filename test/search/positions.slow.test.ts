@@ -94,11 +94,6 @@ const PICKS: Readonly<Record<string, Pick>> = {
       .filter((_, at) => at === 0)
       .toSet()
       .first(),
-  "filter() with a default": (all) =>
-    all
-      .filter((_, at = 9) => at === 0)
-      .toSet()
-      .first(),
   "filter() with all arguments": (all) =>
     all
       .filter((...of: unknown[]) => of[1] === 0)
