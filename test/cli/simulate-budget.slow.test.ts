@@ -171,3 +171,31 @@ test.each([
     expect(dscheck([file, ...options]).code).toBe(code);
   },
 );
+
+test("assertions are evidence beside a temporal property, unless only that property is selected", () => {
+  const file = scratch.write(
+    "asserted.ts",
+    `import { assert, defineSpec } from "dscheck";
+    export default defineSpec({ name: "asserted", model(m) {
+      const nodes = m.orderedIds("node", 6);
+      const at = m.perNode("at", nodes, 0);
+      m.action("Step", { i: nodes }, (s, { i }) => s.update(at, i, (n) => (assert(n < 99), (n + 1) % 50)));
+      m.fair("weak", "Step");
+      m.eventually("Never", () => false);
+    } });`,
+  );
+  const words = [file, "--simulate", "--max-states", "300", "--expect", "nothing-found"];
+  expect([dscheck(words).code, dscheck([...words, "--property", "Never"]).code]).toEqual([0, 152]);
+});
+
+test("--vary reports the error of a spec that cannot start", () => {
+  const file = written(
+    "unstartable",
+    "nodes: count(3)",
+    `const x = m.perNode("x", m.scalarset("node", p.nodes), 0);
+    m.action("Break", () => false);
+    m.startAfter(["Break"]);`,
+  );
+  const { stdout, stderr } = dscheck([file, "--simulate", "--vary"]);
+  expect(stdout + stderr).toContain("step 1, Break, is not enabled");
+});

@@ -31,6 +31,8 @@ export function missingEvidence(result: SearchResult, effort: Effort): string | 
     return deadlockChecked || hasAssertions
       ? null
       : "it checked neither a property nor deadlocks; select an invariant";
+  // Without --property, the spec's assertions are among the things that the user wants checked.
+  if (hasAssertions && options.properties === null) return null;
   const isChecked = ({ name, kind, role }: PropertyResult): boolean =>
     ((kind === "invariant" || kind === "step") && role === undefined) ||
     checked.includes(name) ||

@@ -1,4 +1,4 @@
-import { type Variant, Variants } from "../../search/walks/variants.ts";
+import { canStart, type Variant, Variants } from "../../search/walks/variants.ts";
 import type { Spec } from "../../spec/define-spec.ts";
 import { wrongOption } from "../errors.ts";
 import { labelOf } from "../options/option-reader.ts";
@@ -9,6 +9,8 @@ export function expectVariable(spec: Spec, given: Variant, { search, caller }: C
   const label = labelOf("vary", caller);
   if (given.model.driverHooks)
     throw wrongOption(`${label} cannot be used with a real library; set the nodes and budgets yourself`);
+  // No variant of a spec can start if the spec itself cannot. The search then reports the real error.
+  if (!canStart(given)) return;
   if (new Variants(spec, given, search.properties).generous().every((variant) => variant === given))
     throw wrongOption(
       `${label} has no effect: ${spec.name} has no parameter nodes, and no parameter of a budget, that can change; remove the option`,

@@ -53,10 +53,8 @@ export class Variants {
     try {
       const parameters = this.#spec.resolve({ ...old, [name]: value });
       const model = this.#spec.instantiate(parameters);
-      if (!this.#isComparable(model)) return null;
-      // This throws if the steps of m.startAfter, or an m.initial, need other nodes or a larger budget.
-      if (model.hasInitial || model.givenSteps.length > 0) new Stepper(model).initialStates();
-      return { parameters, model };
+      const variant = { parameters, model };
+      return this.#isComparable(model) && canStart(variant) ? variant : null;
     } catch {
       // A spec may refuse a value with any error. The report lists the values that were used.
       return null;
@@ -98,6 +96,16 @@ export class Variants {
       if (raised !== null) return raised;
     }
     return variant;
+  }
+}
+
+/** False if the steps of m.startAfter, or an m.initial, throw. They may need other nodes or a larger budget. */
+export function canStart({ model }: Variant): boolean {
+  try {
+    if (model.hasInitial || model.givenSteps.length > 0) new Stepper(model).initialStates();
+    return true;
+  } catch {
+    return false;
   }
 }
 
