@@ -28,6 +28,8 @@ export interface Declared {
     readonly fault: boolean;
     /** A one-line description; absent if the spec gives none. */
     readonly meaning?: string;
+    /** Set if the action need not ever be enabled. */
+    readonly isOptional?: true;
     readonly location: Place | null;
   }[];
   readonly properties: readonly {

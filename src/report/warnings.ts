@@ -34,8 +34,9 @@ export function warningsOf({ declared, remarks = [] }: RunInfo, result: SearchRe
   // The remaining warnings say that something never happens, so they need a complete search.
   if (!sawAll(result)) return warnings;
 
+  const optional = declared.actions.filter(({ isOptional }) => isOptional).map(({ name }) => name);
   for (const [name, { enabled }] of Object.entries(coverage.actions)) {
-    if (enabled !== 0) continue;
+    if (enabled !== 0 || optional.includes(name)) continue;
     const unsent = specWarnings.find((warning) => warning.kind === "unsent" && warning.name === name);
     const why = result.whyNever?.[name] === undefined ? "" : `: ${result.whyNever[name]}`;
     warn("never-enabled", name, unsent?.message ?? `Action ${name} is never enabled${why}`, declared.actions);

@@ -120,14 +120,18 @@ export class Spec<P extends Parameters = Parameters, Variables = unknown> {
     });
   }
 
-  /** Declares the model for parameter values as `resolve` returns them. `m.reduces` is false for `reductionsOff`. */
+  /**
+   * Declares the model for parameter values as `resolve` returns them. `m.reduces` is false for `reductionsOff`, and
+   * `m.replaysWith` is true for `reductionsOn`.
+   */
   instantiate(
     values: Readonly<Record<string, ParameterValue>>,
     reductionsOff: readonly string[] = [],
+    reductionsOn: readonly string[] = [],
   ): Model {
     const guesses: Answers = (question, name) => question === "hasProperty" || Number(values[name]) > 0;
     const sealed = declareWithLookahead(guesses, (answers) =>
-      this.#declare(values, answers, reductionsOff),
+      this.#declare(values, answers, reductionsOff, reductionsOn),
     ).seal();
     this.#amend?.(sealed, values);
     return sealed;
@@ -144,10 +148,12 @@ export class Spec<P extends Parameters = Parameters, Variables = unknown> {
     values: Readonly<Record<string, ParameterValue>>,
     lookahead: Answers,
     reductionsOff: readonly string[],
+    reductionsOn: readonly string[],
   ): Model {
     const model = new Model();
     model.lookahead = lookahead;
     for (const name of reductionsOff) model.reductionsOff.add(name);
+    for (const name of reductionsOn) model.replayReductions.set(name, true);
     const own = Object.fromEntries(Object.keys(this.parameters).map((name) => [name, values[name]]));
     // Let the spec read the budgets from --faults, so that it can switch off a reduction that those faults break.
     // The added properties are not enumerable. Otherwise a spec that passes all its parameters to `m.faults()` would

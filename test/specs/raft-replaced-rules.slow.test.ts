@@ -75,11 +75,20 @@ describe("the reductions", () => {
     expect(modelWith({ change }, { preVote: true }).assumed.join()).toContain("the deciding pre-vote");
   });
 
-  test("stay on with a note if the prefix needs them", () => {
-    const startAfter = [...ELECTION, "BecomeLeader(n1)", "ClientRequest(n1)", ...ROUND];
-    const model = modelWith({ change: readsInHelper, startAfter });
+  test.each([[ROUND], [["Retry(n1, n2)"]]])("stay on with a note if the prefix needs them: %j", (steps) => {
+    const startAfter = [...ELECTION, "BecomeLeader(n1)", "ClientRequest(n1)", ...steps];
+    const model = modelWith({ change: readsInHelper, startAfter }, { retry: 1 });
     expect(model.reductionsOff).not.toContain("sending");
     expect(model.notes).toMatchObject([{ name: "sending" }]);
+  });
+
+  test("are off if a helper reads a field only between two commits", () => {
+    const isLate = (me: ServerRecord, j: Node): boolean =>
+      me.commitIndex > 0 && me.log.size > me.commitIndex && isIdle(me, j);
+    const change: Change = {
+      rules: (old) => ({ isQuorum: (me, test) => old.isQuorum(me, (j) => test(j) || isLate(me, j)) }),
+    };
+    expect(offWith(change)).toContain("sending");
   });
 });
 

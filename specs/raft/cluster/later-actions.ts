@@ -13,8 +13,12 @@ const leads = ({ rules }: Context, me: ServerRecord, i: Node, j: Node): boolean 
 export function declareLaterActions(m: Model, c: Context): string[] {
   const { nodes, server, net, rules, marked, isStepwise, sendsAtOnce, sendsHeartbeats } = c;
   if (!sendsAtOnce)
-    m.action("SendAppendEntries", { i: nodes, j: nodes }, (s, { i, j }) =>
-      leads(c, s.get(server, i), i, j) ? sendNext(c, s, i, j) : null,
+    m.action(
+      "SendAppendEntries",
+      { i: nodes, j: nodes },
+      (s, { i, j }) => (leads(c, s.get(server, i), i, j) ? sendNext(c, s, i, j) : null),
+      // The user has not asked for this action, and may check a model without entries.
+      { expected: c.observed?.includes("sending") !== true },
     );
 
   if (sendsHeartbeats)

@@ -25,6 +25,8 @@ export interface Plan extends Combined {
   readonly isStepwise: boolean;
   /** Whether a leader sends in the step in which it gets something to send. */
   readonly sendsAtOnce: boolean;
+  /** The reductions that are off because a replaced rule can observe them. */
+  readonly observed?: readonly Reduction[];
   /** Whether a leader may send a heartbeat at any time. */
   readonly sendsHeartbeats: boolean;
   /** Whether the spec may compare entries with numbers. Entries then stay plain terms if possible. */
@@ -52,26 +54,27 @@ function unclaimedRules(options: ClusterOptions, { replacements = [] }: Combined
   ];
 }
 
-/** Returns whether a prefix delivers a leader's message without a step that sends it. */
+/** The steps that are possible whether or not a leader has sent its entries. */
+const WITHOUT_SENDS = /^\s*(Timeout|HandleRequestVote|BecomeLeader|ClientRequest|Restart|Crash)/;
+
+/** Returns whether a prefix may use a leader's message, although it has no step that sends one. */
 function needsSending(prefix: readonly string[]): boolean {
-  const has = (...actions: readonly string[]): boolean =>
-    prefix.some((step) => actions.some((action) => step.trimStart().startsWith(action)));
-  return has("HandleAppendEntries", "HandleHeartbeat") && !has("SendAppendEntries");
+  if (prefix.some((step) => step.includes("SendAppendEntries"))) return false;
+  const election = prefix.findIndex((step) => /BecomeLeader|HandleRequestVoteResponse/.test(step));
+  return election >= 0 && prefix.slice(election).some((step) => !WITHOUT_SENDS.test(step));
 }
 
-/** Returns the reductions that a replaced rule can observe, and that can be switched off. */
+/** Returns the reductions that a replaced rule can observe. */
 function observedIn(m: Model, options: ClusterOptions, all: Combined, nodes: IdSet<Node>): Reduction[] {
   const rules = unclaimedRules(options, all);
-  const observed = observedThrough(all.replaced, (field) =>
+  // A reduction never creates a violation, so a trace that was recorded with it stays valid.
+  return observedThrough(all.replaced, (field) =>
     rules.some((rule) => reads(rule, field, nodes, all.blank)),
-  );
-  if (!observed.includes("sending") || !needsSending(unlessParameter(options.prefix) ?? [])) return observed;
-  m.note(
-    "sending",
-    "the reduction sending may hide a violation of a replaced rule, but it stays on because startAfter needs it; add the SendAppendEntries steps to startAfter",
-  );
-  return observed.filter((reduction) => reduction !== "sending");
+  ).filter((reduction) => !m.replaysWith(reduction));
 }
+
+const KEPT_FOR_PREFIX =
+  "the reduction sending may hide a violation of a replaced rule, but it stays on because startAfter may need it; add the SendAppendEntries steps to startAfter, or set unreduced=sending";
 
 /** Without `nodes`, the plan does not probe which fields the replaced rules read. */
 export function planOf(m: Model, options: ClusterOptions, nodes?: IdSet<Node>): Plan {
@@ -88,7 +91,9 @@ export function planOf(m: Model, options: ClusterOptions, nodes?: IdSet<Node>): 
   const changed = changedRules(core);
   const first = combined(core, features, [...changed, ...broken]);
   const { replaced, undone } = first;
-  const observed = nodes === undefined ? [] : observedIn(m, options, first, nodes);
+  const observable = nodes === undefined ? [] : observedIn(m, options, first, nodes);
+  const keepsSending = needsSending(unlessParameter(options.prefix) ?? []);
+  const observed = observable.filter((reduction) => reduction !== "sending" || !keepsSending);
   // The reduction `heartbeats` never repeats a commit index to a restarted server. It is off if there are features and
   // the restart rule is changed: the rule might keep a feature's field, and a repeat might then change that field.
   const restartsOddly = losesData || [...changed, ...replaced].includes("restarted");
@@ -102,6 +107,7 @@ export function planOf(m: Model, options: ClusterOptions, nodes?: IdSet<Node>): 
   const off = REDUCTIONS.filter((name) => !m.reduces(name, groundsWithout([]).reduces(name)));
   const grounds = groundsWithout([...off, ...unsupportedIn(m)]);
   const { reduces } = grounds;
+  if (observable.includes("sending") && reduces("sending")) m.note("sending", KEPT_FOR_PREFIX);
   const sendsHeartbeats = heartbeats && !reduces("heartbeats");
   const wholeCommit: Partial<Rules> =
     sendsHeartbeats && isOfPaper(core, "commitFor") ? { commitFor: (me) => me.commitIndex } : {};
@@ -118,6 +124,7 @@ export function planOf(m: Model, options: ClusterOptions, nodes?: IdSet<Node>): 
     seesRefusals: !m.reduces("vote refusals", !needsRefusals),
     isStepwise: !reduces("steps"),
     sendsAtOnce: reduces("sending"),
+    observed,
     sendsHeartbeats,
     // True if `entries` is off only because a property is missing, or if the spec passes neither faults nor features.
     mayReadTerms: !off.includes("entries") || (faults === undefined && features.length === 0),

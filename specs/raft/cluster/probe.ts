@@ -24,7 +24,9 @@ function leaders(blank: ServerRecord, i: Node, paper: Rules): ServerRecord[] {
   const elected = (terms: readonly number[]): ServerRecord =>
     leader(blank.merge({ currentTerm: 2, votedFor: i, log: List(terms) }), i, paper);
   const replicated = elected([1, 2]).update("matchIndex", (all) => all.map(() => 2));
-  return [elected([]), elected([1]), elected([]).set("log", List([2])), replicated.set("commitIndex", 2)];
+  const committed = replicated.set("commitIndex", 2);
+  const appending = [elected([]), committed].map((me) => me.update("log", (log) => log.push(2)));
+  return [elected([]), elected([1]), committed, ...appending];
 }
 
 /** Returns lists of arguments for a rule. A rule that a feature has added gets only the server. */

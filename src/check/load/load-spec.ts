@@ -4,7 +4,6 @@ import { withoutNondeterminism, withoutNondeterminismNow } from "../../guard/pat
 import { asSpecCall, declarationName } from "../../search/spec-calls.ts";
 import { Spec } from "../../spec/define-spec.ts";
 import { ParameterError, SpecError } from "../../spec/errors.ts";
-import type { Model } from "../../spec/model/model.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
 import { documentPath } from "../documents.ts";
 import { placedError } from "../error-data.ts";
@@ -24,7 +23,7 @@ export interface LoadedFile {
   /** Checks parameter values and fills in the defaults. */
   resolve(given: Readonly<Record<string, ParameterValue>>): Record<string, ParameterValue>;
   /** Builds the model from parameter values that `resolve` returned. */
-  instantiate(values: Readonly<Record<string, ParameterValue>>, reductionsOff?: readonly string[]): Model;
+  readonly instantiate: Spec["instantiate"];
   dispose(): void;
 }
 
@@ -55,10 +54,10 @@ export async function openSpec(file: string, bundled: Bundle): Promise<LoadedFil
         throw failure(file, bundled, error, "an assumption of the spec threw an error");
       }
     },
-    instantiate(values, reductionsOff) {
+    instantiate(values, reductionsOff, reductionsOn) {
       try {
         return asSpecCall(declarationName(spec), () =>
-          withoutNondeterminismNow(bundled, () => spec.instantiate(values, reductionsOff)),
+          withoutNondeterminismNow(bundled, () => spec.instantiate(values, reductionsOff, reductionsOn)),
         );
       } catch (error) {
         // The user asked for a fault that the model cannot have.

@@ -41,7 +41,7 @@ import { isPackaged } from "../packaged.ts";
 import { declaredBy, runInfo } from "../run/model-info.ts";
 import { shellCommand } from "../system/shell.ts";
 import { scenarioError } from "./scenario-errors.ts";
-import { fitsExactly, modelForScenario } from "./scenario-model.ts";
+import { fitsExactly, modelForScenario, reductionsForScenario } from "./scenario-model.ts";
 
 /** The subject of an error in a scenario: a parameter, a step number (0 is the initial state), or the `expect` line. */
 export type Part = { readonly parameter: string } | { readonly step: number } | "expect";
@@ -99,8 +99,14 @@ export async function runReplay(
         scenario: Object.hasOwn(request.parameters, parameter) ? request.parameters[parameter] : null,
         used: parameters[parameter],
       }));
-    const instantiate = (): Model => loaded.instantiate(parameters);
-    const exact = modelForScenario(instantiate(), instantiate, request);
+    const usual = loaded.instantiate(parameters);
+    const reductionsOn = reductionsForScenario(
+      (on) => loaded.instantiate(parameters, [], on),
+      usual,
+      request,
+    );
+    const instantiate = (): Model => loaded.instantiate(parameters, [], reductionsOn);
+    const exact = modelForScenario(reductionsOn.length === 0 ? usual : instantiate(), instantiate, request);
     useNotation(declaredBy(exact).notation);
     checkNames(spec, exact, request);
     // A new version of dscheck may change the variables of a packaged spec, and the user cannot undo that. So allow the

@@ -52,6 +52,20 @@ export function modelForScenario(
   });
 }
 
+/** Returns the reductions of `m.replaysWith` if the steps fit only with them; else none. */
+export function reductionsForScenario(
+  instantiate: (reductionsOn: readonly string[]) => Model,
+  usual: Model,
+  request: { readonly scenario: Scenario; readonly claim: Claim | null },
+): readonly string[] {
+  const offered = [...usual.replayReductions.keys()];
+  const fitsWith = (reductions: readonly string[]): boolean => {
+    const fresh = (): Model => instantiate(reductions);
+    return fitsExactly(modelForScenario(fresh(), fresh, request), request.scenario);
+  };
+  return offered.length > 0 && !fitsWith([]) && fitsWith(offered) ? offered : [];
+}
+
 /** Whether a trace replays with exactly its recorded values. True if the spec throws: the real replay reports that. */
 export function fitsExactly(model: Model, scenario: Scenario): boolean {
   return muted(() => attempt(model, scenario)).failsAt > scenario.steps.length;

@@ -171,10 +171,11 @@ export function declaredBy(model: Model): Declared {
         role,
         owners: printedFor.map((set) => set.name),
       })),
-    actions: model.actions.map(({ name, fault, meaning, location }) => ({
+    actions: model.actions.map(({ name, fault, meaning, isOptional, location }) => ({
       name,
       fault: fault !== null,
       ...(meaning === "" ? {} : { meaning }),
+      ...(isOptional && { isOptional }),
       location,
     })),
     properties: byName(model.properties).map(({ name, kind, meaning, location }) => ({

@@ -67,6 +67,8 @@ export class Declarations {
   readonly reductions: ReductionDefinition[] = [];
   /** The reductions for which `m.reduces()` returns false. @internal */
   readonly reductionsOff = new Set<string>();
+  /** The reductions that the spec has passed to `m.replaysWith`, with its answers. @internal */
+  readonly replayReductions = new Map<string, boolean>();
   /** The claims of `m.assume()`. @internal */
   readonly assumed: string[] = [];
   /** The notes that follow from the declarations alone, such as those of `m.note()`. @internal */

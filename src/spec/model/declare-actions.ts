@@ -31,7 +31,7 @@ export function addAction(model: Declarations, name: string, given: readonly unk
   const at = given.findIndex((one) => typeof one === "function");
   const [ranges = {}, computed = {}] = given.slice(0, Math.max(at, 0)) as [Ranges?, ComputedRanges<Ranges>?];
   const [run, options] = given.slice(at) as [Body, ActionOptions?];
-  checkDeclaration({ method: "action", name, run, options, known: ["meaning", "fault", "by"] });
+  checkDeclaration({ method: "action", name, run, options, known: ["meaning", "fault", "by", "expected"] });
   const [fixed, cells] = fixedAndCells(name, ranges);
   for (const [parameter, values] of Object.entries(computed))
     if (isCell(values))
@@ -58,7 +58,7 @@ export function addReceive(
 ): void {
   const type = typeof rest[0] === "string" ? rest[0] : null;
   const [run, options] = (type === null ? rest : rest.slice(1)) as [Body, ReceiveOptions?];
-  const known = ["meaning", "fault", "by", "keep", "delivered"];
+  const known = ["meaning", "fault", "by", "expected", "keep", "delivered"];
   checkDeclaration({ method: "receive", name, run, options, known });
   if (network?.network === undefined || network.network === null)
     throw new SpecError(`${name}: the second argument of m.receive() must be a network from m.network()`);
@@ -75,7 +75,7 @@ export function addReceive(
 
 function add(
   model: Declarations,
-  { fault, meaning, by }: ActionOptions = {},
+  { fault, meaning, by, expected }: ActionOptions = {},
   parameters: readonly string[],
   action: Pick<ActionDefinition, "name" | "bindings" | "computed" | "receive" | "run" | "isReadOnly">,
 ): void {
@@ -100,6 +100,7 @@ function add(
     fault: typeof fault === "string" ? fault : fault === true ? "other" : null,
     meaning: meaning ?? "",
     ...(by === undefined ? {} : { by: actors }),
+    ...(expected === false && { isOptional: true }),
     location: callSite(),
     feature: model.building.feature.value,
     transport: null,

@@ -68,6 +68,8 @@ export interface ActionDefinition {
   readonly receive: Receive | null;
   readonly fault: FaultKind | null;
   readonly meaning: string;
+  /** Set by the option `expected: false`. */
+  readonly isOptional?: true;
   /** The name of the `m.feature()` that declared the action, or null. */
   readonly feature: string | null;
   /** Set for the actions that lose or duplicate a message; null for the actions that a spec declares. */

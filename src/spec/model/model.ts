@@ -321,6 +321,18 @@ export class Model extends PropertyMethods {
     return !this.reductionsOff.has(reduction);
   }
 
+  /**
+   * Returns false, except in a replay whose steps fit the spec only if it returns true. A spec that switches a reduction
+   * off can so keep the traces that were recorded with it.
+   */
+  replaysWith(reduction: string): boolean {
+    expectDeclaring(this, "a reduction");
+    if (typeof reduction !== "string")
+      throw new SpecError('m.replaysWith() takes a name, such as m.replaysWith("merged votes")');
+    if (!this.replayReductions.has(reduction)) this.replayReductions.set(reduction, false);
+    return this.replayReductions.get(reduction)!;
+  }
+
   /** States a claim that the model relies on but no property checks. The report prints it when the properties hold. */
   assume(claim: string): void {
     expectDeclaring(this, "an assumption");

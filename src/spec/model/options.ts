@@ -20,6 +20,8 @@ export interface ActionOptions {
    * is a node takes the step, and the receiver takes a delivery.
    */
   readonly by?: string | readonly string[] | null;
+  /** False if the parameters may be too small to enable the action. That is then no warning. */
+  readonly expected?: boolean;
 }
 
 export interface ReceiveOptions extends ActionOptions {
