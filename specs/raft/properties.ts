@@ -56,7 +56,6 @@ export interface Variables {
 export const LEMMAS = [
   "CommitMonotonic",
   "NoCommittedTruncation",
-  "LeaderCommitsOwnTerm",
   "PermittedLogChange",
   "QuorumHoldsCommitted",
   "CommittedOnMajority",
@@ -66,6 +65,7 @@ export const LEMMAS = [
   "ElectableIsComplete",
   "QuorumHoldsCommittedEver",
   "ElectableIsCompleteEver",
+  "LeaderCommitsOwnTerm",
 ] as const;
 export type Lemma = (typeof LEMMAS)[number];
 

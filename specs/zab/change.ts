@@ -45,7 +45,7 @@ export interface Change<F extends object = NoFields> {
 const KEYS = ["fields", "persistent", "rules", "afterMessage", "declare"];
 
 /** Validates a change, and returns it in the form that zab.ts takes. `name` is the variant's name. */
-export function variationOf(name: string, change: Change): Variation {
+export function variationOf(name: string, change: Change): Variation & Extending {
   const { fields = {}, persistent = [], afterMessage, declare } = change;
   expectKnown(`${name}: \`change\` has the key`, Object.keys(change), KEYS);
   expectKnown(`${name} has the persistent field`, persistent, Object.keys(fields));
@@ -53,13 +53,27 @@ export function variationOf(name: string, change: Change): Variation {
   if (taken !== undefined)
     throw new Error(`${name} adds the field ${taken}, which every server already has; rename it`);
   const Extended = Record({ ...Server().toObject(), ...fields }, "Server");
+  const resetting = new WeakSet<Rules["restarted"]>();
+  const extended = (rules: Rules): Rules => {
+    const all = resetting.has(rules.restarted) ? rules : withLostFields(change, rules);
+    resetting.add(all.restarted);
+    return all;
+  };
   return {
     initial: Extended(),
-    extended: (rules) => withLostFields(change, rules),
-    rules: (rules) => changedRules(name, change, rules),
+    extended,
+    // A copy of zab.ts may not call `extended`, so these rules reset the fields too.
+    rules: (given) => {
+      const rules = extended(given);
+      return { restarted: rules.restarted, ...changedRules(name, change, rules) };
+    },
     ...(afterMessage && { afterMessage }),
     ...(declare && { declare }),
   };
+}
+
+interface Extending {
+  readonly extended: (rules: Rules) => Rules;
 }
 
 /** Returns the rules with a restart that also resets the extra fields which are not persistent. */
