@@ -11,11 +11,11 @@ import { storyOf } from "../src/report/story.ts";
 import type { Spec } from "../src/spec/define-spec.ts";
 import { SpecError } from "../src/spec/errors.ts";
 import { SENDING } from "../src/spec/state/state-variable.ts";
-import { causesOf, type Failure } from "../src/walk/causes.ts";
-import { withCauses } from "../src/walk/ranking.ts";
-import { boundText } from "../src/walk/step-text.ts";
-import { type Parts, readerOf, Stepper, type Successor } from "../src/walk/stepper.ts";
-import { traceStep } from "../src/walk/trace-step.ts";
+import { causesOf, type Failure } from "../src/step/causes.ts";
+import { withCauses } from "../src/step/ranking.ts";
+import { boundText } from "../src/step/step-text.ts";
+import { type Parts, readerOf, Stepper, type Successor } from "../src/step/stepper.ts";
+import { traceStep } from "../src/step/trace-step.ts";
 import { type Parameters, type Subject, specAt } from "./cause-subjects.ts";
 
 /** The length of a trace, its sentences, and lists of step numbers; causes.js prints what each list means. */

@@ -57,7 +57,7 @@ type Layer =
   | "store"
   | "engine"
   | "guard"
-  | "walk"
+  | "step"
   | "conform"
   | "diff"
   | "mutate"
@@ -96,9 +96,9 @@ const MAY_IMPORT: Readonly<Record<Layer, readonly string[]>> = {
   tla: ["src/tla/", "src/spec/", PATCHES, "immutable"],
   store: ["src/engine/store/"],
   engine: ["src/engine/", "src/spec/", "immutable"],
-  guard: ["src/guard/", "src/engine/", "src/walk/", "src/spec/", "immutable", "acorn", "eslint-scope"],
-  walk: ["src/walk/", "src/engine/", "src/spec/", "immutable"],
-  conform: ["src/conform/", "src/walk/", "src/engine/", "src/spec/", "immutable"],
+  guard: ["src/guard/", "src/engine/", "src/step/", "src/spec/", "immutable", "acorn", "eslint-scope"],
+  step: ["src/step/", "src/engine/", "src/spec/", "immutable"],
+  conform: ["src/conform/", "src/step/", "src/engine/", "src/spec/", "immutable"],
   diff: [
     "src/diff/",
     "src/engine/",
@@ -106,9 +106,9 @@ const MAY_IMPORT: Readonly<Record<Layer, readonly string[]>> = {
     "src/report/",
     "src/search/result.ts",
     "src/spec/",
-    "src/walk/",
+    "src/step/",
   ],
-  mutate: ["src/mutate/", "src/check/", "src/engine/", "src/guard/", "src/search/", "src/spec/", "src/walk/"],
+  mutate: ["src/mutate/", "src/check/", "src/engine/", "src/guard/", "src/search/", "src/spec/", "src/step/"],
   driver: [
     FORMATS,
     "src/driver/",
@@ -116,7 +116,7 @@ const MAY_IMPORT: Readonly<Record<Layer, readonly string[]>> = {
     "src/search/",
     "src/report/",
     "src/guard/",
-    "src/walk/",
+    "src/step/",
     "src/engine/",
     "src/spec/",
     "immutable",
@@ -125,7 +125,7 @@ const MAY_IMPORT: Readonly<Record<Layer, readonly string[]>> = {
     FORMATS,
     "src/search/",
     "src/guard/",
-    "src/walk/",
+    "src/step/",
     "src/engine/",
     "src/spec/",
     "immutable",
@@ -135,7 +135,7 @@ const MAY_IMPORT: Readonly<Record<Layer, readonly string[]>> = {
     FORMATS,
     "src/report/",
     "src/search/result.ts",
-    "src/walk/trace.ts",
+    "src/step/trace.ts",
     // What the trace viewer shows, as data.
     "src/viewer/source.ts",
     "src/viewer/pack.ts",
@@ -149,7 +149,7 @@ const MAY_IMPORT: Readonly<Record<Layer, readonly string[]>> = {
     // What the live page and its server tell each other, as data.
     "src/explore/api.ts",
     "src/search/result.ts",
-    "src/walk/trace.ts",
+    "src/step/trace.ts",
     "src/report/run-info.ts",
     // A report of another run, which the page opens.
     "src/report/formats/json.ts",
@@ -167,7 +167,7 @@ const MAY_IMPORT: Readonly<Record<Layer, readonly string[]>> = {
     "preact/hooks",
     "@preact/signals",
   ],
-  explore: ["src/explore/", "src/search/", "src/walk/", "src/report/", "src/spec/"],
+  explore: ["src/explore/", "src/search/", "src/step/", "src/report/", "src/spec/"],
   // For programs; the command is its user.
   check: [
     FORMATS,
@@ -175,7 +175,7 @@ const MAY_IMPORT: Readonly<Record<Layer, readonly string[]>> = {
     "src/guard/",
     "src/tla/",
     "src/search/",
-    "src/walk/",
+    "src/step/",
     "src/engine/",
     "src/spec/",
     "src/report/",
@@ -201,7 +201,7 @@ const MAY_IMPORT: Readonly<Record<Layer, readonly string[]>> = {
     "src/report/",
     "src/search/result.ts",
     "src/spec/",
-    "src/walk/trace.ts",
+    "src/step/trace.ts",
     "src/check.ts",
     "src/replay.ts",
     "src/cli/ci/config.ts",
@@ -371,7 +371,7 @@ describe("layers", () => {
   });
 
   test("the layers below the commands do not import each other in a circle", () => {
-    const inner: readonly (Layer | null)[] = ["spec", "store", "engine", "walk", "guard", "search"];
+    const inner: readonly (Layer | null)[] = ["spec", "store", "engine", "step", "guard", "search"];
     const edges = imports
       .map(({ file, target }) => [layerOf(file), layerOf(target)] as const)
       .filter(([from, to]) => inner.includes(from) && inner.includes(to));

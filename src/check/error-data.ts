@@ -1,7 +1,7 @@
 /** Serializes errors, so that one thread or process can rethrow an error that another has caught. */
 import { ownPlaceOf } from "../spec/call-site.ts";
 import { EvaluationError, messageOf, SpecError } from "../spec/errors.ts";
-import type { Place } from "../walk/trace.ts";
+import type { Place } from "../step/trace.ts";
 import { EXIT, InternalError, oneLine, UserError } from "./errors.ts";
 import { exitCodeOfError } from "./exit-code.ts";
 import { displayPath } from "./paths.ts";

@@ -1,7 +1,7 @@
 /** Errors that end a command. Each has a one-line message and an exit code from docs/CLI.md. */
 import { logLine } from "../report/printable.ts";
 import { withoutHooks } from "../spec/errors.ts";
-import type { Place } from "../walk/trace.ts";
+import type { Place } from "../step/trace.ts";
 
 /** The exit codes. They match TLC's where TLC has an equivalent. */
 export const EXIT = {

@@ -4,7 +4,7 @@ import { AddressSpaceError } from "../search/reserve.ts";
 import type { SearchFailure, SearchResult } from "../search/result.ts";
 import { AssumptionError, EvaluationError, ParameterError, RuleError, SpecError } from "../spec/errors.ts";
 import { isTemporal } from "../spec/model/definitions.ts";
-import type { Violation, ViolationKind } from "../walk/trace.ts";
+import type { Violation, ViolationKind } from "../step/trace.ts";
 import { EXIT, UserError } from "./errors.ts";
 
 const CODE_OF_VIOLATION: Readonly<Record<ViolationKind, number>> = {

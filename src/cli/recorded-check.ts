@@ -13,7 +13,7 @@ import {
 } from "../check/options/option-table.ts";
 import type { RawOptions } from "../check/options/options.ts";
 import type { CheckReport } from "../report/formats/json.ts";
-import type { Place } from "../walk/trace.ts";
+import type { Place } from "../step/trace.ts";
 import type { CheckConfig, ExpectedCounts } from "./ci/config.ts";
 import type { Resources } from "./raw-options.ts";
 

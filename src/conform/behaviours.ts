@@ -1,8 +1,8 @@
 /** Behaviours of a spec that explain a prefix of a log, and sets that keep one behaviour for each state. */
 
 import type { Codec } from "../engine/parts/codec.ts";
+import type { Parts } from "../step/stepper.ts";
 import { cached } from "../util/maps.ts";
-import type { Parts } from "../walk/stepper.ts";
 import type { Line } from "./claims.ts";
 import { hashOf, isSame } from "./equality.ts";
 import type { Failure } from "./properties.ts";

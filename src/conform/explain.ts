@@ -5,9 +5,9 @@ import { fieldOf, isFielded, partsOf, type Read, Recorder, SHAPE } from "../engi
 import { toItf } from "../engine/itf.ts";
 import { callSite, type SourceLocation } from "../spec/call-site.ts";
 import { isId } from "../spec/values/ids.ts";
-import { actionText } from "../walk/step-text.ts";
-import type { Parts, Stepper } from "../walk/stepper.ts";
-import type { Place } from "../walk/trace.ts";
+import { actionText } from "../step/step-text.ts";
+import type { Parts, Stepper } from "../step/stepper.ts";
+import type { Place } from "../step/trace.ts";
 import { type Behaviour, byPlausibility, type Link, linksOf, type Path, replayed } from "./behaviours.ts";
 import type { Line } from "./claims.ts";
 import { isSame } from "./equality.ts";

@@ -2,7 +2,7 @@
 import { toItf } from "../engine/itf.ts";
 import type { AssertionFailure } from "../spec/errors.ts";
 import type { Operation } from "../spec/state/state.ts";
-import type { Parts } from "../walk/stepper.ts";
+import type { Parts } from "../step/stepper.ts";
 import type { Behaviour } from "./behaviours.ts";
 import type { Claim, Line, ShownPart } from "./claims.ts";
 import { type Difference, differences, fits, patternToItf } from "./pattern.ts";

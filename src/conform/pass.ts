@@ -1,7 +1,7 @@
 /** One pass: a search of the log from its start, with a given effort. search.ts explains the terms. */
 
 import { EvaluationError } from "../spec/errors.ts";
-import type { Parts } from "../walk/stepper.ts";
+import type { Parts } from "../step/stepper.ts";
 import { type Behaviour, BehaviourSet, byPlausibility } from "./behaviours.ts";
 import type { Line } from "./claims.ts";
 import { type Independence, UNSEEN_MACHINE } from "./independence.ts";

@@ -8,7 +8,7 @@ import { textOfFunction } from "../spec/source-facts.ts";
 import { isId, nameOfId, withNames } from "../spec/values/ids.ts";
 import { Unordered } from "../spec/values/unordered.ts";
 import { isPlainObject, isValueObject } from "../spec/values/value.ts";
-import type { Itf } from "../walk/trace.ts";
+import type { Itf } from "../step/trace.ts";
 
 /** The log map is invalid or cannot read a line. `cause` is the error that a function of the map threw. */
 export class MapError extends Error {

@@ -2,7 +2,7 @@
 
 import type { Instance } from "../engine/evaluation/instances.ts";
 import type { Codec } from "../engine/parts/codec.ts";
-import type { Parts } from "../walk/stepper.ts";
+import type { Parts } from "../step/stepper.ts";
 import type { Behaviour } from "./behaviours.ts";
 import type { Line } from "./claims.ts";
 import type { FailureFinder } from "./properties.ts";

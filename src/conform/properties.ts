@@ -9,8 +9,8 @@ import { EvaluationError } from "../spec/errors.ts";
 import type { PropertyDefinition } from "../spec/model/definitions.ts";
 import { withStep } from "../spec/model/sees.ts";
 import { stutteringRule } from "../spec/model/stuttering.ts";
-import { boundText } from "../walk/step-text.ts";
-import type { Parts } from "../walk/stepper.ts";
+import { boundText } from "../step/step-text.ts";
+import type { Parts } from "../step/stepper.ts";
 import { isSame } from "./equality.ts";
 import type { Step, Steps } from "./steps.ts";
 

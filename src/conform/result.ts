@@ -1,5 +1,5 @@
 /** The result of checking a log, as plain data. It is also the JSON report; docs/CONFORM.md lists the fields. */
-import type { Itf, Place } from "../walk/trace.ts";
+import type { Itf, Place } from "../step/trace.ts";
 
 export interface LogPlace {
   readonly file: string;

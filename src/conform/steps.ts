@@ -19,8 +19,8 @@ import {
   type StateVariable,
 } from "../spec/state/state-variable.ts";
 import { Unordered } from "../spec/values/unordered.ts";
-import { actionText } from "../walk/step-text.ts";
-import type { Parts } from "../walk/stepper.ts";
+import { actionText } from "../step/step-text.ts";
+import type { Parts } from "../step/stepper.ts";
 import type { Claim, Fields, ShownPart } from "./claims.ts";
 import { IgnoredMessages } from "./ignored-messages.ts";
 import { Bag, fits } from "./pattern.ts";

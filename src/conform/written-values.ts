@@ -6,7 +6,7 @@ import type { Operation } from "../spec/state/state.ts";
 import { isId } from "../spec/values/ids.ts";
 import { recordTypeOf } from "../spec/values/record-types.ts";
 import { isValueObject } from "../spec/values/value.ts";
-import type { Parts } from "../walk/stepper.ts";
+import type { Parts } from "../step/stepper.ts";
 
 /** Larger collections are not inspected, because the cost of a step would then grow with the length of the log. */
 const SIZE_MAX = 32;

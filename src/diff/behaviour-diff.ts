@@ -7,7 +7,7 @@ import { type ReportedStep, reportedStep } from "../report/formats/json.ts";
 import type { RunInfo } from "../report/run-info.ts";
 import type { BoundResult, PropertyVerdict, SearchResult, Verdict } from "../search/result.ts";
 import type { ParameterValue } from "../spec/parameters.ts";
-import type { TraceStep } from "../walk/trace.ts";
+import type { TraceStep } from "../step/trace.ts";
 import type { CodeChanges } from "./declared-texts.ts";
 import type { Inclusion } from "./inclusion.ts";
 import { changedPairs, changeOf, type Pair } from "./paired.ts";

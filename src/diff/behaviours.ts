@@ -1,7 +1,7 @@
 /**
  * The behaviours of a small model as an explicit labelled transition system, for comparing two versions of a spec
  * (inclusion.ts). States are numbers, and an observer gives each step its label. No reduction or symmetry is applied:
- * all steps come from the spec's own functions (walk/stepper.ts).
+ * all steps come from the spec's own functions (step/stepper.ts).
  *
  * State 0 (BEFORE) is an artificial root. Its steps lead to the initial states, so that their observed values are part
  * of the behaviour. If the end of a behaviour is observed, it is a step to state 1 (ENDED). The other states are
@@ -9,9 +9,9 @@
  * steps. As in a check, a state outside the constraint can be entered but is not expanded.
  */
 
+import type { Parts, Stepper, Successor } from "../step/stepper.ts";
 import { BreadthFirst } from "../util/breadth-first.ts";
 import { cached } from "../util/maps.ts";
-import type { Parts, Stepper, Successor } from "../walk/stepper.ts";
 import { MemoizedSteps, type Numbers } from "./memoized-steps.ts";
 
 export const BEFORE = 0;

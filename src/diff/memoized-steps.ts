@@ -14,10 +14,10 @@ import { droppedFrom } from "../engine/ignore/ignored.ts";
 import { RuleError } from "../spec/errors.ts";
 import type { Operation } from "../spec/state/state.ts";
 import { Disabled } from "../spec/state/state-variable.ts";
+import { actionText, messageToItf } from "../step/step-text.ts";
+import type { Parts, Stepper, Successor } from "../step/stepper.ts";
+import type { TraceMessage } from "../step/trace.ts";
 import { cached } from "../util/maps.ts";
-import { actionText, messageToItf } from "../walk/step-text.ts";
-import type { Parts, Stepper, Successor } from "../walk/stepper.ts";
-import type { TraceMessage } from "../walk/trace.ts";
 
 /** A state, as the interned number of the value in each slot. */
 export type Numbers = readonly number[];

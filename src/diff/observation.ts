@@ -8,10 +8,10 @@ import { format, partPath, recordFields } from "../report/itf.ts";
 import type { Model } from "../spec/model/model.ts";
 import type { StateVariable } from "../spec/state/state-variable.ts";
 import { nameOfId } from "../spec/values/ids.ts";
+import type { Parts, Successor } from "../step/stepper.ts";
+import type { Itf, TraceMessage } from "../step/trace.ts";
+import { messagesOf } from "../step/trace-step.ts";
 import { cached } from "../util/maps.ts";
-import type { Parts, Successor } from "../walk/stepper.ts";
-import type { Itf, TraceMessage } from "../walk/trace.ts";
-import { messagesOf } from "../walk/trace-step.ts";
 import type { End } from "./behaviours.ts";
 
 /** What to observe of a behaviour: the parsed form of `--observe`. */

@@ -2,7 +2,7 @@
 import { FORMATS } from "../formats.ts";
 import type { DriverHello } from "../spec/model/implementation.ts";
 import { note } from "../spec/notes.ts";
-import { isFields } from "../walk/pattern.ts";
+import { isFields } from "../step/pattern.ts";
 
 const OWNERS: readonly unknown[] = ["leader", "follower", "any", "never"];
 

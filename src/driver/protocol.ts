@@ -5,7 +5,7 @@ import { truncated } from "../report/layout.ts";
 import { didYouMean } from "../spec/did-you-mean.ts";
 import { RuleError } from "../spec/errors.ts";
 import type { DriverHello, FirstMembers } from "../spec/model/implementation.ts";
-import { isFields } from "../walk/pattern.ts";
+import { isFields } from "../step/pattern.ts";
 import { readHello } from "./hello.ts";
 import { plainJson } from "./plain-json.ts";
 

@@ -4,8 +4,8 @@ import { currentAttempt } from "../engine/identity/comparisons.ts";
 import { type Copies, copyOf } from "../engine/identity/copies.ts";
 import type { Id } from "../spec/values/ids.ts";
 import { HIDDEN, value } from "../spec/values/value.ts";
+import { isFields } from "../step/pattern.ts";
 import { cached } from "../util/maps.ts";
-import { isFields } from "../walk/pattern.ts";
 
 export type NodeValue = { readonly [HIDDEN]: string; readonly [field: string]: unknown };
 

@@ -4,7 +4,7 @@
  */
 import type { Change } from "../report/changes.ts";
 import type { RunInfo } from "../report/run-info.ts";
-import type { TraceStep, Violation } from "../walk/trace.ts";
+import type { TraceStep, Violation } from "../step/trace.ts";
 
 /** A path through the model, as 0-based indexes: which initial state, then which successor at each step. */
 export type Path = readonly number[];

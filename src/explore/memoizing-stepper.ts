@@ -4,8 +4,8 @@
  */
 
 import type { Model } from "../spec/model/model.ts";
+import { type Expansion, type Parts, Stepper } from "../step/stepper.ts";
 import { cached } from "../util/maps.ts";
-import { type Expansion, type Parts, Stepper } from "../walk/stepper.ts";
 
 export class MemoizingStepper extends Stepper {
   readonly #statesMax: number;

@@ -13,16 +13,16 @@ import type { PropertyDefinition, SourceLocation } from "../spec/model/definitio
 import type { Model } from "../spec/model/model.ts";
 import { noInitialState } from "../spec/model/wording.ts";
 import type { StateView } from "../spec/state/state.ts";
+import { differentInitialStates, outcomeKey, stepChoice } from "../step/choice.ts";
+import { failedProperties, reachedAt } from "../step/evaluate.ts";
+import { findingsAt } from "../step/scenario.ts";
+import { argumentsOf } from "../step/step-text.ts";
+import type { Parts, Successor } from "../step/stepper.ts";
+import type { ItfState, Place, StepChoice, TraceStep, ViolationKind } from "../step/trace.ts";
+import { BLANK_STEP } from "../step/trace.ts";
+import { actionStep, operationsOf, traceStep } from "../step/trace-step.ts";
 import { BreadthFirst } from "../util/breadth-first.ts";
 import { cached, firstByKey } from "../util/maps.ts";
-import { differentInitialStates, outcomeKey, stepChoice } from "../walk/choice.ts";
-import { failedProperties, reachedAt } from "../walk/evaluate.ts";
-import { findingsAt } from "../walk/scenario.ts";
-import { argumentsOf } from "../walk/step-text.ts";
-import type { Parts, Successor } from "../walk/stepper.ts";
-import type { ItfState, Place, StepChoice, TraceStep, ViolationKind } from "../walk/trace.ts";
-import { BLANK_STEP } from "../walk/trace.ts";
-import { actionStep, operationsOf, traceStep } from "../walk/trace-step.ts";
 import type { FailureNow, Offer, Path, StateAnswer } from "./api.ts";
 import { MemoizingStepper } from "./memoizing-stepper.ts";
 

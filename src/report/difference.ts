@@ -1,5 +1,5 @@
 /** Says in sentences how a step of a counterexample differs in a correct version of the spec (check/compare). */
-import type { Comparison, EffectDifference, Itf, Obstacle, TraceMessage, TraceStep } from "../walk/trace.ts";
+import type { Comparison, EffectDifference, Itf, Obstacle, TraceMessage, TraceStep } from "../step/trace.ts";
 import { format, formatMessage, listItems, recordFields, same, setMembers } from "./itf.ts";
 
 /** A longer value is abbreviated. */

@@ -3,8 +3,8 @@
  * stops (stutters forever), `loopTo` is the last step itself; see `Ending`.
  */
 import type { PropertyResult } from "../search/result.ts";
+import type { Ending, FairProcess } from "../step/trace.ts";
 import { groups } from "../util/maps.ts";
-import type { Ending, FairProcess } from "../walk/trace.ts";
 import { listed, plural } from "./layout.ts";
 
 /** Whether a property is about whole behaviours, so that no single state or step can violate it. */

@@ -5,8 +5,9 @@
  * The network contents in the states are authoritative. A step's lists of sent and received messages only explain why a
  * copy appeared or disappeared. Among equal copies, the oldest leaves first.
  */
+
+import type { Itf, TraceMessage, TraceStep } from "../step/trace.ts";
 import { cached } from "../util/maps.ts";
-import type { Itf, TraceMessage, TraceStep } from "../walk/trace.ts";
 import { commonEnds, copiesIn, mapEntries, nodeName, recordFields, same, tupleItems } from "./itf.ts";
 import type { RunInfo } from "./run-info.ts";
 

@@ -1,7 +1,7 @@
 /** The plain data that reports need about a run, in addition to the SearchResult. */
 
 import type { AppliedFault, Note, PropertyResult, Remark, SearchResult } from "../search/result.ts";
-import type { Place, Subformula } from "../walk/trace.ts";
+import type { Place, Subformula } from "../step/trace.ts";
 import { listed } from "./layout.ts";
 import type { Notation } from "./notation.ts";
 import type { TypeCheck } from "./type-check.ts";

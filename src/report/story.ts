@@ -1,9 +1,9 @@
 /**
  * Summarizes a counterexample in a few sentences, for readers who do not know the spec. Each sentence states one of
- * the highest-ranked causes (walk/ranking.ts): a step, what it did, and which later step depended on that. If a
+ * the highest-ranked causes (step/ranking.ts): a step, what it did, and which later step depended on that. If a
  * correct version of the spec is known, the summary begins with the first step that differs from it.
  */
-import { type Cause, type Effect, OPERATIONS, type TraceMessage, type Violation } from "../walk/trace.ts";
+import { type Cause, type Effect, OPERATIONS, type TraceMessage, type Violation } from "../step/trace.ts";
 import { changesOf, isSetChange } from "./changes.ts";
 import { comparisonSentences } from "./difference.ts";
 import { format, formatMessage, recordFields } from "./itf.ts";

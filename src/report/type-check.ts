@@ -1,5 +1,5 @@
 /** The result of type-checking a spec, and its wording. It is no warning, so `--expect` ignores it. */
-import type { Place } from "../walk/trace.ts";
+import type { Place } from "../step/trace.ts";
 import { listed, plural, truncated } from "./layout.ts";
 
 export const TYPES_MODES = ["error", "note", "off"] as const;

@@ -1,6 +1,6 @@
 /** Warnings that a reader should see before relying on a verdict. They never change the verdict. */
 import type { SearchResult } from "../search/result.ts";
-import type { Place } from "../walk/trace.ts";
+import type { Place } from "../step/trace.ts";
 import { isTemporal } from "./lasso.ts";
 import { plural } from "./layout.ts";
 import { type RunInfo, sawAll } from "./run-info.ts";

@@ -8,7 +8,7 @@ import type { Remark } from "../spec/model/front-end.ts";
 import type { Dump, Walks } from "../spec/model/ordered.ts";
 import type { Note, Observation } from "../spec/notes.ts";
 import type { IgnoreOff, Learned } from "../spec/state/ignoring.ts";
-import type { Place, Violation } from "../walk/trace.ts";
+import type { Place, Violation } from "../step/trace.ts";
 import type { WalkReport, WalkRound } from "./walks/round.ts";
 
 // Reports may import types from this file, but not from the spec layer.

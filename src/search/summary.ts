@@ -2,7 +2,7 @@
 
 import { FULL, STOP } from "../engine/stop.ts";
 import { CONTROL, coverageOf, type SharedMemory, STATS, total } from "../engine/store/memory.ts";
-import type { Violation } from "../walk/trace.ts";
+import type { Violation } from "../step/trace.ts";
 import type { SearchFailure, SearchOptions, SearchResult, Verdict } from "./result.ts";
 import type { Outcomes } from "./result-data.ts";
 import { stoppedAt } from "./stopped.ts";

@@ -2,8 +2,8 @@
 
 import { distinctChanges, type OuterChange } from "../guard/outer-changes.ts";
 import type { Walked } from "../spec/model/ordered.ts";
-import { withCauses } from "../walk/ranking.ts";
-import type { Violation } from "../walk/trace.ts";
+import { withCauses } from "../step/ranking.ts";
+import type { Violation } from "../step/trace.ts";
 import type { WalkerReport } from "./ordered/walk-program.ts";
 import type { SearchFailure, SearchOptions, SearchResult } from "./result.ts";
 import type { Outcomes } from "./result-data.ts";

@@ -27,7 +27,7 @@ import type { Model } from "../spec/model/model.ts";
 import { listenToNotes, type Observation } from "../spec/notes.ts";
 import { bundlePath } from "../spec/source-facts.ts";
 import { copyingTypes } from "../spec/values/record-types.ts";
-import type { Cause, Violation } from "../walk/trace.ts";
+import type { Cause, Violation } from "../step/trace.ts";
 import { beginSpecThread } from "./begin-spec-thread.ts";
 import type { CheckpointSchema } from "./checkpoint/checkpoint.ts";
 import { openCheckpoint } from "./checkpoint/checkpoint-file.ts";

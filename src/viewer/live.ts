@@ -19,8 +19,8 @@ import {
 } from "../explore/api.ts";
 import type { Change } from "../report/changes.ts";
 import { useNotation } from "../report/notation.ts";
+import type { TraceStep } from "../step/trace.ts";
 import { addTo } from "../util/maps.ts";
-import type { TraceStep } from "../walk/trace.ts";
 import { changeText } from "./diagram/lanes.ts";
 import type { Snapshot } from "./source.ts";
 import { messageText } from "./words.ts";

@@ -6,8 +6,8 @@
  * Assumes that all states of a trace have the same variables, and that each variable always has the same owners.
  */
 import { MESSAGE_WORDS, mapEntries } from "../report/itf.ts";
+import type { Itf, ItfState, TraceMessage, TraceStep } from "../step/trace.ts";
 import { addTo, cached } from "../util/maps.ts";
-import type { Itf, ItfState, TraceMessage, TraceStep } from "../walk/trace.ts";
 import type { ShownTrace, Snapshot, Subject } from "./source.ts";
 
 export interface PackedSnapshot {

@@ -16,9 +16,9 @@ import {
 import { jsonMistake } from "../report/json-mistake.ts";
 import { grouped, plural } from "../report/layout.ts";
 import { inNotation } from "../report/notation.ts";
+import type { Itf, ItfState, TraceStep } from "../step/trace.ts";
+import { BLANK_STEP } from "../step/trace.ts";
 import { addTo } from "../util/maps.ts";
-import type { Itf, ItfState, TraceStep } from "../walk/trace.ts";
-import { BLANK_STEP } from "../walk/trace.ts";
 import type { ShownTrace, Snapshot } from "./source.ts";
 
 /** The file cannot be shown. The message says in one line why, and what to do. */

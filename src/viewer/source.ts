@@ -1,6 +1,6 @@
 import type { FailureNow, ModelAnswer } from "../explore/api.ts";
 import type { BoundResult, Verdict } from "../search/result.ts";
-import type { Cause, TraceStep, Violation } from "../walk/trace.ts";
+import type { Cause, TraceStep, Violation } from "../step/trace.ts";
 
 /** The data of the page header: the spec that was checked, and the command that repeats the run. */
 export type Subject = ModelAnswer["run"] & {

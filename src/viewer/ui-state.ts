@@ -6,7 +6,7 @@
 import { computed, effect, type ReadonlySignal, type Signal, signal } from "@preact/signals";
 import { repeats } from "../report/lasso.ts";
 import { useNotation } from "../report/notation.ts";
-import type { TraceStep } from "../walk/trace.ts";
+import type { TraceStep } from "../step/trace.ts";
 import { type Diagram, diagramOf, downRows, rowOf, shownSteps } from "./diagram/diagram.ts";
 import { linesOf } from "./diagram/lines.ts";
 import { addressOf, carriedIn, type LinkTarget, targetOf } from "./link.ts";

@@ -3,7 +3,7 @@
 import { changesBesideMessages, changesOf } from "../report/changes.ts";
 import { format, formatMessage, MESSAGE_WORDS, recordFields } from "../report/itf.ts";
 import { afterLast } from "../report/lasso.ts";
-import type { TraceMessage, TraceStep } from "../walk/trace.ts";
+import type { TraceMessage, TraceStep } from "../step/trace.ts";
 import type { Look } from "./diagram/diagram.ts";
 import { changeText } from "./diagram/lanes.ts";
 import type { Subject } from "./source.ts";

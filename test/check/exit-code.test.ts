@@ -10,7 +10,7 @@ import {
 } from "../../src/check/exit-code.ts";
 import type { SearchFailure, SearchResult } from "../../src/search/result.ts";
 import { AssumptionError, ParameterError, RuleError, SpecError } from "../../src/spec/errors.ts";
-import type { ViolationKind } from "../../src/walk/trace.ts";
+import type { ViolationKind } from "../../src/step/trace.ts";
 import { result, violation } from "../report/results.ts";
 
 const holds = result();

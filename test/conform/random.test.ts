@@ -10,8 +10,8 @@ import { instancesOf } from "../../src/engine/evaluation/instances.ts";
 import { defineSpec, type OrderedId, type State, value } from "../../src/index.ts";
 import type { Model } from "../../src/spec/model/model.ts";
 import { NETWORK_KINDS } from "../../src/spec/networks/index.ts";
-import { startsOf } from "../../src/walk/starts.ts";
-import { type Parts, Stepper, type Successor } from "../../src/walk/stepper.ts";
+import { startsOf } from "../../src/step/starts.ts";
+import { type Parts, Stepper, type Successor } from "../../src/step/stepper.ts";
 import { IS_FULL } from "../support/full.ts";
 
 type Node = OrderedId<"node">;

@@ -14,7 +14,7 @@ import {
 } from "../../src/diff/behaviours.ts";
 import { MemoizedSteps } from "../../src/diff/memoized-steps.ts";
 import { Model } from "../../src/spec/model/model.ts";
-import { type Parts, Stepper, type Successor } from "../../src/walk/stepper.ts";
+import { type Parts, Stepper, type Successor } from "../../src/step/stepper.ts";
 import { declareTable, type Table } from "../fixtures/random-spec.ts";
 import { fullDescribe } from "../support/full.ts";
 import { table } from "../support/tables.ts";

@@ -4,8 +4,8 @@ import { ask, evaluateAction, isFinal } from "../../src/engine/evaluation/evalua
 import { instancesOf } from "../../src/engine/evaluation/instances.ts";
 import type { Model, Outcome, State } from "../../src/index.ts";
 import { membersOf } from "../../src/spec/values/ids.ts";
-import { runScenario } from "../../src/walk/scenario.ts";
-import { Stepper } from "../../src/walk/stepper.ts";
+import { runScenario } from "../../src/step/scenario.ts";
+import { Stepper } from "../../src/step/stepper.ts";
 import { explore, modelOf } from "../support/engine.ts";
 import { Reference } from "../support/reference.ts";
 

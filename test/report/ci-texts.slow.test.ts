@@ -11,7 +11,7 @@ import { sarifReport } from "../../src/report/formats/sarif.ts";
 import type { RunInfo } from "../../src/report/run-info.ts";
 import { repositoryPath } from "../../src/report/source-root.ts";
 import type { SearchResult } from "../../src/search/result.ts";
-import type { TraceMessage, Violation } from "../../src/walk/trace.ts";
+import type { TraceMessage, Violation } from "../../src/step/trace.ts";
 import { fullTest } from "../support/full.ts";
 import { junitSuite, readDiagram, sarifErrors } from "./readers.ts";
 import { reportInput, result, run, step, violation } from "./results.ts";

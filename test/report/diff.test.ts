@@ -8,7 +8,7 @@ import {
   itemTexts,
 } from "../../src/report/changes.ts";
 import { format } from "../../src/report/itf.ts";
-import type { Itf, TraceMessage } from "../../src/walk/trace.ts";
+import type { Itf, TraceMessage } from "../../src/step/trace.ts";
 
 const map = (...entries: [Itf, Itf][]): Itf => ({ "#map": entries });
 const set = (...members: Itf[]): Itf => ({ "#set": members });

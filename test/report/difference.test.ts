@@ -5,9 +5,9 @@ import { withComparison } from "../../src/check/compare/compare.ts";
 import { firstDifference } from "../../src/check/compare/first-difference.ts";
 import { comparisonSentences } from "../../src/report/difference.ts";
 import { storyOf } from "../../src/report/story.ts";
-import { Stepper } from "../../src/walk/stepper.ts";
-import type { TraceStep } from "../../src/walk/trace.ts";
-import { traceStep } from "../../src/walk/trace-step.ts";
+import { Stepper } from "../../src/step/stepper.ts";
+import type { TraceStep } from "../../src/step/trace.ts";
+import { traceStep } from "../../src/step/trace-step.ts";
 import { result, run } from "./results.ts";
 
 vi.mock("../../src/check/load/spec-thread.ts", () => ({

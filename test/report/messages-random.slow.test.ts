@@ -8,9 +8,9 @@ import { Model } from "../../src/spec/model/model.ts";
 import type { NetworkKind } from "../../src/spec/networks/index.ts";
 import type { Addressed } from "../../src/spec/state/variables.ts";
 import type { ModelValue } from "../../src/spec/values/ids.ts";
-import { Stepper } from "../../src/walk/stepper.ts";
-import type { TraceStep } from "../../src/walk/trace.ts";
-import { traceStep } from "../../src/walk/trace-step.ts";
+import { Stepper } from "../../src/step/stepper.ts";
+import type { TraceStep } from "../../src/step/trace.ts";
+import { traceStep } from "../../src/step/trace-step.ts";
 import { IS_FULL } from "../support/full.ts";
 
 type Node = ModelValue<"node">;

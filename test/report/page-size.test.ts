@@ -4,7 +4,7 @@ import { ciMarkdown } from "../../src/cli/ci/ci-documents.ts";
 import { markdownReport } from "../../src/report/formats/markdown.ts";
 import type { ReportInput } from "../../src/report/formats/report-input.ts";
 import type { SearchResult } from "../../src/search/result.ts";
-import type { ItfState, Violation } from "../../src/walk/trace.ts";
+import type { ItfState, Violation } from "../../src/step/trace.ts";
 import { ciRow, reportInput, result, step, violation } from "./results.ts";
 
 /** actions/runner, FileCommandManager.cs: `AttachmentSizeLimit`. */

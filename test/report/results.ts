@@ -7,7 +7,7 @@ import type { RunInfo } from "../../src/report/run-info.ts";
 import { paintFor } from "../../src/report/text/style.ts";
 import type { TextOptions } from "../../src/report/text/text.ts";
 import type { SearchResult } from "../../src/search/result.ts";
-import type { ItfState, TraceStep, Violation } from "../../src/walk/trace.ts";
+import type { ItfState, TraceStep, Violation } from "../../src/step/trace.ts";
 
 /** A search that ended well, but for what is given. */
 export function result(changes: Partial<SearchResult> = {}): SearchResult {

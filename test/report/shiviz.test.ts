@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { actorOf, clockedEvents, SHIVIZ_EXPRESSION, shivizLog } from "../../src/report/formats/shiviz.ts";
-import type { Itf, ItfState, TraceMessage, TraceStep } from "../../src/walk/trace.ts";
+import type { Itf, ItfState, TraceMessage, TraceStep } from "../../src/step/trace.ts";
 import { EXCHANGE, EXCHANGE_RUN } from "./exchange.ts";
 import { step, violation } from "./results.ts";
 

@@ -7,7 +7,7 @@ import type { RunInfo } from "../../src/report/run-info.ts";
 import { paintFor, wantsColour } from "../../src/report/text/style.ts";
 import { textReport } from "../../src/report/text/text.ts";
 import type { SearchResult } from "../../src/search/result.ts";
-import type { Itf, TraceMessage, Violation } from "../../src/walk/trace.ts";
+import type { Itf, TraceMessage, Violation } from "../../src/step/trace.ts";
 import { PLAIN, result, run, step, violation } from "./results.ts";
 
 const golden = async (name: string, text: string): Promise<void> => {

@@ -4,7 +4,7 @@
  */
 import { expect, test } from "vitest";
 import { tlcTrace } from "../../src/report/formats/tlc-trace.ts";
-import type { Itf } from "../../src/walk/trace.ts";
+import type { Itf } from "../../src/step/trace.ts";
 import { EXCHANGE, EXCHANGE_RUN } from "./exchange.ts";
 import { step, violation } from "./results.ts";
 

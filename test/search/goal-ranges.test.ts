@@ -3,8 +3,8 @@ import { expect, test } from "vitest";
 import { SLOTS_READ } from "../../src/engine/properties/read-sets.ts";
 import type { CheckpointSchema, StoredSearch } from "../../src/search/checkpoint/checkpoint.ts";
 import { withGoalRanges } from "../../src/search/checkpoint/goal-ranges.ts";
-import { reachedAt } from "../../src/walk/evaluate.ts";
-import { Stepper } from "../../src/walk/stepper.ts";
+import { reachedAt } from "../../src/step/evaluate.ts";
+import { Stepper } from "../../src/step/stepper.ts";
 import { explore, modelOf } from "../support/engine.ts";
 
 function modelWith(range: readonly number[], isGoal = (level: number, n: number): boolean => level === n) {

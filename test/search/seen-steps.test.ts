@@ -2,7 +2,7 @@
 import { Record, Set } from "immutable";
 import { describe, expect, test } from "vitest";
 import type { Model, ModelValue } from "../../src/index.ts";
-import { withNeededMessages } from "../../src/walk/ignore-off.ts";
+import { withNeededMessages } from "../../src/step/ignore-off.ts";
 import { exploreOnCluster } from "../support/cluster.ts";
 import { type Explored, explore, modelOf } from "../support/engine.ts";
 import { lasting, onDisk, resumed } from "../support/resumption.ts";

@@ -2,8 +2,8 @@
 import { describe, expect, test } from "vitest";
 import dqlite from "../../specs/dqlite.ts";
 import type { Spec } from "../../src/spec/define-spec.ts";
-import { runScenario, type ScenarioRun, type ScenarioStep } from "../../src/walk/scenario.ts";
-import { Stepper } from "../../src/walk/stepper.ts";
+import { runScenario, type ScenarioRun, type ScenarioStep } from "../../src/step/scenario.ts";
+import { Stepper } from "../../src/step/stepper.ts";
 import { CORRECTIONS_OF_DQLITE } from "../compat/corrections.ts";
 import type { Values } from "../nightly/comparison.ts";
 import { explore } from "../support/engine.ts";

@@ -9,7 +9,7 @@ import raftModules from "../../specs/raft-modules.ts";
 import zab from "../../specs/zab.ts";
 import zookeeper from "../../specs/zookeeper.ts";
 import type { Model, Spec } from "../../src/index.ts";
-import { Stepper } from "../../src/walk/stepper.ts";
+import { Stepper } from "../../src/step/stepper.ts";
 import { explore, memoryFor } from "../support/engine.ts";
 import { sampleOf } from "../support/full.ts";
 

@@ -22,7 +22,7 @@ import { defineSpec } from "../../src/spec/define-spec.ts";
 import { takeSpecError } from "../../src/spec/errors.ts";
 import type { Model } from "../../src/spec/model/model.ts";
 import type { ParameterValue } from "../../src/spec/parameters.ts";
-import type { Violation } from "../../src/walk/trace.ts";
+import type { Violation } from "../../src/step/trace.ts";
 
 const MIB = 2 ** 20;
 

@@ -23,7 +23,7 @@ import {
   type StateVariable,
 } from "../../src/spec/state/state-variable.ts";
 import { membersOf } from "../../src/spec/values/ids.ts";
-import { Stepper } from "../../src/walk/stepper.ts";
+import { Stepper } from "../../src/step/stepper.ts";
 
 export type Parts = readonly unknown[];
 

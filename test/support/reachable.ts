@@ -2,7 +2,7 @@
 
 import { MemoizedSteps } from "../../src/diff/memoized-steps.ts";
 import type { Spec } from "../../src/spec/define-spec.ts";
-import { Stepper } from "../../src/walk/stepper.ts";
+import { Stepper } from "../../src/step/stepper.ts";
 
 export function reachableTexts<Server>(
   spec: Pick<Spec, "resolve" | "instantiate">,

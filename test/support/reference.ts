@@ -4,7 +4,7 @@
  */
 import type { PropertyDefinition } from "../../src/spec/model/definitions.ts";
 import type { Model } from "../../src/spec/model/model.ts";
-import { type Parts, type PropertyInstance, Stepper } from "../../src/walk/stepper.ts";
+import { type Parts, type PropertyInstance, Stepper } from "../../src/step/stepper.ts";
 
 export interface ReferenceResult {
   readonly generatedByDepth: number[];

@@ -2,8 +2,8 @@
 
 import { expect, test } from "vitest";
 import type { FaultKind } from "../../src/spec/faults/kinds.ts";
+import type { TraceStep } from "../../src/step/trace.ts";
 import { type Diagram, downRows, rowOf, shownSteps } from "../../src/viewer/diagram/diagram.ts";
-import type { TraceStep } from "../../src/walk/trace.ts";
 import * as results from "../report/results.ts";
 import { diagram, holding, message, START, sending } from "./by-hand.ts";
 import { syntheticTrace } from "./synthetic.ts";

@@ -2,6 +2,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { same } from "../../src/report/itf.ts";
+import type { Itf } from "../../src/step/trace.ts";
 import {
   changeCount,
   childrenOf,
@@ -11,7 +12,6 @@ import {
   hasParts,
   matches,
 } from "../../src/viewer/page/changes.ts";
-import type { Itf } from "../../src/walk/trace.ts";
 
 /** The leaves that are not as before: `path mark before after`. */
 function told(one: Difference): string[] {

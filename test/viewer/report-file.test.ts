@@ -3,8 +3,8 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { errorReport } from "../../src/report/formats/failed-run.ts";
 import { changedByPath, checkReport } from "../../src/report/formats/json.ts";
+import type { Itf } from "../../src/step/trace.ts";
 import { ReportFileError, snapshotOfReport, stateAfter } from "../../src/viewer/report-file.ts";
-import type { Itf } from "../../src/walk/trace.ts";
 import * as results from "../report/results.ts";
 import { syntheticInput, syntheticTrace, withEnding } from "./synthetic.ts";
 

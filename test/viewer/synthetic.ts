@@ -4,7 +4,7 @@
  */
 import type { ReportInput } from "../../src/report/formats/report-input.ts";
 import type { Declared } from "../../src/report/run-info.ts";
-import type { Itf, TraceMessage, TraceStep, Violation } from "../../src/walk/trace.ts";
+import type { Itf, TraceMessage, TraceStep, Violation } from "../../src/step/trace.ts";
 import * as results from "../report/results.ts";
 
 export const PLACE = { file: "specs/made-up.ts", line: 12, column: 5 };

@@ -1,6 +1,6 @@
 /** The thread program that loads the correct version of a spec, and replays counterexamples on it. */
 import type { RunInfo } from "../../report/run-info.ts";
-import type { Comparison, TraceStep } from "../../walk/trace.ts";
+import type { Comparison, TraceStep } from "../../step/trace.ts";
 import { type BundleFile, openBundle } from "../load/bundle.ts";
 import { type LoadedFile, loadSpec, openSpec } from "../load/load-spec.ts";
 import { checkOptions, type RawOptions } from "../options/options.ts";

@@ -5,7 +5,7 @@
  */
 import type { RunInfo } from "../../report/run-info.ts";
 import type { SearchResult } from "../../search/result.ts";
-import type { Comparison, Violation } from "../../walk/trace.ts";
+import type { Comparison, Violation } from "../../step/trace.ts";
 import { errorData } from "../error-data.ts";
 import { EXIT } from "../errors.ts";
 import { SpecThread } from "../load/spec-thread.ts";

@@ -10,17 +10,17 @@ import { messagesFor } from "../../engine/evaluation/instances.ts";
 import { droppedFrom, type IgnoringLink, ignoringLinks } from "../../engine/ignore/ignored.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import type { Model } from "../../spec/model/model.ts";
-import { firstByKey } from "../../util/maps.ts";
-import { actionText, argumentsOf, messageToItf } from "../../walk/step-text.ts";
-import { type Expansion, type Parts, readerOf, Stepper, type Successor } from "../../walk/stepper.ts";
+import { actionText, argumentsOf, messageToItf } from "../../step/step-text.ts";
+import { type Expansion, type Parts, readerOf, Stepper, type Successor } from "../../step/stepper.ts";
 import type {
   EffectDifference,
   FirstDifference,
   ItfState,
   TraceMessage,
   TraceStep,
-} from "../../walk/trace.ts";
-import { messagesOf } from "../../walk/trace-step.ts";
+} from "../../step/trace.ts";
+import { messagesOf } from "../../step/trace-step.ts";
+import { firstByKey } from "../../util/maps.ts";
 import { inFlight, type Omission, omissionsIn, type Traffic, trafficDifferences } from "./message-effects.ts";
 import { obstacleOf } from "./obstacle.ts";
 import { agree, agreeAsMessages, valueDifferences } from "./step-effects.ts";

@@ -3,7 +3,7 @@
  * a whole, because `m.ignore` may drop other messages in each version.
  */
 import { copiesIn, listItems, mapEntries, nodeName, recordFields } from "../../report/itf.ts";
-import type { EffectDifference, Itf, ItfState, TraceMessage } from "../../walk/trace.ts";
+import type { EffectDifference, Itf, ItfState, TraceMessage } from "../../step/trace.ts";
 import { agreeAsMessages, messageDifferences, unmatched } from "./step-effects.ts";
 
 /** The messages of one step in one version. */

@@ -1,11 +1,11 @@
-/** Explains why a correct version cannot take a step, by undoing earlier writes as walk/causes.ts does. */
+/** Explains why a correct version cannot take a step, by undoing earlier writes as step/causes.ts does. */
 import { evaluateAction, supposing } from "../../engine/evaluation/evaluate-spec.ts";
 import { messagesFor } from "../../engine/evaluation/instances.ts";
 import { partsOf, type Read, Recorder, SHAPE } from "../../engine/evaluation/observe.ts";
-import { withItem } from "../../walk/causes.ts";
-import { shownAt, writerOf } from "../../walk/evaluate.ts";
-import { type Parts, readerOf, type Stepper } from "../../walk/stepper.ts";
-import type { Obstacle, TraceStep } from "../../walk/trace.ts";
+import { withItem } from "../../step/causes.ts";
+import { shownAt, writerOf } from "../../step/evaluate.ts";
+import { type Parts, readerOf, type Stepper } from "../../step/stepper.ts";
+import type { Obstacle, TraceStep } from "../../step/trace.ts";
 
 /** Returns a value at the end of `path` whose previous value would enable the step; null if there is none. */
 export function obstacleOf(

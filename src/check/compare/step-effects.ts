@@ -11,7 +11,7 @@ import {
   same,
   setMembers,
 } from "../../report/itf.ts";
-import type { EffectDifference, Itf, TraceMessage } from "../../walk/trace.ts";
+import type { EffectDifference, Itf, TraceMessage } from "../../step/trace.ts";
 
 /** Returns whether two values are equal, apart from record fields that one version adds. */
 export function agree(one: Itf, other: Itf): boolean {

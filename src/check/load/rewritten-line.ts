@@ -1,7 +1,7 @@
 /** Shows the author of a spec a line with a plain object or array, rewritten with `value()` or `List()`. */
 import { readFileSync } from "node:fs";
 import { type Node, partsOf } from "../../guard/lint/syntax.ts";
-import type { Place } from "../../walk/trace.ts";
+import type { Place } from "../../step/trace.ts";
 import { parse } from "./typescript-syntax.ts";
 
 /** Functions that accept a literal and store its contents. Record types, List, Set and Map begin with a capital. */

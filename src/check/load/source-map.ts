@@ -7,7 +7,7 @@ import { readPrinted } from "../../guard/printed.ts";
 import type { Declared } from "../../report/run-info.ts";
 import { RuleError } from "../../spec/errors.ts";
 import type { SourceLocation } from "../../spec/model/definitions.ts";
-import type { Place, Subformula, TraceStep } from "../../walk/trace.ts";
+import type { Place, Subformula, TraceStep } from "../../step/trace.ts";
 import { displayPath } from "../paths.ts";
 
 export interface Locator {

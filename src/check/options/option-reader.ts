@@ -4,7 +4,7 @@ import type { CheckpointOptions, SearchOptions } from "../../search/result.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import { positiveNumber, wholeNumber } from "../../spec/numbers.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
-import { isFields } from "../../walk/pattern.ts";
+import { isFields } from "../../step/pattern.ts";
 import { orElse, wrongOption } from "../errors.ts";
 import { type Expectation, OUTCOMES } from "../exit-code.ts";
 import { FILE_FIELDS, mapFiles } from "../load/tla-files.ts";

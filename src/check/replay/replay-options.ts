@@ -1,7 +1,7 @@
 /** The options of `replay()`, and its result. */
 
 import type { ReplayReport } from "../../report/formats/replay-json.ts";
-import type { Itf, ItfState } from "../../walk/trace.ts";
+import type { Itf, ItfState } from "../../step/trace.ts";
 import type { CheckOptions } from "../options/check-options.ts";
 
 /** A step with details that select it when several enabled steps have the same name. */

@@ -23,10 +23,10 @@ import {
   type Scenario,
   ScenarioError,
   type ScenarioRun,
-} from "../../walk/scenario.ts";
-import { Stepper } from "../../walk/stepper.ts";
-import type { Violation } from "../../walk/trace.ts";
-import { withRelevance } from "../../walk/trace-step.ts";
+} from "../../step/scenario.ts";
+import { Stepper } from "../../step/stepper.ts";
+import type { Violation } from "../../step/trace.ts";
+import { withRelevance } from "../../step/trace-step.ts";
 import { EXIT, UserError, wrongOption } from "../errors.ts";
 import { exitCodeOfError } from "../exit-code.ts";
 import { placeInSpec } from "../load/bundle.ts";

@@ -6,9 +6,9 @@ import { format } from "../../report/itf.ts";
 import { listed } from "../../report/layout.ts";
 import { changeText } from "../../report/text/trace-text.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
-import { isFields } from "../../walk/pattern.ts";
-import type { Alternative, Reason, Scenario, ScenarioError } from "../../walk/scenario.ts";
-import type { Itf, ItfState, ValueDifference } from "../../walk/trace.ts";
+import { isFields } from "../../step/pattern.ts";
+import type { Alternative, Reason, Scenario, ScenarioError } from "../../step/scenario.ts";
+import type { Itf, ItfState, ValueDifference } from "../../step/trace.ts";
 import { EXIT, UserError } from "../errors.ts";
 
 /** A message lists at most this many alternatives, and only counts the rest. */

@@ -13,8 +13,8 @@ import {
   type Scenario,
   ScenarioError,
   type ScenarioRun,
-} from "../../walk/scenario.ts";
-import { Stepper } from "../../walk/stepper.ts";
+} from "../../step/scenario.ts";
+import { Stepper } from "../../step/stepper.ts";
 
 interface Attempt {
   readonly model: Model;

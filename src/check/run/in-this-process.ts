@@ -16,7 +16,7 @@ import type {
   UnloadedSpec,
 } from "../../search/result.ts";
 import { NeverLoaded, RefusedSpec, search as searchInThreads } from "../../search/search.ts";
-import type { Violation } from "../../walk/trace.ts";
+import type { Violation } from "../../step/trace.ts";
 import { mayHaveRepair } from "../compare/repair.ts";
 import { type ErrorData, thrownFrom } from "../error-data.ts";
 import { errorOf, expectedExitCode, isMet } from "../exit-code.ts";

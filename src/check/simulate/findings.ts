@@ -1,7 +1,7 @@
 /** The failures that a simulation has found, and the keys that repeat them. */
 import { failureName } from "../../search/walks/failure-names.ts";
 import type { ParameterValues } from "../../search/walks/round.ts";
-import type { Violation } from "../../walk/trace.ts";
+import type { Violation } from "../../step/trace.ts";
 import type { GivenParameter } from "../options/option-table.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { type Key, keysText } from "../options/repeat-keys.ts";

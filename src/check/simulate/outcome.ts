@@ -1,7 +1,7 @@
 /** Combines the searches of a simulation into one result. */
 import type { SearchFailure, SearchResult } from "../../search/result.ts";
 import { verdictOfViolation } from "../../search/summary.ts";
-import type { Violation } from "../../walk/trace.ts";
+import type { Violation } from "../../step/trace.ts";
 import { errorData } from "../error-data.ts";
 import { EXIT } from "../errors.ts";
 import { foundNothing } from "../exit-code.ts";

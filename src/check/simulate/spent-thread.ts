@@ -8,10 +8,10 @@ import type { ParameterValues } from "../../search/walks/round.ts";
 import { limitsOf, type Variant, Variants } from "../../search/walks/variants.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { IgnoreOff } from "../../spec/state/ignoring.ts";
+import { argumentsOf } from "../../step/step-text.ts";
+import { type Parts, readerOf, Stepper, type Successor } from "../../step/stepper.ts";
+import type { TraceStep, Violation } from "../../step/trace.ts";
 import { firstByKey } from "../../util/maps.ts";
-import { argumentsOf } from "../../walk/step-text.ts";
-import { type Parts, readerOf, Stepper, type Successor } from "../../walk/stepper.ts";
-import type { TraceStep, Violation } from "../../walk/trace.ts";
 import { type BundleFile, openBundle } from "../load/bundle.ts";
 import { openSpec } from "../load/load-spec.ts";
 

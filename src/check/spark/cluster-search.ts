@@ -5,7 +5,7 @@
 import { CONTROL_WORDS } from "../../engine/store/memory.ts";
 import type { SearchOptions, SearchResult } from "../../search/result.ts";
 import { type Ended, resultOf } from "../../search/summary.ts";
-import type { Violation } from "../../walk/trace.ts";
+import type { Violation } from "../../step/trace.ts";
 import type { Found } from "./blocks/exchange.ts";
 import type { Coordinator } from "./coordinator.ts";
 import { type Counted, NOTHING, type Progressed, progressOf, sumOf } from "./counts.ts";

@@ -1,6 +1,6 @@
 /** Parses the output of `tsc --pretty false --listFiles`. */
 import { isAbsolute, resolve } from "node:path";
-import type { Place } from "../../walk/trace.ts";
+import type { Place } from "../../step/trace.ts";
 import { pathInside } from "../paths.ts";
 import { NotChecked } from "./compiler.ts";
 

@@ -10,7 +10,7 @@ import { plural } from "../../report/layout.ts";
 import { printable } from "../../report/printable.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import { changeText } from "../../report/text/trace-text.ts";
-import type { ItfState } from "../../walk/trace.ts";
+import type { ItfState } from "../../step/trace.ts";
 import type { GraphState, GraphStep, StateGraph } from "./graph.ts";
 
 export type DotRun = Pick<RunInfo, "spec" | "file" | "parameters" | "version" | "networks">;

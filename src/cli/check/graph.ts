@@ -5,10 +5,10 @@
  */
 import type { SearchOptions } from "../../search/result.ts";
 import type { Model } from "../../spec/model/model.ts";
+import { withNeededMessages } from "../../step/ignore-off.ts";
+import { type Expansion, type Parts, type PropertyInstance, Stepper } from "../../step/stepper.ts";
+import type { ItfState } from "../../step/trace.ts";
 import { BreadthFirst } from "../../util/breadth-first.ts";
-import { withNeededMessages } from "../../walk/ignore-off.ts";
-import { type Expansion, type Parts, type PropertyInstance, Stepper } from "../../walk/stepper.ts";
-import type { ItfState } from "../../walk/trace.ts";
 
 export interface GraphState {
   /** From 1, in breadth-first order. */

@@ -1,7 +1,7 @@
 /** The thread program of `dscheck conform`. It opens the spec and the map once, then judges one log after another. */
 
 import type { LogResult } from "../../conform/result.ts";
-import type { TraceStep } from "../../walk/trace.ts";
+import type { TraceStep } from "../../step/trace.ts";
 import { LogJudge } from "./log-judge.ts";
 import { prefixTrace } from "./prefix-trace.ts";
 import { openSubject, type Setup, type Subject, type SubjectInfo } from "./subject.ts";

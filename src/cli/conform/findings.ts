@@ -10,7 +10,7 @@ import type {
 } from "../../conform/result.ts";
 import { format } from "../../report/itf.ts";
 import { grouped, plural } from "../../report/layout.ts";
-import type { Itf, Place } from "../../walk/trace.ts";
+import type { Itf, Place } from "../../step/trace.ts";
 
 type Row = readonly [label: string, text: string];
 

@@ -3,11 +3,11 @@
 import { type Path, type Replayed, replayed } from "../../conform/behaviours.ts";
 import type { Source } from "../../conform/explain.ts";
 import type { StepAt } from "../../conform/result.ts";
-import { actionText } from "../../walk/step-text.ts";
-import type { Stepper } from "../../walk/stepper.ts";
-import type { TraceStep } from "../../walk/trace.ts";
-import { BLANK_STEP } from "../../walk/trace.ts";
-import { actionStep } from "../../walk/trace-step.ts";
+import { actionText } from "../../step/step-text.ts";
+import type { Stepper } from "../../step/stepper.ts";
+import type { TraceStep } from "../../step/trace.ts";
+import { BLANK_STEP } from "../../step/trace.ts";
+import { actionStep } from "../../step/trace-step.ts";
 
 /** The trace shows only this many steps, because each step holds the whole state, which grows with the log. */
 const STEPS_MAX = 200;

@@ -12,8 +12,8 @@ import { MapError } from "../../conform/pattern.ts";
 import { SpecError } from "../../spec/errors.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
-import { startsOf } from "../../walk/starts.ts";
-import { Stepper } from "../../walk/stepper.ts";
+import { startsOf } from "../../step/starts.ts";
+import { Stepper } from "../../step/stepper.ts";
 import { sourceOf } from "./conditions.ts";
 
 const UNSEEN_DEFAULT = 8;

@@ -17,7 +17,7 @@ import type { Paint } from "../../report/text/style.ts";
 import { paintFor } from "../../report/text/style.ts";
 import { violationLines } from "../../report/text/trace-text.ts";
 import type { PropertyVerdict, Verdict } from "../../search/result.ts";
-import type { TraceStep } from "../../walk/trace.ts";
+import type { TraceStep } from "../../step/trace.ts";
 
 /** If one version cannot take a step, the text lists at most this many steps that it can take instead. */
 const INSTEAD_MAX = 8;

@@ -14,9 +14,9 @@ import { IgnoreOffWanted, offForObserved } from "../../engine/ignore/ignore-off.
 import { readPrinted } from "../../guard/printed.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { Parameter, ParameterValue } from "../../spec/parameters.ts";
-import { Stepper } from "../../walk/stepper.ts";
-import type { TraceStep } from "../../walk/trace.ts";
-import { traceStep } from "../../walk/trace-step.ts";
+import { Stepper } from "../../step/stepper.ts";
+import type { TraceStep } from "../../step/trace.ts";
+import { traceStep } from "../../step/trace-step.ts";
 
 export type GivenParameters = CheckedOptions["parameters"];
 

@@ -9,7 +9,7 @@ import { specPath } from "../../check/load/spec-path.ts";
 import { runReplay } from "../../check/replay/run-replay.ts";
 import { scriptFile } from "../../report/formats/script.ts";
 import { RuleError } from "../../spec/errors.ts";
-import { isFields } from "../../walk/pattern.ts";
+import { isFields } from "../../step/pattern.ts";
 import { readText, requestIn } from "../replay/replay-file.ts";
 import { type Answer, type RealCluster, realCluster } from "./cluster.ts";
 import type { DriveMap, ScriptStep } from "./map.ts";

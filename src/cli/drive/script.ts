@@ -1,6 +1,6 @@
 /** Parses and validates a script (`--report script`), which a user may have edited. */
 import { orElse, wrongOption } from "../../check/errors.ts";
-import { isFields } from "../../walk/pattern.ts";
+import { isFields } from "../../step/pattern.ts";
 import type { ScriptStep } from "./map.ts";
 
 export interface Script {

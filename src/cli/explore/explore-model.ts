@@ -20,7 +20,7 @@ import type { RunInfo } from "../../report/run-info.ts";
 import type { Spec } from "../../spec/define-spec.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { IgnoreOff } from "../../spec/state/ignoring.ts";
-import { withNeededMessages } from "../../walk/ignore-off.ts";
+import { withNeededMessages } from "../../step/ignore-off.ts";
 import { changeTest } from "../watch/watch-files.ts";
 
 export interface LoadedModel extends LiveModel {

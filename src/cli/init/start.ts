@@ -6,7 +6,7 @@ import { wrongOption } from "../../check/errors.ts";
 import { optionWords, parameterWords } from "../../check/options/option-table.ts";
 import { SPECS } from "../../check/packaged.ts";
 import { literal } from "../../report/formats/vitest.ts";
-import type { Itf } from "../../walk/trace.ts";
+import type { Itf } from "../../step/trace.ts";
 import { type Pattern, type PatternRun, readPatterns } from "../bugs/patterns.ts";
 
 export interface Start {

@@ -15,8 +15,8 @@ import {
   violationLines,
   whyLines,
 } from "../../report/text/trace-text.ts";
+import type { Itf, TraceMessage, ViolationKind } from "../../step/trace.ts";
 import { addTo } from "../../util/maps.ts";
-import type { Itf, TraceMessage, ViolationKind } from "../../walk/trace.ts";
 
 /** How many enabled steps are listed automatically. The command `steps` lists them all. */
 const LISTED_MAX = 24;

@@ -4,7 +4,7 @@ import { changesByPosition, isSetChange } from "../../report/changes.ts";
 import { NONE } from "../../report/formats/itf-trace.ts";
 import type { ReportedChange } from "../../report/formats/json.ts";
 import { fieldText, format, recordFields, same } from "../../report/itf.ts";
-import type { Itf, ItfState, ValueDifference } from "../../walk/trace.ts";
+import type { Itf, ItfState, ValueDifference } from "../../step/trace.ts";
 
 type Changes = Readonly<Record<string, ReportedChange>>;
 

@@ -5,8 +5,8 @@ import { hang, plural } from "../../report/layout.ts";
 import { logLine } from "../../report/printable.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import { type TextOptions, violationLines } from "../../report/text/trace-text.ts";
+import type { Violation } from "../../step/trace.ts";
 import { addTo } from "../../util/maps.ts";
-import type { Violation } from "../../walk/trace.ts";
 
 const DIFFERENCES_MAX = 5;
 

@@ -8,8 +8,8 @@ import type { FileRequest, Part } from "../../check/replay/run-replay.ts";
 import { expectFields, type Keys, scenarioIn, textIn } from "../../check/replay/scenario-fields.ts";
 import { FORMATS } from "../../formats.ts";
 import { show } from "../../spec/values/show.ts";
-import { isFields } from "../../walk/pattern.ts";
-import type { Itf, ItfState } from "../../walk/trace.ts";
+import { isFields } from "../../step/pattern.ts";
+import type { Itf, ItfState } from "../../step/trace.ts";
 
 const FIELDS = [
   "format",

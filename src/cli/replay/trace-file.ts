@@ -14,9 +14,9 @@ import { changedByPath, type ReportedChange } from "../../report/formats/json.ts
 import { plural } from "../../report/layout.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import { show } from "../../spec/values/show.ts";
-import { isFields, matches } from "../../walk/pattern.ts";
-import type { ScenarioStep } from "../../walk/scenario.ts";
-import type { Itf, ItfState, ValueDifference } from "../../walk/trace.ts";
+import { isFields, matches } from "../../step/pattern.ts";
+import type { ScenarioStep } from "../../step/scenario.ts";
+import type { Itf, ItfState, ValueDifference } from "../../step/trace.ts";
 import { argumentDifferences, changeDifferences, fromStandard, stateDifferences } from "./recorded-values.ts";
 
 type Fields = Readonly<Record<string, unknown>>;

@@ -13,8 +13,8 @@ import { RuleError, SpecError } from "../../spec/errors.ts";
 import type { Operation } from "../../spec/state/state.ts";
 import { formDifferences } from "../../spec/values/forms.ts";
 import { noteOrderRead } from "../../spec/values/order-reads.ts";
-import { actionText } from "../../walk/step-text.ts";
-import { type Expansion, type Parts, Stepper } from "../../walk/stepper.ts";
+import { actionText } from "../../step/step-text.ts";
+import { type Expansion, type Parts, Stepper } from "../../step/stepper.ts";
 import type { Mapping } from "./mapping.ts";
 
 /** The cache of successors is emptied when it holds this many. */

@@ -12,8 +12,8 @@ import type { StateView } from "../../spec/state/state.ts";
 import type { StateVariable } from "../../spec/state/state-variable.ts";
 import { type IdSet, indexOfId, membersOf, nameOfId } from "../../spec/values/ids.ts";
 import { show } from "../../spec/values/show.ts";
-import { isFields } from "../../walk/pattern.ts";
-import type { Parts } from "../../walk/stepper.ts";
+import { isFields } from "../../step/pattern.ts";
+import type { Parts } from "../../step/stepper.ts";
 import type { Refinement, RefinementMap } from "./map.ts";
 
 type Values = Readonly<Record<string, ParameterValue>>;

@@ -3,8 +3,8 @@ import { otherOrder } from "../../spec/model/arrange.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { note } from "../../spec/notes.ts";
 import { type IdSet, membersOf, PERMUTED_MAX, permutationsOf } from "../../spec/values/ids.ts";
-import { renamed, startsOf, swapOf } from "../../walk/starts.ts";
-import { type Parts, Stepper } from "../../walk/stepper.ts";
+import { renamed, startsOf, swapOf } from "../../step/starts.ts";
+import { type Parts, Stepper } from "../../step/stepper.ts";
 
 /**
  * Makes a note if another order gives a new initial state, because the spec also singles out an id in another way.

@@ -7,7 +7,7 @@ import type { PropertyDefinition } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { Mailbox } from "../../spec/state/state-variable.ts";
 import { show } from "../../spec/values/show.ts";
-import { type Parts, type PropertyInstance, Stepper, type Successor } from "../../walk/stepper.ts";
+import { type Parts, type PropertyInstance, Stepper, type Successor } from "../../step/stepper.ts";
 import { CopyValues } from "./cross-check-values.ts";
 
 const UNREPORTED = "but the search did not report it";

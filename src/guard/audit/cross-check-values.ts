@@ -3,7 +3,7 @@
 import type { Engine } from "../../engine/engine.ts";
 import type { Codec } from "../../engine/parts/codec.ts";
 import type { Model } from "../../spec/model/model.ts";
-import type { Parts } from "../../walk/stepper.ts";
+import type { Parts } from "../../step/stepper.ts";
 
 const VALUE_BYTES_MAX = 2 ** 20;
 

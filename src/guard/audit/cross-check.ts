@@ -18,7 +18,7 @@ import { CONTROL } from "../../engine/store/memory.ts";
 import { swapsOf } from "../../engine/symmetry/renamings.ts";
 import type { PropertyDefinition } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
-import { Stepper } from "../../walk/stepper.ts";
+import { Stepper } from "../../step/stepper.ts";
 import { type Disagreement, StateCheck } from "./cross-check-state.ts";
 import type { CopyValues } from "./cross-check-values.ts";
 

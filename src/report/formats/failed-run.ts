@@ -1,6 +1,6 @@
 /** Builds the report input for a run that failed before its search began. */
 import type { SearchFailure, SearchResult } from "../../search/result.ts";
-import type { Place } from "../../walk/trace.ts";
+import type { Place } from "../../step/trace.ts";
 import type { RunInfo } from "../run-info.ts";
 import { type CheckReport, checkReport, type ReportedError } from "./json.ts";
 import type { ReportInput } from "./report-input.ts";

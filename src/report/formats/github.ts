@@ -1,5 +1,5 @@
 /** GitHub Actions annotations. The runner reads them from standard output (`--report github=-`), one per line. */
-import type { Place } from "../../walk/trace.ts";
+import type { Place } from "../../step/trace.ts";
 import { plural, truncated } from "../layout.ts";
 import { printable } from "../printable.ts";
 import { repositoryPath, type SourceRoot } from "../source-root.ts";

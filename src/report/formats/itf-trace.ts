@@ -5,7 +5,7 @@
  * ITF has no null, no fractions and no field names that begin with #, and writes every integer as {"#bigint": "1"}. So
  * null becomes Quint's None, a fraction becomes #unserializable, and a record with such a field becomes a #map.
  */
-import type { Itf, TraceStep, Violation } from "../../walk/trace.ts";
+import type { Itf, TraceStep, Violation } from "../../step/trace.ts";
 import type { ItfFields } from "../itf.ts";
 import type { RunInfo } from "../run-info.ts";
 

@@ -5,7 +5,7 @@
 
 import { FORMATS } from "../../formats.ts";
 import type { BoundResult, PropertyResult, SearchResult, Verdict } from "../../search/result.ts";
-import type { FairProcess, Itf, ItfState, TraceStep, Violation } from "../../walk/trace.ts";
+import type { FairProcess, Itf, ItfState, TraceStep, Violation } from "../../step/trace.ts";
 import { assumptionsOf } from "../assumptions.ts";
 import {
   type Change,

@@ -9,7 +9,7 @@
  */
 
 import type { PropertyResult } from "../../search/result.ts";
-import type { Place, Violation } from "../../walk/trace.ts";
+import type { Place, Violation } from "../../step/trace.ts";
 import { plural } from "../layout.ts";
 import { idOfNote, type Note, type NotePolicy, notesInWords, notesOf } from "../notes.ts";
 import { printable } from "../printable.ts";

@@ -3,7 +3,7 @@
  * docs/REPORTS.md describes them.
  */
 
-import type { Violation } from "../../walk/trace.ts";
+import type { Violation } from "../../step/trace.ts";
 import type { TextOptions } from "../text/trace-text.ts";
 import type { ReportInput } from "./report-input.ts";
 

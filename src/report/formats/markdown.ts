@@ -3,7 +3,7 @@
  * To fit, a page first omits diagrams, then initial states, then steps from the middle of a trace, each with a note.
  */
 
-import type { Ending, Place, TraceStep, Violation } from "../../walk/trace.ts";
+import type { Ending, Place, TraceStep, Violation } from "../../step/trace.ts";
 import { afterLast, fairRows, NO_FAIR_ACTION, repeats } from "../lasso.ts";
 import { grouped, plural } from "../layout.ts";
 import { inNotation } from "../notation.ts";

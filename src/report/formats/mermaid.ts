@@ -3,8 +3,9 @@
  * drawn at the step that receives it, and labelled with the step that sent it. A lost message ends in a cross. Notes
  * show local changes and the messages in flight at the end. Steps relevant to the failure are highlighted.
  */
+
+import type { TraceStep, Violation } from "../../step/trace.ts";
 import { addTo } from "../../util/maps.ts";
-import type { TraceStep, Violation } from "../../walk/trace.ts";
 import { formatMessage } from "../itf.ts";
 import { fairRows, loopText, repeats } from "../lasso.ts";
 import { plural, truncated } from "../layout.ts";

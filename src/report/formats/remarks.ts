@@ -3,7 +3,7 @@
  * and GitHub annotations are built from them. If `--expect` was met, the expected failures become notices.
  */
 
-import type { Ending, Place, TraceStep, Violation } from "../../walk/trace.ts";
+import type { Ending, Place, TraceStep, Violation } from "../../step/trace.ts";
 import { assumptionsText } from "../assumptions.ts";
 import { afterLast, NO_FAIR_ACTION, repeats } from "../lasso.ts";
 import { capital } from "../layout.ts";

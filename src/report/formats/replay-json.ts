@@ -5,7 +5,7 @@ import type {
   ValueDifference,
   Violation,
   ViolationKind,
-} from "../../walk/trace.ts";
+} from "../../step/trace.ts";
 import type { Expected, RunInfo, TlaFiles } from "../run-info.ts";
 import { effectRows } from "../text/trace-text.ts";
 import {

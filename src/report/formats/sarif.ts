@@ -7,7 +7,7 @@
  * A field whose value is undefined is not written.
  */
 
-import type { Place, TraceStep, Violation } from "../../walk/trace.ts";
+import type { Place, TraceStep, Violation } from "../../step/trace.ts";
 import { afterLast, isTemporal } from "../lasso.ts";
 import { truncated } from "../layout.ts";
 import { noteFailure, notesOf } from "../notes.ts";

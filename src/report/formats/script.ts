@@ -2,7 +2,7 @@
  * A trace as JSON lines, for driving a real system from any language: a header, then a line for each step.
  * docs/SCENARIOS.md describes the format. While `version` is 1, fields may be added but never changed.
  */
-import type { AttemptedStep, Itf, ItfState, TraceStep, Violation } from "../../walk/trace.ts";
+import type { AttemptedStep, Itf, ItfState, TraceStep, Violation } from "../../step/trace.ts";
 import { changesBesideMessages, listChangesIn } from "../changes.ts";
 import { claimOf } from "../claim.ts";
 import { type Entries, MESSAGE_WORDS, mapEntries, ownerText, same } from "../itf.ts";

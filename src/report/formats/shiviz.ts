@@ -8,8 +8,8 @@
  * happens-before edge. Neither does reading another node's variables, as abstract specs do.
  */
 
+import type { TraceStep, Violation } from "../../step/trace.ts";
 import { addTo } from "../../util/maps.ts";
-import type { TraceStep, Violation } from "../../walk/trace.ts";
 import { formatMessage, mapEntries, nodeName, same, tupleItems } from "../itf.ts";
 import { afterLast } from "../lasso.ts";
 import { followMessages, isTransport, type MessageCopy } from "../messages.ts";

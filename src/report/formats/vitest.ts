@@ -2,7 +2,7 @@
  * A trace as a vitest test that replays the steps, and asserts the effect of each step and the final violation. The
  * test passes while the spec has the bug, and fails at the first difference.
  */
-import type { Itf, StepChoice, TraceStep, Violation } from "../../walk/trace.ts";
+import type { Itf, StepChoice, TraceStep, Violation } from "../../step/trace.ts";
 import { claimOf } from "../claim.ts";
 import { inNotation } from "../notation.ts";
 import { printable } from "../printable.ts";

@@ -1,7 +1,6 @@
 /** A counterexample as text: what each step did and changed, and why the property failed at the end. */
 
 import type { SearchResult } from "../../search/result.ts";
-import { groups } from "../../util/maps.ts";
 import type {
   Ending,
   Itf,
@@ -10,7 +9,8 @@ import type {
   TraceMessage,
   TraceStep,
   Violation,
-} from "../../walk/trace.ts";
+} from "../../step/trace.ts";
+import { groups } from "../../util/maps.ts";
 import { type Change, changesBesideMessages, isSetChange, itemTexts, staysInNetwork } from "../changes.ts";
 import {
   format,

@@ -1,6 +1,6 @@
 /** The verdict as a sentence, for all report formats. It never claims more than "holds" within named bounds. */
 import type { PropertyResult, SearchResult } from "../../search/result.ts";
-import type { Violation } from "../../walk/trace.ts";
+import type { Violation } from "../../step/trace.ts";
 import { assumptionsText, claimsAbsence } from "../assumptions.ts";
 import { isTemporal, loopText } from "../lasso.ts";
 import { bytes, capital, grouped, listed, plural, unbroken } from "../layout.ts";

@@ -3,10 +3,10 @@
 import type { Engine } from "../../engine/engine.ts";
 import type { Finding } from "../../engine/properties/findings.ts";
 import { CONTROL } from "../../engine/store/memory.ts";
-import { endingOf, type LassoTrace } from "../../walk/lasso-check.ts";
-import { boundText } from "../../walk/step-text.ts";
-import { Stepper } from "../../walk/stepper.ts";
-import type { Violation } from "../../walk/trace.ts";
+import { endingOf, type LassoTrace } from "../../step/lasso-check.ts";
+import { boundText } from "../../step/step-text.ts";
+import { Stepper } from "../../step/stepper.ts";
+import type { Violation } from "../../step/trace.ts";
 import { rangeOf, takeRange } from "../bfs/levels.ts";
 import { PHASE, type PhaseId } from "../phase.ts";
 import { TRACE } from "../trace/control.ts";

@@ -7,7 +7,7 @@ import { SpecError } from "../../spec/errors.ts";
 import { appliedView } from "../../spec/model/front-end.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { Counts, OrderedOptions, OrderedResult } from "../../spec/model/ordered.ts";
-import type { Violation } from "../../walk/trace.ts";
+import type { Violation } from "../../step/trace.ts";
 import { EXIT_BOUND, type PropertyResult, type SearchOptions } from "../result.ts";
 import { constraintBound, type Outcomes, ResultData } from "../result-data.ts";
 import { dumpFile } from "./dump-file.ts";

@@ -2,11 +2,11 @@
 import { supposing } from "../../engine/evaluation/evaluate-spec.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { OrderedFinding } from "../../spec/model/ordered.ts";
-import { failedProperties } from "../../walk/evaluate.ts";
-import { NO_MESSAGES } from "../../walk/step-text.ts";
-import { type Parts, Stepper } from "../../walk/stepper.ts";
-import type { TraceStep, Violation } from "../../walk/trace.ts";
-import { traceStep, withRelevance } from "../../walk/trace-step.ts";
+import { failedProperties } from "../../step/evaluate.ts";
+import { NO_MESSAGES } from "../../step/step-text.ts";
+import { type Parts, Stepper } from "../../step/stepper.ts";
+import type { TraceStep, Violation } from "../../step/trace.ts";
+import { traceStep, withRelevance } from "../../step/trace-step.ts";
 
 export function violationOf(model: Model, finding: OrderedFinding): Violation {
   const plain = plainViolationOf(finding);

@@ -2,7 +2,7 @@
 import type { Engine } from "../../engine/engine.ts";
 import { mute } from "../../guard/patches/spec-console.ts";
 import { configured, type Walked } from "../../spec/model/ordered.ts";
-import type { Violation } from "../../walk/trace.ts";
+import type { Violation } from "../../step/trace.ts";
 import type { SearchOptions } from "../result.ts";
 import { dumpFile } from "./dump-file.ts";
 import { type OrderedReport, orderedOptions, reportOf } from "./ordered-program.ts";

@@ -6,8 +6,8 @@ import { supposing } from "../../engine/evaluation/evaluate-spec.ts";
 import type { Finding } from "../../engine/properties/findings.ts";
 import { STOP } from "../../engine/stop.ts";
 import { CONTROL } from "../../engine/store/memory.ts";
-import { causesOf } from "../../walk/causes.ts";
-import { Stepper } from "../../walk/stepper.ts";
+import { causesOf } from "../../step/causes.ts";
+import { Stepper } from "../../step/stepper.ts";
 import { initialStates } from "../bfs/initial-states.ts";
 import { rangeOf, takeLevel, takeRange } from "../bfs/levels.ts";
 import type { WorkerContext } from "../context.ts";
@@ -109,7 +109,7 @@ export function traceContext({ engine, disk, isOnDisk, resultData, audit }: Work
   };
 }
 
-/** Reports the causes of this worker's violations (walk/causes.ts). If the analysis throws, it reports none. */
+/** Reports the causes of this worker's violations (step/causes.ts). If the analysis throws, it reports none. */
 export function reportCauses({ engine, failed, reporter }: WorkerContext): void {
   for (const { place, path } of failed) {
     const causes = supposing(() => causesOf(new Stepper(engine.values.declared), path));

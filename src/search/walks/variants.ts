@@ -4,7 +4,7 @@
  */
 import type { Spec } from "../../spec/define-spec.ts";
 import type { Model } from "../../spec/model/model.ts";
-import { Stepper } from "../../walk/stepper.ts";
+import { Stepper } from "../../step/stepper.ts";
 import type { ParameterValues } from "./round.ts";
 
 const NODE_COUNTS = [3, 4, 5, 7];

@@ -32,7 +32,7 @@ export interface OfRun {
    */
   readonly level: (Use & { readonly at: number }) | null;
   search(options: OrderedOptions): OrderedResult;
-  /** Begins the walks of one worker of `dscheck tlc -simulate`. See src/tla/simulate. */
+  /** Begins the walks of one worker of `dscheck tlc -simulate`. See src/tla/tlc-walks. */
   walker(options: WalkOptions): Walking;
   /** Evaluates a POSTCONDITION, or tests that a _POSSIBLE was satisfied. Returns null if it holds. */
   conclude(property: PropertyDefinition, counts: Counts): FailedCondition | null;

@@ -3,7 +3,7 @@
  * on, and so on. If a step in the chain received a message, the step that sent the message is in the chain too.
  */
 import type { MessageCopy } from "../../report/messages.ts";
-import type { TraceStep } from "../../walk/trace.ts";
+import type { TraceStep } from "../../step/trace.ts";
 import type { Failure } from "../source.ts";
 
 /** The number of steps of the causal chain to show, not counting faults. About this many rows fit on a screen. */

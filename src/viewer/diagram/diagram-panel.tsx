@@ -1,7 +1,7 @@
 /** Renders the space-time diagram, with one row per step and the lanes beside the rows. Draws only the visible rows. */
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { plural } from "../../report/layout.ts";
-import type { TraceStep } from "../../walk/trace.ts";
+import type { TraceStep } from "../../step/trace.ts";
 import type { UiState } from "../ui-state.ts";
 import { announcementOf, endingText, marksText, summaryOf } from "../words.ts";
 import type { Diagram } from "./diagram.ts";

@@ -5,8 +5,8 @@
 
 import { mapEntries, recordFields, same, tupleItems } from "../../report/itf.ts";
 import { followMessages, isTransport, type MessageCopy, nodesOf } from "../../report/messages.ts";
+import type { Itf, TraceStep } from "../../step/trace.ts";
 import { groups } from "../../util/maps.ts";
-import type { Itf, TraceStep } from "../../walk/trace.ts";
 import type { ShownTrace, Subject } from "../source.ts";
 import { chainOf, mostRelevant } from "./chain.ts";
 import { type Lane, type Roles, rolesOf, sharedVariables } from "./lanes.ts";

@@ -4,8 +4,8 @@
  */
 import { type Change, changesOf, isSetChange, itemTexts } from "../../report/changes.ts";
 import { format, mapEntries, recordFields } from "../../report/itf.ts";
+import type { Itf, TraceStep } from "../../step/trace.ts";
 import { cached } from "../../util/maps.ts";
-import type { Itf, TraceStep } from "../../walk/trace.ts";
 import type { Failure, Subject } from "../source.ts";
 
 export interface Lane {

@@ -5,8 +5,8 @@
  */
 
 import type { MessageCopy, Mutable } from "../../report/messages.ts";
+import type { TraceStep } from "../../step/trace.ts";
 import { cached } from "../../util/maps.ts";
-import type { TraceStep } from "../../walk/trace.ts";
 import { type Diagram, rowOf } from "./diagram.ts";
 import type { MessageLabel } from "./message-labels.ts";
 

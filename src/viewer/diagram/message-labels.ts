@@ -10,8 +10,8 @@ import {
 } from "../../report/itf.ts";
 import { truncated } from "../../report/layout.ts";
 import type { MessageCopy } from "../../report/messages.ts";
+import type { Itf } from "../../step/trace.ts";
 import { addTo } from "../../util/maps.ts";
-import type { Itf } from "../../walk/trace.ts";
 
 export interface MessageLabel {
   /** The message type. It is truncated first if room is short. */

@@ -17,7 +17,7 @@ import {
   tupleItems,
 } from "../../report/itf.ts";
 import { position } from "../../report/notation.ts";
-import type { Itf, ItfState } from "../../walk/trace.ts";
+import type { Itf, ItfState } from "../../step/trace.ts";
 
 export type Mark = "same" | "changed" | "added" | "removed";
 

@@ -4,7 +4,7 @@ import { format, MESSAGE_WORDS } from "../../report/itf.ts";
 import { fairRows, NO_FAIR_ACTION } from "../../report/lasso.ts";
 import { capital } from "../../report/layout.ts";
 import { notation } from "../../report/notation.ts";
-import type { Ending, ReadValue } from "../../walk/trace.ts";
+import type { Ending, ReadValue } from "../../step/trace.ts";
 import { Icon } from "../diagram/shapes.tsx";
 import type { UiState } from "../ui-state.ts";
 import { messageText } from "../words.ts";

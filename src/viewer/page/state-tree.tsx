@@ -2,7 +2,7 @@
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { format } from "../../report/itf.ts";
-import type { Itf } from "../../walk/trace.ts";
+import type { Itf } from "../../step/trace.ts";
 import type { UiState } from "../ui-state.ts";
 import { changeCount, childrenOf, type Difference, differencesOf, hasParts, matches } from "./changes.ts";
 

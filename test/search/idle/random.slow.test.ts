@@ -4,7 +4,7 @@ import { splitModel } from "../../../src/engine/split/split-model.ts";
 import { STOP } from "../../../src/engine/stop.ts";
 import { isTemporal } from "../../../src/spec/model/definitions.ts";
 import type { Model } from "../../../src/spec/model/model.ts";
-import { Stepper } from "../../../src/walk/stepper.ts";
+import { Stepper } from "../../../src/step/stepper.ts";
 import { type Explored, explore } from "../../support/engine.ts";
 import { fullTest, IS_FULL } from "../../support/full.ts";
 import { MORE, TIMEOUT_MS } from "../../support/random-runs.ts";

@@ -7,7 +7,7 @@ import type { SearchResult } from "../../../src/search/result.ts";
 import { isTemporal } from "../../../src/spec/model/definitions.ts";
 import type { Model } from "../../../src/spec/model/model.ts";
 import type { IgnoreOff } from "../../../src/spec/state/ignoring.ts";
-import type { TraceStep, Violation } from "../../../src/walk/trace.ts";
+import type { TraceStep, Violation } from "../../../src/step/trace.ts";
 import { expectOutcomes, expectTraces } from "../agreement.ts";
 import { bundledText, DEFAULTS, type Explored, explore } from "../engine.ts";
 import { FairOracle } from "../fair-oracle.ts";

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { format } from "../../../src/report/itf.ts";
 import { inNotation } from "../../../src/report/notation.ts";
-import { Stepper } from "../../../src/walk/stepper.ts";
+import { Stepper } from "../../../src/step/stepper.ts";
 import { modelOf } from "../temporal/cases.ts";
 
 const model = (init: string, next: string, config = "") =>

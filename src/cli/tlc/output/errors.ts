@@ -3,7 +3,7 @@ import type { ErrorData } from "../../../check/error-data.ts";
 import { EXIT } from "../../../check/errors.ts";
 import type { RunInfo } from "../../../report/run-info.ts";
 import type { SearchResult, UntracedViolation } from "../../../search/result.ts";
-import type { Place, Violation } from "../../../walk/trace.ts";
+import type { Place, Violation } from "../../../step/trace.ts";
 import { CODE, error, type Message, moduleOf, type OutputStyle, rangeText } from "./message.ts";
 import { stateLines, traceMessages } from "./trace.ts";
 

@@ -1,7 +1,7 @@
 /** TLC's messages. The codes and the wording are an interface: scripts and editors match them exactly. */
 import { parse } from "node:path";
 import { logLine } from "../../../report/printable.ts";
-import type { Place } from "../../../walk/trace.ts";
+import type { Place } from "../../../step/trace.ts";
 
 export const CODE = {
   general: 1000,

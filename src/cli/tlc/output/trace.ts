@@ -1,6 +1,6 @@
 /** A counterexample as TLC prints it. States are numbered from 1. */
 import { format } from "../../../report/itf.ts";
-import type { Place, TraceStep, Violation } from "../../../walk/trace.ts";
+import type { Place, TraceStep, Violation } from "../../../step/trace.ts";
 import { CODE, error, info, type Message, type OutputStyle, rangeText } from "./message.ts";
 
 export function traceMessages({ trace, ending }: Violation, { isTool, variables }: OutputStyle): Message[] {

@@ -1,7 +1,7 @@
 /** The state of a walk on live nodes. Its values are not encoded or stored, because they seldom occur twice. */
 import { is } from "immutable";
 import { HIDDEN, isValueObject } from "../../../spec/values/value.ts";
-import type { Parts } from "../../../walk/stepper.ts";
+import type { Parts } from "../../../step/stepper.ts";
 
 export interface LiveState {
   readonly parts: Parts;

@@ -11,7 +11,7 @@ import type { Model } from "../../../spec/model/model.ts";
 import type { SeenStep } from "../../../spec/model/sees.ts";
 import { stutteringRule } from "../../../spec/model/stuttering.ts";
 import { HIDDEN } from "../../../spec/values/value.ts";
-import type { Parts } from "../../../walk/stepper.ts";
+import type { Parts } from "../../../step/stepper.ts";
 import { failureName, NO_CRASH } from "../failure-names.ts";
 import { DEADLOCK, type ModelSystemOptions } from "../model-system.ts";
 import type { Checked, WalkedSystem } from "../system.ts";

@@ -1,7 +1,7 @@
 /** One instance of a property. It is evaluated again only if a slot that it has read holds another object. */
 import { ask, type Question } from "../../../engine/evaluation/evaluate-spec.ts";
 import { type SeenStep, seesAction, withStep } from "../../../spec/model/sees.ts";
-import { type Parts, readerOf } from "../../../walk/stepper.ts";
+import { type Parts, readerOf } from "../../../step/stepper.ts";
 
 interface Read {
   readonly isAfter: boolean;

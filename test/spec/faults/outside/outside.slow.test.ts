@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { MemoizedSteps } from "../../../../src/diff/memoized-steps.ts";
-import { Stepper } from "../../../../src/walk/stepper.ts";
+import { Stepper } from "../../../../src/step/stepper.ts";
 import { explore, modelOf } from "../../../support/engine.ts";
 import { IS_FULL } from "../../../support/full.ts";
 import { declareProtocol, type Protocol, visible } from "./protocol.ts";

@@ -8,7 +8,7 @@ import {
   type StateGraph,
 } from "../../src/cli/check/graph.ts";
 import type { Model } from "../../src/spec/model/model.ts";
-import { Stepper } from "../../src/walk/stepper.ts";
+import { Stepper } from "../../src/step/stepper.ts";
 import { declareTable } from "../fixtures/random-spec.ts";
 import { explore, modelOf } from "../support/engine.ts";
 import { fullTest } from "../support/full.ts";
