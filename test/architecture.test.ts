@@ -76,7 +76,7 @@ function layerOf(file: string): Layer | null {
   if (file === "src/check.ts" || file === "src/replay.ts" || file === "src/index.ts") return "front";
   if (file === FORMATS) return "formats";
   if (file.startsWith("src/engine/store/")) return "store";
-  return (/^(?:src\/(util|spec|tla|engine|guard|walk|conform|diff|mutate|driver|search|report|viewer|explore|check|cli)|(specs))\//
+  return (/^(?:src\/(util|spec|tla|engine|guard|step|conform|diff|mutate|driver|search|report|viewer|explore|check|cli)|(specs))\//
     .exec(file)
     ?.slice(1)
     .find(Boolean) ?? null) as Layer | null;
