@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { isMet } from "../../src/check/exit-code.ts";
 import { checkOptions, type RawOptions } from "../../src/check/options/options.ts";
-import { Simulation } from "../../src/check/simulate/simulate.ts";
+import { simulate } from "../../src/check/simulate/simulate.ts";
 import type { PropertyResult, SearchResult } from "../../src/search/result.ts";
 import { emptyReport } from "../../src/search/walks/round.ts";
 import { result, violation } from "../report/results.ts";
@@ -13,23 +13,25 @@ const VIOLATED = result({ verdict: "violated", violations: [violation()], sample
 const SKIPPED = result({ verdict: "stopped", stopped: { by: "sample", message: "", growing: "" }, sampled });
 const CANDIDATE = { walk: 0, failure: "Safe", route: { guide: "0.1", keepsIgnored: false, parameters: {} } };
 
+const searched = (found: SearchResult) => ({ found, loadedInfo: null });
+
 /** Runs a simulation whose searches of states give these results in turn. */
 async function simulated(results: SearchResult[], walksFail = false, more: RawOptions = {}) {
   const rounds: unknown[] = [];
   const timeLimits = new Set<unknown>();
   const options = checkOptions({ simulate: true, ...more }, "program");
-  const { found } = await new Simulation(options, 1, {}, async (_, { onWalks }, round) => {
+  const { found } = await simulate(options, 1, {}, async (_, { onWalks }, round) => {
     rounds.push(round.walkRound ? "walks" : (round.guide ?? round.widthMax ?? round.sample!.width));
     timeLimits.add(round.secondsMax).add(round.walkRound?.shrinkSecondsMax ?? null);
-    if (!round.walkRound) return { found: results.shift()! };
+    if (!round.walkRound) return searched(results.shift()!);
     onWalks!({
       ...emptyReport(),
       walks: 1,
       steps: (round.walkRound.statesMax ?? 2) - 1,
       ...(walksFail && { candidate: CANDIDATE }),
     });
-    return { found: result({ verdict: "stopped" }) };
-  }).run();
+    return searched(result({ verdict: "stopped" }));
+  });
   return { rounds, found, timeLimits };
 }
 
@@ -81,19 +83,14 @@ test("an interrupt during shrinking keeps the violation", async () => {
   const interrupt = new AbortController();
   const options = checkOptions({ simulate: true }, "program");
   const interrupted = result({ verdict: "stopped", stopped: { by: "interrupt", message: "", growing: "" } });
-  const { found } = await new Simulation(
-    options,
-    1,
-    { signal: interrupt.signal },
-    async (_, hooks, round) => {
-      if (round.walkRound) {
-        interrupt.abort();
-        hooks.onWalks!({ ...emptyReport(), walks: 1, candidate: CANDIDATE });
-      }
-      if (hooks.signal?.aborted) return { found: interrupted };
-      return { found: round.guide === undefined ? SKIPPED : VIOLATED };
-    },
-  ).run();
+  const { found } = await simulate(options, 1, { signal: interrupt.signal }, async (_, hooks, round) => {
+    if (round.walkRound) {
+      interrupt.abort();
+      hooks.onWalks!({ ...emptyReport(), walks: 1, candidate: CANDIDATE });
+    }
+    if (hooks.signal?.aborted) return searched(interrupted);
+    return searched(round.guide === undefined ? SKIPPED : VIOLATED);
+  });
   expect(found.verdict).toBe("violated");
 });
 

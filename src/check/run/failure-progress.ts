@@ -5,7 +5,7 @@
 import type { FoundFailure, Progress, SearchHooks } from "../../search/result.ts";
 import { commandFor } from "../options/check-words.ts";
 import type { CheckedOptions } from "../options/options.ts";
-import type { Failing, SimulationHooks } from "../simulate/simulate.ts";
+import type { Failing, SimulationHooks } from "../simulate/state.ts";
 
 const REPEAT_MS = 250;
 

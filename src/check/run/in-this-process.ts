@@ -35,8 +35,9 @@ import { ignoringSearch } from "../restart/ignoring-search.ts";
 import { skippingSearch } from "../restart/skipping-search.ts";
 import { splitSearch } from "../restart/split-search.ts";
 import { unreducedIfAsymmetric } from "../restart/unreduced-search.ts";
-import { Simulation } from "../simulate/simulate.ts";
+import { simulate } from "../simulate/simulate.ts";
 import { withExhaustiveSearch } from "../simulate/spent.ts";
+import type { Searched } from "../simulate/state.ts";
 import { packageVersion } from "../version.ts";
 import { FailureProgress } from "./failure-progress.ts";
 import { nextCommands } from "./next-commands.ts";
@@ -100,7 +101,7 @@ export async function checkHere(
     const { loadedInfo, found, repeating } =
       options.seed === null
         ? { ...(await search(checkpointing.options, watched)), repeating: options }
-        : await progress.repeatedDuring(new Simulation(options, options.seed, watched, search).run());
+        : await progress.repeatedDuring(simulate(options, options.seed, watched, search));
     const bundled = await bundling;
     const info =
       loadedInfo === null
@@ -174,7 +175,7 @@ async function searched(
   round: SearchOptions,
   hooks: SearchHooks,
   searchWith: SearchWith,
-): Promise<{ readonly loadedInfo: RunInfo | null; readonly found: SearchResult }> {
+): Promise<Searched> {
   const { file } = toCheck;
   const spec = unloadedSpec(toCheck);
   let loadedInfo: RunInfo | null = null;

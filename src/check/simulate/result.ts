@@ -1,0 +1,75 @@
+/** Builds the result of a simulation that has ended. */
+import type { SearchResult } from "../../search/result.ts";
+import { failureName } from "../../search/walks/failure-names.ts";
+import type { CheckedOptions } from "../options/options.ts";
+import { missingEvidence } from "./evidence.ts";
+import { isExhaustive, spentBudgets, withEvidence, withoutVerdict, withViolations } from "./outcome.ts";
+import { type Searched, type SimulationState, WIDTH_MIN } from "./state.ts";
+
+const NOTHING_FOUND = {
+  by: "sample",
+  message: "only a sample of the states was explored; no verdict",
+  growing: "",
+} as const;
+
+export interface Simulated extends Searched {
+  /** The options of a command that gives the same result. */
+  readonly repeating: CheckedOptions;
+}
+
+export function resultOf(state: SimulationState): Simulated {
+  const { options, findings, totals } = state;
+  const round = state.last ?? state.widest!;
+  const { unconfirmed: _, ...searched } = round.found;
+  const timed: SearchResult = {
+    ...searched,
+    ...(findings.suspect && { unconfirmed: [findings.suspect.failure] }),
+    seconds: state.seconds,
+    memory: { ...searched.memory, peakBytes: state.peakBytes },
+  };
+  const isOneSearch = standsAlone(state, timed);
+  const found = isOneSearch ? timed : combined(state, timed);
+  const why = missingEvidence(found, {
+    options: options.search,
+    deadlockChecked: round.loadedInfo?.deadlockChecked ?? options.search.deadlock,
+    hasAssertions: round.loadedInfo?.hasAssertions === true,
+    steps: totals.sum.steps,
+    checked: totals.scope.checked,
+    full: state.full,
+  });
+  const repeating = isOneSearch ? options : findings.repeating(options);
+  return { ...round, found: withEvidence(found, why), repeating };
+}
+
+/** Returns whether the result of the last search needs no addition from the walks or the other searches. */
+function standsAlone({ last, findings, totals }: SimulationState, timed: SearchResult): boolean {
+  if (last === null || findings.suspect !== null) return false;
+  // Walks ignore a VIEW, so they can find a violation that even an exhaustive search misses.
+  const names = timed.violations.map(failureName);
+  if (!findings.names.every((name) => names.includes(name))) return false;
+  return isExhaustive(timed) || (totals.sum.walks === 0 && timed.sampled === undefined);
+}
+
+/** Adds the walks, and the findings of all searches, to the result of the last or the widest search. */
+function combined(state: SimulationState, timed: SearchResult): SearchResult {
+  const { findings, totals, ignoreOff } = state;
+  const { violations, suspect, repeat } = findings;
+  const hasSkipped = totals.sum.walks > 0 || timed.sampled !== undefined;
+  const stopped = hasSkipped || timed.stopped?.by !== "seconds" ? NOTHING_FOUND : timed.stopped;
+  const result = withViolations(state.last === null ? withoutVerdict(timed, stopped) : timed, violations);
+  return {
+    ...totals.mergedInto(result),
+    workers: result.inOrder === undefined ? state.options.search.workers : 1,
+    sampled: result.sampled ?? { width: WIDTH_MIN, seed: state.seed },
+    ...(ignoreOff && { ignoreOff }),
+    ...totals.assumptionsOf(result),
+    simulation: {
+      ...totals.coverage(result),
+      ...(repeat !== "" && { repeat }),
+      ...(violations.length > 0 && { spent: spentBudgets(result) }),
+      ...(suspect !== null && { unconfirmed: suspect.failure }),
+      ...(findings.keepsIgnored && { keepsIgnored: true }),
+      ...(state.isNotRepeated && { isNotRepeated: true }),
+    },
+  };
+}

@@ -1,0 +1,63 @@
+/** Runs one search of a simulation, and records its findings. */
+import { EXIT_BOUND, type SearchHooks, type SearchOptions, type SearchResult } from "../../search/result.ts";
+import type { Key } from "../options/repeat-keys.ts";
+import type { Searched, SimulationState } from "./state.ts";
+
+/** Searches with the user's options and `changes`, at most until the time `until`. */
+export async function searchWith(
+  state: SimulationState,
+  changes: Partial<SearchOptions>,
+  until: number,
+  hooks: SearchHooks = {},
+): Promise<Searched> {
+  const { options } = state;
+  const search = {
+    ...options.search,
+    secondsMax: Number.isFinite(until) ? until - state.seconds : null,
+    secondsGiven: options.search.secondsMax,
+    sample: { width: 1, seed: state.seed },
+    ...changes,
+  };
+  const onProgress: SearchHooks["onProgress"] = (progress) =>
+    state.hooks.onProgress?.({
+      ...progress,
+      seconds: state.seconds,
+      ...(changes.walkRound && state.widest && { walks: state.totals.coverage(state.widest.found) }),
+    });
+  const round = await state.search(options, { ...state.hooks, ...hooks, onProgress }, search);
+  state.peakBytes = Math.max(state.peakBytes, round.found.memory.peakBytes);
+  state.latest = round;
+  return round;
+}
+
+/** Records the findings of the search that a key names, and notes whether that search ends the simulation. */
+export function record(state: SimulationState, key: Key, round: Searched): void {
+  const { findings, totals } = state;
+  const { violations, properties, unconfirmed } = round.found;
+  if (findings.add(key, violations)) state.settleSuspect();
+  for (const { name, verdict } of properties) if (verdict === "reached") totals.sum.reached.add(name);
+  const failure = findings.firstUnknown(unconfirmed);
+  if (failure !== undefined) findings.suspect ??= { failure, key, parameters: {} };
+  if (failure !== undefined || isFinal(state, round.found, "width" in key)) state.last = round;
+}
+
+function isFinal({ options, widest }: SimulationState, found: SearchResult, isOfLevels: boolean): boolean {
+  const { stopped, failure, violations, bounds } = found;
+  if (failure !== null || stopped?.unended !== undefined) return true;
+  if (violations.length > 0 && !options.search.keepGoing) return true;
+  if (bounds.some(({ name }) => name === EXIT_BOUND)) return true;
+  switch (stopped?.by) {
+    case "sample":
+    case "seconds":
+    case "states":
+      return false;
+    case "interrupt":
+      return true;
+    case "memory":
+    case "capacity":
+      return !isOfLevels || widest === null;
+    default:
+      // With --vary, a result for the given parameters says nothing about larger ones.
+      return isOfLevels && options.varies !== true;
+  }
+}

@@ -1,0 +1,58 @@
+/**
+ * Alternates between walks and sampled levels. With a time limit, walks get three quarters of the time. Without one,
+ * only counts of states decide what runs next, so the result is the same on every machine.
+ */
+import { sampleLevels, WIDENING } from "./levels.ts";
+import type { SimulationState } from "./state.ts";
+import { walkUntil } from "./walks.ts";
+
+const WALK_SHARE = 0.75;
+
+/** Walks and sampled levels share this time first. Each further cycle is twice as long as the last. */
+const CYCLE_SECONDS = 60;
+
+/** Without a time limit, the first sample follows this many states of walks. The number grows like the samples. */
+const CYCLE_STATES = 100_000;
+
+export async function alternateByStates(state: SimulationState): Promise<void> {
+  const until = state.secondsMax;
+  for (let states = CYCLE_STATES; hasWork(state); states *= WIDENING) {
+    await walkUntil(state, { until, ...(state.width !== null && { untilStates: states }) });
+    if (state.width !== null && state.isOpen(until)) await sampleLevels(state, state.width, until);
+  }
+}
+
+export async function alternateByTime(state: SimulationState): Promise<void> {
+  for (let seconds = CYCLE_SECONDS; hasWork(state); seconds *= 2)
+    await runCycle(state, Math.min(seconds, state.secondsMax - state.seconds));
+}
+
+function hasWork(state: SimulationState): boolean {
+  return state.isOpen(state.secondsMax) && (state.width !== null || state.canWalk);
+}
+
+/** The times of the simulation at which a cycle is half over, at which the walks' share of it ends, and at which it ends. */
+interface Cycle {
+  readonly middle: number;
+  readonly shareEnd: number;
+  readonly end: number;
+}
+
+async function runCycle(state: SimulationState, seconds: number): Promise<void> {
+  // Each round starts new driver processes, and levels are slow on a library. So only stale walks give way to them.
+  const isFirstOnLibrary = state.widest!.loadedInfo?.implementation !== undefined && state.nextWalk === 0;
+  if (isFirstOnLibrary) return walkUntil(state, { until: state.secondsMax, endsIfStale: true });
+  const start = state.seconds;
+  const cycle = { middle: start + seconds / 2, shareEnd: start + WALK_SHARE * seconds, end: start + seconds };
+  if (state.width !== null) await walkUntil(state, { until: cycle.shareEnd, endsIfStale: true });
+  const until = endOfLevels(state, cycle);
+  while (state.width !== null && state.isOpen(until)) await sampleLevels(state, state.width, until);
+  await walkUntil(state, { until: cycle.end });
+}
+
+/** Returns the time until which the levels run, after the first walks of a cycle have ended. */
+function endOfLevels(state: SimulationState, { middle, shareEnd, end }: Cycle): number {
+  if (!state.canWalk) return state.secondsMax;
+  // Walks end early if the model seems small. The levels then get the rest of their share, and walks the last quarter.
+  return state.seconds < middle ? shareEnd : end;
+}
