@@ -1,4 +1,5 @@
 /** The objects that the phases of one worker share. */
+
 import { Engine } from "../engine/engine.ts";
 import { type PendingSpecError, SpecErrors } from "../engine/evaluation/spec-errors.ts";
 import { IdleSteps } from "../engine/idle/idle-steps.ts";
@@ -22,6 +23,7 @@ import { type DiskMarks, diskMarks } from "./disk/disk-marks.ts";
 import { type DiskSearch, diskSearch } from "./disk/disk-search.ts";
 import { DiskStates } from "./disk/disk-states.ts";
 import type { Storage } from "./disk/storage.ts";
+import { traitsOf } from "./kind/search-kind.ts";
 import { FormulaSearch } from "./liveness/formula-search.ts";
 import { TemporalSearch } from "./liveness/temporal-search.ts";
 import type { Phase, PhaseId, Phases } from "./phase.ts";
@@ -54,7 +56,7 @@ export interface WorkerSetup {
   readonly openCheckpoint?: (() => Checkpoint) | null;
   /** A second instance of the model, from a copy of its module, for the cross-check. Only one worker has it. */
   readonly copy?: Model | null;
-  /** The hashes of the states of `options.guide`. */
+  /** The hashes of the states that a guided search expands. */
   readonly guided?: ReadonlySet<number> | null;
   /** Called after each batch of steps that this worker has generated. */
   readonly onSteps?: (space: StateSpace, parts: PartStore) => void;
@@ -88,8 +90,7 @@ export class WorkerContext {
   constructor(model: Model, setup: WorkerSetup, reporter: Reporter) {
     const { memory, options, worker, storage = null, copy = null } = setup;
     const engine = new Engine(model, memory, options, worker);
-    // A VIEW could drop a state of the guide.
-    const view = options.guide !== undefined ? null : searchedView(model.frontEnd, options.trustsView);
+    const view = traitsOf(options.kind).appliesView ? searchedView(model.frontEnd, options.trustsView) : null;
     this.engine = engine;
     this.control = memory.control;
     this.options = options;

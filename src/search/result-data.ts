@@ -16,6 +16,7 @@ import { note } from "../spec/notes.ts";
 import type { StateVariable } from "../spec/state/state-variable.ts";
 import { AUDIT } from "./audit/control.ts";
 import { BFS } from "./bfs/control.ts";
+import { sampleOf } from "./kind/search-kind.ts";
 import { CONSTRAINT_BIT } from "./liveness/fair-steps.ts";
 import type {
   BoundResult,
@@ -236,9 +237,10 @@ export class ResultData {
 
   /** Whether sampling has skipped states of an expanded level. */
   get isSampled(): boolean {
-    if (this.#options.guide !== undefined) return true;
+    const { kind } = this.#options;
+    if (kind.name === "guided") return true;
     const { control, levels } = this.#engine.memory;
-    const width = this.#options.sample?.width ?? Number.POSITIVE_INFINITY;
+    const width = sampleOf(kind)?.width ?? Number.POSITIVE_INFINITY;
     for (let depth = 0; depth < control[CONTROL.levelCount] - 1; depth++)
       if (levels[2 * depth + 1] > width) return true;
     return false;

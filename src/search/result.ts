@@ -5,16 +5,17 @@ import type { WholeReader } from "../engine/split/whole-reads.ts";
 import type { AppliedFault } from "../spec/faults/applied.ts";
 import type { PropertyKind } from "../spec/model/definitions.ts";
 import type { Remark } from "../spec/model/front-end.ts";
-import type { Dump, Walks } from "../spec/model/ordered.ts";
 import type { Note, Observation } from "../spec/notes.ts";
 import type { IgnoreOff, Learned } from "../spec/state/ignoring.ts";
 import type { Place, Violation } from "../step/trace.ts";
-import type { WalkReport, WalkRound } from "./walks/round.ts";
+import type { Sample, SearchKind } from "./kind/search-kind.ts";
+import type { WalkReport } from "./walks/round.ts";
 
 // Reports may import types from this file, but not from the spec layer.
-export type { AppliedFault, Note, Remark };
+export type { AppliedFault, Note, Remark, Sample };
 
 export interface SearchOptions {
+  readonly kind: SearchKind;
   /** The maximum number of worker threads; at least 1. */
   readonly workers: number;
   /**
@@ -47,20 +48,8 @@ export interface SearchOptions {
   readonly trustsSymmetry?: boolean;
   /** False disables the cross-check, so that tests can show what the search and the audit find without it. */
   readonly secondOpinion?: boolean;
-  /** Expand only a random sample of each level; absent to expand all states. */
-  readonly sample?: Sample;
-  /** With `sample`: stop before the first level that has more states than this. */
-  readonly widthMax?: number;
   /** The time limit that messages name, if `secondsMax` is only this search's share of it. */
   readonly secondsGiven?: number | null;
-  /** With `sample`: expand only the states of this path; see walks/guide.ts. */
-  readonly guide?: string;
-  /** With `guide`: the failures that the simulation has reported; see walks/failure-names.ts. */
-  readonly known?: readonly string[];
-  /** The workers take random walks instead of searching, and report to `SearchHooks.onWalks`. */
-  readonly walkRound?: WalkRound;
-  /** Set with `walkRound` and `guide`: whether written `m.ignore` tests are off. Learned tests are then always off. */
-  readonly keepsIgnored?: boolean;
   /** The networks on which `m.ignore` is switched off; absent for none. */
   readonly ignoreOff?: readonly IgnoreOff[];
   /** The messages to keep, as learned by earlier rounds of an `m.ignore` without a test; absent in the first round. */
@@ -69,11 +58,6 @@ export interface SearchOptions {
   readonly plans?: Plans;
   /** The search throws a SplitWanted if Sets and Maps have this many values in a level. If absent, it never does. */
   readonly splitFrom?: number;
-  /** For TLA+ specs. Each of these three options selects the ordered search (ordered/). */
-  readonly walks?: Walks | undefined;
-  readonly dump?: Dump | undefined;
-  /** TLC's StateDeque. Not for use with `walks`, `sample` or `depthMax`. */
-  readonly isDepthFirst?: boolean;
   /** Absent if no checkpoint is written. */
   readonly checkpoint?: CheckpointOptions;
 }
@@ -97,14 +81,6 @@ export interface CheckpointOptions {
   readonly isDisk: boolean;
   /** With `isDisk`: the maximum number of states in memory, even if more would fit. */
   readonly statesInMemory?: number;
-}
-
-/** The search expands about `width` states of each level, chosen by a hash of their content and `seed`. */
-export interface Sample {
-  readonly width: number;
-  readonly seed: number;
-  /** Set for random walks, which store no states: their number, and their maximum length. */
-  readonly walks?: { readonly count: number; readonly depth: number };
 }
 
 export type Verdict = "holds" | "holds-within" | "violated" | "deadlock" | "unreached" | "stopped" | "failed";

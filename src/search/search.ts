@@ -237,7 +237,7 @@ class RunningSearch {
 
   /** Halves the number of workers that take walks, if memory is scarce and those dismissed earlier have exited. */
   #dismissWalkers(residentBytes: number): void {
-    if (this.#options.walkRound === undefined || this.#workerMemory?.isScarce(residentBytes) !== true) return;
+    if (this.#options.kind.name !== "walks" || this.#workerMemory?.isScarce(residentBytes) !== true) return;
     const kept = this.#control[WALKS.workersKept] || this.#started;
     if (this.#started - this.#exited > kept) return;
     // Pairs with the load in walks/walker.ts.
@@ -246,10 +246,10 @@ class RunningSearch {
 
   /** Returns the number of workers whose results the search needs. A worker that is still loading has none. */
   #taking(): number {
-    const { others, walkRound, workers } = this.#options;
+    const { others, kind, workers } = this.#options;
     // Pairs with `admit` in barrier.ts, and with the addition in worker-thread.ts.
     const joined = Atomics.load(this.#control, CONTROL.joined);
-    return (others === "together" && walkRound === undefined ? workers : 1) + joined;
+    return (others === "together" && kind.name !== "walks" ? workers : 1) + joined;
   }
 
   #receive(message: WorkerMessage, from: Worker): void {
@@ -310,13 +310,13 @@ class RunningSearch {
     const memory = memoryOf(loaded.buffers);
     this.#loaded = { ...loaded, memory };
     this.#workerMemory = new WorkerMemory(this.#options.memoryBytesMax, loaded.threadBytes);
-    if (this.#options.walks) this.#options = { ...this.#options, others: "together" };
+    if (this.#options.kind.name === "tlc-walks") this.#options = { ...this.#options, others: "together" };
     else if (loaded.isOrdered) this.#options = { ...this.#options, workers: 1 };
     this.#hooks.onLoaded?.(loaded.loadInfo);
     this.#watch.begin(memory);
     if (!loaded.isOrdered) this.#checkpoints?.begin(memory);
-    const { others = "needed", walkRound, workers } = this.#options;
-    if (walkRound !== undefined) this.#startFitting("walks", workers);
+    const { others = "needed", kind, workers } = this.#options;
+    if (kind.name === "walks") this.#startFitting("walks", workers);
     else if (others !== "needed") this.#startUntil(workers);
   }
 

@@ -1,6 +1,7 @@
 /** The message for a search that stopped before it had a verdict, at a limit or because a table was full. */
 
 import { type Full, STOP } from "../engine/stop.ts";
+import { sampleOf } from "./kind/search-kind.ts";
 import type { SearchOptions, SearchResult } from "./result.ts";
 
 /** Raising --max-memory above this size does not make the tables any larger. */
@@ -57,7 +58,7 @@ export function stoppedAt(
   const [why, advice] = reasonOf(stop, full, options);
   const claims = unshown.map((network) => `, and m.ignore(${network}) was not fully tested`).join("");
   // Walks store no states, so they have no counts.
-  const reason = options.walkRound === undefined ? `${why}: ${where}` : `${why} during random walks`;
+  const reason = options.kind.name === "walks" ? `${why} during random walks` : `${why}: ${where}`;
   const text = `${reason}; no verdict${claims}`;
   const fewerWorkers =
     stop === STOP.memory && crowding !== undefined
@@ -83,7 +84,7 @@ function undecidedText(undecided: readonly Undecided[]): string {
 }
 
 function reasonOf(stop: number, full: Full, options: SearchOptions): [why: string, advice: string] {
-  const { secondsGiven, secondsMax, statesMax, depthMax, memoryBytesMax } = options;
+  const { kind, secondsGiven, secondsMax, statesMax, depthMax, memoryBytesMax } = options;
   switch (stop) {
     case STOP.interrupt:
       return ["interrupted", ""];
@@ -103,8 +104,8 @@ function reasonOf(stop: number, full: Full, options: SearchOptions): [why: strin
         "Raise --max-states or lower the bounds",
       ];
     case STOP.sample:
-      if (options.walks) return ["random walks found nothing", ""];
-      return [`only a sample of about ${options.sample!.width} states at each depth was explored`, ""];
+      if (kind.name === "tlc-walks") return ["random walks found nothing", ""];
+      return [`only a sample of about ${sampleOf(kind)!.width} states at each depth was explored`, ""];
     case STOP.disk:
       return [
         `stopped because the disk that holds ${options.checkpoint!.directory} is nearly full`,

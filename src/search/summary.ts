@@ -3,7 +3,8 @@
 import { FULL, STOP } from "../engine/stop.ts";
 import { CONTROL, coverageOf, type SharedMemory, STATS, total } from "../engine/store/memory.ts";
 import type { Violation } from "../step/trace.ts";
-import type { SearchFailure, SearchOptions, SearchResult, Verdict } from "./result.ts";
+import { isDepthFirst, type SearchKind, sampleOf } from "./kind/search-kind.ts";
+import type { Sample, SearchFailure, SearchOptions, SearchResult, Verdict } from "./result.ts";
 import type { Outcomes } from "./result-data.ts";
 import { stoppedAt } from "./stopped.ts";
 
@@ -37,12 +38,12 @@ export function resultOf(
       ? control[CONTROL.stoppedBy] || control[CONTROL.interrupt]
       : outcomes.stop;
   const { generated, distinct, queued, boundTerminal } = counted;
-  const { walks } = options;
   const [first] = violations;
   const isCutShort = first !== undefined && first.kind !== "temporal" && !options.keepGoing;
-  const { isDepthFirst } = outcomes ?? options;
-  const depth = isCutShort && !isDepthFirst ? first.trace.length - 1 : counted.depth;
+  const wasDepthFirst = outcomes === null ? isDepthFirst(options.kind) : outcomes.isDepthFirst;
+  const depth = isCutShort && !wasDepthFirst ? first.trace.length - 1 : counted.depth;
   const states = { generated, distinct, queued, boundTerminal, depth };
+  const sampled = sampledBy(options.kind, outcomes);
   return {
     verdict: failure !== null ? "failed" : verdictOf(outcomes, violations, stop),
     symmetry: outcomes?.symmetry ?? [],
@@ -70,7 +71,7 @@ export function resultOf(
     ...(outcomes?.assumed?.length ? { assumed: outcomes.assumed } : {}),
     ...(outcomes?.ignoreLearned && { ignoreLearned: outcomes.ignoreLearned }),
     ...(outcomes?.inOrder && { inOrder: outcomes.inOrder }),
-    ...(isDepthFirst && generated > 0 && { isDepthFirst: true }),
+    ...(wasDepthFirst && generated > 0 && { isDepthFirst: true }),
     seconds,
     memory: {
       peakBytes,
@@ -93,11 +94,15 @@ export function resultOf(
       states,
     ),
     failure,
-    ...(outcomes?.isSampled === true ? { sampled: options.sample! } : {}),
-    ...(walks && {
-      sampled: { width: 1, seed: walks.seed, walks: { count: outcomes?.walkCount ?? 0, depth: walks.depth } },
-    }),
+    ...(sampled && { sampled }),
   };
+}
+
+/** Returns the sample that a search has explored; null if it has skipped no state. */
+function sampledBy(kind: SearchKind, outcomes: Outcomes | null): Sample | null {
+  if (kind.name !== "tlc-walks") return outcomes?.isSampled === true ? sampleOf(kind) : null;
+  const { seed, depth } = kind.walks;
+  return { width: 1, seed, walks: { count: outcomes?.walkCount ?? 0, depth } };
 }
 
 type Counted = Pick<Outcomes, keyof SearchResult["states"] | "levels" | "actions">;

@@ -210,7 +210,7 @@ export class Watch {
   #giveUpIfStuck(now: number, askedAt: number): void {
     const { control, giveUp } = this.#watched;
     if (now - askedAt < END_MS) return;
-    const isShrinking = this.#options.walkRound !== undefined && control[CONTROL.explored] !== 0;
+    const isShrinking = this.#options.kind.name === "walks" && control[CONTROL.explored] !== 0;
     const unended = this.#calls.unended(now, isShrinking ? SHRINKING_GRACE_MS : CALL_GRACE_MS);
     if (unended !== null) {
       // Record the limit, so that the result names it as the reason for stopping.

@@ -33,13 +33,14 @@ import type { CheckpointSchema } from "./checkpoint/checkpoint.ts";
 import { openCheckpoint } from "./checkpoint/checkpoint-file.ts";
 import { DirectoryStorage } from "./disk/directory-storage.ts";
 import { failureOf } from "./failure-of.ts";
+import { traitsOf, type WalksKind } from "./kind/search-kind.ts";
 import { orderOf } from "./ordered/ordered-program.ts";
 import { prepareWalker, type WalkerReport, type WalkLink } from "./ordered/walk-program.ts";
 import { reserve } from "./reserve.ts";
 import type { LoadedSpec, SearchFailure, SearchOptions, UnloadedSpec } from "./result.ts";
 import type { Outcomes } from "./result-data.ts";
 import { asSpecCall, declarationName } from "./spec-calls.ts";
-import type { WalkReport, WalkRound } from "./walks/round.ts";
+import type { WalkReport } from "./walks/round.ts";
 import { memoryNeeds, WorkerProgram } from "./worker.ts";
 
 export type WorkerMessage =
@@ -169,9 +170,8 @@ async function begin(): Promise<Begun | null> {
   const reserved = reserve(memoryBytesMax, workers, needs);
   const memory = { ...reserved, control: new Int32Array(setup.control) };
   const { spec, loadInfo } = prepared;
-  const isOrdered = orderOf(model, setup.options) !== null;
-  const { walkRound, guide } = setup.options;
-  if (!isOrdered && walkRound === undefined && guide === undefined) copy = await loadCopy(spec);
+  const isOrdered = orderOf(model, setup.options.kind) !== null;
+  if (!isOrdered && traitsOf(setup.options.kind).loadsCopy) copy = await loadCopy(spec);
   for (const one of [model, copy]) one?.driverHooks?.beginSearch(checkpoint, one === model);
   post({
     type: "loaded",
@@ -187,13 +187,36 @@ async function begin(): Promise<Begun | null> {
   return { spec, memory };
 }
 
-async function searchStates(memory: SharedMemory): Promise<void> {
+async function work(begun: Begun): Promise<void> {
+  const { kind, memoryBytesMax } = setup.options;
+  switch (kind.name) {
+    case "levels":
+    case "sample":
+    case "ordered":
+      return runProgram(begun, (program) => program.run());
+    case "guided": {
+      const { guidedStates } = await import("./walks/guide.ts");
+      return runProgram(begun, (program) => program.run(), guidedStates(model!, kind, memoryBytesMax));
+    }
+    case "tlc-walks":
+      return runProgram(begun, (program) => program.walk(kind.walks, walkLink()));
+    case "walks":
+      return takeWalks(begun, kind);
+    default:
+      return kind satisfies never;
+  }
+}
+
+/** Creates this worker's program, lets `run` run it, and reports its results. `guided`: see WorkerSetup. */
+async function runProgram(
+  { memory }: Begun,
+  run: (program: WorkerProgram) => void | Promise<void>,
+  guided: ReadonlySet<number> | null = null,
+): Promise<void> {
   const { options, worker } = setup;
   const { checkpoint } = options;
   const storage = checkpoint?.isDisk === true ? new DirectoryStorage(checkpoint.directory) : null;
   const open = checkpoint?.resume === true ? () => openCheckpoint(checkpoint.directory) : null;
-  const guided =
-    options.guide === undefined ? null : (await import("./walks/guide.ts")).guidedStates(model!, options);
   const program = new WorkerProgram(
     model!,
     { memory, options, worker, storage, openCheckpoint: open, copy, guided },
@@ -209,8 +232,7 @@ async function searchStates(memory: SharedMemory): Promise<void> {
   );
   if (worker === 0 && checkpoint !== undefined) post({ type: "schema", schema: program.schema });
   if (options.plans !== undefined) refuseEqualDefaults(() => true);
-  if (options.walks) await program.walk(walkLink());
-  else program.run();
+  await run(program);
   post({ type: "reported", worker, changes: outerChanges() });
   model!.driverHooks?.confineTo(null);
   program.reportCauses();
@@ -227,7 +249,7 @@ function walkLink(): WalkLink {
 
 async function takeWalks(
   { memory, spec: { moduleUrl, parameters } }: Begun,
-  round: WalkRound,
+  { round, keepsIgnored }: WalksKind,
 ): Promise<void> {
   const { options, worker } = setup;
   const { walkRound } = await import("./walks/walker.ts");
@@ -236,19 +258,18 @@ async function takeWalks(
   // Pairs with the load in search.ts. If the main thread has missed this, the round is closed, and no walk follows.
   if (worker > 0) Atomics.add(memory.control, CONTROL.joined, 1);
   walkRound(
-    { spec, given, memory, worker, options, post: (report) => post({ type: "walks", report }) },
+    { spec, given, memory, worker, options, keepsIgnored, post: (report) => post({ type: "walks", report }) },
     round,
   );
 }
 
 beginSpecThread(setup.calls, setup.worker);
 listenToNotes((observation) => post({ type: "observed", observation }));
-if (setup.options.walks) prepareWalker(setup.options, setup.worker);
+if (setup.options.kind.name === "tlc-walks") prepareWalker(setup.options, setup.worker);
 try {
   const begun = await begin();
   if (begun !== null) {
-    const { walkRound } = setup.options;
-    await (walkRound === undefined ? searchStates(begun.memory) : takeWalks(begun, walkRound));
+    await work(begun);
     // Yield to the event loop, so that an unhandled rejection or a due timer of the spec always fails the thread before
     // it reports "finished".
     await new Promise((resume) => setTimeout(resume));

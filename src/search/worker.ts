@@ -14,6 +14,7 @@ import { refuseTooLarge } from "../engine/parts/size.ts";
 import { CONTROL, headerOf, type MemoryNeeds, type SharedMemory } from "../engine/store/memory.ts";
 import { PairTable } from "../engine/store/pair-table.ts";
 import type { Model } from "../spec/model/model.ts";
+import type { Walks } from "../spec/model/ordered.ts";
 import { limitLists } from "../spec/values/sizes.ts";
 import { AuditHooks } from "./audit/hooks.ts";
 import { auditPhases } from "./audit/phases.ts";
@@ -88,7 +89,7 @@ export class WorkerProgram {
     const context = this.#context;
     const { engine, control, barrier, savepoint, specErrors } = context;
     const { worker, openCheckpoint } = this.#setup;
-    if (orderOf(engine.model, context.options)) return this.#runInOrder();
+    if (orderOf(engine.model, context.options.kind)) return this.#runInOrder();
     if (barrier.isLate) barrier.join();
     else
       barrier.meet(() => (openCheckpoint ? resume(context, this.schema, openCheckpoint()) : start(context)));
@@ -110,8 +111,8 @@ export class WorkerProgram {
   }
 
   /** Takes the place of `run` for `dscheck tlc -simulate`. */
-  async walk(link: WalkLink): Promise<void> {
-    const report = await walkInTeam(this.#context.engine, this.#context.options, link);
+  async walk(walks: Walks, link: WalkLink): Promise<void> {
+    const report = await walkInTeam(this.#context.engine, this.#context.options, walks, link);
     if (report !== null) this.#report(report);
   }
 

@@ -1,8 +1,10 @@
 /** The order of a simulation's searches, and how their results combine. */
+
 import { expect, test } from "vitest";
 import { isMet } from "../../src/check/exit-code.ts";
 import { checkOptions, type RawOptions } from "../../src/check/options/options.ts";
 import { simulate } from "../../src/check/simulate/simulate.ts";
+import type { SearchKind } from "../../src/search/kind/search-kind.ts";
 import type { PropertyResult, SearchResult } from "../../src/search/result.ts";
 import { emptyReport } from "../../src/search/walks/round.ts";
 import { result, violation } from "../report/results.ts";
@@ -15,19 +17,26 @@ const CANDIDATE = { walk: 0, failure: "Safe", route: { guide: "0.1", keepsIgnore
 
 const searched = (found: SearchResult) => ({ found, loadedInfo: null });
 
+function labelOf(kind: SearchKind): string | number {
+  if (kind.name === "sample") return kind.widthMax ?? kind.width;
+  return kind.name === "guided" ? kind.guide : kind.name;
+}
+
 /** Runs a simulation whose searches of states give these results in turn. */
 async function simulated(results: SearchResult[], walksFail = false, more: RawOptions = {}) {
   const rounds: unknown[] = [];
   const timeLimits = new Set<unknown>();
   const options = checkOptions({ simulate: true, ...more }, "program");
   const { found } = await simulate(options, 1, {}, async (_, { onWalks }, round) => {
-    rounds.push(round.walkRound ? "walks" : (round.guide ?? round.widthMax ?? round.sample!.width));
-    timeLimits.add(round.secondsMax).add(round.walkRound?.shrinkSecondsMax ?? null);
-    if (!round.walkRound) return searched(results.shift()!);
+    const { kind } = round;
+    rounds.push(labelOf(kind));
+    timeLimits.add(round.secondsMax);
+    if (kind.name !== "walks") return searched(results.shift()!);
+    timeLimits.add(kind.round.shrinkSecondsMax);
     onWalks!({
       ...emptyReport(),
       walks: 1,
-      steps: (round.walkRound.statesMax ?? 2) - 1,
+      steps: (kind.round.statesMax ?? 2) - 1,
       ...(walksFail && { candidate: CANDIDATE }),
     });
     return searched(result({ verdict: "stopped" }));
@@ -84,12 +93,12 @@ test("an interrupt during shrinking keeps the violation", async () => {
   const options = checkOptions({ simulate: true }, "program");
   const interrupted = result({ verdict: "stopped", stopped: { by: "interrupt", message: "", growing: "" } });
   const { found } = await simulate(options, 1, { signal: interrupt.signal }, async (_, hooks, round) => {
-    if (round.walkRound) {
+    if (round.kind.name === "walks") {
       interrupt.abort();
       hooks.onWalks!({ ...emptyReport(), walks: 1, candidate: CANDIDATE });
     }
     if (hooks.signal?.aborted) return searched(interrupted);
-    return searched(round.guide === undefined ? SKIPPED : VIOLATED);
+    return searched(round.kind.name === "guided" ? VIOLATED : SKIPPED);
   });
   expect(found.verdict).toBe("violated");
 });

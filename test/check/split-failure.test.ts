@@ -17,7 +17,7 @@ async function recoverFrom(error: Error): Promise<{ advice: string; stderr: stri
     .mockRejectedValueOnce(new SplitWanted({}))
     .mockResolvedValueOnce({ failure: failureOf(error, null) } as SearchResult)
     .mockResolvedValueOnce({ verdict: "holds", failure: null } as SearchResult);
-  const result = await splitSearch({} as UnloadedSpec, {} as SearchOptions, {});
+  const result = await splitSearch({} as UnloadedSpec, { kind: { name: "levels" } } as SearchOptions, {});
   expect(result).toMatchObject({ verdict: "holds", failure: null });
   return { advice: speedAdvice(result).join(), stderr: write.mock.calls.join() };
 }

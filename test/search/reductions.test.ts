@@ -18,7 +18,10 @@ const SEARCHES: readonly (readonly [string, Search])[] = [
       return explore(model, { ...options, checkpoint }, reusedMemory(model, 3, true), new MemoryStorage());
     },
   ],
-  ["at random", (model, options) => explore(model, { ...options, sample: { width: 100, seed: 1 } })],
+  [
+    "at random",
+    (model, options) => explore(model, { ...options, kind: { name: "sample", width: 100, seed: 1 } }),
+  ],
   [
     "on a cluster",
     (model, options) => exploreOnCluster(model, options, { partitions: 2, blockStates: 3, isWarm: false }),

@@ -89,7 +89,9 @@ test("a sampled search builds its trace although a skipped state has a shortcut 
     m.invariant("Short", (s) => s.get(at) < 6);
   });
   const lengths = Array.from({ length: 30 }, (_, seed) =>
-    explore(model, { sample: { width: 1, seed } }).violations.map(({ trace }) => trace.length - 1),
+    explore(model, { kind: { name: "sample", width: 1, seed } }).violations.map(
+      ({ trace }) => trace.length - 1,
+    ),
   );
   expect(new Set(lengths.flat())).toEqual(new Set([3, 6]));
 });

@@ -75,7 +75,7 @@ test("workers leave random walks when memory becomes scarce, and the first one c
   const spec = await bundledText(counters({ top }));
   const memoryBytesMax = 2 ** 32;
   const seen = new SharedArrayBuffer(2 ** 24);
-  const walkRound = {
+  const round = {
     seed: 1,
     firstWalk: 0,
     statesMax: null,
@@ -89,7 +89,7 @@ test("workers leave random walks when memory becomes scarce, and the first one c
   const interrupt = new AbortController();
   const onWalks = vi.fn();
   const { stopped } = await spec.search(
-    { workers: 3, memoryBytesMax, secondsMax: 60, walkRound },
+    { workers: 3, memoryBytesMax, secondsMax: 60, kind: { name: "walks", round, keepsIgnored: false } },
     {},
     {
       onWalks,

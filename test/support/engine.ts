@@ -27,6 +27,7 @@ import type { Violation } from "../../src/step/trace.ts";
 const MIB = 2 ** 20;
 
 export const DEFAULTS: SearchOptions = {
+  kind: { name: "levels" },
   workers: 1,
   symmetry: true,
   deadlock: true,

@@ -29,10 +29,12 @@ function checked(one: TlaCase, options: Partial<SearchOptions> = {}) {
   }
 }
 
+const DEPTH_FIRST = { kind: { name: "ordered", dump: undefined, isDepthFirst: true } } as const;
+
 const TLC = recorded("runs");
 
 test.each(Object.keys(RUNS))("as in TLC: %s", (name) => {
-  const { code, states, lines } = checked(RUNS[name]!, { isDepthFirst: RUNS[name].isDepthFirst === true });
+  const { code, states, lines } = checked(RUNS[name]!, RUNS[name].isDepthFirst ? DEPTH_FIRST : {});
   expect(summaryOf(code, `${states.generated} generated, ${states.distinct} distinct`, lines)).toBe(
     TLC[name],
   );
@@ -58,7 +60,8 @@ test("a depth-first search is repeated by levels if a bound on the level may hid
   const definitions = raw`Short == TLCGet("level") <= 4 Low == x < 6 Seen == <<x, y, TLCGet("level")>>
 Next == y' = y /\ x' \in CASE x = 0 -> {1, 2} [] x = 1 -> {4} [] OTHER -> {x + 1}`;
   const codeOf = (config: string, isDepthFirst: boolean) =>
-    checked(ring(definitions, `CONSTRAINT Short INVARIANT Low ${config}`), { isDepthFirst }).code;
+    checked(ring(definitions, `CONSTRAINT Short INVARIANT Low ${config}`), isDepthFirst ? DEPTH_FIRST : {})
+      .code;
   expect(codeOf("", false)).toBe(12);
   expect(codeOf("", true)).toBe(12);
   expect(codeOf("VIEW Seen", true)).toBe(12);

@@ -117,14 +117,16 @@ function checkFrontEnd(spec: Spec, model: Model, { search, caller, expect, seed 
     throw wrongOption(
       `${label("trustSymmetry")} has no effect: ${spec.name} has no TLA+ SYMMETRY; remove the option`,
     );
-  if ((seed !== null || search.walks) && frontEnd?.modeAskedAt)
+  const isTlcWalks = search.kind.name === "tlc-walks";
+  const isDumped = search.kind.name === "ordered" && search.kind.dump !== undefined;
+  if ((seed !== null || isTlcWalks) && frontEnd?.modeAskedAt)
     throw new UnsupportedError(
-      `TLCGet("config").mode is not supported with ${search.walks ? "-simulate" : label("simulate")}; remove one`,
+      `TLCGet("config").mode is not supported with ${isTlcWalks ? "-simulate" : label("simulate")}; remove one`,
       frontEnd.modeAskedAt,
     );
-  if ((search.walks || search.dump) && frontEnd?.hasBehaviour === false)
+  if ((isTlcWalks || isDumped) && frontEnd?.hasBehaviour === false)
     throw wrongOption(
-      `${search.walks ? "-simulate" : "-dump"} has no effect: ${spec.name} defines no behaviour (no SPECIFICATION or NEXT); remove the option`,
+      `${isTlcWalks ? "-simulate" : "-dump"} has no effect: ${spec.name} defines no behaviour (no SPECIFICATION or NEXT); remove the option`,
     );
   const order = frontEnd?.run.order;
   if (order && search.checkpoint !== undefined && !search.checkpoint.isOptional)

@@ -24,6 +24,7 @@ const SEED_MAX = 2 ** 31 - 1;
 
 export interface CheckedOptions {
   readonly caller: Caller;
+  /** A simulation runs several searches with these options, and gives each its own kind. */
   readonly search: SearchOptions;
   readonly parameters: readonly GivenParameter[];
   readonly files: TlaFiles;
@@ -156,6 +157,7 @@ function readSearchOptions(reader: OptionReader, kind: SearchKind): SearchOption
   const skipsIdle = readSkipIdle(reader, kind);
   const statesMax = reader.count("maxStates", 1, Number.MAX_SAFE_INTEGER);
   return {
+    kind: { name: "levels" },
     workers: reader.count("workers", 1, 1024) ?? processorCount(),
     symmetry: reader.flag("symmetry", true),
     deadlock: reader.flag("deadlock", !skipsIdle),

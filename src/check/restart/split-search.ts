@@ -3,8 +3,10 @@
  * restarts when the workers ask for a split. The split search may fail with an unsupported operation, a spec error or a
  * failed cross-check. An unsplit search then decides the verdict, and `whyWhole` in the result holds the failure.
  */
+
 import type { Plans } from "../../engine/split/plan.ts";
 import { SplitWanted } from "../../engine/split/split-wanted.ts";
+import { traitsOf } from "../../search/kind/search-kind.ts";
 import type { SearchHooks, SearchOptions, SearchResult, UnloadedSpec } from "../../search/result.ts";
 import { search } from "../../search/search.ts";
 import { writeInternalError } from "../errors.ts";
@@ -21,8 +23,7 @@ export async function splitSearch(
   options: SearchOptions,
   hooks: SearchHooks,
 ): Promise<SearchResult> {
-  // Never split in a simulation. It samples by the hashes of values, so a split would change which states a seed picks.
-  if (options.sample !== undefined) return search(spec, options, hooks);
+  if (!traitsOf(options.kind).maySplit) return search(spec, options, hooks);
   const manifest = await resumedManifest(options);
   const plans = manifest?.search?.model.plans;
   if (plans !== undefined) return searchBy(plans, options);

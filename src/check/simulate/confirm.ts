@@ -1,4 +1,5 @@
 /** Confirms the failure of a walk. A guided search audits the spec, finds the failure again, and builds its trace. */
+import type { GuidedKind } from "../../search/kind/search-kind.ts";
 import type { SearchHooks } from "../../search/result.ts";
 import type { GuideKey } from "../options/repeat-keys.ts";
 import { type Suspect, withParameters } from "./findings.ts";
@@ -31,7 +32,8 @@ export async function searchAlong(
   key: GuideKey,
   hooks: SearchHooks = {},
 ): Promise<Searched> {
-  const guided = { ...key, symmetry: false, workers: 1, statesMax: null, known: state.findings.names };
+  const kind: GuidedKind = { name: "guided", ...key, seed: state.seed, known: state.findings.names };
+  const guided = { kind, symmetry: false, workers: 1, statesMax: null };
   const round = await searchWith(state, guided, state.confirmUntil, hooks);
   record(state, key, round);
   return round;

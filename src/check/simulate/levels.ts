@@ -1,5 +1,5 @@
 /** The breadth-first searches of a simulation: the first search, and those that expand a sample of each level. */
-import type { SearchOptions } from "../../search/result.ts";
+import type { SampleKind } from "../../search/kind/search-kind.ts";
 import type { SampleKey } from "../options/repeat-keys.ts";
 import { skipsNothing } from "./evidence.ts";
 import { isExhaustive } from "./outcome.ts";
@@ -38,19 +38,19 @@ export async function searchLevels(
   state: SimulationState,
   key: SampleKey,
   until: number,
-  more: Partial<SearchOptions> = {},
+  limit: Pick<SampleKind, "widthMax"> = {},
 ): Promise<Searched> {
   const { findings } = state;
-  const sampled = { sample: { width: key.width, seed: state.seed }, ...more };
+  const kind: SampleKind = { name: "sample", width: key.width, seed: state.seed, ...limit };
   const onFound = (properties: readonly string[]): void => {
     const failure = findings.firstUnknown(properties);
     if (failure !== undefined) state.noteSuspect({ failure, key, parameters: {} }, "confirming");
   };
-  let round = await searchWith(state, sampled, until, { onFound });
+  let round = await searchWith(state, { kind }, until, { onFound });
   const { stopped, unconfirmed } = round.found;
   // The time ran out between a finding and its trace.
   if (stopped?.by === "seconds" && !stopped.unended && findings.firstUnknown(unconfirmed) !== undefined)
-    round = await searchWith(state, sampled, state.confirmUntil, { onFound });
+    round = await searchWith(state, { kind }, state.confirmUntil, { onFound });
   state.settleSuspect();
   record(state, key, round);
   if (skipsNothing(round.found)) state.full = round.found;

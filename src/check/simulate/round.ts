@@ -6,7 +6,7 @@ import type { Searched, SimulationState } from "./state.ts";
 /** Searches with the user's options and `changes`, at most until the time `until`. */
 export async function searchWith(
   state: SimulationState,
-  changes: Partial<SearchOptions>,
+  changes: Pick<SearchOptions, "kind"> & Partial<SearchOptions>,
   until: number,
   hooks: SearchHooks = {},
 ): Promise<Searched> {
@@ -15,14 +15,14 @@ export async function searchWith(
     ...options.search,
     secondsMax: Number.isFinite(until) ? until - state.seconds : null,
     secondsGiven: options.search.secondsMax,
-    sample: { width: 1, seed: state.seed },
     ...changes,
   };
   const onProgress: SearchHooks["onProgress"] = (progress) =>
     state.hooks.onProgress?.({
       ...progress,
       seconds: state.seconds,
-      ...(changes.walkRound && state.widest && { walks: state.totals.coverage(state.widest.found) }),
+      ...(search.kind.name === "walks" &&
+        state.widest && { walks: state.totals.coverage(state.widest.found) }),
     });
   const round = await state.search(options, { ...state.hooks, ...hooks, onProgress }, search);
   state.peakBytes = Math.max(state.peakBytes, round.found.memory.peakBytes);

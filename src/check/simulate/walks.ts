@@ -1,4 +1,5 @@
 /** The rounds of random walks of a simulation. A round ends at a limit or at its first failure. */
+import type { WalksKind } from "../../search/kind/search-kind.ts";
 import {
   type Candidate,
   ROUND_STATES_MAX,
@@ -58,7 +59,8 @@ export async function takeRound(
     seen: state.seen,
     walking: new SharedArrayBuffer(4 * options.search.workers),
   };
-  const round = await searchWith(state, { walkRound, keepsIgnored }, until, { onWalks });
+  const kind: WalksKind = { name: "walks", round: walkRound, keepsIgnored };
+  const round = await searchWith(state, { kind }, until, { onWalks });
   const [first] = failed;
   if (first !== undefined) state.nextWalk = first.walk + 1;
   const { suspect } = findings;

@@ -2,10 +2,12 @@
  * The Node.js process that expands and merges states for one Python worker of a cluster (expanding.py). It reads tasks
  * from standard input and waits for nothing else, so all its I/O is synchronous.
  */
+
 import { readFileSync, readSync, writeSync } from "node:fs";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { beginSpecThread } from "../../search/begin-spec-thread.ts";
 import { failureOf } from "../../search/failure-of.ts";
+import { LEVELS } from "../../search/kind/search-kind.ts";
 import type { SearchOptions } from "../../search/result.ts";
 import { callMemory } from "../../search/spec-calls.ts";
 import type { SourceLocation } from "../../spec/call-site.ts";
@@ -25,7 +27,8 @@ import { beginSeeing, type Seen, seenSoFar } from "./seen.ts";
 /** The contents of job.json, which the Spark driver sends to the cluster along with the spec. */
 export interface Job {
   readonly parameters: Readonly<Record<string, ParameterValue>>;
-  readonly options: SearchOptions;
+  /** A cluster has only one kind of search, so the job names none. */
+  readonly options: Omit<SearchOptions, "kind">;
   /** The path of the spec's bundle on the user's machine, for locations in messages. */
   readonly bundle: string;
   /** The result of `layoutOf` on the user's machine. */
@@ -118,7 +121,8 @@ function expanding(): Expander {
     throw new SpecError(
       "the spec has other variables or actions on a Spark executor than on this machine; it must not depend on the machine that loads it",
     );
-  expander ??= new Expander(model!, job.options, reserveTables(model!, job.options.memoryBytesMax));
+  const options = { ...job.options, kind: LEVELS };
+  expander ??= new Expander(model!, options, reserveTables(model!, options.memoryBytesMax));
   return expander;
 }
 

@@ -84,7 +84,8 @@ export async function searched(
     const bundle = ask.bundle.file;
     const mentioned = about.environment.map(([name]) => name);
     const environment = environmentToSend(bundle, mentioned);
-    const files = filesOf(scratch, { parameters, options, bundle, layout, environment }, copies);
+    const { kind: _, ...jobOptions } = options;
+    const files = filesOf(scratch, { parameters, options: jobOptions, bundle, layout, environment }, copies);
     const askCoordinator = ((name, ...given) => thread.call("ask", name, ...given)) as AskCoordinator;
     const now = { ...presentSpec(about, ask.bundle), schema: await askCoordinator("schema") };
     const notebook = new Notebook(about.path);

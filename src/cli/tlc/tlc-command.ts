@@ -11,6 +11,7 @@ import type { CheckedOptions } from "../../check/options/options.ts";
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import { shellCommand } from "../../check/system/shell.ts";
 import { tlcModule, tlcTrace } from "../../report/formats/tlc-trace.ts";
+import { LEVELS, type SearchKind } from "../../search/kind/search-kind.ts";
 import { SEED } from "../../spec/model/front-end.ts";
 import type { Dump, Walks } from "../../spec/model/ordered.ts";
 import { type Arguments, parseArguments, wantsJson } from "../arguments.ts";
@@ -89,7 +90,7 @@ async function check(
 ): Promise<FinishedRun> {
   const seed = seedOf(run);
   const walks = run.given.has("-simulate") ? walksOf(run, seed ?? randomInt(2 ** 31)) : undefined;
-  const dump = dumpOf(run);
+  const kind = kindOf(run, walks);
   for (const why of new Set(run.ignored.values()))
     noteIgnored([...run.ignored].flatMap(([flag, its]) => (its === why ? flag : [])).join(", "), why);
   for (const property of unsupportedJavaOptions(process.env))
@@ -108,10 +109,8 @@ async function check(
     given: { ...options.given, seed: walks?.seed ?? seed },
     search: {
       ...options.search,
-      dump,
-      isDepthFirst: run.isDepthFirst,
+      kind,
       ...(isCheckpointOptional && { checkpoint: { ...options.search.checkpoint!, isOptional: true } }),
-      walks,
     },
   });
   const hasLog = !json && (run.given.has("-tool") || !given.flags.has("quiet"));
@@ -146,6 +145,13 @@ function seedOf({ given }: TlcRun): number | undefined {
   const [text] = given.get("-seed") ?? [];
   if (text !== undefined && !/^-?\d+$/.test(text)) throw wrongFlag(`-seed ${text}: expected an integer`);
   return text === undefined ? undefined : Number(BigInt.asUintN(31, BigInt(text)));
+}
+
+function kindOf(run: TlcRun, walks: Walks | undefined): SearchKind {
+  if (walks !== undefined) return { name: "tlc-walks", walks };
+  const { isDepthFirst } = run;
+  const dump = dumpOf(run);
+  return dump !== undefined || isDepthFirst ? { name: "ordered", dump, isDepthFirst } : LEVELS;
 }
 
 function walksOf(run: TlcRun, seed: number): Walks {

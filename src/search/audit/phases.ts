@@ -1,10 +1,12 @@
 /** The phase between exploration and traces: the audit may still refuse the spec before any violation is reported. */
+
 import { STOP } from "../../engine/stop.ts";
 import { CONTROL } from "../../engine/store/memory.ts";
 import { BFS } from "../bfs/control.ts";
 import { expectSameAsWhole } from "../bfs/slow-collections.ts";
 import type { WorkerContext } from "../context.ts";
 import { finish } from "../finish.ts";
+import { traitsOf } from "../kind/search-kind.ts";
 import { PHASE, type PhaseId, type Phases } from "../phase.ts";
 import { firstTarget } from "../trace/phases.ts";
 import { AUDIT } from "./control.ts";
@@ -22,8 +24,8 @@ export function auditPhases(context: WorkerContext): Phases {
 /** Audits the digests of a real library, unless the search has no verdict anyway. */
 function auditDigests(context: WorkerContext): void {
   const { control, engine, options } = context;
-  if (options.audit === false || options.guide !== undefined || control[CONTROL.stoppedBy] !== STOP.none)
-    return;
+  if (options.audit === false || !traitsOf(options.kind).auditsDigests) return;
+  if (control[CONTROL.stoppedBy] !== STOP.none) return;
   const claim = (count: number): number => {
     control[AUDIT.digestCount] = count;
     // The counter only hands out numbers; no other memory access pairs with it.

@@ -11,6 +11,7 @@ import { endExploration } from "../audit/phases.ts";
 import { CHECKPOINT } from "../checkpoint/control.ts";
 import type { WorkerContext, WorkerSetup } from "../context.ts";
 import { growingVariables } from "../finish.ts";
+import { sampleOf } from "../kind/search-kind.ts";
 import { PHASE, type PhaseId, type Phases } from "../phase.ts";
 import { insertGrowing, SLOTS_FIRST } from "../table-growth.ts";
 import { BreadthFirst } from "./breadth-first.ts";
@@ -24,7 +25,7 @@ export function bfsPhases(context: WorkerContext, { worker, onSteps, guided = nu
   const breadthFirst = new BreadthFirst(engine, {
     deadlock: options.deadlock,
     worker,
-    sample: options.sample ?? null,
+    sample: sampleOf(options.kind),
     guided,
     isFull: () => disk?.states.isFull() ?? false,
     ...(onSteps && { onSteps: () => onSteps(engine.space, engine.parts) }),
@@ -89,7 +90,8 @@ export function start(
 
 export function limitStates({ control, options }: WorkerContext): void {
   // A simulation's search stops only between levels, so that its counts do not depend on the timing of the workers.
-  control[BFS.statesMax] = options.sample === undefined ? Math.min(options.statesMax ?? 0, 2 ** 31 - 1) : 0;
+  control[BFS.statesMax] =
+    sampleOf(options.kind) === null ? Math.min(options.statesMax ?? 0, 2 ** 31 - 1) : 0;
 }
 
 /** Applies the VIEW, if any, to the level that was just completed. `first` is the id of its first state. */
@@ -201,12 +203,13 @@ function reportGrowth(context: WorkerContext, depth: number): void {
 export function mustEndLevels({ engine, control, options, resultData }: WorkerContext): boolean {
   const { levels } = engine.memory;
   const next = control[CONTROL.levelCount] - 1;
+  const widthMax = options.kind.name === "sample" ? options.kind.widthMax : undefined;
   if (levels[2 * next + 1] === 0) return true;
   if (engine.findings.violations().length > 0 && !options.keepGoing) return true;
   if (options.statesMax !== null && resultData.total(STATS.distinct) >= options.statesMax)
     control[CONTROL.interrupt] = STOP.states;
   else if (next === options.depthMax) control[CONTROL.interrupt] = STOP.depth;
-  else if (levels[2 * next + 1] > (options.widthMax ?? Number.POSITIVE_INFINITY))
+  else if (levels[2 * next + 1] > (widthMax ?? Number.POSITIVE_INFINITY))
     control[CONTROL.interrupt] = STOP.sample;
   else if (next >= levels.length / 2 - 2) engine.findings.noteCapacity("levels");
   else return false;

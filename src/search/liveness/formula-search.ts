@@ -16,6 +16,7 @@ import { Stepper } from "../../step/stepper.ts";
 import type { Violation } from "../../step/trace.ts";
 import { BFS } from "../bfs/control.ts";
 import { takeRange } from "../bfs/levels.ts";
+import { sampleOf } from "../kind/search-kind.ts";
 import { PHASE, type PhaseId } from "../phase.ts";
 import type { SearchOptions } from "../result.ts";
 import { type TraceContext, traceOf } from "../trace/counterexample.ts";
@@ -58,9 +59,10 @@ export class FormulaSearch {
   }
 
   /** Returns whether the first levels are to be checked now, before the last level is expanded. */
-  isDueEarly({ keepGoing, sample }: SearchOptions): boolean {
+  isDueEarly({ keepGoing, kind }: SearchOptions): boolean {
     if (!this.isNeeded || !this.isEarly) return false;
-    if (sample != null || (!keepGoing && this.#engine.findings.violations().length > 0)) return false;
+    if (sampleOf(kind) !== null || (!keepGoing && this.#engine.findings.violations().length > 0))
+      return false;
     // A check that cannot cover the initial states finds nothing.
     if (this.#engine.memory.levels[1] > this.#firstLevels.statesMax) return false;
     return this.#isAtDepthMax || (!keepGoing && this.#hasPassedThreshold);

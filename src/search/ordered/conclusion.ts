@@ -18,12 +18,12 @@ export function concluded(engine: Engine, options: SearchOptions, searched: Outc
   const counts = { generated, distinct, queue: queued, initial: generated - steps, diameter: depth + 1 };
   if (outcomes.walkCount) Object.assign(counts, { traces: outcomes.walkCount });
   const isViolated = outcomes.hasFindings;
+  const normalStop = options.kind.name === "tlc-walks" ? STOP.sample : STOP.none;
   for (const property of model.checkedProperties(options.properties)) {
     const { name, role, location } = property;
     if (role === undefined) continue;
     // As in TLC, a postcondition is also evaluated after a violation. Its side effects happen; its result is ignored.
-    const isDue =
-      (stop === (options.walks ? STOP.sample : STOP.none) || isViolated) && outcomes.failure === undefined;
+    const isDue = (stop === normalStop || isViolated) && outcomes.failure === undefined;
     const failed = isDue ? model.frontEnd.run.conclude(property, counts) : null;
     const verdict = !isDue || isViolated ? "undecided" : failed === null ? "holds" : "violated";
     outcomes = {

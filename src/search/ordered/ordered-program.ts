@@ -1,4 +1,5 @@
 /** Runs the ordered search of a TLA+ spec (src/tla/run) within the limits, and converts its result to Outcomes. */
+
 import type { Engine } from "../../engine/engine.ts";
 import { STOP } from "../../engine/stop.ts";
 import { CONTROL, STATS } from "../../engine/store/memory.ts";
@@ -8,6 +9,7 @@ import { appliedView } from "../../spec/model/front-end.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { Counts, OrderedOptions, OrderedResult } from "../../spec/model/ordered.ts";
 import type { Violation } from "../../step/trace.ts";
+import { isDepthFirst, type SearchKind, sampleOf } from "../kind/search-kind.ts";
 import { EXIT_BOUND, type PropertyResult, type SearchOptions } from "../result.ts";
 import { constraintBound, type Outcomes, ResultData } from "../result-data.ts";
 import { dumpFile } from "./dump-file.ts";
@@ -19,27 +21,40 @@ const STATES_MAX = 15_000_000;
 /** Why a search is ordered if it only repeats a depth-first search. */
 const REPEATED = { name: 'TLCGet("level")', location: null };
 
+interface Order {
+  readonly name: string;
+  readonly location: SourceLocation | null;
+}
+
 /** Returns the option or construct that requires the ordered search, or null. */
-export function orderOf(
-  { frontEnd }: Model,
-  { walks, dump, isDepthFirst }: SearchOptions,
-): { readonly name: string; readonly location: SourceLocation | null } | null {
-  if (isDepthFirst && frontEnd?.hasBehaviour) return { name: "StateDeque", location: null };
-  const name = walks ? "-simulate" : dump && "-dump";
-  return name ? { name, location: null } : (frontEnd?.run.order ?? null);
+export function orderOf({ frontEnd }: Model, kind: SearchKind): Order | null {
+  const ofSpec = frontEnd?.run.order ?? null;
+  switch (kind.name) {
+    case "ordered":
+      if (kind.isDepthFirst && frontEnd?.hasBehaviour) return { name: "StateDeque", location: null };
+      return kind.dump === undefined ? ofSpec : { name: "-dump", location: null };
+    case "tlc-walks":
+      return { name: "-simulate", location: null };
+    case "levels":
+    case "sample":
+    case "guided":
+    case "walks":
+      return ofSpec;
+  }
 }
 
 export function orderedOptions(model: Model, options: SearchOptions): Omit<OrderedOptions, "mustStop"> {
-  const { dump } = options;
+  const { kind } = options;
+  const dump = kind.name === "ordered" ? kind.dump : undefined;
   return {
     properties: model.checkedProperties(options.properties),
     dump: dump && { ...dump, open: dumpFile },
     deadlock: options.deadlock && model.frontEnd!.checksDeadlock,
-    isDepthFirst: options.isDepthFirst === true,
+    isDepthFirst: isDepthFirst(kind),
     keepGoing: options.keepGoing,
     usesView: appliedView(model.frontEnd, options.trustsView) !== null,
     symmetry: options.trustsSymmetry ? "trusted" : options.symmetry,
-    sample: options.sample ?? null,
+    sample: sampleOf(kind),
   };
 }
 
@@ -57,7 +72,7 @@ export function searchInOrder(engine: Engine, options: SearchOptions): OrderedRe
     stats[STATS.distinct] = distinct;
     stats[STATS.expanded] = distinct - queue;
     if (depth !== null) {
-      control[CONTROL.depth] = options.isDepthFirst ? diameter - 1 : depth;
+      control[CONTROL.depth] = isDepthFirst(options.kind) ? diameter - 1 : depth;
       if (depth === options.depthMax) control[CONTROL.interrupt] ||= STOP.depth;
       if (distinct >= (options.statesMax ?? Number.POSITIVE_INFINITY))
         control[CONTROL.interrupt] ||= STOP.states;
@@ -71,19 +86,21 @@ export function searchInOrder(engine: Engine, options: SearchOptions): OrderedRe
 export function reportOf(engine: Engine, options: SearchOptions, found: OrderedResult): OrderedReport {
   const { model } = engine;
   const { control } = engine.memory;
-  const { walks } = options;
-  const isDepthFirst = found.isDepthFirst === true;
-  const order = orderOf(model, { ...options, isDepthFirst }) ?? REPEATED;
+  const isWalks = options.kind.name === "tlc-walks";
+  const wasDepthFirst = found.isDepthFirst === true;
+  const searched =
+    options.kind.name === "ordered" ? { ...options.kind, isDepthFirst: wasDepthFirst } : options.kind;
+  const order = orderOf(model, searched) ?? REPEATED;
   const { counts, levels, end } = found;
   if ((counts.traces ?? counts.distinct) === 0 && found.findings.length === 0)
     throw new SpecError("no state is explored: no state satisfies the initial predicate and the constraints");
-  const isSampled = levels.some((width) => width > (options.sample?.width ?? width));
+  const isSampled = levels.some((width) => width > (sampleOf(options.kind)?.width ?? width));
   const isOpen = options.keepGoing || found.findings.every(({ kind }) => kind === "temporal");
   const asked = end === "stopped" ? control[CONTROL.interrupt] : STOP.none;
   // Random walks normally run until the time limit, so that limit does not count as an early stop.
-  const limit = walks && asked === STOP.seconds ? STOP.none : asked;
+  const limit = isWalks && asked === STOP.seconds ? STOP.none : asked;
   const stop =
-    (walks || isSampled) && isOpen && (limit === STOP.none || limit === STOP.depth) ? STOP.sample : limit;
+    (isWalks || isSampled) && isOpen && (limit === STOP.none || limit === STOP.depth) ? STOP.sample : limit;
   // From here on, a limit does not stop the building of traces.
   control[CONTROL.explored] = 1;
   control[CONTROL.interrupt] = STOP.none;
@@ -103,7 +120,7 @@ export function reportOf(engine: Engine, options: SearchOptions, found: OrderedR
     ? `${found.asymmetry.construct} may distinguish the members of a symmetry set; use --trust-symmetry to apply SYMMETRY anyway`
     : `the spec uses ${order.name}. For such a spec, dscheck applies SYMMETRY only if no temporal property is checked. If the spec prints output or writes data, you must also pass --trust-symmetry`;
   const message = `SYMMETRY is not applied, so the search may count more states than TLC: ${cause}`;
-  const lacksSymmetry = !walks && base.symmetry.length > 0 && !found.isSymmetric;
+  const lacksSymmetry = !isWalks && base.symmetry.length > 0 && !found.isSymmetric;
   const outcomes: Outcomes = {
     ...base,
     stop,
@@ -111,7 +128,7 @@ export function reportOf(engine: Engine, options: SearchOptions, found: OrderedR
     isSampled,
     actions: found.actions,
     inOrder: order.name,
-    ...(isDepthFirst && { isDepthFirst }),
+    ...(wasDepthFirst && { isDepthFirst: true }),
     hasFindings: found.findings.length > 0,
     generated: counts.generated,
     distinct: counts.distinct,

@@ -1,7 +1,7 @@
 /** A worker's program for `dscheck tlc -simulate`. All workers walk, and then the first one reports for all. */
 import type { Engine } from "../../engine/engine.ts";
 import { mute } from "../../guard/patches/spec-console.ts";
-import { configured, type Walked } from "../../spec/model/ordered.ts";
+import { configured, type Walked, type Walks } from "../../spec/model/ordered.ts";
 import type { Violation } from "../../step/trace.ts";
 import type { SearchOptions } from "../result.ts";
 import { dumpFile } from "./dump-file.ts";
@@ -35,13 +35,14 @@ export function prepareWalker({ workers }: SearchOptions, worker: number): void 
 export async function walkInTeam(
   engine: Engine,
   options: SearchOptions,
+  walks: Walks,
   { worker, board, send, receive }: WalkLink,
 ): Promise<OrderedReport | null> {
   const { model, memory } = engine;
   const team = new WalkTeam(memory, board, worker);
   const walker = model.frontEnd!.run.walker({
     ...orderedOptions(model, options),
-    walks: options.walks!,
+    walks,
     team,
     open: (file) => dumpFile(file, "-simulate file="),
   });

@@ -5,11 +5,12 @@
  * The text has the index of the initial state, and then each step as `move-offer-outcome`, all joined by dots. Numbers
  * are in base 36, and a step's trailing zeros are omitted.
  */
+
 import { ignoringLinks } from "../../engine/ignore/ignored.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { hashOfState } from "../bfs/breadth-first.ts";
+import type { GuidedKind } from "../kind/search-kind.ts";
 import { reserve } from "../reserve.ts";
-import type { SearchOptions } from "../result.ts";
 import { memoryNeeds } from "../worker.ts";
 import { keepMessages, ModelSystem } from "./model-system.ts";
 import type { Path, System } from "./system.ts";
@@ -53,7 +54,8 @@ export function statesOf<State>(system: System<State>, guide: string): State[] {
 /** Returns the hashes of the states that a guided search expands. Makes the model keep the same messages as the walk. */
 export function guidedStates(
   model: Model,
-  { guide, sample, memoryBytesMax, keepsIgnored, known = [] }: SearchOptions,
+  { guide, seed, keepsIgnored, known }: GuidedKind,
+  memoryBytesMax: number,
 ): Set<number> {
   keepMessages(model, keepsIgnored);
   for (const name of known) model.driverHooks?.reportedCrashes.add(name);
@@ -67,8 +69,8 @@ export function guidedStates(
       deadlock: confining !== null,
       known: [],
     });
-    const states = statesOf(system, guide!);
-    for (const ids of states) hashes.add(hashOfState(system.engine.parts, ids, sample!.seed));
+    const states = statesOf(system, guide);
+    for (const ids of states) hashes.add(hashOfState(system.engine.parts, ids, seed));
     // This finds a step from the last state, if there is one, so that confinement causes no deadlock.
     if (states.length > 0) system.checkEnd(states.at(-1)!);
   };

@@ -55,7 +55,7 @@ export class ModelSubject implements Subject<Ids> {
     // Generous budgets may outlast a walk, which then misses a bug that needs a spent budget.
     this.#walked = [...new Set([given, ...(this.#variants?.generous() ?? [])])];
     this.varied = variedValues(this.#walked);
-    for (const variant of options.keepsIgnored ? [] : this.#walked)
+    for (const variant of setup.keepsIgnored ? [] : this.#walked)
       if (variant.model.ignores.length > 0)
         this.#keeping.set(variant, { ...variant, model: spec.instantiate(variant.parameters) });
   }
@@ -63,7 +63,7 @@ export class ModelSubject implements Subject<Ids> {
   nextSystem(random: Random, walk: number): ModelSystem {
     const variant = random.pick(this.#walked);
     const keeping = (walk + 1) % KEEPING_PERIOD === 0 ? this.#keeping.get(variant) : undefined;
-    const keepsIgnored = keeping !== undefined || this.#setup.options.keepsIgnored === true;
+    const keepsIgnored = keeping !== undefined || this.#setup.keepsIgnored;
     this.#last = { variant, keepsIgnored };
     const walked = keeping ?? variant;
     const old = this.#systems.get(walked) ?? null;

@@ -150,7 +150,7 @@ function startsOf(engine: Engine): Ids[] {
 }
 
 /** Switches off the learned `m.ignore` tests, which need a whole search, and the written ones too if `keepsIgnored`. */
-export function keepMessages(model: Model, keepsIgnored = false): void {
+export function keepMessages(model: Model, keepsIgnored: boolean): void {
   const networks = keepsIgnored ? reducedNetworks(model) : [...model.learnedNetworks];
   model.switchIgnoreOff(off(networks, "random walks keep these messages"));
 }

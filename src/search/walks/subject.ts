@@ -15,6 +15,8 @@ export interface WalkerSetup {
   readonly memory: SharedMemory;
   readonly worker: number;
   readonly options: SearchOptions;
+  /** Whether written `m.ignore` tests are off. */
+  readonly keepsIgnored: boolean;
   readonly post: (report: WalkReport) => void;
 }
 

@@ -110,11 +110,14 @@ class Walker<State> {
   }
 }
 
-function scopeOf({ given: { model }, options }: WalkerSetup, { varied }: Subject<unknown>): WalkScope {
+function scopeOf(
+  { given: { model }, options, keepsIgnored }: WalkerSetup,
+  { varied }: Subject<unknown>,
+): WalkScope {
   const safety = model
     .checkedProperties(options.properties)
     .filter(({ kind, role }) => (kind === "invariant" || kind === "step") && role === undefined);
-  const dropping = options.keepsIgnored ? [] : model.ignores.map(({ network }) => network.name);
+  const dropping = keepsIgnored ? [] : model.ignores.map(({ network }) => network.name);
   return {
     varied,
     checked: [...new Set(safety.map(({ name }) => name))],

@@ -41,7 +41,7 @@ export function verdictsOf(
 }
 
 export const unreducedVerdicts = (replace: Replace, values: Values): Verdicts =>
-  verdictsOf(replace, { ...values, unreduced: "all" }, { sample: { width: WIDTH, seed: 1 } });
+  verdictsOf(replace, { ...values, unreduced: "all" }, { kind: { name: "sample", width: WIDTH, seed: 1 } });
 
 export interface Compared {
   /**

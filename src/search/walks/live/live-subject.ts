@@ -36,7 +36,7 @@ export class LiveSubject implements Subject<LiveState> {
 
   constructor(setup: WalkerSetup, round: WalkRound) {
     const { model } = setup.given;
-    keepMessages(model, setup.options.keepsIgnored);
+    keepMessages(model, setup.keepsIgnored);
     this.#setup = setup;
     this.#checked = { ...setup.options, known: round.known };
     this.#library = model.driverHooks!.beginWalks();
@@ -66,11 +66,11 @@ export class LiveSubject implements Subject<LiveState> {
   }
 
   #routeOf(path: Path<LiveState>): Route {
-    const { given, options } = this.#setup;
+    const { given, options, keepsIgnored } = this.#setup;
     given.model.driverHooks!.endWalks();
     const system = new ModelSystem(given.model, engineMemory(given.model, options, 1), this.#checked);
     const guide = guideOfLivePath(this.#system, path, system);
-    return { guide, keepsIgnored: options.keepsIgnored === true, parameters: {} };
+    return { guide, keepsIgnored, parameters: {} };
   }
 
   #newSystem(): LiveSystem {
