@@ -4,6 +4,13 @@
  */
 
 import { duration, grouped, plural } from "../report/layout.ts";
+import {
+  type Adjustments,
+  adjusted,
+  afterRestart,
+  type Restart,
+  withoutRestart,
+} from "../search/restart/restart.ts";
 import type { LoadedSpec, SearchOptions, SearchResult } from "../search/result.ts";
 import { search } from "../search/search.ts";
 import { messageOf } from "../spec/errors.ts";
@@ -38,26 +45,28 @@ export function backgroundSearch(session: Session, spec: LoadedSpec, given: Sear
     await running;
   }
 
-  async function run(options = given): Promise<void> {
+  async function run(adjustments: Adjustments = {}): Promise<void> {
     try {
-      const result = await search(spec, options, {
+      const outcome = await search(spec, adjusted(given, adjustments), {
         signal: abort.signal,
         onProgress: ({ distinct, depth, seconds }) => {
           status = { state: "running", distinct, depth, seconds };
         },
       });
-      if (result.failure?.learned) return run({ ...options, learned: result.failure.learned });
-      status = statusAfter(result);
+      const restart = "restart" in outcome ? outcome.restart : null;
+      // The Session keeps the messages that a learned test drops, so only this restart needs no reload.
+      if (restart?.reason === "learned") return run(afterRestart(adjustments, restart));
+      status = statusAfter(withoutRestart(outcome), restart);
     } catch (error) {
       status = { state: "failed", message: messageOf(error) };
     }
   }
 
-  function statusAfter(result: SearchResult): SearchStatus {
+  function statusAfter(result: SearchResult, restart: Restart | null): SearchStatus {
     const { failure, violations } = result;
-    if (failure?.ignoreOff !== undefined) {
-      ignoreOffWanted = [...(given.ignoreOff ?? []), ...failure.ignoreOff];
-      const message = `${failure.message}. Reload the spec and search again; after the reload, dscheck keeps the messages that m.ignore dropped`;
+    if (restart?.reason === "ignore-off") {
+      ignoreOffWanted = [...(given.ignoreOff ?? []), ...restart.networks];
+      const message = `${failure!.message}. Reload the spec and search again; after the reload, dscheck keeps the messages that m.ignore dropped`;
       return { state: "failed", message, needsReload: true };
     }
     if (failure !== null) return { state: "failed", message: failure.message.split("\n", 1)[0] };

@@ -7,19 +7,18 @@
 import { type BundleFile, openBundle } from "../check/load/bundle.ts";
 import { type LoadedFile, openSpec } from "../check/load/load-spec.ts";
 import { type FunctionKind, watchCalls } from "../engine/evaluation/call-frame.ts";
-import { IgnoreOffWanted } from "../engine/ignore/ignore-off.ts";
-import { FIRST_ROUND, RoundRefuted } from "../engine/ignore/learner.ts";
 import { CapacityError } from "../engine/parts/capacity-error.ts";
 import { STOP } from "../engine/stop.ts";
 import type { SharedMemory } from "../engine/store/memory.ts";
 import { StepsHash } from "../search/bfs/steps-hash.ts";
 import { reserve } from "../search/reserve.ts";
+import { FOR_MESSAGES, isRestart, withRestarts } from "../search/restart/in-thread.ts";
+import { adjusted } from "../search/restart/restart.ts";
 import type { SearchOptions, StateCounts } from "../search/result.ts";
 import { callBegins, callEnds } from "../search/spec-calls.ts";
 import { memoryNeeds, type Outcomes, WorkerProgram, wipeMemory } from "../search/worker.ts";
 import { EvaluationError, messageOf, RuleError, SpecError } from "../spec/errors.ts";
 import type { ParameterValue } from "../spec/parameters.ts";
-import type { IgnoreOff } from "../spec/state/ignoring.ts";
 import { SWITCH } from "./switched-source.ts";
 
 export interface MutantSpec {
@@ -101,16 +100,18 @@ export function placesRun(): Uint8Array {
 /** Searches with a mutant, or with the original spec if `mutant` is null. */
 export function search(mutant: number | null, audit: boolean): Searched {
   current = mutant ?? -1;
-  return searchWith([], audit);
+  return withRestarts(FOR_MESSAGES, (adjustments) =>
+    searchOnce(adjusted({ ...setup.options, audit }, adjustments)),
+  );
 }
 
-function searchWith(ignoreOff: readonly IgnoreOff[], audit: boolean, learned = FIRST_ROUND): Searched {
+function searchOnce(options: SearchOptions): Searched {
   const model = spec.instantiate(setup.parameters);
   if (memory === undefined) {
-    const bytesMax = Math.min(MEMORY_BYTES, setup.options.memoryBytesMax);
+    const bytesMax = Math.min(MEMORY_BYTES, options.memoryBytesMax);
     memory = { ...reserve(bytesMax, 1, memoryNeeds(model)), control };
   } else wipeMemory(memory);
-  model.switchIgnoreOff(ignoreOff);
+  model.switchIgnoreOff(options.ignoreOff);
   running.length = 0;
   const steps = new StepsHash();
   let outcomes: Partial<Outcomes> = {};
@@ -122,7 +123,7 @@ function searchWith(ignoreOff: readonly IgnoreOff[], audit: boolean, learned = F
       {
         memory,
         worker: 0,
-        options: { ...setup.options, audit, learned },
+        options,
         onSteps: (space, parts) => steps.add(space, parts),
       },
       {
@@ -142,8 +143,7 @@ function searchWith(ignoreOff: readonly IgnoreOff[], audit: boolean, learned = F
   } catch (thrown) {
     error = thrown;
   }
-  if (error instanceof IgnoreOffWanted) return searchWith([...ignoreOff, ...error.wanted], audit, learned);
-  if (error instanceof RoundRefuted) return searchWith(ignoreOff, audit, error.learned);
+  if (isRestart(error, FOR_MESSAGES)) throw error;
   const isSpecs = [RuleError, EvaluationError, SpecError].some((type) => error instanceof type);
   if (error !== null && !isSpecs && !(error instanceof CapacityError)) throw error;
   const { generated = 0, distinct = 0, depth = 0 } = outcomes;

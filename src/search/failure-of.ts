@@ -1,31 +1,40 @@
-/** Converts an error that was thrown during a search into the failure that is reported. */
+/** Converts an error that was thrown during a search into the failure that is reported, or into a restart. */
 
-import { IdleOffWanted } from "../engine/idle/idle-steps.ts";
-import { IgnoreOffWanted, off } from "../engine/ignore/ignore-off.ts";
-import { RoundRefuted } from "../engine/ignore/learner.ts";
+import { off } from "../engine/ignore/ignore-off.ts";
 import { callSite, ownPlaceOf } from "../spec/call-site.ts";
-import { AsymmetryError, EvaluationError, PlainValueError, RuleError, SpecError } from "../spec/errors.ts";
+import {
+  AsymmetryError,
+  EvaluationError,
+  messageOf,
+  PlainValueError,
+  RuleError,
+  SpecError,
+} from "../spec/errors.ts";
 import type { Remark } from "../spec/model/front-end.ts";
 import type { Model } from "../spec/model/model.ts";
 import { CheckpointError } from "./checkpoint/checkpoint.ts";
 import { StorageError } from "./disk/storage.ts";
 import { AddressSpaceError } from "./reserve.ts";
+import { restartOf } from "./restart/in-thread.ts";
+import type { Halt } from "./restart/restart.ts";
 import type { SearchFailure } from "./result.ts";
 
 /** `model`: null if the error was thrown before the model was declared. */
-export function failureOf(error: unknown, model: Model | null): SearchFailure {
+export function failureOf(error: unknown, model: Model | null): Halt {
+  const restart = restartOf(error);
+  if (restart !== null)
+    return { kind: "rule", message: messageOf(error), action: null, location: null, restart };
   const failure = asThrown(error, model);
   // A learned test may wrongly drop a message from the middle of a queue, and so lead to a state that is unreachable.
   const queues = [...(model?.learnedNetworks ?? [])].filter(({ role }) => role === "channel");
   const isOfSpec = error instanceof RuleError || error instanceof EvaluationError;
-  if (isOfSpec && queues.length > 0 && !failure.ignoreOff && !failure.learned && !failure.idleOff)
-    return {
-      ...failure,
-      ignoreOff: off(queues, "the spec failed while messages were dropped from its queues"),
-    };
+  if (isOfSpec && queues.length > 0) {
+    const networks = off(queues, "the spec failed while messages were dropped from its queues");
+    return { ...failure, restart: { reason: "ignore-off", networks } };
+  }
   if (model?.frontEnd == null || !(error instanceof AsymmetryError)) return failure;
   const message = `${error.finding}; remove SYMMETRY from the configuration`;
-  return { ...failure, message, symmetryOff: symmetryRemark(error, failure) };
+  return { ...failure, message, restart: { reason: "symmetry-off", remark: symmetryRemark(error, failure) } };
 }
 
 /** The warning about SYMMETRY names at most this many asymmetric constructs. */
@@ -52,12 +61,6 @@ function asThrown(error: unknown, model: Model | null): SearchFailure {
     const kind = error.isAssertion ? "assertion" : error.part;
     return { kind, message: error.message, action: null, location };
   }
-  if (error instanceof IgnoreOffWanted)
-    return { kind: "rule", message: error.message, ...nowhere, ignoreOff: error.wanted };
-  if (error instanceof IdleOffWanted)
-    return { kind: "rule", message: error.message, ...nowhere, idleOff: error.message };
-  if (error instanceof RoundRefuted)
-    return { kind: "rule", message: error.message, ...nowhere, learned: error.learned };
   if (error instanceof RuleError)
     return {
       kind: "rule",

@@ -56,7 +56,7 @@ export interface SearchOptions {
   readonly learned?: Learned | undefined;
   /** The variables that are split; absent for none. */
   readonly plans?: Plans;
-  /** The search throws a SplitWanted if Sets and Maps have this many values in a level. If absent, it never does. */
+  /** The search asks for a split if Sets and Maps have this many values in a level. If absent, it never does. */
   readonly splitFrom?: number;
   /** Absent if no checkpoint is written. */
   readonly checkpoint?: CheckpointOptions;
@@ -132,14 +132,6 @@ export interface SearchFailure {
   readonly isPlainValue?: true;
   /** Set if a POSTCONDITION has the value FALSE; absent if it cannot be evaluated. */
   readonly isFalsePostcondition?: true;
-  /** Set if the spec is fine, but the search must restart with these networks added to its `ignoreOff`. */
-  readonly ignoreOff?: readonly IgnoreOff[];
-  /** Set if the spec is fine, but the search must restart with this value as its `learned`. */
-  readonly learned?: Learned;
-  /** Set if the spec is fine, but the search must restart without `skipsIdle`, for this reason. */
-  readonly idleOff?: string;
-  /** Set if a TLA+ spec is not symmetric. It is the warning to print when the search is repeated without symmetry. */
-  readonly symmetryOff?: Remark;
 }
 
 /** A violation without a trace. `steps` is the length that its trace would have; Infinity for a lasso. */

@@ -7,21 +7,13 @@ import { setTimeout as timeout } from "node:timers/promises";
 import { getHeapStatistics } from "node:v8";
 import type { Worker } from "node:worker_threads";
 import Pool from "worker-threads-pool";
-import { SplitWanted } from "../engine/split/split-wanted.ts";
 import { FULL, STOP } from "../engine/stop.ts";
 import { CONTROL, CONTROL_WORDS, memoryOf, type SharedMemory } from "../engine/store/memory.ts";
 import type { CheckpointWriter } from "./checkpoint/checkpoint-writer.ts";
 import { threadOptions } from "./node-options.ts";
 import { walkBoard } from "./ordered/walk-team.ts";
-import type {
-  CheckpointOptions,
-  LoadedSpec,
-  SearchFailure,
-  SearchHooks,
-  SearchOptions,
-  SearchResult,
-  UnloadedSpec,
-} from "./result.ts";
+import { type Halt, outcomeOf, type SearchOutcome } from "./restart/restart.ts";
+import type { CheckpointOptions, LoadedSpec, SearchHooks, SearchOptions, UnloadedSpec } from "./result.ts";
 import { callMemory } from "./spec-calls.ts";
 import { type Ended, resultOf } from "./summary.ts";
 import { WALKS } from "./walks/control.ts";
@@ -53,14 +45,14 @@ export class NeverLoaded extends Error {
 }
 
 /**
- * Runs a search. Rejects if there is no result. The error is a RefusedSpec, a NeverLoaded, the error of `spec.ask`, or
- * an error that the spec threw outside its actions and properties.
+ * Runs one search, which ends with a result or a restart. Otherwise it rejects with a RefusedSpec, a NeverLoaded, the
+ * error of `spec.ask`, or an error that the spec threw outside its actions and properties.
  */
 export async function search(
   spec: LoadedSpec | UnloadedSpec,
   options: SearchOptions,
   hooks: SearchHooks = {},
-): Promise<SearchResult> {
+): Promise<SearchOutcome> {
   const running = new RunningSearch(spec, options, hooks);
   return options.checkpoint === undefined ? running.searched() : running.searchedWith(options.checkpoint);
 }
@@ -89,7 +81,7 @@ class RunningSearch {
 
   #loaded: (FirstLoaded & { readonly memory: SharedMemory }) | null = null;
   readonly #reports = new WorkerReports();
-  #failure: SearchFailure | null = null;
+  #failure: Halt | null = null;
   #givenUp: Ended["givenUp"] = null;
 
   #isOver = false;
@@ -116,7 +108,7 @@ class RunningSearch {
     this.#watch = new Watch(watched, options, hooks);
   }
 
-  async searchedWith(checkpoint: CheckpointOptions): Promise<SearchResult> {
+  async searchedWith(checkpoint: CheckpointOptions): Promise<SearchOutcome> {
     // These modules are imported lazily, because they load much of the engine.
     const { isResumable } = await import("./checkpoint/checkpoint.ts");
     const { readManifest } = await import("./checkpoint/checkpoint-file.ts");
@@ -127,29 +119,30 @@ class RunningSearch {
       onFailed: this.#hooks.onCheckpointFailed ?? (() => {}),
       seconds: () => this.#watch.seconds,
     });
-    let result: SearchResult | null = null;
+    let canResume = false;
     try {
-      result = await this.searched();
-      return result;
+      const outcome = await this.searched();
+      canResume = !("restart" in outcome) && isResumable(outcome, this.#options.keepGoing);
+      return outcome;
     } finally {
       // The shared memory outlives the workers, so a last checkpoint can be written even if they were terminated.
-      await this.#checkpoints.end(result !== null && isResumable(result, this.#options.keepGoing));
+      await this.#checkpoints.end(canResume);
     }
   }
 
-  async searched(): Promise<SearchResult> {
+  async searched(): Promise<SearchOutcome> {
     try {
       this.#start(0);
       await this.#ended;
       this.#watch.look();
-      return this.#result();
+      return this.#outcome();
     } finally {
       this.#watch.end();
       await this.#terminateWorkers();
     }
   }
 
-  #result(): SearchResult {
+  #outcome(): SearchOutcome {
     const running = this.#control[WALKS.workersKept] || this.#started;
     const ended: Ended = {
       control: this.#control,
@@ -161,7 +154,8 @@ class RunningSearch {
       givenUp: this.#givenUp,
       ...(this.#workerMemory?.isCrowded(running) === true && { crowding: running }),
     };
-    return this.#reports.withUnconfirmed(resultOf(ended, this.#options, this.#watch), this.#options);
+    const result = resultOf(ended, this.#options, this.#watch);
+    return outcomeOf(this.#reports.withUnconfirmed(result, this.#options), this.#failure);
   }
 
   async #terminateWorkers(): Promise<void> {
@@ -279,8 +273,6 @@ class RunningSearch {
         return;
       case "refused":
         return this.#end(new RefusedSpec("a worker thread could not load the spec", { cause: message.why }));
-      case "split":
-        return this.#end(new SplitWanted(message.plans));
       case "outcomes":
       case "violation":
       case "causes":
@@ -339,7 +331,7 @@ class RunningSearch {
     this.#end();
   }
 
-  /** Lets `searched` return its result, or throw `error` if there is one. Only the first call counts. */
+  /** Lets `searched` return its outcome, or throw `error` if there is one. Only the first call counts. */
   #end(error?: unknown): void {
     this.#isOver = true;
     this.#settle(error);

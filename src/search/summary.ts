@@ -4,7 +4,8 @@ import { FULL, STOP } from "../engine/stop.ts";
 import { CONTROL, coverageOf, type SharedMemory, STATS, total } from "../engine/store/memory.ts";
 import type { Violation } from "../step/trace.ts";
 import { isDepthFirst, type SearchKind, sampleOf } from "./kind/search-kind.ts";
-import type { Sample, SearchFailure, SearchOptions, SearchResult, Verdict } from "./result.ts";
+import type { Halt } from "./restart/restart.ts";
+import type { Sample, SearchOptions, SearchResult, Verdict } from "./result.ts";
 import type { Outcomes } from "./result-data.ts";
 import { stoppedAt } from "./stopped.ts";
 
@@ -17,7 +18,7 @@ export interface Ended {
   readonly outcomes: Outcomes | null;
   /** Ordered by length, kind and name. */
   readonly violations: readonly Violation[];
-  readonly failure: SearchFailure | null;
+  readonly failure: Halt | null;
   /** Set if the workers had to be terminated. `unended`: the spec's function that did not return, if any. */
   readonly givenUp: { readonly unended: string | null } | null;
   /** The number of workers, if they took a notable part of the memory. */

@@ -5,14 +5,15 @@ import type { Walked } from "../spec/model/ordered.ts";
 import { withCauses } from "../step/ranking.ts";
 import type { Violation } from "../step/trace.ts";
 import type { WalkerReport } from "./ordered/walk-program.ts";
-import type { SearchFailure, SearchOptions, SearchResult } from "./result.ts";
+import type { Halt } from "./restart/restart.ts";
+import type { SearchOptions, SearchResult } from "./result.ts";
 import type { Outcomes } from "./result-data.ts";
 import type { WorkerMessage } from "./worker-thread.ts";
 
 /** The first spec error that one worker found. `place` orders the errors of all workers. */
 interface PlacedRefusal {
   readonly place: number;
-  readonly failure: SearchFailure;
+  readonly failure: Halt;
 }
 
 function byPlace(a: PlacedRefusal, b: PlacedRefusal): number {
@@ -82,7 +83,7 @@ export class WorkerReports {
   }
 
   /** Returns the first spec error in a fixed order. All workers saw the same levels, so every run picks the same error. */
-  firstRefusal(): SearchFailure | null {
+  firstRefusal(): Halt | null {
     return this.#refusals.sort(byPlace)[0]?.failure ?? null;
   }
 

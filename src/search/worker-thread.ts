@@ -6,9 +6,7 @@
 import { once } from "node:events";
 import { parentPort, workerData } from "node:worker_threads";
 import { CapacityError } from "../engine/parts/capacity-error.ts";
-import type { Plans } from "../engine/split/plan.ts";
 import { splitModel } from "../engine/split/split-model.ts";
-import { SplitWanted } from "../engine/split/split-wanted.ts";
 import type { Full } from "../engine/stop.ts";
 import {
   buffersOf,
@@ -37,7 +35,8 @@ import { traitsOf, type WalksKind } from "./kind/search-kind.ts";
 import { orderOf } from "./ordered/ordered-program.ts";
 import { prepareWalker, type WalkerReport, type WalkLink } from "./ordered/walk-program.ts";
 import { reserve } from "./reserve.ts";
-import type { LoadedSpec, SearchFailure, SearchOptions, UnloadedSpec } from "./result.ts";
+import type { Halt } from "./restart/restart.ts";
+import type { LoadedSpec, SearchOptions, UnloadedSpec } from "./result.ts";
 import type { Outcomes } from "./result-data.ts";
 import { asSpecCall, declarationName } from "./spec-calls.ts";
 import type { WalkReport } from "./walks/round.ts";
@@ -59,14 +58,13 @@ export type WorkerMessage =
   | { readonly type: "reported"; readonly worker: number; readonly changes: readonly OuterChange[] }
   | { readonly type: "causes"; readonly place: number; readonly causes: readonly Cause[] }
   /** The first spec error that this worker found. Of all workers' errors, the one with the least `place` is shown. */
-  | { readonly type: "refusal"; readonly place: number; readonly failure: SearchFailure }
-  | { readonly type: "split"; readonly plans: Plans }
+  | { readonly type: "refusal"; readonly place: number; readonly failure: Halt }
   | { readonly type: "walks"; readonly report: WalkReport }
   /** A worker of `dscheck tlc -simulate` has ended its walks. */
   | { readonly type: "walked"; readonly report: WalkerReport }
   | { readonly type: "finished" }
   | { readonly type: "capacity"; readonly full: Full }
-  | { readonly type: "failed"; readonly failure: SearchFailure };
+  | { readonly type: "failed"; readonly failure: Halt };
 
 /** The data that the first worker sends after loading, for the main thread and the other workers. */
 export interface FirstLoaded {
@@ -277,6 +275,5 @@ try {
   }
 } catch (error) {
   if (error instanceof CapacityError) post({ type: "capacity", full: error.full });
-  else if (error instanceof SplitWanted) post({ type: "split", plans: error.plans });
   else post({ type: "failed", failure: failureOf(error, model) });
 }

@@ -2,7 +2,7 @@
 import { mkdtempSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { ignoringSearch } from "../../src/check/restart/ignoring-search.ts";
+import { withoutRestart } from "../../src/search/restart/restart.ts";
 import { bundled, bundledText, DEFAULTS } from "../support/engine.ts";
 import { fullTest } from "../support/full.ts";
 import { keeping } from "../support/resumption.ts";
@@ -75,9 +75,7 @@ test("three workers learn the same as one", async () => {
   const properties = ["Inv0", "Inv1", "Reach0"];
   const search = async (workers: number) => {
     const options = { ...DEFAULTS, keepGoing: true, properties, workers };
-    const { ignoreLearned, levels, violations } = await ignoringSearch(options, {}, (given) =>
-      spec.search(given),
-    );
+    const { ignoreLearned, levels, violations } = await spec.search(options);
     return { ignoreLearned, levels, violations };
   };
   try {
@@ -94,12 +92,12 @@ test("an endless round is also refuted when its states are on disk", async () =>
   const checkpoint = { ...keeping(20_000), directory: mkdtempSync(join(scratch.directory, "disk-")) };
   try {
     const options = { deadlock: false, checkpoint, statesMax: 200_000 };
-    const { failure, states } = await spec.search(options, {
+    const outcome = await spec.searchOnce(options, {
       form: "endless after a wrong drop",
       learn: true,
     });
-    expect(failure?.learned).toMatchObject({ rounds: 2, earlyRounds: 1 });
-    expect(states.distinct).toBeLessThan(100_000);
+    expect(outcome).toMatchObject({ restart: { reason: "learned", learned: { rounds: 2, earlyRounds: 1 } } });
+    expect(withoutRestart(outcome).states.distinct).toBeLessThan(100_000);
   } finally {
     spec.dispose();
   }

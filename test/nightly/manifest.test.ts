@@ -6,7 +6,6 @@
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import manifest from "../../specs/manifest.ts";
-import { ignoringSearch } from "../../src/check/restart/ignoring-search.ts";
 import type { RecordedCheck } from "../../src/cli/ci/config.ts";
 import type { Spec } from "../../src/spec/define-spec.ts";
 import { isTemporal, type PropertyDefinition } from "../../src/spec/model/definitions.ts";
@@ -60,10 +59,9 @@ async function searchResult(row: RecordedCheck) {
     // A search that finds a violation in the level where it reaches its limit reports the violation, with the counts so far.
     // With twice the limit these counts are above STATES_MAX.
     const options = { symmetry, deadlock, properties, statesMax: 2 * STATES_MAX, audit: false };
-    const { states, levels, failure, verdict, ignoreOff } = await ignoringSearch(
+    const { states, levels, failure, verdict, ignoreOff } = await spec.search(
       { ...DEFAULTS, ...options },
-      {},
-      (given) => spec.search(given, parameters),
+      parameters,
     );
     expect(failure).toBeNull();
     const { distinct, generated } = states;

@@ -6,7 +6,8 @@ import { coordinatorOf } from "../../src/check/spark/coordinator.ts";
 import type { Counted, Progressed } from "../../src/check/spark/counts.ts";
 import { Expander, type Level, type Marked } from "../../src/check/spark/expander.ts";
 import { Merge } from "../../src/check/spark/merge.ts";
-import { IgnoreOffWanted } from "../../src/engine/ignore/ignore-off.ts";
+import { afterError } from "../../src/search/restart/in-thread.ts";
+import type { Adjustments } from "../../src/search/restart/restart.ts";
 import type { SearchOptions } from "../../src/search/result.ts";
 import { takeSpecError } from "../../src/spec/errors.ts";
 import type { Model } from "../../src/spec/model/model.ts";
@@ -83,11 +84,12 @@ export async function exploreOnCluster(
   given: Partial<SearchOptions>,
   tasks: Tasks,
 ): Promise<Explored> {
-  try {
-    return await exploreOnce(model, given, tasks);
-  } catch (error) {
-    if (!(error instanceof IgnoreOffWanted)) throw error;
-    return exploreOnCluster(model.switchIgnoreOff(error.wanted), given, tasks);
+  for (let adjustments: Adjustments = {}; ; ) {
+    try {
+      return await exploreOnce(model.switchIgnoreOff(adjustments.ignoreOff), given, tasks);
+    } catch (error) {
+      adjustments = afterError(adjustments, error, ["ignore-off"]);
+    }
   }
 }
 

@@ -8,14 +8,15 @@ import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { IgnoreOffWanted } from "../../src/engine/ignore/ignore-off.ts";
-import { RoundRefuted } from "../../src/engine/ignore/learner.ts";
+import { restartingSearch } from "../../src/check/restart/restarting-search.ts";
 import { splittingOf } from "../../src/engine/split/split-model.ts";
 import { reserveMemory, type SharedMemory, STATS, savepointWords } from "../../src/engine/store/memory.ts";
 import type { Checkpoint } from "../../src/search/checkpoint/checkpoint.ts";
 import { PARTITIONS } from "../../src/search/disk/state-bytes.ts";
 import { StateFiles } from "../../src/search/disk/state-files.ts";
 import type { Storage } from "../../src/search/disk/storage.ts";
+import { FOR_MESSAGES, withRestarts } from "../../src/search/restart/in-thread.ts";
+import { adjusted, type SearchOutcome } from "../../src/search/restart/restart.ts";
 import type { SearchHooks, SearchOptions, SearchResult } from "../../src/search/result.ts";
 import { memoryNeeds, type Outcomes, WorkerProgram, wipeMemory } from "../../src/search/worker.ts";
 import { defineSpec } from "../../src/spec/define-spec.ts";
@@ -98,20 +99,19 @@ export function explore(
   storage: Storage | null = null,
   kept: (() => Checkpoint) | null = null,
 ): Explored {
-  try {
-    return exploreOnce(model, options, memory, storage, kept);
-  } catch (error) {
-    if (!(error instanceof IgnoreOffWanted || error instanceof RoundRefuted)) throw error;
-    wipeMemory(memory);
-    if (error instanceof RoundRefuted)
-      return explore(model, { ...options, learned: error.learned }, memory, storage);
-    return explore(model.switchIgnoreOff(error.wanted), options, memory, storage);
-  }
+  let isFirst = true;
+  return withRestarts(FOR_MESSAGES, (adjustments) => {
+    if (!isFirst) wipeMemory(memory);
+    const resumed = isFirst ? kept : null;
+    isFirst = false;
+    const now = adjusted({ ...DEFAULTS, ...options, workers: 1 }, adjustments);
+    return exploreOnce(model.switchIgnoreOff(adjustments.ignoreOff), now, memory, storage, resumed);
+  });
 }
 
 function exploreOnce(
   model: Model,
-  options: Partial<SearchOptions>,
+  options: SearchOptions,
   memory: SharedMemory,
   storage: Storage | null,
   kept: (() => Checkpoint) | null,
@@ -124,7 +124,7 @@ function exploreOnce(
     {
       memory,
       worker: 0,
-      options: { ...DEFAULTS, ...options, workers: 1 },
+      options,
       storage,
       openCheckpoint: kept,
       copy: splittingOf(model).declared,
@@ -161,13 +161,17 @@ const built = {
   bundle: (require("../../dist/check/load/bundle.js") as BundleModule).bundle,
 };
 
+type Search<Outcome> = (
+  options?: Partial<SearchOptions>,
+  parameters?: Readonly<Record<string, ParameterValue>>,
+  hooks?: SearchHooks,
+) => Promise<Outcome>;
+
 /** A spec file that was bundled once and can be searched with many parameter values. */
 export interface BundledSpec {
-  search(
-    options?: Partial<SearchOptions>,
-    parameters?: Readonly<Record<string, ParameterValue>>,
-    hooks?: SearchHooks,
-  ): Promise<SearchResult>;
+  /** Restarts as a check does, but splits no variable. */
+  readonly search: Search<SearchResult>;
+  readonly searchOnce: Search<SearchOutcome>;
   dispose(): void;
 }
 
@@ -175,15 +179,12 @@ export interface BundledSpec {
 export async function bundled(file: string): Promise<BundledSpec> {
   const path = /[\\/]/.test(file) ? file : fileURLToPath(new URL(`../fixtures/${file}.ts`, import.meta.url));
   const { url, dispose } = await built.bundle(path);
-  return {
-    search: (options = {}, parameters = {}, hooks = {}) =>
-      built.search(
-        { moduleUrl: url, parameters },
-        { ...DEFAULTS, memoryBytesMax: 8192 * MIB, ...options },
-        hooks,
-      ),
-    dispose,
-  };
+  const defaults = { ...DEFAULTS, memoryBytesMax: 8192 * MIB };
+  const searchOnce: Search<SearchOutcome> = (options = {}, parameters = {}, hooks = {}) =>
+    built.search({ moduleUrl: url, parameters }, { ...defaults, ...options }, hooks);
+  const search: Search<SearchResult> = (options = {}, parameters = {}, hooks = {}) =>
+    restartingSearch({ ...defaults, ...options }, hooks, (now) => searchOnce(now, parameters, hooks));
+  return { search, searchOnce, dispose };
 }
 
 /** A bundled spec from its text. */

@@ -2,7 +2,7 @@
 import { is, List, Map, Set } from "immutable";
 import type { Plans } from "../../src/engine/split/plan.ts";
 import { splitModel } from "../../src/engine/split/split-model.ts";
-import { SplitWanted } from "../../src/engine/split/split-wanted.ts";
+import { withRestarts } from "../../src/search/restart/in-thread.ts";
 import type { SearchOptions } from "../../src/search/result.ts";
 import { Record } from "../../src/spec/immutable.ts";
 import type { Model } from "../../src/spec/model/model.ts";
@@ -17,12 +17,9 @@ export function exploreSplit(
   options: Partial<SearchOptions> = {},
   plans: Plans = {},
 ): Explored {
-  try {
-    return explore(splitModel(model, plans), { splitFrom: 1, ...options });
-  } catch (error) {
-    if (error instanceof SplitWanted) return exploreSplit(model, options, error.plans);
-    throw error;
-  }
+  return withRestarts(["split"], (adjustments) =>
+    explore(splitModel(model, adjustments.plans ?? plans), { splitFrom: 1, ...options }),
+  );
 }
 
 /** Returns the part of a result that must not depend on splitting. */

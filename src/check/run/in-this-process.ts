@@ -8,6 +8,7 @@ import { checkReport } from "../../report/formats/json.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
 import type { RunInfo } from "../../report/run-info.ts";
 import { warningsOf } from "../../report/warnings.ts";
+import { type SearchOutcome, withoutRestart } from "../../search/restart/restart.ts";
 import type {
   SearchFailure,
   SearchHooks,
@@ -31,10 +32,8 @@ import { Notebook } from "../notes/notebook.ts";
 import { commandFor } from "../options/check-words.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { displayPath } from "../paths.ts";
-import { ignoringSearch } from "../restart/ignoring-search.ts";
-import { skippingSearch } from "../restart/skipping-search.ts";
-import { splitSearch } from "../restart/split-search.ts";
-import { unreducedIfAsymmetric } from "../restart/unreduced-search.ts";
+import { restartingSearch } from "../restart/restarting-search.ts";
+import { splittingSearch } from "../restart/splitting-search.ts";
 import { simulate } from "../simulate/simulate.ts";
 import { withExhaustiveSearch } from "../simulate/spent.ts";
 import type { Searched } from "../simulate/state.ts";
@@ -59,19 +58,19 @@ export interface CheckHooks extends SearchHooks {
   readonly onEnding?: () => void;
 }
 
-/** Runs the search: with threads of this process, or on a cluster. */
+/** Runs one search: with threads of this process, or on a cluster. */
 export type SearchWith = (
   spec: UnloadedSpec,
   options: SearchOptions,
   hooks: SearchHooks,
-) => Promise<SearchResult>;
+) => Promise<SearchOutcome>;
 
 /** Checks the spec at `path`. Throws a UserError only for wrong inputs; the search's findings are in the result. */
 export async function checkHere(
   path: string,
   options: CheckedOptions,
   hooks: CheckHooks,
-  searchWith: SearchWith = isTla(path) ? searchInThreads : splitSearch,
+  searchWith: SearchWith = isTla(path) ? searchInThreads : splittingSearch,
 ): Promise<FinishedRun> {
   const file = displayPath(path);
   const bundling = bundleSpec(path, options.files);
@@ -87,7 +86,7 @@ export async function checkHere(
         searchInThreads(spec, round, {
           ...(hooks.signal && { signal: hooks.signal }),
           onObserved: notebook.add,
-        }).catch((error) => Promise.reject(refusal(file, error)));
+        }).then(withoutRestart, (error) => Promise.reject(refusal(file, error)));
       checkpointing = await prepareCheckpointing({ path, bundled, options, notebook, searchOnce });
     }
     const search = (given: CheckedOptions, searchHooks: SearchHooks, round = given.search) =>
@@ -184,12 +183,9 @@ async function searched(
     hooks.onLoaded?.(loaded);
   };
   try {
-    const repeating = isTla(file) ? unreducedIfAsymmetric : ignoringSearch;
     // All restarts share one start time, so that they share the time limit.
     const all = { startedAt: performance.now(), ...hooks, onLoaded };
-    const found = await skippingSearch(round, all, (now) =>
-      repeating(now, all, (...given) => searchWith(spec, ...given)),
-    );
+    const found = await restartingSearch(round, all, (now) => searchWith(spec, now, all));
     return { found: withoutRefuted(found, loadedInfo), loadedInfo };
   } catch (error) {
     throw refusal(file, error);

@@ -2,7 +2,8 @@
 import { STATS } from "../../engine/store/memory.ts";
 import type { NamedWords } from "../../engine/store/savepoint.ts";
 import type { CheckpointSchema } from "../../search/checkpoint/checkpoint.ts";
-import type { Progress, SearchFailure } from "../../search/result.ts";
+import type { Halt } from "../../search/restart/restart.ts";
+import type { Progress } from "../../search/result.ts";
 
 /** The counts and findings of one process for its share of a level. */
 export interface Counted {
@@ -15,7 +16,7 @@ export interface Counted {
   /** For each possible finding, the depth at which it was found, or 0. Indexed like the findings in `memory.tables`. */
   readonly notes: readonly number[];
   /** The failure that prevents a verdict, or null. If there are several, the first by message text is kept. */
-  readonly failure: SearchFailure | null;
+  readonly failure: Halt | null;
 }
 
 /** The totals over all levels so far. */
@@ -55,7 +56,7 @@ function first(a: number, b: number): number {
   return a === 0 || b === 0 ? a + b : Math.min(a, b);
 }
 
-function firstFailure(a: SearchFailure | null, b: SearchFailure | null): SearchFailure | null {
+function firstFailure(a: Halt | null, b: Halt | null): Halt | null {
   if (a === null || b === null) return a ?? b;
   return a.message <= b.message ? a : b;
 }

@@ -4,7 +4,8 @@
  */
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
-import type { SearchHooks, SearchOptions, SearchResult, UnloadedSpec } from "../../search/result.ts";
+import { outcomeOf, type SearchOutcome } from "../../search/restart/restart.ts";
+import type { SearchHooks, SearchOptions, UnloadedSpec } from "../../search/result.ts";
 import { searchedSpec } from "../checkpoints/same-spec.ts";
 import { EXIT, UserError } from "../errors.ts";
 import { locator } from "../load/source-map.ts";
@@ -65,7 +66,7 @@ export async function searched(
   spec: UnloadedSpec,
   given: SearchOptions,
   { onLoaded, onProgress, onObserved }: SearchHooks,
-): Promise<SearchResult> {
+): Promise<SearchOutcome> {
   const began = performance.now();
   const seconds = (): number => (performance.now() - began) / 1000;
   const ask = (await spec.ask) as CheckRequest;
@@ -105,7 +106,7 @@ export async function searched(
     for (const observation of notebook.observations) onObserved?.(observation);
     const spent = { seconds: seconds(), peakBytes: process.memoryUsage.rss() };
     const result = resultOnCluster(found, { ...options, workers: cluster.parallelism }, spent);
-    return symmetryOff === null ? result : { ...result, symmetryOff };
+    return outcomeOf(symmetryOff === null ? result : { ...result, symmetryOff }, found.failure);
   } finally {
     await thread.end();
     removeDirectory(scratch);

@@ -10,8 +10,9 @@ import { givenParameters } from "../../check/options/options-for-spec.ts";
 import { behavioursOf, ENDED, replay, type TransitionSystem } from "../../diff/behaviours.ts";
 import { declaredTexts, type SpecCode } from "../../diff/declared-texts.ts";
 import { modelObserver, type Observation } from "../../diff/observation.ts";
-import { IgnoreOffWanted, offForObserved } from "../../engine/ignore/ignore-off.ts";
+import { offForObserved } from "../../engine/ignore/ignore-off.ts";
 import { readPrinted } from "../../guard/printed.ts";
+import { FOR_MESSAGES, withRestarts } from "../../search/restart/in-thread.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { Parameter, ParameterValue } from "../../spec/parameters.ts";
 import { Stepper } from "../../step/stepper.ts";
@@ -52,16 +53,13 @@ export function explore(
   statesMax: number,
 ): ExploredVersion {
   const observed = observation.variables.map(({ name }) => name);
-  stepper = new Stepper(model.switchIgnoreOff(offForObserved(model, observed)));
-  const observer = modelObserver(model, observation, namesNetworks);
-  try {
+  model.switchIgnoreOff(offForObserved(model, observed));
+  return withRestarts(FOR_MESSAGES, ({ ignoreOff }) => {
+    stepper = new Stepper(model.switchIgnoreOff(ignoreOff));
+    const observer = modelObserver(model, observation, namesNetworks);
     system = behavioursOf(stepper, observer, statesMax);
-  } catch (error) {
-    if (!(error instanceof IgnoreOffWanted)) throw error;
-    model.switchIgnoreOff(error.wanted);
-    return explore(observation, namesNetworks, statesMax);
-  }
-  return { system, unseen: observer.unseen() };
+    return { system, unseen: observer.unseen() };
+  });
 }
 
 /** Converts a path of step indexes into a trace, and marks the observed steps as relevant. */

@@ -179,6 +179,8 @@ export function lacksIgnore(model: Declarations, variable: StateVariable): boole
 }
 
 export function switchIgnoreOff(model: Declarations, off: IgnoreOff): void {
+  // A search that restarts on the same model passes its earlier decisions again.
+  if (model.ignoreOff.includes(off)) return;
   const network = model.variables.find(({ name }) => name === off.network);
   if (network === undefined || !hasIgnore(model, network)) return;
   if (network.ignoring !== null) network.ignoring.isApplied = false;

@@ -1,6 +1,5 @@
 /** What a search must find in a written spec: what the oracles find, however it is made. */
 import { expect } from "vitest";
-import { ignoringSearch } from "../../../src/check/restart/ignoring-search.ts";
 import { offForTemporal } from "../../../src/engine/ignore/ignore-off.ts";
 import { STOP } from "../../../src/engine/stop.ts";
 import type { SearchResult } from "../../../src/search/result.ts";
@@ -135,7 +134,7 @@ export async function compareThreads(text: string, depthMax: number | null): Pro
   const same = ({ seconds: _, memory: __, workers: ___, ...rest }: SearchResult): unknown => rest;
   const spec = await bundledText(text);
   const search = (workers: number): Promise<SearchResult> =>
-    ignoringSearch({ ...DEFAULTS, ...options, workers }, {}, (given) => spec.search(given));
+    spec.search({ ...DEFAULTS, ...options, workers });
   try {
     const alone = await search(1);
     expect(alone.ignoreOff ?? []).toEqual(model.ignoreOff);

@@ -1,6 +1,7 @@
 /** One worker applies a view and decides liveness, whichever workers found the states. */
 import { createRequire } from "node:module";
 import { afterAll, expect, test } from "vitest";
+import { withoutRestart } from "../../../src/search/restart/restart.ts";
 import { Scratch } from "../../cli/binary.ts";
 import { DEFAULTS } from "../../support/engine.ts";
 import { filesOf } from "../temporal/cases.ts";
@@ -29,11 +30,12 @@ P == n[1] + n[2] = 5 ~> n[3] = 1`,
   const [, path] = Object.entries(files).map(([name, text]) => scratch.write(name, text));
   const { url, dispose } = bundleTla(path!, {});
   const resultWith = async (workers: number) => {
-    const { states, violations } = await search(
+    const outcome = await search(
       { moduleUrl: url, parameters: { N: 6 } },
       { ...DEFAULTS, workers, keepGoing: true },
       {},
     );
+    const { states, violations } = withoutRestart(outcome);
     return { states, violations };
   };
   const [alone, together] = [await resultWith(1), await resultWith(3)];

@@ -1,0 +1,77 @@
+/** Repeats the search of a check until it ends with a result instead of a restart (search/restart). */
+import {
+  type Adjustments,
+  adjusted,
+  afterRestart,
+  type Restart,
+  type SearchOutcome,
+  withoutRestart,
+} from "../../search/restart/restart.ts";
+import type { SearchHooks, SearchOptions, SearchResult } from "../../search/result.ts";
+import { writeInternalError } from "../errors.ts";
+import { storedAdjustments, withNewCheckpoint } from "./restarted-checkpoint.ts";
+
+export async function restartingSearch(
+  given: SearchOptions,
+  hooks: SearchHooks,
+  search: (options: SearchOptions) => Promise<SearchOutcome>,
+): Promise<SearchResult> {
+  let options = given;
+  let adjustments = await storedAdjustments(options);
+  for (;;) {
+    const outcome = await search(adjusted(options, adjustments));
+    const restart = restartAfter(outcome, options, adjustments);
+    if (restart === null) return withAdjustments(withoutRestart(outcome), options, adjustments);
+    // Report a bug here, so that every command shows it, however the next search ends.
+    if (restart.reason === "unsplit" && restart.failure.kind === "internal")
+      writeInternalError(restart.failure.message);
+    options = await withNewCheckpoint(options, restart, hooks);
+    adjustments = afterRestart(adjustments, restart);
+  }
+}
+
+/** Returns the restart that a search has asked for, or one that may remove its failure. Returns null if it is final. */
+function restartAfter(
+  outcome: SearchOutcome,
+  options: SearchOptions,
+  { plans, symmetryOff, idleOff }: Adjustments,
+): Restart | null {
+  const { failure } = withoutRestart(outcome);
+  if (failure === null) return null;
+  const wanted = "restart" in outcome ? outcome.restart : null;
+  if (wanted?.reason === "split" || wanted?.reason === "idle-off") return wanted;
+  // The failure may be due to the split: a split model is larger, and may take steps that the unsplit one does not.
+  if (plans !== undefined && failure.kind !== "system") return { reason: "unsplit", failure };
+  if (wanted !== null && wanted.reason !== "symmetry-off") return wanted;
+  if (wanted !== null && symmetryOff === undefined) return withAdvice(wanted, options);
+  // Properties are also evaluated with fewer messages. Such a state may be unreachable, so an error there proves nothing.
+  if (options.skipsIdle === true && idleOff === undefined && failure.kind === "rule")
+    return { reason: "idle-off", because: "the spec broke a rule of dscheck while steps were skipped" };
+  return null;
+}
+
+/**
+ * Suggests --trust-symmetry, unless the user already gave it. Even with that flag, symmetry is turned off if it cannot be
+ * applied, for example if a trace fails to replay.
+ */
+function withAdvice(restart: Restart & { readonly reason: "symmetry-off" }, options: SearchOptions): Restart {
+  if (options.trustsSymmetry === true) return restart;
+  const message = `${restart.remark.message}; --trust-symmetry forces SYMMETRY`;
+  return { ...restart, remark: { ...restart.remark, message } };
+}
+
+/** Adds to a result which reductions the search has given up, and why. */
+function withAdjustments(
+  result: SearchResult,
+  { skipsIdle }: SearchOptions,
+  { idleOff, symmetryOff, ignoreOff = [], whyWhole }: Adjustments,
+): SearchResult {
+  const skipping = idleOff === undefined ? { applied: true } : { applied: false, because: idleOff };
+  return {
+    ...result,
+    ...(whyWhole && { whyWhole }),
+    ...(ignoreOff.length > 0 && { ignoreOff }),
+    ...(symmetryOff && { symmetryOff }),
+    ...(skipsIdle === true && { skipIdle: { ...skipping, deadlockChecked: false } }),
+  };
+}

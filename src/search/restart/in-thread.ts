@@ -1,0 +1,43 @@
+/** Restarts in the thread that evaluates the spec. There, the engine asks for a restart by throwing an error. */
+import { IdleOffWanted } from "../../engine/idle/idle-steps.ts";
+import { IgnoreOffWanted } from "../../engine/ignore/ignore-off.ts";
+import { RoundRefuted } from "../../engine/ignore/learner.ts";
+import { SplitWanted } from "../../engine/split/split-wanted.ts";
+import { type Adjustments, afterRestart, type Restart } from "./restart.ts";
+
+type Reasons = readonly Restart["reason"][];
+
+/** The reasons for which a search keeps more of the messages that `m.ignore` drops. */
+export const FOR_MESSAGES: Reasons = ["ignore-off", "learned"];
+
+/** Returns the restart that an error asks for, or null. */
+export function restartOf(error: unknown): Restart | null {
+  if (error instanceof SplitWanted) return { reason: "split", plans: error.plans };
+  if (error instanceof IgnoreOffWanted) return { reason: "ignore-off", networks: error.wanted };
+  if (error instanceof RoundRefuted) return { reason: "learned", learned: error.learned };
+  if (error instanceof IdleOffWanted) return { reason: "idle-off", because: error.message };
+  return null;
+}
+
+/** Returns whether an error asks for a restart for one of these reasons. */
+export function isRestart(error: unknown, reasons: Reasons): boolean {
+  const restart = restartOf(error);
+  return restart !== null && reasons.includes(restart.reason);
+}
+
+/** Applies the restart that an error asks for. Throws the error again unless it has one of these reasons. */
+export function afterError(earlier: Adjustments, error: unknown, reasons: Reasons): Adjustments {
+  if (!isRestart(error, reasons)) throw error;
+  return afterRestart(earlier, restartOf(error)!);
+}
+
+/** Calls `search` until it no longer asks for a restart for one of these reasons. */
+export function withRestarts<Result>(reasons: Reasons, search: (adjustments: Adjustments) => Result): Result {
+  for (let adjustments: Adjustments = {}; ; ) {
+    try {
+      return search(adjustments);
+    } catch (error) {
+      adjustments = afterError(adjustments, error, reasons);
+    }
+  }
+}

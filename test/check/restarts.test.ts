@@ -1,0 +1,91 @@
+/** The order in which a check restarts its search. No spec causes a bug or all restarts, so the search is a mock. */
+import { afterEach, expect, test, vi } from "vitest";
+import { restartingSearch } from "../../src/check/restart/restarting-search.ts";
+import { IdleOffWanted } from "../../src/engine/idle/idle-steps.ts";
+import { IgnoreOffWanted } from "../../src/engine/ignore/ignore-off.ts";
+import { FIRST_ROUND, RoundRefuted } from "../../src/engine/ignore/learner.ts";
+import { SplitWanted } from "../../src/engine/split/split-wanted.ts";
+import { speedAdvice } from "../../src/report/text/speed-advice.ts";
+import { failureOf } from "../../src/search/failure-of.ts";
+import { type Halt, outcomeOf } from "../../src/search/restart/restart.ts";
+import type { SearchOptions } from "../../src/search/result.ts";
+import { RuleError, SpecError } from "../../src/spec/errors.ts";
+import { result } from "../report/results.ts";
+import { DEFAULTS } from "../support/engine.ts";
+
+afterEach(() => vi.restoreAllMocks());
+
+/** Runs a check whose searches end with these errors in turn. A further search holds. */
+async function restarted(errors: readonly (Error | Halt)[], given: Partial<SearchOptions> = {}) {
+  const write = vi.spyOn(process.stderr, "write").mockReturnValue(true);
+  const halts = errors.map((error) => (error instanceof Error ? failureOf(error, null) : error));
+  const searches: SearchOptions[] = [];
+  const found = await restartingSearch({ ...DEFAULTS, ...given }, {}, async (options) => {
+    const halt = halts[searches.push(options) - 1] ?? null;
+    return outcomeOf(result({ verdict: halt === null ? "holds" : "failed", failure: halt }), halt);
+  });
+  return { found, searches, advice: speedAdvice(found).join(), stderr: write.mock.calls.join() };
+}
+
+const SPLIT = new SplitWanted({});
+const offOn = (network: string) => new IgnoreOffWanted([{ network, because: "a property reads it" }]);
+
+test("an internal error of a split search is reported with its stack, although the search recovers", async () => {
+  const { found, advice, stderr } = await restarted([SPLIT, new TypeError("no bucket")]);
+  expect(found).toMatchObject({ verdict: "holds", failure: null });
+  expect(stderr).toMatch(/^dscheck: internal error; please report.*\nTypeError: no bucket\n +at /);
+  expect(advice).toContain("This is a bug in dscheck");
+});
+
+test("a spec that cannot be split gets only advice", async () => {
+  const { found, searches, advice, stderr } = await restarted([SPLIT, new SpecError("iterates")]);
+  expect(found).toMatchObject({ verdict: "holds", failure: null });
+  expect(searches.map(({ plans, split }) => [plans, split])).toEqual([
+    [undefined, undefined],
+    [{}, undefined],
+    [undefined, false],
+  ]);
+  expect(stderr).toBe("");
+  expect(advice).toMatch(/but got this error: iterates$/);
+});
+
+test("only an unsplit search switches m.ignore off, and the next search may split again", async () => {
+  const { found, searches } = await restarted([SPLIT, offOn("a"), offOn("a")]);
+  expect(searches.map(({ ignoreOff, split }) => [ignoreOff?.length, split])).toEqual([
+    [0, undefined],
+    [0, undefined],
+    [0, false],
+    [1, undefined],
+  ]);
+  expect(found.whyWhole).toBeUndefined();
+});
+
+test("the networks without m.ignore add up, and the learned test stays", async () => {
+  const learned = { ...FIRST_ROUND, rounds: 2 };
+  const { found, searches } = await restarted([offOn("a"), new RoundRefuted(learned), offOn("b")]);
+  expect(searches.at(-1)).toMatchObject({ learned, ignoreOff: [{ network: "a" }, { network: "b" }] });
+  expect(found.ignoreOff).toMatchObject([{ network: "a" }, { network: "b" }]);
+});
+
+test("a search with all idle steps starts without the earlier decisions", async () => {
+  const { found, searches } = await restarted([offOn("a"), SPLIT, new IdleOffWanted("a goal counts")], {
+    skipsIdle: true,
+  });
+  expect(searches.at(-1)).toEqual({ ...DEFAULTS, skipsIdle: false, ignoreOff: [] });
+  expect(found.skipIdle).toEqual({ applied: false, because: "a goal counts", deadlockChecked: false });
+});
+
+test("a broken rule counts only if the search with all idle steps breaks it too", async () => {
+  const impure = new RuleError("impure");
+  expect((await restarted([impure], { skipsIdle: true })).found.verdict).toBe("holds");
+  expect((await restarted([impure, impure], { skipsIdle: true })).found.failure?.message).toBe("impure");
+});
+
+test("a search that is asymmetric even without SYMMETRY fails", async () => {
+  const failure = failureOf(new RuleError("not symmetric"), null);
+  const remark = { name: "SYMMETRY", message: "not applied", location: null };
+  const asymmetric: Halt = { ...failure, restart: { reason: "symmetry-off", remark } };
+  const { found, searches } = await restarted([asymmetric, asymmetric]);
+  expect(searches.map(({ symmetry }) => symmetry)).toEqual([true, false]);
+  expect(found.failure).toEqual(failure);
+});
