@@ -12,7 +12,7 @@ import { STOP } from "../engine/stop.ts";
 import type { SharedMemory } from "../engine/store/memory.ts";
 import { StepsHash } from "../search/bfs/steps-hash.ts";
 import { reserve } from "../search/reserve.ts";
-import { FOR_MESSAGES, isRestart, withRestarts } from "../search/restart/in-thread.ts";
+import { FOR_MESSAGES, isRestart, queuesToKeep, withRestarts } from "../search/restart/in-thread.ts";
 import { adjusted } from "../search/restart/restart.ts";
 import type { SearchOptions, StateCounts } from "../search/result.ts";
 import { callBegins, callEnds } from "../search/spec-calls.ts";
@@ -144,6 +144,8 @@ function searchOnce(options: SearchOptions): Searched {
     error = thrown;
   }
   if (isRestart(error, FOR_MESSAGES)) throw error;
+  const keeping = queuesToKeep(error, model);
+  if (keeping !== null) throw keeping;
   const isSpecs = [RuleError, EvaluationError, SpecError].some((type) => error instanceof type);
   if (error !== null && !isSpecs && !(error instanceof CapacityError)) throw error;
   const { generated = 0, distinct = 0, depth = 0 } = outcomes;

@@ -1,6 +1,5 @@
 /** Converts an error that was thrown during a search into the failure that is reported, or into a restart. */
 
-import { off } from "../engine/ignore/ignore-off.ts";
 import { callSite, ownPlaceOf } from "../spec/call-site.ts";
 import {
   AsymmetryError,
@@ -15,7 +14,7 @@ import type { Model } from "../spec/model/model.ts";
 import { CheckpointError } from "./checkpoint/checkpoint.ts";
 import { StorageError } from "./disk/storage.ts";
 import { AddressSpaceError } from "./reserve.ts";
-import { restartOf } from "./restart/in-thread.ts";
+import { queuesToKeep, restartOf } from "./restart/in-thread.ts";
 import type { Halt } from "./restart/restart.ts";
 import type { SearchFailure } from "./result.ts";
 
@@ -25,13 +24,8 @@ export function failureOf(error: unknown, model: Model | null): Halt {
   if (restart !== null)
     return { kind: "rule", message: messageOf(error), action: null, location: null, restart };
   const failure = asThrown(error, model);
-  // A learned test may wrongly drop a message from the middle of a queue, and so lead to a state that is unreachable.
-  const queues = [...(model?.learnedNetworks ?? [])].filter(({ role }) => role === "channel");
-  const isOfSpec = error instanceof RuleError || error instanceof EvaluationError;
-  if (isOfSpec && queues.length > 0) {
-    const networks = off(queues, "the spec failed while messages were dropped from its queues");
-    return { ...failure, restart: { reason: "ignore-off", networks } };
-  }
+  const keeping = model && queuesToKeep(error, model);
+  if (keeping !== null) return { ...failure, restart: { reason: "ignore-off", networks: keeping.wanted } };
   if (model?.frontEnd == null || !(error instanceof AsymmetryError)) return failure;
   const message = `${error.finding}; remove SYMMETRY from the configuration`;
   return { ...failure, message, restart: { reason: "symmetry-off", remark: symmetryRemark(error, failure) } };

@@ -1,8 +1,10 @@
 /** Restarts in the thread that evaluates the spec. There, the engine asks for a restart by throwing an error. */
 import { IdleOffWanted } from "../../engine/idle/idle-steps.ts";
-import { IgnoreOffWanted } from "../../engine/ignore/ignore-off.ts";
+import { IgnoreOffWanted, off } from "../../engine/ignore/ignore-off.ts";
 import { RoundRefuted } from "../../engine/ignore/learner.ts";
 import { SplitWanted } from "../../engine/split/split-wanted.ts";
+import { EvaluationError, RuleError } from "../../spec/errors.ts";
+import type { Model } from "../../spec/model/model.ts";
 import { type Adjustments, afterRestart, type Restart } from "./restart.ts";
 
 type Reasons = readonly Restart["reason"][];
@@ -17,6 +19,17 @@ export function restartOf(error: unknown): Restart | null {
   if (error instanceof RoundRefuted) return { reason: "learned", learned: error.learned };
   if (error instanceof IdleOffWanted) return { reason: "idle-off", because: error.message };
   return null;
+}
+
+/**
+ * A learned test may wrongly drop a message from the middle of a queue, and so lead to a state that is unreachable. If an
+ * error of the spec may be due to that, returns a request to keep the messages of those queues. Otherwise returns null.
+ */
+export function queuesToKeep(error: unknown, model: Model): IgnoreOffWanted | null {
+  const queues = [...model.learnedNetworks].filter(({ role }) => role === "channel");
+  const isOfSpec = error instanceof RuleError || error instanceof EvaluationError;
+  if (!isOfSpec || queues.length === 0) return null;
+  return new IgnoreOffWanted(off(queues, "the spec failed while messages were dropped from its queues"));
 }
 
 /** Returns whether an error asks for a restart for one of these reasons. */
