@@ -10,12 +10,8 @@ import { listed } from "../report/layout.ts";
 import { didYouMean, nearestName } from "../spec/did-you-mean.ts";
 import { packagedSpec } from "./packaged-spec.ts";
 
-export const OPTIONS: Readonly<Record<string, Flag>> = {
-  ...CHECK_FLAGS,
-  "minimal-faults": {
-    of: ["check"],
-    help: "for each property, find the smallest combinations of faults that violate it; --faults gives the maximum number of each fault",
-  },
+/** The flags that a check does not take. Those of a check are in option-table.ts, so that each has its cells in the table. */
+const OTHER_FLAGS: Readonly<Record<string, Flag & { readonly of: readonly Exclude<Command, "check">[] }>> = {
   all: {
     of: ["suite", "reproduce"],
     help: "also check the large models",
@@ -73,32 +69,6 @@ export const OPTIONS: Readonly<Record<string, Flag>> = {
     value: "ID",
     help: "create the project from raft, zab, or an example of a fault-tolerance pattern; to list the patterns, run dscheck bugs",
   },
-  format: {
-    of: COMMANDS.filter((command) => command !== "init" && command !== "repl"),
-    value: "text|json",
-    help: "the format of standard output (default: text)",
-  },
-  report: {
-    of: ["check", "resume", "replay", "diff", "reproduce", "spark", "conform"],
-    repeatable: true,
-    value: "KIND=FILE",
-    help: "also write a report to FILE; KIND is junit, sarif, markdown, ... (repeatable; see REPORTS.md)",
-    helpOf: { conform: "also write a report to FILE; KIND is json, sarif, github or html (repeatable)" },
-  },
-  "dump-graph": {
-    of: ["check"],
-    value: "FILE",
-    help: "also write the state graph for Graphviz (at most 2,000 states; symmetry is not used)",
-  },
-  verbose: {
-    of: ["check", "resume", "spark", "reproduce", "bugs"],
-    helpOf: { bugs: "print whole symptoms, with the failing property or the cause and repair" },
-    help: "print the full report: all parameters, properties and statistics, and every change in a trace",
-  },
-  coverage: {
-    of: ["check", "resume", "spark"],
-    help: "print how often each action was enabled, and how many steps it produced",
-  },
   violation: {
     of: ["replay", "drive"],
     value: "N|NAME",
@@ -115,11 +85,6 @@ export const OPTIONS: Readonly<Record<string, Flag>> = {
   },
   port: { of: ["explore"], value: "N", help: "listen on this port (default: any free port)" },
   host: { of: ["explore"], value: "ADDRESS", help: "listen on this address (default: 127.0.0.1)" },
-  watch: { of: ["check"], help: "check again whenever the spec is saved, and print the differences" },
-  quiet: {
-    of: ["check", "resume", "spark"],
-    help: "print only the final summary, without progress or traces",
-  },
   master: {
     of: ["spark"],
     value: "URL",
@@ -146,6 +111,11 @@ export const OPTIONS: Readonly<Record<string, Flag>> = {
     value: "FILE",
     help: "the Node.js binary to send to the cluster; it must be able to run on the cluster's machines (default: the binary that runs dscheck)",
   },
+};
+
+export const OPTIONS: Readonly<Record<string, Flag>> = {
+  ...CHECK_FLAGS,
+  ...OTHER_FLAGS,
   help: { of: COMMANDS, help: "print this help" },
   version: { of: COMMANDS, help: "print the version" },
 };

@@ -1,7 +1,8 @@
 /** Converts parsed command-line arguments into the options of a check. */
 
+import type { Features, Usage } from "../check/combinations/features.ts";
 import { wrongOption } from "../check/errors.ts";
-import { OPTION_ROWS } from "../check/options/option-table.ts";
+import { FLAG_ROWS, OPTION_ROWS } from "../check/options/option-table.ts";
 import { type CheckedOptions, checkOptions, type RawOptions } from "../check/options/options.ts";
 import type { Arguments } from "./arguments.ts";
 
@@ -27,6 +28,18 @@ export function rawOptions({ values, flags }: Arguments): RawOptions {
   // Only `dscheck resume` sets this flag; it is not a command-line option.
   if (flags.has("resume")) raw.push(["resume", true]);
   return Object.fromEntries(raw.filter(([, value]) => value !== undefined));
+}
+
+/** Returns the modes and options of a command line. `--format text` selects nothing. */
+export function commandFeatures({ values, flags }: Arguments): Features {
+  const usages = FLAG_ROWS.flatMap(([name, { on, off }]): [string, Usage][] => {
+    if (off !== undefined && flags.has(off.name)) return [[name, { label: `--${off.name}`, value: false }]];
+    if (on === undefined || !(flags.has(on.name) || values.has(on.name))) return [];
+    const value = values.get(on.name)?.[0] ?? true;
+    if (name === "format") return value === "json" ? [[name, { label: "--format json", value }]] : [];
+    return [[name, { label: `--${on.name}`, value }]];
+  });
+  return Object.fromEntries(usages);
 }
 
 /** Returns the validated options. Throws a UserError if one is wrong. */

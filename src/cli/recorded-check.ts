@@ -3,23 +3,23 @@
  * or a published bug. They derive the check's options and command line, and compare a report with the expected result.
  */
 
+import { accepts } from "../check/combinations/refuse.ts";
+import type { ConfigOption } from "../check/combinations/table.ts";
 import { traceLengthOf } from "../check/exit-code.ts";
 import type { CheckOptions } from "../check/options/check-options.ts";
-import {
-  type ConfigOption,
-  OPTION_ROWS,
-  optionWords,
-  parameterWords,
-} from "../check/options/option-table.ts";
+import { OPTION_ROWS, optionWords, parameterWords } from "../check/options/option-table.ts";
 import type { RawOptions } from "../check/options/options.ts";
 import type { CheckReport } from "../report/formats/json.ts";
 import type { Place } from "../step/trace.ts";
 import type { CheckConfig, ExpectedCounts } from "./ci/config.ts";
 import type { Resources } from "./raw-options.ts";
 
-/** The options that a check in a configuration may set, under the names that `check()` uses. */
-const OPTIONS: readonly Exclude<keyof CheckConfig, "spec" | "parameters" | "faults" | "counts" | "allow">[] =
-  OPTION_ROWS.filter(([, row]) => row.inConfig === true).map(([name]) => name as ConfigOption);
+/** The options that a check in a configuration may set. The faults count as parameters. */
+const CONFIG_ROWS = OPTION_ROWS.filter(([name]) => name !== "faults" && accepts("ci", name));
+
+/** The type makes the compiler test that CheckConfig has a field for each of them. */
+const OPTIONS: readonly Exclude<keyof CheckConfig, "spec" | "parameters" | "counts" | "allow">[] =
+  CONFIG_ROWS.map(([name]) => name as ConfigOption);
 
 export const CHECK_FIELDS: readonly string[] = [
   "spec",
@@ -46,7 +46,7 @@ export function optionsOf(
 
 /** Returns the options of a check that affect its result or its exit code. */
 export function decisiveOptions(check: { readonly [K in keyof CheckConfig]?: unknown }): RawOptions {
-  const rows = OPTION_ROWS.filter(([, row]) => row.inConfig && ["search", "ending"].includes(row.decides));
+  const rows = CONFIG_ROWS.filter(([, row]) => ["search", "ending"].includes(row.decides));
   return given(
     check,
     rows.map(([name]) => name),

@@ -16,10 +16,11 @@ import {
 } from "../../search/checkpoint/checkpoint-file.ts";
 import type { SearchResult } from "../../search/result.ts";
 import type { Observation } from "../../spec/notes.ts";
+import { refuseInMode } from "../combinations/refuse.ts";
 import { orElse, wrongOption } from "../errors.ts";
 import { displayPath } from "../paths.ts";
 import { shellCommand } from "../system/shell.ts";
-import { differenceFrom, IMPORT_DATA, readerOf, type SearchedSpec } from "./same-spec.ts";
+import { differenceFrom, readerOf, type SearchedSpec } from "./same-spec.ts";
 import { otherSearches, ownDirectory, resumedDirectory } from "./versions.ts";
 
 /** The search that a checkpoint belongs to. */
@@ -72,9 +73,9 @@ export function checkpointIn(directory: string): FoundCheckpoint {
  * files is accepted, because the search still needs the directory to store its states.
  */
 export function expectNoCheckpoint(directory: string, now: CheckpointAbout): void {
-  const reader = now.isDisk ? null : readerOf(now);
-  if (reader !== null)
-    throw wrongOption(`--checkpoint is not supported for a spec ${reader}; ${IMPORT_DATA}`);
+  const reader = readerOf(now);
+  const mode = now.isDisk ? "disk" : "checkpoint";
+  if (reader !== null) refuseInMode(mode, { [mode]: { label: `--${mode}` }, scriptFiles: { label: reader } });
   if (wrong(() => readManifest(resumedDirectory(directory))) !== null) {
     const { place, manifest, about } = checkpointIn(directory);
     const damage = damageIn(place, manifest);

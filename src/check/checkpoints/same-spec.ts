@@ -3,9 +3,11 @@
  * because two builds of dscheck may bundle one spec differently. If the build is the same, equal bundles are also
  * accepted, so an edit to a comment does not count as a change.
  */
+
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, extname, join, relative } from "node:path";
 import { ENGINE } from "../../formats.ts";
+import { IMPORT_DATA } from "../combinations/reasons.ts";
 import type { BundleFile } from "../load/bundle.ts";
 import {
   changedVariable,
@@ -159,8 +161,6 @@ export function changedFile(about: SearchedSpec, now: SearchedSpec): string | nu
     ? null
     : "tsconfig.json or the target of an import";
 }
-
-export const IMPORT_DATA = 'load the data with an import statement instead (import data from "./data.json")';
 
 /** Returns a phrase for an error message if the spec may read data that no hash covers. Otherwise returns null. */
 export function readerOf({ path, readers }: Pick<SearchedSpec, "path" | "readers">): string | null {

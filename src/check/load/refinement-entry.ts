@@ -1,10 +1,11 @@
 /** Generates the entry module of a check with `--refines`. It combines the spec, the abstract spec and the map. */
+import { refuseConflicts } from "../combinations/refuse.ts";
 import { documentPath } from "../documents.ts";
 import { wrongOption } from "../errors.ts";
 import { displayPath } from "../paths.ts";
 import { ABSTRACT } from "./metafile.ts";
 import { specPath } from "./spec-path.ts";
-import { foundFiles, refuseTla, type TlaFiles } from "./tla-files.ts";
+import { foundFiles, isTla, type TlaFiles } from "./tla-files.ts";
 
 /** This relative path reaches the built file from src/ and from dist/. */
 export const REFINING_URL = new URL("../../../dist/diff/refinement/refining-spec.js", import.meta.url).href;
@@ -18,8 +19,9 @@ export function refinementEntry(path: string, files: TlaFiles): string | null {
       `refinement needs both --refines SPEC and --map FILE; see ${documentPath("REFINEMENT.md")}`,
     );
   const paths = [path, refines, map].map((file) => specPath(file));
-  for (const file of paths)
-    refuseTla(displayPath(file), "--refines", "in TLA+, check one spec with the other as its PROPERTY");
+  const inTla = paths.find(isTla);
+  if (inTla !== undefined)
+    refuseConflicts({ refines: { label: "--refines" }, tla: { label: displayPath(inTla) } });
   return [
     ...paths.map(
       (file, at) => `import * as file${at} from ${JSON.stringify(at === 1 ? file + ABSTRACT : file)};`,

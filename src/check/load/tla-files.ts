@@ -11,7 +11,7 @@ export function isTla(path: string): boolean {
   return extname(path).toLowerCase() === ".tla";
 }
 
-/** Throws a UserError if a command or an option that needs TypeScript is given a spec in TLA+. */
+/** Throws a UserError if a command that needs TypeScript is given a spec in TLA+. */
 export function refuseTla(path: string, what: string, remedy: string): void {
   if (isTla(path)) throw wrongOption(`${what} does not support TLA+ specs (got ${path}); ${remedy}`);
 }

@@ -10,19 +10,12 @@ import { type Expectation, OUTCOMES } from "../exit-code.ts";
 import { FILE_FIELDS, mapFiles } from "../load/tla-files.ts";
 import { defaultShare, memoryLimitBytes, parseMemory } from "../system/memory.ts";
 import type { CheckOptions } from "./check-options.ts";
-import { flagOf, type GivenParameter } from "./option-table.ts";
+import { type Caller, type GivenParameter, labelOf } from "./option-table.ts";
 
 const CHECKPOINT_MINUTES = 10;
 
-/** The source of the options: command line or program. Messages name an option by its flag or field accordingly. */
-export type Caller = "command" | "program";
-
 /** Unvalidated options. Numbers may still be strings. */
 export type RawOptions = { readonly [K in keyof CheckOptions]?: unknown };
-
-export function labelOf(key: keyof CheckOptions, caller: Caller): string {
-  return caller === "command" ? flagOf(key) : key;
-}
 
 /** Each method that reads an option returns its value, or the default if the option is not given. */
 export class OptionReader {
@@ -36,11 +29,6 @@ export class OptionReader {
 
   label(key: keyof CheckOptions): string {
     return labelOf(key, this.caller);
-  }
-
-  /** Returns the error for an option that `other` makes useless. */
-  useless(option: keyof CheckOptions, other: keyof CheckOptions): Error {
-    return wrongOption(`${this.label(option)} has no effect with ${this.label(other)}; remove one`);
   }
 
   private wrong(key: keyof CheckOptions, why: string): Error {
@@ -101,20 +89,10 @@ export class OptionReader {
 
   checkpoint(): CheckpointOptions | null {
     const isDisk = this.raw.disk !== undefined;
-    if (isDisk && this.raw.checkpoint !== undefined)
-      throw wrongOption(
-        `${this.label("disk")} already saves checkpoints; remove ${this.label("checkpoint")}`,
-      );
     const directory = isDisk ? this.raw.disk : this.raw.checkpoint;
     const minutes = this.time("checkpointMinutes", 0, (shown) => `${shown} is not a number of minutes`);
     const resume = this.flag("resume", false);
-    if (directory === undefined) {
-      const unused = minutes !== null ? "checkpointMinutes" : resume ? "resume" : null;
-      if (unused === null) return null;
-      throw wrongOption(
-        `${this.label(unused)} has no effect without ${this.label("checkpoint")} or ${this.label("disk")}`,
-      );
-    }
+    if (directory === undefined) return null;
     if (typeof directory !== "string" || directory === "")
       throw this.wrong(isDisk ? "disk" : "checkpoint", `expected a directory name, got ${show(directory)}`);
     return { directory, everySeconds: 60 * (minutes ?? CHECKPOINT_MINUTES), resume, isDisk };

@@ -1,7 +1,7 @@
 /**
  * One row for each option of a check. A row gives the option's flags, the commands that accept them, the help text, and
- * the results that the option affects. The parser, the help, printed commands, configuration fields, the result cache's
- * key and `--watch` are all derived from these rows. A new option needs a row here and a field in CheckOptions.
+ * the results that the option affects. The parser, the help, printed commands and the result cache's key are derived
+ * from these rows. CONTRIBUTING.md lists the other places that a new option needs.
  */
 import type { CheckOptions } from "./check-options.ts";
 
@@ -49,10 +49,6 @@ interface OptionTraits {
    * - `nothing`: only the output, or where and how fast the search runs.
    */
   readonly decides?: "search" | "stopped" | "ending" | "nothing";
-  /** Whether a check in dscheck.config.ts has a field of this name. */
-  readonly inConfig?: true;
-  /** Whether the option applies to a single search, and so cannot be combined with `--watch`. */
-  readonly isOfOneSearch?: true;
 }
 
 /**
@@ -111,14 +107,12 @@ export const OPTION_TABLE = {
     value: "FILE",
     help: "TLA+: the configuration file (default: the .cfg with the same name as the spec)",
     helpOf: { ci: "the configuration file (default: dscheck.config.ts)" },
-    inConfig: true,
   },
   library: {
     of: TLA_COMMANDS,
     value: "DIRECTORY",
     repeatable: true,
     help: "TLA+: also search this directory for modules (repeatable)",
-    inConfig: true,
   },
   refines: {
     of: ["check", "diff"],
@@ -127,7 +121,6 @@ export const OPTION_TABLE = {
     helpOf: {
       diff: "instead of comparing two versions, check that one spec refines the abstract spec SPEC; takes the options and has the exit codes of dscheck check",
     },
-    inConfig: true,
   },
   map: {
     of: ["check", "diff", "conform", "drive"],
@@ -137,17 +130,14 @@ export const OPTION_TABLE = {
       conform: "FILE maps log events to spec steps (see CONFORM.md)",
       drive: "FILE maps the steps of the trace to inputs and messages of the library (see REAL-CODE.md)",
     },
-    inConfig: true,
   },
   trustView: {
     of: ["check"],
     help: "TLA+: apply the VIEW even if it may hide a violation",
-    inConfig: true,
   },
   trustSymmetry: {
     of: ["check", "spark"],
     help: "TLA+: apply the SYMMETRY without testing that the spec is symmetric",
-    inConfig: true,
   },
   properties: {
     flag: "property",
@@ -160,75 +150,61 @@ export const OPTION_TABLE = {
       help: "check no properties; only count states and check for deadlocks",
       helpOf: { conform: "check no properties" },
     },
-    inConfig: true,
   },
   symmetry: {
     off: {
       of: ["check", "mutate", "spark"],
       help: "turn off symmetry reduction: explore every permutation of interchangeable ids",
     },
-    inConfig: true,
   },
   deadlock: {
     off: {
       of: ["check", "diff", "mutate", "spark"],
       help: "do not report a state without successors as a deadlock",
     },
-    inConfig: true,
   },
   skipIdle: {
     of: ["check"],
     help: "skip losses, and deliveries that change nothing, if no property can depend on them; implies --no-deadlock",
-    inConfig: true,
   },
   simulate: {
     of: ["check"],
     help: "look for violations with random walks, in a model that is too large to search; limited by --max-seconds (default: 60) and --max-depth (default: 200)",
-    isOfOneSearch: true,
-    inConfig: true,
   },
   seed: {
     of: ["check"],
     value: "N",
     help: "random seed for --simulate and for random values in TLA+ (default: 1)",
-    inConfig: true,
   },
   vary: {
     of: ["check"],
     help: "with --simulate: also try other numbers of nodes and larger budgets, and report the smallest that fail",
-    isOfOneSearch: true,
-    inConfig: true,
   },
   repeat: {
     of: ["check"],
     value: "KEY",
     help: "with --simulate: repeat the counterexample whose command has this key",
-    isOfOneSearch: true,
   },
   continue: {
     of: ["check", "spark"],
     help: "continue after a violation until every property is decided",
-    inConfig: true,
   },
   audit: {
     of: ["check"],
     value: "full|sample",
     help: "how thoroughly to test that the spec's functions are pure and symmetric: 'full' tests every call under permutations of the ids, 'sample' tests only some calls",
     off: { of: ["check"], help: "do not check that the spec is pure and symmetric" },
-    inConfig: true,
   },
   split: {
     off: {
       of: ["check"],
       help: "store each Set or Map as one value, not as one value per key; the search may be much slower",
     },
-    inConfig: true,
   },
   maxDepth: {
     of: ["check", "spark"],
     value: "N",
     help: "explore at most N steps from an initial state",
-    inConfig: true,
   },
   maxStates: {
     of: ["check", "resume", "explore", "repl", "diff", "spark", "conform"],
@@ -241,7 +217,6 @@ export const OPTION_TABLE = {
       repl: "stop the command until at N states (default: 10,000)",
     },
     decides: "stopped",
-    inConfig: true,
   },
   maxSeconds: {
     of: ["check", "resume", "explore", "ci", "conform"],
@@ -252,7 +227,6 @@ export const OPTION_TABLE = {
       conform: "stop checking a log after S seconds",
     },
     decides: "stopped",
-    inConfig: true,
   },
   maxMemory: {
     of: ["check", "resume", "suite", "explore", "diff", "ci", "reproduce", "spark"],
@@ -260,15 +234,12 @@ export const OPTION_TABLE = {
     help: "memory limit, such as 4GiB, 512MiB, 75% or a number of bytes (default: 75% of the machine's or container's memory; 10% on Windows)",
     helpOf: { spark: "memory limit of each task's Node.js process, such as 4GiB (default: 1GiB)" },
     decides: "stopped",
-    inConfig: true,
   },
   expect: {
     of: ["check", "spark"],
     value: "OUTCOME",
     help: "exit with 0 if the verdict is OUTCOME, and with 1 on any other verdict; OUTCOME is holds, holds-without-warnings, deadlock, violated[:NAME], unreached[:NAME], nothing-found or stopped",
     decides: "ending",
-    inConfig: true,
-    isOfOneSearch: true,
   },
   types: {
     of: ["check", "resume", "ci", "spark"],
@@ -277,14 +248,12 @@ export const OPTION_TABLE = {
     helpOf: { ci: "error, note or off: overrides the field types of the configuration and its checks" },
     // The types are checked anew in every run, so cached results and checkpoints do not depend on this option.
     decides: "nothing",
-    inConfig: true,
   },
   // Both are applied to the finished result, so cached results and checkpoints do not depend on them.
   strict: {
     of: ["check", "resume", "ci", "spark"],
     help: "fail on notes, which report likely mistakes in the spec; also makes 'error' the default of --types",
     decides: "nothing",
-    inConfig: true,
   },
   allowNotes: {
     flag: "allow-note",
@@ -293,7 +262,6 @@ export const OPTION_TABLE = {
     repeatable: true,
     help: "accept and hide the note with this id, or all notes of this kind (repeatable)",
     decides: "nothing",
-    inConfig: true,
   },
   workers: {
     of: ["check", "resume", "suite", "explore", "diff", "ci", "reproduce", "mutate", "conform"],
@@ -307,24 +275,21 @@ export const OPTION_TABLE = {
     value: "DIRECTORY",
     help: "save checkpoints in this directory, so that dscheck resume can continue the search",
     decides: "nothing",
-    isOfOneSearch: true,
   },
   disk: {
     of: ["check"],
     value: "DIRECTORY",
     help: "like --checkpoint, but also store states in this directory when they do not fit in memory",
     decides: "nothing",
-    isOfOneSearch: true,
   },
   checkpointMinutes: {
     of: ["check", "resume"],
     value: "N",
     help: "write a checkpoint at most every N minutes (default: 10); 0 means after every level of the breadth-first search",
     decides: "nothing",
-    isOfOneSearch: true,
   },
   // Set by the command `dscheck resume`.
-  resume: { decides: "nothing", isOfOneSearch: true },
+  resume: { decides: "nothing" },
   fullStates: {
     of: ["check", "resume", "replay", "reproduce", "spark"],
     help: "print the whole state at every step of a trace",
@@ -337,31 +302,79 @@ export const OPTION_TABLE = {
 
 export type OptionName = keyof typeof OPTION_TABLE;
 
-/** The options that can be set as fields of a check in dscheck.config.ts. */
-export type ConfigOption = {
-  [K in OptionName]: (typeof OPTION_TABLE)[K] extends { readonly inConfig: true } ? K : never;
-}[OptionName];
+/** The options that only the command line has. They choose how the command runs its checks, and what it prints. */
+const COMMAND_OPTIONS = {
+  minimalFaults: {
+    of: ["check"],
+    help: "for each property, find the smallest combinations of faults that violate it; --faults gives the maximum number of each fault",
+  },
+  watch: { of: ["check"], help: "check again whenever the spec is saved, and print the differences" },
+  dumpGraph: {
+    of: ["check"],
+    value: "FILE",
+    help: "also write the state graph for Graphviz (at most 2,000 states; symmetry is not used)",
+  },
+  format: {
+    of: COMMANDS.filter((command) => command !== "init" && command !== "repl"),
+    value: "text|json",
+    help: "the format of standard output (default: text)",
+  },
+  report: {
+    of: ["check", "resume", "replay", "diff", "reproduce", "spark", "conform"],
+    repeatable: true,
+    value: "KIND=FILE",
+    help: "also write a report to FILE; KIND is junit, sarif, markdown, ... (repeatable; see REPORTS.md)",
+    helpOf: { conform: "also write a report to FILE; KIND is json, sarif, github or html (repeatable)" },
+  },
+  verbose: {
+    of: ["check", "resume", "spark", "reproduce", "bugs"],
+    helpOf: { bugs: "print whole symptoms, with the failing property or the cause and repair" },
+    help: "print the full report: all parameters, properties and statistics, and every change in a trace",
+  },
+  coverage: {
+    of: ["check", "resume", "spark"],
+    help: "print how often each action was enabled, and how many steps it produced",
+  },
+  quiet: {
+    of: ["check", "resume", "spark"],
+    help: "print only the final summary, without progress or traces",
+  },
+} as const satisfies Record<string, Flag>;
 
-export const OPTION_ROWS = Object.entries<TableRow>(OPTION_TABLE).map(
-  ([option, row]): [OptionName, OptionRow] => {
+export type CommandOption = keyof typeof COMMAND_OPTIONS;
+
+function rowsOf<Name extends string>(table: Readonly<Record<Name, TableRow>>): [Name, OptionRow][] {
+  return Object.entries<TableRow>(table).map(([option, row]) => {
     const name = option.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
     const on = row.of && { ...row, name: row.flag ?? name };
     return [
-      option as OptionName,
+      option as Name,
       { decides: "search", ...row, on, off: row.off && { ...row.off, name: `no-${name}` } },
     ];
-  },
-);
+  });
+}
+
+export const OPTION_ROWS = rowsOf<OptionName>(OPTION_TABLE);
+
+/** The rows of all options of a check, including those that only the command line has. */
+export const FLAG_ROWS = [...OPTION_ROWS, ...rowsOf<CommandOption>(COMMAND_OPTIONS)];
 
 export const CHECK_FLAGS: Readonly<Record<string, Flag>> = Object.fromEntries(
-  OPTION_ROWS.flatMap(([, { on, off }]) => [on, off].flatMap((flag) => (flag ? [[flag.name, flag]] : []))),
+  FLAG_ROWS.flatMap(([, { on, off }]) => [on, off].flatMap((flag) => (flag ? [[flag.name, flag]] : []))),
 );
 
 /** Returns the option's flag for use in messages, or the option's name if it has no flag. */
-export function flagOf(name: OptionName): string {
+function flagOf(name: OptionName): string {
   const [, { on, off }] = OPTION_ROWS.find(([option]) => option === name)!;
   const flag = on ?? off;
   return flag === undefined ? name : `--${flag.name}`;
+}
+
+/** The source of the options: command line or program. Messages name an option by its flag or field accordingly. */
+export type Caller = "command" | "program";
+
+export function labelOf(key: OptionName, caller: Caller): string {
+  return caller === "command" ? flagOf(key) : key;
 }
 
 /** Returns the command-line arguments for these options. For spec parameters, see `parameterWords`. */

@@ -4,14 +4,15 @@ import type { Spec } from "../../spec/define-spec.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import { UnsupportedError } from "../../spec/errors.ts";
 import { STANDARD_FAULT_NAMES } from "../../spec/faults/index.ts";
-import { isTemporal } from "../../spec/model/definitions.ts";
-import { SEED, searchedView } from "../../spec/model/front-end.ts";
+import { SEED } from "../../spec/model/front-end.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
+import type { Features } from "../combinations/features.ts";
+import { modelFeatures } from "../combinations/model-features.ts";
+import { optionFeatures, refuseCombinations } from "../combinations/refuse.ts";
 import { wrongOption } from "../errors.ts";
 import type { CheckOptions } from "./check-options.ts";
-import { labelOf } from "./option-reader.ts";
-import type { GivenParameter } from "./option-table.ts";
+import { type GivenParameter, labelOf } from "./option-table.ts";
 import type { CheckedOptions } from "./options.ts";
 
 /** Returns the parameter values that were given, for `Spec.resolve`. */
@@ -68,14 +69,6 @@ export function checkAgainstModel(spec: Spec, model: Model, options: CheckedOpti
     throw wrongOption(
       `${label("symmetry")} would check refinement for only one order of the ids, because ${spec.name} calls arrange(); remove the option, or return all initial states from m.initial()`,
     );
-  const temporal = model.properties.filter(
-    ({ name, kind, role }) =>
-      isTemporal(kind) && role === undefined && (options.search.properties?.includes(name) ?? true),
-  );
-  if (options.search.checkpoint?.isDisk === true && temporal.length > 0)
-    throw wrongOption(
-      `${label("disk")}: ${temporal.map(({ name }) => name).join(", ")} cannot be checked on disk, because temporal properties require all states in memory; select other properties with ${label("properties")}, or use ${label("checkpoint")} instead`,
-    );
   const seed = model.frontEnd?.seed ?? null;
   const drawsNothing = model.frontEnd === null ? "" : `: ${spec.name} uses no random values`;
   // `dscheck tlc` accepts a seed even if the spec does not use one. Its checkpoint then has that seed too, so an unused
@@ -92,21 +85,33 @@ export function checkAgainstModel(spec: Spec, model: Model, options: CheckedOpti
     );
   if (seed === null && model.frontEnd !== null && options.parameters.some(({ name }) => name === SEED))
     throw wrongOption(`${SEED} has no effect${drawsNothing}`);
-  checkFrontEnd(spec, model, options);
+  checkTrust(spec, model, options);
+  const kinds = modelFeatures(model, options.search, spec.name);
+  refuseCombinations({ ...searchFeatures(options), ...kinds }, options.caller);
+  checkDecidable(model, options);
   checkExpectation(spec, model, options, label("expect"));
 }
 
-/** Validates the TLA+ options. Throws an UnsupportedError if a selected property cannot be decided. */
-function checkFrontEnd(spec: Spec, model: Model, { search, caller, expect, seed }: CheckedOptions): void {
+/** Returns the modes and options of a search. */
+function searchFeatures({ given, search, caller }: CheckedOptions): Features {
+  // A search whose checkpoints are optional runs without them if the model allows none.
+  const asked = search.checkpoint?.isOptional
+    ? { ...given, checkpoint: undefined, checkpointMinutes: undefined, resume: undefined }
+    : given;
+  return {
+    ...optionFeatures(asked, caller),
+    ...(search.dump && { tlcDump: { label: "-dump" } }),
+    ...(search.walks && { tlcSimulate: { label: "-simulate" } }),
+  };
+}
+
+/** Validates `--trust-view` and `--trust-symmetry`. */
+function checkTrust(spec: Spec, model: Model, { search, caller }: CheckedOptions): void {
   const label = (key: keyof CheckOptions): string => labelOf(key, caller);
   const { frontEnd } = model;
   if (search.trustsView === true && frontEnd?.view == null)
     throw wrongOption(
       `${label("trustView")} has no effect: ${spec.name} has no VIEW that hides part of the state`,
-    );
-  if (search.skipsIdle && frontEnd !== null)
-    throw wrongOption(
-      `${label("skipIdle")} has no effect on a TLA+ spec, which declares no networks; remove it`,
     );
   if (search.trustsSymmetry && frontEnd?.partialSymmetry)
     throw new UnsupportedError(
@@ -117,29 +122,12 @@ function checkFrontEnd(spec: Spec, model: Model, { search, caller, expect, seed 
     throw wrongOption(
       `${label("trustSymmetry")} has no effect: ${spec.name} has no TLA+ SYMMETRY; remove the option`,
     );
-  const isTlcWalks = search.kind.name === "tlc-walks";
-  const isDumped = search.kind.name === "ordered" && search.kind.dump !== undefined;
-  if ((seed !== null || isTlcWalks) && frontEnd?.modeAskedAt)
-    throw new UnsupportedError(
-      `TLCGet("config").mode is not supported with ${isTlcWalks ? "-simulate" : label("simulate")}; remove one`,
-      frontEnd.modeAskedAt,
-    );
-  if ((isTlcWalks || isDumped) && frontEnd?.hasBehaviour === false)
-    throw wrongOption(
-      `${isTlcWalks ? "-simulate" : "-dump"} has no effect: ${spec.name} defines no behaviour (no SPECIFICATION or NEXT); remove the option`,
-    );
-  const order = frontEnd?.run.order;
-  if (order && search.checkpoint !== undefined && !search.checkpoint.isOptional)
-    throw new UnsupportedError(
-      `${order.name} depends on the order of the search, which a checkpoint does not preserve; remove ${label(search.checkpoint.isDisk ? "disk" : "checkpoint")}`,
-      order.location,
-    );
-  const view = searchedView(frontEnd, search.trustsView);
-  if (view !== null && search.checkpoint?.isDisk === true)
-    throw wrongOption(
-      `${label("disk")}: ${view.name === frontEnd?.view?.name ? "VIEW " : ""}${view.name} works only if all states are in memory; check the spec without ${view.name}, or use ${label("checkpoint")} instead`,
-    );
-  if (expect?.outcome === "deadlock" && frontEnd?.checksDeadlock === false)
+}
+
+/** Throws if a TLA+ spec cannot decide the expected deadlock, or a selected property. */
+function checkDecidable(model: Model, { search, caller, expect }: CheckedOptions): void {
+  const label = (key: keyof CheckOptions): string => labelOf(key, caller);
+  if (expect?.outcome === "deadlock" && model.frontEnd?.checksDeadlock === false)
     throw wrongOption(`${label("expect")} deadlock conflicts with CHECK_DEADLOCK FALSE; remove one of them`);
   for (const { name, refusal } of model.checkedProperties(search.properties))
     if (refusal !== undefined)

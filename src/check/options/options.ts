@@ -2,6 +2,7 @@
  * Parses and validates the options of a check, from the command line or from `check()`. An option that is unknown,
  * invalid or without effect is an error, because ignoring it would give a verdict on a different question. An option
  * that turns something off is accepted even if that thing is already off, because the user gets what they asked for.
+ * combinations/table.ts says which options combine.
  */
 
 import type { NotePolicy, TlaFiles } from "../../report/run-info.ts";
@@ -9,11 +10,12 @@ import { TYPES_MODES, type TypesMode } from "../../report/type-check.ts";
 import type { CheckpointOptions, SearchOptions } from "../../search/result.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
+import { optionFeatures, refuseCombinations } from "../combinations/refuse.ts";
 import { wrongOption } from "../errors.ts";
 import type { Expectation } from "../exit-code.ts";
 import { processorCount } from "../system/processors.ts";
-import { type Caller, OptionReader, type RawOptions } from "./option-reader.ts";
-import { type GivenParameter, OPTION_TABLE } from "./option-table.ts";
+import { OptionReader, type RawOptions } from "./option-reader.ts";
+import { type Caller, type GivenParameter, OPTION_TABLE } from "./option-table.ts";
 import { type Key, parseKeys } from "./repeat-keys.ts";
 
 export type { Caller, RawOptions };
@@ -62,6 +64,7 @@ interface SearchKind {
 /** Validates the options as far as possible without loading the spec. */
 export function checkOptions(raw: RawOptions, caller: Caller): CheckedOptions {
   refuseUnknownOptions(raw);
+  refuseCombinations(optionFeatures(raw, caller), caller);
   const reader = new OptionReader(raw, caller);
   const kind = readSearchKind(reader);
   const search = readSearchOptions(reader, kind);
@@ -72,11 +75,11 @@ export function checkOptions(raw: RawOptions, caller: Caller): CheckedOptions {
     files: reader.files(),
     given: givenOptions(raw, kind.seed),
     fullStates: reader.flag("fullStates", false),
-    expect: readExpectation(reader, search),
+    expect: reader.expectation("expect"),
     types: reader.choice("types", TYPES_MODES),
     ...readNotePolicy(reader),
     seed: kind.seed,
-    ...readSimulation(reader, kind),
+    ...readSimulation(reader),
   };
 }
 
@@ -90,31 +93,18 @@ function readSearchKind(reader: OptionReader): SearchKind {
   const properties = reader.names("properties");
   const isSimulated = reader.flag("simulate", false);
   const seed = reader.count("seed", 0, SEED_MAX);
-  const checkpoint = reader.checkpoint();
-  if (checkpoint !== null && isSimulated)
-    throw reader.useless(checkpoint.isDisk ? "disk" : "checkpoint", "simulate");
   return {
     properties,
     seed: isSimulated ? (seed ?? SIMULATED.seed) : null,
-    checkpoint,
-    trustsSymmetry: readTrustSymmetry(reader),
+    checkpoint: reader.checkpoint(),
+    trustsSymmetry: reader.flag("trustSymmetry", false),
   };
 }
 
-function readSimulation(
-  reader: OptionReader,
-  { seed }: SearchKind,
-): Pick<CheckedOptions, "varies" | "repeat"> {
+function readSimulation(reader: OptionReader): Pick<CheckedOptions, "varies" | "repeat"> {
   const varies = reader.flag("vary", false);
   const text = reader.raw.repeat;
   if (!varies && text === undefined) return {};
-  const label = reader.label(varies ? "vary" : "repeat");
-  if (seed === null)
-    throw wrongOption(`${label} has no effect without ${reader.label("simulate")}; add that option`);
-  if (varies && reader.flag("continue", false))
-    throw wrongOption(
-      `${label} cannot be combined with ${reader.label("continue")}, because a report has only one set of parameters; remove one`,
-    );
   if (text === undefined) return { varies };
   const repeat = typeof text === "string" ? parseKeys(text) : null;
   if (repeat === null)
@@ -130,31 +120,10 @@ function readNotePolicy(reader: OptionReader): Pick<CheckedOptions, "notePolicy"
   return isStrict || allowed.length > 0 ? { notePolicy: { isStrict, allowed } } : {};
 }
 
-function readTrustSymmetry(reader: OptionReader): boolean {
-  if (!reader.flag("trustSymmetry", false)) return false;
-  if (!reader.flag("symmetry", true)) throw reader.useless("trustSymmetry", "symmetry");
-  const { audit } = reader.raw;
-  if (audit !== undefined && audit !== false)
-    throw wrongOption(
-      `${reader.label("trustSymmetry")} turns off the test for purity and symmetry, so it cannot be combined with ${reader.label("audit")}; remove one`,
-    );
-  return true;
-}
-
-function readSkipIdle(reader: OptionReader, { seed }: SearchKind): boolean {
-  if (!reader.flag("skipIdle", false)) return false;
-  if (seed !== null) throw reader.useless("skipIdle", "simulate");
-  if (reader.flag("deadlock", false))
-    throw wrongOption(
-      `${reader.label("skipIdle")} turns the deadlock check off, so it cannot be combined with deadlock: true; remove one`,
-    );
-  return true;
-}
-
 function readSearchOptions(reader: OptionReader, kind: SearchKind): SearchOptions {
   const { properties, checkpoint, trustsSymmetry } = kind;
   const isSimulated = kind.seed !== null;
-  const skipsIdle = readSkipIdle(reader, kind);
+  const skipsIdle = reader.flag("skipIdle", false);
   const statesMax = reader.count("maxStates", 1, Number.MAX_SAFE_INTEGER);
   return {
     kind: { name: "levels" },
@@ -181,17 +150,4 @@ function readSearchOptions(reader: OptionReader, kind: SearchKind): SearchOption
 function givenOptions(raw: RawOptions, seed: number | null): GivenOptions {
   const { nodes, set, faults, onProgress, signal, ...given } = raw;
   return seed === null ? given : { ...given, seed };
-}
-
-function readExpectation(reader: OptionReader, search: SearchOptions): Expectation | null {
-  const expectation = reader.expectation("expect");
-  if (expectation?.outcome === "deadlock" && !search.deadlock)
-    throw wrongOption(
-      `${reader.label("expect")} deadlock can never succeed, because ${reader.label(search.skipsIdle ? "skipIdle" : "deadlock")} turns the deadlock check off; remove one of the two`,
-    );
-  if (expectation?.outcome === "nothing-found" && !reader.flag("simulate", false))
-    throw wrongOption(
-      `${reader.label("expect")} nothing-found requires ${reader.label("simulate")}; add that option, or expect holds`,
-    );
-  return expectation;
 }

@@ -3,8 +3,10 @@ import { existsSync } from "node:fs";
 import type { NextCommands, RunInfo } from "../../report/run-info.ts";
 import type { SearchResult } from "../../search/result.ts";
 import { isTemporal } from "../../spec/model/definitions.ts";
+import type { Mode, ModelKind } from "../combinations/features.ts";
+import { accepts } from "../combinations/refuse.ts";
 import { wordsFor } from "../options/check-words.ts";
-import { optionWords } from "../options/option-table.ts";
+import { OPTION_ROWS, optionWords } from "../options/option-table.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { shellCommand } from "../system/shell.ts";
 
@@ -22,7 +24,7 @@ export function nextCommands(
   options: CheckedOptions,
   readsFiles: boolean,
 ): NextCommands | null {
-  const { stopped, verdict, sampled, states, inOrder } = result;
+  const { stopped, verdict, sampled, states } = result;
   if (verdict !== "stopped" || stopped === null || stopped.unended !== undefined) return null;
   if (options.seed !== null || sampled !== undefined || states.queued === 0) return null;
   // The outlook extrapolates complete levels, which a depth-first search does not have.
@@ -31,11 +33,22 @@ export function nextCommands(
   // `dscheck tlc` has other options, and `dscheck ci` resumes by itself.
   if (options.command !== undefined || options.search.checkpoint?.isOptional)
     return { longer: null, simulate: null };
-  const canSave = !readsFiles && inOrder === undefined;
+  const kinds = kindsOf(run, result, readsFiles);
+  const isOpenTo = (mode: Mode): boolean => kinds.every((kind) => accepts(mode, kind));
+  const canSave = isOpenTo("checkpoint");
   return {
     longer: TIME_LIMITS.has(stopped.by) ? longerCommand(run, result, options, canSave) : null,
-    simulate: canSimulate(run, result) ? simulateCommand(run, options) : null,
+    simulate: isOpenTo("simulate") && hasWorkForWalks(result) ? simulateCommand(run, options) : null,
   };
+}
+
+/** Returns the model's kinds, as far as they can rule out a checkpoint or a simulation. */
+function kindsOf({ asksMode }: RunInfo, { inOrder }: SearchResult, readsFiles: boolean): ModelKind[] {
+  const kinds: ModelKind[] = [];
+  if (asksMode) kinds.push("asksMode");
+  if (inOrder !== undefined) kinds.push("ordered");
+  if (readsFiles) kinds.push("scriptFiles");
+  return kinds;
 }
 
 function longerCommand(
@@ -66,14 +79,19 @@ function longerCommand(
 }
 
 /** A simulation checks no temporal property, so it cannot replace a search that has only such properties. */
-function canSimulate({ asksMode }: RunInfo, { properties }: SearchResult): boolean {
-  return !asksMode && (properties.length === 0 || properties.some(({ kind }) => !isTemporal(kind)));
+function hasWorkForWalks({ properties }: SearchResult): boolean {
+  return properties.length === 0 || properties.some(({ kind }) => !isTemporal(kind));
 }
 
 function simulateCommand({ file }: RunInfo, options: CheckedOptions): string {
-  const { maxDepth, maxStates, maxSeconds, skipIdle, ...kept } = options.given;
-  // --skip-idle, which a simulation refuses, has also turned the deadlock check off.
-  const given = { ...kept, deadlock: options.search.deadlock };
+  // A simulation has its own limits.
+  const { maxDepth, maxStates, maxSeconds, ...unlimited } = options.given;
+  const refused = OPTION_ROWS.filter(([name]) => !accepts("simulate", name)).map(([name]) => [
+    name,
+    undefined,
+  ]);
+  // A refused option, such as --skip-idle, may also have turned the deadlock check off.
+  const given = { ...unlimited, ...Object.fromEntries(refused), deadlock: options.search.deadlock };
   const words = wordsFor({ ...options, given }, true);
   return shellCommand([file, ...words, ...strictnessWords(options), "--simulate"]);
 }

@@ -1,14 +1,12 @@
 import { canStart, type Variant, Variants } from "../../search/walks/variants.ts";
 import type { Spec } from "../../spec/define-spec.ts";
 import { wrongOption } from "../errors.ts";
-import { labelOf } from "../options/option-reader.ts";
+import { labelOf } from "../options/option-table.ts";
 import type { CheckedOptions } from "../options/options.ts";
 
 /** Throws a UserError if `--vary` would change no parameter of the spec. */
 export function expectVariable(spec: Spec, given: Variant, { search, caller }: CheckedOptions): void {
   const label = labelOf("vary", caller);
-  if (given.model.driverHooks)
-    throw wrongOption(`${label} cannot be used with a real library; set the nodes and budgets yourself`);
   // No variant of a spec can start if the spec itself cannot. The search then reports the real error.
   if (!canStart(given)) return;
   if (new Variants(spec, given, search.properties).generous().every((variant) => variant === given))

@@ -4,7 +4,7 @@ import { resolve } from "node:path";
 import { TYPES_MODES, type TypeCheck, type TypesMode } from "../../report/type-check.ts";
 import { wrongOption } from "../errors.ts";
 import { foundFiles } from "../load/tla-files.ts";
-import { labelOf } from "../options/option-reader.ts";
+import { labelOf } from "../options/option-table.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { displayPath } from "../paths.ts";
 

@@ -24,7 +24,7 @@ export async function reproduceCommand(given: Arguments, json: boolean): Promise
   if (given.flags.has("real")) return (await import("./real-command.ts")).realCommand(given, json);
   const subject = await subjectOf(given.spec!);
   const targets = await reportTargets(given);
-  expectEffect(given, json, targets);
+  expectEffect(given, targets);
   const verbose = given.flags.has("verbose");
   const runs = json || given.flags.has("all") ? subject.runs : mainRuns(subject.runs);
   const showsAll = json || verbose || given.flags.has("all") || given.flags.has("full-states");

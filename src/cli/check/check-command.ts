@@ -1,14 +1,15 @@
 /** `dscheck check`: runs one check, then prints its result and writes its reports. */
 
+import { refuseConflicts } from "../../check/combinations/refuse.ts";
 import { documentPath } from "../../check/documents.ts";
-import { writeInternalError, wrongOption } from "../../check/errors.ts";
+import { writeInternalError } from "../../check/errors.ts";
 import { type CommandHooks, runCheck, startCheck } from "../../check/run/check.ts";
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import { interrupted, interruptible, stopHandlingInterrupts } from "../../check/system/interrupt.ts";
 import { progressLine } from "../../report/progress/progress.ts";
 import type { Progress, SearchHooks } from "../../search/result.ts";
 import type { Arguments } from "../arguments.ts";
-import { rawOptions } from "../raw-options.ts";
+import { commandFeatures, rawOptions } from "../raw-options.ts";
 import { jsonText, paint, print, width } from "../terminal.ts";
 import { reportingFailure } from "./failed-reports.ts";
 import { reportTargets, type Target, writeReports } from "./report-files.ts";
@@ -30,7 +31,7 @@ interface Reporting {
 }
 
 export async function checkCommand(given: Arguments, json: boolean): Promise<number> {
-  if (given.flags.has("watch")) return (await import("../watch/watch-command.ts")).watchCommand(given, json);
+  if (given.flags.has("watch")) return (await import("../watch/watch-command.ts")).watchCommand(given);
   if (given.flags.has("minimal-faults"))
     return (await import("./minimal-faults-command.ts")).minimalFaultsCommand(given, json);
   return (await checkAndReport(given, json)).report.exitCode;
@@ -78,7 +79,7 @@ export async function runAndReport(
   interruptible();
   const checked = await reportingFailure(given, async () => {
     try {
-      expectEffect(given, json, targets);
+      expectEffect(given, targets);
       return await run({ onProgress, signal: interrupted });
     } finally {
       progress.clear();
@@ -97,16 +98,10 @@ export async function runAndReport(
 }
 
 /** Throws a UserError if an output option would have no effect. */
-export function expectEffect({ flags }: Arguments, json: boolean, targets: readonly Target[]): void {
-  const quiet = flags.has("quiet");
-  if (quiet && flags.has("full-states") && !json && !targets.some(({ kind }) => kind === "json"))
-    throw wrongOption("--full-states has no effect with --quiet; remove one");
-  if (flags.has("verbose") && json && !targets.some(({ kind }) => kind === "text"))
-    throw wrongOption("--verbose has no effect with --format json; remove one");
-  if (flags.has("coverage") && (quiet || json) && !targets.some(({ kind }) => kind === "text"))
-    throw wrongOption(
-      `--coverage has no effect with ${quiet ? "--quiet" : "--format json, which always includes coverage"}; remove one`,
-    );
+export function expectEffect(given: Arguments, targets: readonly Target[]): void {
+  const { quiet, verbose, coverage, fullStates, format } = commandFeatures(given);
+  const report = { label: "--report", value: targets.map(({ kind }) => kind) };
+  refuseConflicts({ quiet, verbose, coverage, fullStates, format, report });
 }
 
 /** Removes the checkpoint if the search is over. Call it after printing the report, so that a kill loses no result. */

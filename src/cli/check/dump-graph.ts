@@ -1,18 +1,17 @@
 /** `--dump-graph FILE`: writes the state graph before the check starts. Gives up at --max-seconds or an interrupt. */
 import { lstatSync, rmSync } from "node:fs";
 import { setTimeout as timeout } from "node:timers/promises";
-import { wrongOption } from "../../check/errors.ts";
+import { refuseInMode } from "../../check/combinations/refuse.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
 import { interrupted } from "../../check/system/interrupt.ts";
 import type { Arguments } from "../arguments.ts";
 import { attempt } from "../files.ts";
-import { commandOptions } from "../raw-options.ts";
+import { commandFeatures, commandOptions } from "../raw-options.ts";
 import { checkOutput } from "./report-files.ts";
 
 export async function dumpGraph(given: Arguments, file: string): Promise<void> {
   const options = commandOptions(given);
-  if (options.search.skipsIdle)
-    throw wrongOption("--skip-idle cannot be combined with --dump-graph, which draws every step; remove one");
+  refuseInMode("dumpGraph", commandFeatures(given));
   const { refines, map, config } = options.files;
   const inputs = [given.spec!, refines, map, config].filter((input) => input !== undefined);
   checkOutput(`--dump-graph ${file}`, "graph", file, inputs);

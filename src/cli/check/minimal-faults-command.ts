@@ -1,9 +1,10 @@
 /** `dscheck <spec> --faults ... --minimal-faults`: runs and prints the analysis of minimal-faults.ts. */
 
+import { refuseInMode } from "../../check/combinations/refuse.ts";
 import { EXIT, UserError, wrongOption } from "../../check/errors.ts";
 import { specPath } from "../../check/load/spec-path.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
-import { refuseTla } from "../../check/load/tla-files.ts";
+import { isTla } from "../../check/load/tla-files.ts";
 import { withNotePolicy } from "../../check/notes/note-policy.ts";
 import { commandFor } from "../../check/options/check-words.ts";
 import { type CheckedOptions, checkOptions, type RawOptions } from "../../check/options/options.ts";
@@ -19,7 +20,7 @@ import type { TextOptions } from "../../report/text/trace-text.ts";
 import type { TypeCheck } from "../../report/type-check.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import type { Arguments } from "../arguments.ts";
-import { rawOptions } from "../raw-options.ts";
+import { commandFeatures, rawOptions } from "../raw-options.ts";
 import { documentText, paint, print, width } from "../terminal.ts";
 import { failedRun, reportingFailure } from "./failed-reports.ts";
 import { FaultSearches, optionsWith, wordsOf } from "./fault-searches.ts";
@@ -40,16 +41,6 @@ const COMBINATIONS_MAX = 1_000;
 
 /** The minimum time limit for loading the spec and declaring its models, even if --max-seconds is shorter. */
 const LOADING_MS = 10_000;
-
-/** The options that cannot be used with --minimal-faults, each with the reason. */
-const EXCLUDED: Readonly<Record<string, string>> = {
-  simulate: "cannot be combined with --minimal-faults, which needs complete searches",
-  checkpoint: "saves a single search, so it cannot be combined with --minimal-faults, which runs many",
-  disk: "saves a single search, so it cannot be combined with --minimal-faults, which runs many",
-  expect: "applies to a single search, so it cannot be combined with --minimal-faults, which runs many",
-  "skip-idle": "cannot be combined with --minimal-faults, which also looks for deadlocks",
-  verbose: "has no effect with --minimal-faults",
-};
 
 interface Outcome {
   readonly report: MinimalFaultsReport;
@@ -90,10 +81,9 @@ async function analyse(given: Arguments, json: boolean): Promise<Outcome> {
   const raw = rawOptions(given);
   const options = checkOptions(raw, "command");
   const limits = limitsIn(options);
-  const other = Object.keys(EXCLUDED).find((name) => given.flags.has(name) || given.values.has(name));
-  if (other !== undefined) throw wrongOption(`--${other} ${EXCLUDED[other]}; remove one`);
+  const tla = isTla(given.spec!) ? { label: given.spec! } : undefined;
+  refuseInMode("minimalFaults", { ...commandFeatures(given), tla });
   interruptible();
-  refuseTla(given.spec!, "--minimal-faults", "instead, use --set to try different numbers of faults");
   const path = specPath(given.spec!);
   const runner = new FaultSearches(path, raw, !json && !given.flags.has("quiet"));
   const [graphFile] = given.values.get("dump-graph") ?? [];

@@ -10,20 +10,6 @@ import type { CheckConfig } from "./config.ts";
 
 export const NOTHING_FOUND = "nothing-found";
 
-/** Returns why the fields of a check do not fit its `simulate`; null if they do. */
-export function simulationMistake(
-  { simulate, maxStates, expect }: CheckConfig & { readonly expect: string },
-  hasCounts: boolean,
-): string | null {
-  if (!simulate)
-    return maxStates === undefined
-      ? null
-      : `"maxStates" is the budget of a simulation; add "simulate", or use "maxSeconds"`;
-  if (![NOTHING_FOUND, "violated", "deadlock"].includes(expect.split(":")[0]))
-    return `a check with "simulate" cannot expect "${expect}"; remove "expect", so that the check passes if nothing is found`;
-  return hasCounts ? `the counts of a simulation differ between runs; remove "counts" or "simulate"` : null;
-}
-
 /** Returns the check's own time limit. */
 export function secondsOf({ maxSeconds, maxStates, simulate }: CheckConfig): number {
   return (

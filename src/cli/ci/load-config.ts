@@ -2,6 +2,7 @@
 
 import { readFileSync, statSync } from "node:fs";
 import { dirname, resolve } from "node:path";
+import { optionFeatures, refuseInMode } from "../../check/combinations/refuse.ts";
 import { documentPath } from "../../check/documents.ts";
 import { describeThrown, EXIT, UserError } from "../../check/errors.ts";
 import { bundle } from "../../check/load/bundle.ts";
@@ -17,7 +18,7 @@ import { isFields } from "../../step/pattern.ts";
 import type { Place } from "../../step/trace.ts";
 import type { CiCheck } from "../recorded-check.ts";
 import { CHECK_FIELDS, decisiveOptions, optionsOf } from "../recorded-check.ts";
-import { NOTHING_FOUND, simulationMistake } from "./ci-simulation.ts";
+import { NOTHING_FOUND } from "./ci-simulation.ts";
 import { type CheckConfig, type CiConfig, type CiReport, Config } from "./config.ts";
 import { ALLOWANCES } from "./coverage.ts";
 
@@ -159,6 +160,7 @@ function validated(file: string, argument: unknown, callLine: number): LoadedCon
       const options = checkOptions(optionsOf({ ...check, parameters, expect }), "program");
       // This refuses the field types for a spec in another language.
       typeRequest(path, options, "off");
+      refuseInMode("ci", { ci: { label: "ci" }, ...optionFeatures(options.given, "program") }, "program");
     } catch (error) {
       if (error instanceof UserError) throw wrong(what, error.message, spec);
       throw error;
@@ -166,8 +168,12 @@ function validated(file: string, argument: unknown, callLine: number): LoadedCon
     const valid = { ...check, spec, parameters, counts, allow, expect } as CheckConfig & {
       readonly expect: string;
     };
-    const mistake = simulationMistake(valid, check.counts !== undefined);
-    if (mistake !== null) throw wrong(what, mistake, spec);
+    if (valid.simulate && check.counts !== undefined)
+      throw wrong(
+        what,
+        'the counts of a simulation differ between runs; remove "counts" or "simulate"',
+        spec,
+      );
     const files = mapFiles(foundFiles(path, valid, directory), displayPath);
     return {
       ...valid,

@@ -3,6 +3,8 @@
 import { randomInt } from "node:crypto";
 import { mkdirSync } from "node:fs";
 import { dirname, parse, resolve } from "node:path";
+import type { Features } from "../../check/combinations/features.ts";
+import { refuseInMode } from "../../check/combinations/refuse.ts";
 import { errorData } from "../../check/error-data.ts";
 import { EXIT, UserError, wrongOption } from "../../check/errors.ts";
 import { isSameFile, statOf } from "../../check/load/stat.ts";
@@ -18,20 +20,12 @@ import { type Arguments, parseArguments, wantsJson } from "../arguments.ts";
 import { checkAndReport, type RunningLog } from "../check/check-command.ts";
 import { writeReport } from "../check/report-files.ts";
 import { attempt } from "../files.ts";
-import { formatOf } from "../raw-options.ts";
+import { commandFeatures, formatOf } from "../raw-options.ts";
 import { print } from "../terminal.ts";
 import { numberOf, type TlcRun, translate, wrongFlag } from "./flags.ts";
 import { unsupportedJavaOptions, withJavaOptions } from "./java-options.ts";
 import type { OutputStyle } from "./output/message.ts";
 import { TlcOutput } from "./output/tlc-output.ts";
-
-/** Maps an option to a regex of the options that cannot be used with it. Those under `tlc` can never be used. */
-const EXCLUDED: Readonly<Record<string, RegExp>> = {
-  tlc: /^--(watch|minimal-faults|simulate|seed)$/,
-  "-simulate":
-    /^-(dump|recover|-checkpoint|-disk|-max-(depth|states)|-trust-.*|-no-(symmetry|audit)|-audit)$/,
-  "-dump": /^-(recover|-checkpoint|-disk)$/,
-};
 
 export async function tlcCommand(words: readonly string[]): Promise<number> {
   const line = withJavaOptions(words, process.env);
@@ -128,15 +122,15 @@ function noteIgnored(flags: string, why: string): void {
 
 function checkOf(run: TlcRun): Arguments {
   const given = parseArguments(["check", ...run.words]);
-  const flags = [
-    "tlc",
-    ...run.given.keys(),
-    ...[...given.flags, ...given.values.keys()].map((name) => `--${name}`),
-  ];
-  for (const flag of flags) {
-    const other = flags.find((one) => EXCLUDED[flag]?.test(one));
-    if (other !== undefined) throw wrongFlag(`${other} is not supported with ${flag}; remove ${other}`);
-  }
+  const usageOf = (flag: string) => (run.given.has(flag) ? { label: flag } : undefined);
+  const features: Features = {
+    ...commandFeatures(given),
+    tlc: { label: "tlc" },
+    tlcDump: usageOf("-dump"),
+    tlcSimulate: usageOf("-simulate"),
+    resume: usageOf("-recover"),
+  };
+  for (const mode of ["tlc", "tlcSimulate", "tlcDump"] as const) refuseInMode(mode, features);
   return run.given.has("-recover") ? { ...given, flags: new Set([...given.flags, "resume"]) } : given;
 }
 

@@ -8,14 +8,14 @@
 
 import { once } from "node:events";
 import { existsSync } from "node:fs";
+import { refuseConflicts, refuseInMode } from "../../check/combinations/refuse.ts";
 import { errorData } from "../../check/error-data.ts";
-import { EXIT, writeInternalError, wrongOption } from "../../check/errors.ts";
+import { EXIT, writeInternalError } from "../../check/errors.ts";
 import { bundledFiles } from "../../check/load/bundle-spec.ts";
 import type { VariablesRead } from "../../check/load/content-hash.ts";
 import { dataFiles } from "../../check/load/data-files.ts";
 import { specPath } from "../../check/load/spec-path.ts";
 import { withNotePolicy } from "../../check/notes/note-policy.ts";
-import { OPTION_ROWS } from "../../check/options/option-table.ts";
 import type { CheckedOptions } from "../../check/options/options.ts";
 import { displayPath } from "../../check/paths.ts";
 import type { FinishedRun } from "../../check/run/in-this-process.ts";
@@ -27,30 +27,14 @@ import { grouped, plural } from "../../report/layout.ts";
 import { progressLine } from "../../report/progress/progress.ts";
 import type { Progress } from "../../search/result.ts";
 import type { Arguments } from "../arguments.ts";
-import { commandOptions } from "../raw-options.ts";
+import { commandFeatures, commandOptions } from "../raw-options.ts";
 import { paint, printOn, warn, width } from "../terminal.ts";
 import { fileWatcher } from "./watch-files.ts";
 
-/** The options allowed with --watch. Every other option is about the files or the exit code of a single run. */
-const GOES_WITH_WATCH: ReadonlySet<string> = new Set([
-  ...OPTION_ROWS.filter(([, row]) => row.isOfOneSearch !== true).flatMap(([, { on, off }]) =>
-    [on, off].flatMap((flag) => (flag === undefined ? [] : [flag.name])),
-  ),
-  ...["watch", "quiet", "verbose", "format"],
-]);
-
-export async function watchCommand(given: Arguments, json: boolean): Promise<number> {
-  const other = [...given.values.keys(), ...given.flags].find((name) => !GOES_WITH_WATCH.has(name));
-  if (other !== undefined || json)
-    throw wrongOption(
-      `--${json ? "format json" : other} cannot be combined with --watch, which only prints differences as text; remove one`,
-    );
-  if (given.flags.has("quiet") && given.flags.has("full-states"))
-    throw wrongOption("--full-states has no effect with --quiet; remove one");
-  if (given.values.get("types")?.[0] === "error")
-    throw wrongOption("--types error has no effect with --watch, which always exits with 0; remove one");
-  if (given.flags.has("strict"))
-    throw wrongOption("--strict has no effect with --watch, which always exits with 0; remove one");
+export async function watchCommand(given: Arguments): Promise<number> {
+  const features = commandFeatures(given);
+  refuseInMode("watch", features);
+  refuseConflicts(features);
   await watchUntilInterrupted(specPath(given.spec!), commandOptions(given), given.flags);
   return EXIT.ok;
 }

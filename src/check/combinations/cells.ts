@@ -1,0 +1,67 @@
+/** The cells of the table, and the functions that give one cell to several features. */
+import type { OptionName } from "../options/option-table.ts";
+import type { Feature, Features, Usage } from "./features.ts";
+
+export type Cell = Works | Refusal;
+
+export interface Works {
+  readonly works: true;
+  /** What the user does not get, for the manual. */
+  readonly limit?: string;
+}
+
+export interface Refusal {
+  readonly works: false;
+  /** The reason, for the manual. */
+  readonly reason: string;
+  /** Limits the refusal to some values of an option, or to runs that lack a third feature. `reason` says to which. */
+  readonly when?: (features: Features) => boolean;
+  /** Absent if the pair never reaches the row, because the parser or another cell has refused it. */
+  readonly error?: (pair: Pair) => Error;
+  /** Set if the refusal only follows from another cell. The manual omits it. */
+  readonly follows?: true;
+}
+
+export interface ConditionalRefusal extends Refusal {
+  readonly when: (features: Features) => boolean;
+}
+
+/** Two features of a run that do not combine. */
+export interface Pair {
+  /** The label of the row's mode. */
+  readonly mode: string;
+  /** The label of the column's feature. */
+  readonly other: string;
+  readonly usage: Usage;
+  /** Returns the label of an option that a remedy names. */
+  readonly label: (option: OptionName) => string;
+}
+
+export const WORKS: Works = { works: true };
+
+export function works<Name extends Feature>(...names: Name[]): Record<Name, Works> {
+  return all(WORKS, ...names);
+}
+
+export function worksWithLimit(limit: string): Works {
+  return { works: true, limit };
+}
+
+export function all<Same extends Cell, Name extends Feature>(
+  cell: Same,
+  ...names: Name[]
+): Record<Name, Same> {
+  return Object.fromEntries(names.map((name) => [name, cell])) as Record<Name, Same>;
+}
+
+export function refusal(reason: string, error?: Refusal["error"]): Refusal {
+  return { works: false, reason, ...(error && { error }) };
+}
+
+export function consequence(reason: string): Refusal {
+  return { works: false, reason, follows: true };
+}
+
+export function onlyIf(when: (features: Features) => boolean, cell: Refusal): ConditionalRefusal {
+  return { ...cell, when };
+}

@@ -1,0 +1,291 @@
+/**
+ * Says which features combine. Each mode has a row, with a cell for every earlier mode, every option and every kind of
+ * model. The type demands all cells, so a new feature does not compile until each row has decided on it. A row lists its
+ * refusals first, in the order in which they are tried; the compiler then also finds a feature that is listed twice.
+ *
+ * The refusals (refuse.ts), the `Next` commands, the fields of a configuration and docs/COMBINATIONS.md come from this
+ * table. It omits what depends on one spec's names, such as an unknown `--property`; see options/options-for-spec.ts.
+ */
+import { type Command, type CommandOption, FLAG_ROWS, type OptionName } from "../options/option-table.ts";
+import {
+  all,
+  type Cell,
+  type ConditionalRefusal,
+  type Refusal,
+  WORKS,
+  type Works,
+  works,
+  worksWithLimit,
+} from "./cells.ts";
+import type { Callback, ColumnOf, Feature, Mode } from "./features.ts";
+import * as why from "./reasons.ts";
+
+const check = {
+  ...all(why.needsDirectory, "checkpointMinutes", "resume"),
+  expect: why.nothingFoundNeedsSimulate,
+  ...all(why.needsSimulate, "vary", "repeat"),
+  ordered: worksWithLimit("the search has one worker and no audit, whatever `--workers` and `--audit` say"),
+  ...works("nodes", "set", "faults", "config", "library", "refines", "map", "seed"),
+  ...works("properties", "deadlock", "continue", "types", "strict", "allowNotes"),
+  ...works("symmetry", "trustSymmetry", "trustView", "audit", "split"),
+  ...works("maxDepth", "maxStates", "maxSeconds", "maxMemory", "workers"),
+  ...works("format", "report", "verbose", "quiet", "fullStates", "coverage"),
+  ...works("tla", "level", "view", "unappliedView", "asksMode", "noBehaviour", "tlaFiles"),
+  ...works("scriptFiles", "driver", "temporal"),
+} satisfies Row<"check">;
+
+const checkpoint = {
+  ...all(why.needsRefusedMode, "vary", "repeat"),
+  ordered: why.orderIsNotSaved,
+  scriptFiles: why.filesMayChange,
+  maxDepth: worksWithLimit("a search that reaches this depth keeps no checkpoint"),
+  ...works("nodes", "set", "faults", "config", "library", "refines", "map", "seed"),
+  ...works("properties", "deadlock", "continue", "expect", "types", "strict", "allowNotes"),
+  ...works("symmetry", "trustSymmetry", "trustView", "audit", "split"),
+  ...works("maxStates", "maxSeconds", "maxMemory", "workers", "checkpointMinutes", "resume"),
+  ...works("format", "report", "verbose", "quiet", "fullStates", "coverage"),
+  ...works("tla", "level", "view", "unappliedView", "asksMode", "noBehaviour", "tlaFiles"),
+  ...works("driver", "temporal"),
+} satisfies Row<"checkpoint">;
+
+const disk = {
+  checkpoint: why.diskSavesCheckpoints,
+  ...all(why.needsRefusedMode, "vary", "repeat"),
+  temporal: why.temporalNotOnDisk,
+  ordered: why.orderIsNotSaved,
+  ...all(why.viewNotOnDisk, "view", "level"),
+  trustView: why.appliesRefusedView,
+  maxDepth: worksWithLimit("a search that reaches this depth keeps no checkpoint"),
+  scriptFiles: worksWithLimit("the search cannot be resumed"),
+  ...works("nodes", "set", "faults", "config", "library", "refines", "map", "seed"),
+  ...works("properties", "deadlock", "continue", "expect", "types", "strict", "allowNotes"),
+  ...works("symmetry", "trustSymmetry", "audit", "split"),
+  ...works("maxStates", "maxSeconds", "maxMemory", "workers", "checkpointMinutes", "resume"),
+  ...works("format", "report", "verbose", "quiet", "fullStates", "coverage"),
+  ...works("tla", "unappliedView", "asksMode", "noBehaviour", "tlaFiles", "driver"),
+} satisfies Row<"disk">;
+
+const simulate = {
+  ...all(why.walksSaveNothing, "checkpoint", "disk"),
+  ...all(why.needsRefusedMode, "checkpointMinutes", "resume"),
+  asksMode: why.modeIsBreadthFirst,
+  ordered: worksWithLimit("no walk is taken"),
+  temporal: worksWithLimit("walks do not check it"),
+  ...works("nodes", "set", "faults", "config", "library", "refines", "map", "seed", "vary", "repeat"),
+  ...works("properties", "deadlock", "continue", "expect", "types", "strict", "allowNotes"),
+  ...works("symmetry", "trustSymmetry", "trustView", "audit", "split"),
+  ...works("maxDepth", "maxStates", "maxSeconds", "maxMemory", "workers"),
+  ...works("format", "report", "verbose", "quiet", "fullStates", "coverage"),
+  ...works("tla", "level", "view", "unappliedView", "noBehaviour", "tlaFiles", "scriptFiles", "driver"),
+} satisfies Row<"simulate">;
+
+const skipIdle = {
+  simulate: why.walksSkipNothing,
+  deadlock: why.deadlockCheckIsOff,
+  expect: why.skippingHidesDeadlocks,
+  ...all(why.needsRefusedMode, "vary", "repeat", "seed"),
+  tla: why.tlaHasNoNetworks,
+  ...all(why.onlyTypeScript, "config", "library", "trustSymmetry", "trustView"),
+  ...all(
+    why.onlyTypeScript,
+    "ordered",
+    "level",
+    "view",
+    "unappliedView",
+    "asksMode",
+    "noBehaviour",
+    "tlaFiles",
+  ),
+  temporal: worksWithLimit("the search takes all steps"),
+  ...works("checkpoint", "disk"),
+  ...works("nodes", "set", "faults", "refines", "map"),
+  ...works("properties", "continue", "types", "strict", "allowNotes"),
+  ...works("symmetry", "audit", "split"),
+  ...works("maxDepth", "maxStates", "maxSeconds", "maxMemory", "workers", "checkpointMinutes", "resume"),
+  ...works("format", "report", "verbose", "quiet", "fullStates", "coverage"),
+  ...works("scriptFiles", "driver"),
+} satisfies Row<"skipIdle">;
+
+const dumpGraph = {
+  skipIdle: why.graphHasEveryStep,
+  resume: why.notOfResume,
+  ordered: worksWithLimit("no graph is written if a step reads the statistics or registers of the search"),
+  ...works("checkpoint", "disk", "simulate"),
+  ...works("nodes", "set", "faults", "config", "library", "refines", "map", "seed", "vary", "repeat"),
+  ...works("properties", "deadlock", "continue", "expect", "types", "strict", "allowNotes"),
+  ...works("symmetry", "trustSymmetry", "trustView", "audit", "split"),
+  ...works("maxDepth", "maxStates", "maxSeconds", "maxMemory", "workers", "checkpointMinutes"),
+  ...works("format", "report", "verbose", "quiet", "fullStates", "coverage"),
+  ...works("tla", "level", "view", "unappliedView", "asksMode", "noBehaviour", "tlaFiles"),
+  ...works("scriptFiles", "driver", "temporal"),
+} satisfies Row<"dumpGraph">;
+
+const minimalFaults = {
+  simulate: why.needsCompleteSearches,
+  ...all(why.savesOneSearch, "checkpoint", "disk"),
+  expect: why.appliesToOneSearch,
+  skipIdle: why.looksForDeadlocks,
+  verbose: why.hasOneForm,
+  ...all(why.needsRefusedMode, "vary", "repeat", "seed", "checkpointMinutes", "resume"),
+  tla: why.tlaHasNoFaults,
+  ...all(why.onlyTypeScript, "config", "library", "trustSymmetry", "trustView"),
+  ...all(
+    why.onlyTypeScript,
+    "ordered",
+    "level",
+    "view",
+    "unappliedView",
+    "asksMode",
+    "noBehaviour",
+    "tlaFiles",
+  ),
+  continue: worksWithLimit("the searches always continue"),
+  ...works("dumpGraph"),
+  ...works("nodes", "set", "faults", "refines", "map"),
+  ...works("properties", "deadlock", "types", "strict", "allowNotes"),
+  ...works("symmetry", "audit", "split"),
+  ...works("maxDepth", "maxStates", "maxSeconds", "maxMemory", "workers"),
+  ...works("format", "report", "quiet", "fullStates", "coverage"),
+  ...works("scriptFiles", "driver", "temporal"),
+} satisfies Row<"minimalFaults">;
+
+const watch = {
+  ...all(why.printsOnlyDifferences, "format", "checkpoint", "disk", "dumpGraph", "report", "expect"),
+  ...all(why.printsOnlyDifferences, "repeat", "checkpointMinutes", "resume"),
+  ...all(why.printsOnlyDifferences, "simulate", "minimalFaults", "vary", "coverage"),
+  types: why.typeErrorsCannotFail,
+  strict: why.alwaysExitsWithZero,
+  ...works("skipIdle"),
+  ...works("nodes", "set", "faults", "config", "library", "refines", "map", "seed"),
+  ...works("properties", "deadlock", "continue", "allowNotes"),
+  ...works("symmetry", "trustSymmetry", "trustView", "audit", "split"),
+  ...works("maxDepth", "maxStates", "maxSeconds", "maxMemory", "workers"),
+  ...works("verbose", "quiet", "fullStates"),
+  ...works("tla", "ordered", "level", "view", "unappliedView", "asksMode", "noBehaviour", "tlaFiles"),
+  ...works("scriptFiles", "driver", "temporal"),
+} satisfies Row<"watch">;
+
+const tlc = {
+  ...all(why.tlcRunsOnce, "minimalFaults", "watch"),
+  ...all(why.tlcHasOwnFlag, "simulate", "seed"),
+  ...all(why.needsRefusedMode, "vary", "repeat"),
+  ...all(why.onlyTla, "skipIdle", "faults", "refines", "map", "types", "scriptFiles", "driver"),
+  ...works("checkpoint", "disk", "dumpGraph"),
+  ...works("nodes", "set", "config", "library"),
+  ...works("properties", "deadlock", "continue", "expect", "strict", "allowNotes"),
+  ...works("symmetry", "trustSymmetry", "trustView", "audit", "split"),
+  ...works("maxDepth", "maxStates", "maxSeconds", "maxMemory", "workers", "checkpointMinutes", "resume"),
+  ...works("format", "report", "verbose", "quiet", "fullStates", "coverage"),
+  ...works("tla", "ordered", "level", "view", "unappliedView", "asksMode", "noBehaviour", "tlaFiles"),
+  ...works("temporal"),
+} satisfies Row<"tlc">;
+
+const tlcDump = {
+  ...all(why.dumpIsNotSaved, "resume", "checkpoint", "disk"),
+  checkpointMinutes: why.needsRefusedMode,
+  noBehaviour: why.nothingToExplore,
+  ...all(why.asInTlc, "simulate", "skipIdle", "minimalFaults", "watch", "seed", "vary", "repeat"),
+  ...all(why.asInTlc, "faults", "refines", "map", "types", "scriptFiles", "driver"),
+  ...all(worksWithLimit("the search has one worker and no audit"), "workers", "audit"),
+  ...works("dumpGraph", "tlc"),
+  ...works("nodes", "set", "config", "library"),
+  ...works("properties", "deadlock", "continue", "expect", "strict", "allowNotes"),
+  ...works("symmetry", "trustSymmetry", "trustView", "split"),
+  ...works("maxDepth", "maxStates", "maxSeconds", "maxMemory"),
+  ...works("format", "report", "verbose", "quiet", "fullStates", "coverage"),
+  ...works("tla", "ordered", "level", "view", "unappliedView", "asksMode", "tlaFiles", "temporal"),
+} satisfies Row<"tlcDump">;
+
+const tlcSimulate = {
+  ...all(why.tlcWalksStoreNothing, "tlcDump", "resume", "checkpoint", "disk"),
+  ...all(why.tlcWalksAreUnreduced, "symmetry", "trustSymmetry", "trustView", "audit"),
+  ...all(why.tlcWalksHaveOwnLimits, "maxDepth", "maxStates"),
+  checkpointMinutes: why.needsRefusedMode,
+  asksMode: why.modeIsBreadthFirst,
+  noBehaviour: why.nothingToExplore,
+  ...all(why.asInTlc, "simulate", "skipIdle", "minimalFaults", "watch", "seed", "vary", "repeat"),
+  ...all(why.asInTlc, "faults", "refines", "map", "types", "scriptFiles", "driver"),
+  ...works("dumpGraph", "tlc"),
+  ...works("nodes", "set", "config", "library"),
+  ...works("properties", "deadlock", "continue", "expect", "strict", "allowNotes"),
+  ...works("split", "maxSeconds", "maxMemory", "workers"),
+  ...works("format", "report", "verbose", "quiet", "fullStates", "coverage"),
+  ...works("tla", "ordered", "level", "view", "unappliedView", "tlaFiles", "temporal"),
+} satisfies Row<"tlcSimulate">;
+
+const spark = {
+  noBehaviour: why.nothingForSpark,
+  ordered: why.needsOneWorker,
+  ...all(why.needsOneMachine, "level", "view", "unappliedView"),
+  tlaFiles: why.filesAreNotSent,
+  driver: why.driverIsLocal,
+  temporal: why.temporalNotOnSpark,
+  ...all(why.notOfCommand, "tlc", "tlcDump", "tlcSimulate"),
+  ...optionsOf("spark"),
+  ...works("tla", "asksMode", "scriptFiles"),
+} satisfies Row<"spark">;
+
+/** The options in this row are the fields of a check in dscheck.config.ts. */
+const ci = {
+  maxStates: why.budgetNeedsSimulate,
+  expect: why.simulationProvesNothing,
+  ...all(why.notOfConfig, "checkpoint", "disk", "dumpGraph", "minimalFaults", "watch"),
+  ...all(why.notOfConfig, "tlc", "tlcDump", "tlcSimulate", "spark"),
+  ...all(why.notOfConfig, "repeat", "workers", "checkpointMinutes", "resume"),
+  ...all(why.notOfConfig, "format", "report", "verbose", "quiet", "fullStates", "coverage"),
+  ...all(why.isAmongParameters, "nodes", "set"),
+  ...works("simulate", "skipIdle"),
+  ...works("faults", "config", "library", "refines", "map", "seed", "vary"),
+  ...works("properties", "deadlock", "continue", "types", "strict", "allowNotes"),
+  ...works("symmetry", "trustSymmetry", "trustView", "audit", "split"),
+  ...works("maxDepth", "maxSeconds", "maxMemory"),
+  ...works("tla", "ordered", "level", "view", "unappliedView", "asksMode", "noBehaviour", "tlaFiles"),
+  ...works("scriptFiles", "driver", "temporal"),
+} satisfies Row<"ci">;
+
+type Row<Name extends Mode> = Readonly<Record<ColumnOf<Name>, Cell>>;
+
+export const TABLE: Readonly<Record<Mode, { readonly [Name in Feature]?: Cell }>> = {
+  check,
+  checkpoint,
+  disk,
+  simulate,
+  skipIdle,
+  dumpGraph,
+  minimalFaults,
+  watch,
+  tlc,
+  tlcDump,
+  tlcSimulate,
+  spark,
+  ci,
+};
+
+/** The pairs without a mode that do not combine. */
+export const CONFLICTS: readonly (readonly [Feature, Feature, Refusal])[] = [
+  ["trustSymmetry", "symmetry", why.noSymmetryToTrust],
+  ["trustSymmetry", "audit", why.trustTurnsAuditOff],
+  ["deadlock", "expect", why.deadlockIsNotChecked],
+  ["vary", "continue", why.oneSetOfParameters],
+  ["vary", "driver", why.libraryIsNotVaried],
+  ["refines", "tla", why.tlaRefinesByProperty],
+  ["fullStates", "quiet", why.noTraceIsPrinted],
+  ["verbose", "format", why.noTextIsPrinted],
+  ["coverage", "quiet", why.noTextIsPrinted],
+  ["coverage", "format", why.jsonHasCoverage],
+];
+
+/** The options that a check in dscheck.config.ts has as fields: those that work there, at least with some values. */
+export type ConfigOption = {
+  [Name in keyof typeof ci]: (typeof ci)[Name] extends Works | ConditionalRefusal ? Name : never;
+}[keyof typeof ci & OptionName];
+
+/** Returns the cells of a command whose parser already knows its options. */
+function optionsOf(command: Command): Record<Exclude<OptionName | CommandOption, Callback>, Cell> {
+  const cells = FLAG_ROWS.map(([name, { on, off }]) => {
+    const isTaken = [on, off].some((flag) => flag?.of.includes(command));
+    return [name, isTaken ? WORKS : why.notOfCommand];
+  });
+  const { onProgress, signal, ...ofFeatures } = Object.fromEntries(cells);
+  return ofFeatures;
+}
