@@ -7,7 +7,7 @@ import { accepts } from "../check/combinations/refuse.ts";
 import type { ConfigOption } from "../check/combinations/table.ts";
 import { traceLengthOf } from "../check/exit-code.ts";
 import type { CheckOptions } from "../check/options/check-options.ts";
-import { OPTION_ROWS, optionWords, parameterWords } from "../check/options/option-table.ts";
+import { FEATURE_ROWS, optionWords, parameterWords } from "../check/options/option-table.ts";
 import type { RawOptions } from "../check/options/options.ts";
 import type { CheckReport } from "../report/formats/json.ts";
 import type { Place } from "../step/trace.ts";
@@ -15,7 +15,7 @@ import type { CheckConfig, ExpectedCounts } from "./ci/config.ts";
 import type { Resources } from "./raw-options.ts";
 
 /** The options that a check in a configuration may set. The faults count as parameters. */
-const CONFIG_ROWS = OPTION_ROWS.filter(([name]) => name !== "faults" && accepts("ci", name));
+const CONFIG_ROWS = FEATURE_ROWS.filter(([name]) => name !== "faults" && accepts("ci", name));
 
 /** The type makes the compiler test that CheckConfig has a field for each of them. */
 const OPTIONS: readonly Exclude<keyof CheckConfig, "spec" | "parameters" | "counts" | "allow">[] =

@@ -8,7 +8,7 @@ import { afterAll, expect, test } from "vitest";
 import type { Option } from "../../src/check/combinations/features.ts";
 import { accepts } from "../../src/check/combinations/refuse.ts";
 import { EXIT, UserError } from "../../src/check/errors.ts";
-import { OPTION_ROWS } from "../../src/check/options/option-table.ts";
+import { FEATURE_ROWS } from "../../src/check/options/option-table.ts";
 import type { CheckedOptions } from "../../src/check/options/options.ts";
 import type { FinishedRun } from "../../src/check/run/in-this-process.ts";
 import type { CheckRequest } from "../../src/check/run/prepare.ts";
@@ -177,7 +177,7 @@ test("--quiet hides the progress of --minimal-faults, which only a terminal gets
 });
 
 test("each option that the row of ci accepts is a field, and becomes an option of the check", () => {
-  const names = OPTION_ROWS.map(([name]) => name).filter((name) => accepts("ci", name));
+  const names = FEATURE_ROWS.map(([name]) => name).filter((name) => accepts("ci", name));
   const fields = Object.fromEntries(names.map((name) => [name, `the value of ${name}`]));
   expect(CHECK_FIELDS).toEqual(expect.arrayContaining(names));
   expect(optionsOf(fields)).toMatchObject(fields);

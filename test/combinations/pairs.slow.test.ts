@@ -2,11 +2,12 @@
 import { rmSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
 import type { Feature } from "../../src/check/combinations/features.ts";
-import { optionFeatures, refuseCombinations, refuseInMode } from "../../src/check/combinations/refuse.ts";
+import { refuseCombinations, refuseInMode } from "../../src/check/combinations/refuse.ts";
 import { errorData } from "../../src/check/error-data.ts";
 import { EXIT, UserError, wrongOption } from "../../src/check/errors.ts";
 import { refinementEntry } from "../../src/check/load/refinement-entry.ts";
 import { isTla } from "../../src/check/load/tla-files.ts";
+import { optionFeatures } from "../../src/check/options/option-features.ts";
 import { checkOptions, type RawOptions } from "../../src/check/options/options.ts";
 import { checkAgainstModel, givenParameters } from "../../src/check/options/options-for-spec.ts";
 import { refuseOnCluster } from "../../src/check/spark/refusals.ts";

@@ -1,5 +1,4 @@
 /** The cells of the table, and the functions that give one cell to several features. */
-import type { OptionName } from "../options/option-table.ts";
 import type { Feature, Features, Usage } from "./features.ts";
 
 export type Cell = Works | Refusal;
@@ -26,6 +25,9 @@ export interface ConditionalRefusal extends Refusal {
   readonly when: (features: Features) => boolean;
 }
 
+/** The options that a message may recommend. */
+export type Remedy = "simulate" | "checkpoint" | "disk" | "properties";
+
 /** Two features of a run that do not combine. */
 export interface Pair {
   /** The label of the row's mode. */
@@ -34,10 +36,10 @@ export interface Pair {
   readonly other: string;
   readonly usage: Usage;
   /** Returns the label of an option that a remedy names. */
-  readonly label: (option: OptionName) => string;
+  readonly label: (option: Remedy) => string;
 }
 
-export const WORKS: Works = { works: true };
+const WORKS: Works = { works: true };
 
 export function works<Name extends Feature>(...names: Name[]): Record<Name, Works> {
   return all(WORKS, ...names);

@@ -1,6 +1,5 @@
 /** The features that the table combines: modes, options and kinds of model. */
 import type { SourceLocation } from "../../spec/call-site.ts";
-import type { CommandOption, OptionName } from "../options/option-table.ts";
 
 /**
  * The ways to run a check. `check` is part of every run. The row of a mode decides how it combines with the modes before
@@ -24,11 +23,43 @@ export const MODES = [
 
 export type Mode = (typeof MODES)[number];
 
-/** These options of `check()` are no features: every mode that `check()` can select takes them. */
-export type Callback = "onProgress" | "signal";
-
-/** The options of a check that select no mode. */
-export type Option = Exclude<OptionName | CommandOption, Mode | Callback>;
+/** The options of a check that select no mode. options/option-table.ts accepts no name that is missing here. */
+export type Option =
+  | "nodes"
+  | "set"
+  | "faults"
+  | "config"
+  | "library"
+  | "refines"
+  | "map"
+  | "seed"
+  | "vary"
+  | "repeat"
+  | "properties"
+  | "deadlock"
+  | "continue"
+  | "expect"
+  | "types"
+  | "strict"
+  | "allowNotes"
+  | "symmetry"
+  | "trustSymmetry"
+  | "trustView"
+  | "audit"
+  | "split"
+  | "maxDepth"
+  | "maxStates"
+  | "maxSeconds"
+  | "maxMemory"
+  | "workers"
+  | "checkpointMinutes"
+  | "resume"
+  | "format"
+  | "report"
+  | "verbose"
+  | "quiet"
+  | "fullStates"
+  | "coverage";
 
 /** The kinds of model that some mode cannot check, with their names in the manual. A model may be of several kinds. */
 export const MODEL_KINDS = {
@@ -48,6 +79,9 @@ export const MODEL_KINDS = {
 export type ModelKind = keyof typeof MODEL_KINDS;
 
 export type Feature = Mode | Option | ModelKind;
+
+/** The source of the options: command line or program. Messages name an option by its flag or field accordingly. */
+export type Caller = "command" | "program";
 
 /** How a run uses a feature. */
 export interface Usage {

@@ -6,18 +6,16 @@
  * The refusals (refuse.ts), the `Next` commands, the fields of a configuration and docs/COMBINATIONS.md come from this
  * table. It omits what depends on one spec's names, such as an unknown `--property`; see options/options-for-spec.ts.
  */
-import { type Command, type CommandOption, FLAG_ROWS, type OptionName } from "../options/option-table.ts";
 import {
   all,
   type Cell,
   type ConditionalRefusal,
   type Refusal,
-  WORKS,
   type Works,
   works,
   worksWithLimit,
 } from "./cells.ts";
-import type { Callback, ColumnOf, Feature, Mode } from "./features.ts";
+import type { ColumnOf, Feature, Mode, Option } from "./features.ts";
 import * as why from "./reasons.ts";
 
 const check = {
@@ -213,6 +211,7 @@ const tlcSimulate = {
   ...works("tla", "ordered", "level", "view", "unappliedView", "tlaFiles", "temporal"),
 } satisfies Row<"tlcSimulate">;
 
+/** The parser refuses the options that `dscheck spark` lacks. A test compares its answers with this row. */
 const spark = {
   noBehaviour: why.nothingForSpark,
   ordered: why.needsOneWorker,
@@ -220,8 +219,14 @@ const spark = {
   tlaFiles: why.filesAreNotSent,
   driver: why.driverIsLocal,
   temporal: why.temporalNotOnSpark,
-  ...all(why.notOfCommand, "tlc", "tlcDump", "tlcSimulate"),
-  ...optionsOf("spark"),
+  ...all(why.notOfCommand, "checkpoint", "disk", "simulate", "skipIdle"),
+  ...all(why.notOfCommand, "dumpGraph", "minimalFaults", "watch", "tlc", "tlcDump", "tlcSimulate"),
+  ...all(why.notOfCommand, "refines", "map", "seed", "vary", "repeat", "trustView", "audit", "split"),
+  ...all(why.notOfCommand, "maxSeconds", "workers", "checkpointMinutes", "resume"),
+  ...works("nodes", "set", "faults", "config", "library"),
+  ...works("properties", "deadlock", "continue", "expect", "types", "strict", "allowNotes"),
+  ...works("symmetry", "trustSymmetry", "maxDepth", "maxStates", "maxMemory"),
+  ...works("format", "report", "verbose", "quiet", "fullStates", "coverage"),
   ...works("tla", "asksMode", "scriptFiles"),
 } satisfies Row<"spark">;
 
@@ -278,14 +283,4 @@ export const CONFLICTS: readonly (readonly [Feature, Feature, Refusal])[] = [
 /** The options that a check in dscheck.config.ts has as fields: those that work there, at least with some values. */
 export type ConfigOption = {
   [Name in keyof typeof ci]: (typeof ci)[Name] extends Works | ConditionalRefusal ? Name : never;
-}[keyof typeof ci & OptionName];
-
-/** Returns the cells of a command whose parser already knows its options. */
-function optionsOf(command: Command): Record<Exclude<OptionName | CommandOption, Callback>, Cell> {
-  const cells = FLAG_ROWS.map(([name, { on, off }]) => {
-    const isTaken = [on, off].some((flag) => flag?.of.includes(command));
-    return [name, isTaken ? WORKS : why.notOfCommand];
-  });
-  const { onProgress, signal, ...ofFeatures } = Object.fromEntries(cells);
-  return ofFeatures;
-}
+}[keyof typeof ci & (Option | Mode)];

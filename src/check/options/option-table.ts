@@ -3,6 +3,7 @@
  * the results that the option affects. The parser, the help, printed commands and the result cache's key are derived
  * from these rows. CONTRIBUTING.md lists the other places that a new option needs.
  */
+import type { Caller, Mode, Option } from "../combinations/features.ts";
 import type { CheckOptions } from "./check-options.ts";
 
 /** The commands, each with its usage and its summary for the help. */
@@ -339,9 +340,9 @@ const COMMAND_OPTIONS = {
     of: ["check", "resume", "spark"],
     help: "print only the final summary, without progress or traces",
   },
-} as const satisfies Record<string, Flag>;
+} as const satisfies Partial<Record<Mode | Option, Flag>>;
 
-export type CommandOption = keyof typeof COMMAND_OPTIONS;
+type CommandOption = keyof typeof COMMAND_OPTIONS;
 
 function rowsOf<Name extends string>(table: Readonly<Record<Name, TableRow>>): [Name, OptionRow][] {
   return Object.entries<TableRow>(table).map(([option, row]) => {
@@ -355,6 +356,11 @@ function rowsOf<Name extends string>(table: Readonly<Record<Name, TableRow>>): [
 }
 
 export const OPTION_ROWS = rowsOf<OptionName>(OPTION_TABLE);
+
+/** The rows of all options of `check()` but its callbacks. The type demands that the table of combinations knows each. */
+export const FEATURE_ROWS = OPTION_ROWS.flatMap(([name, row]): [OptionName & (Mode | Option), OptionRow][] =>
+  name === "onProgress" || name === "signal" ? [] : [[name, row]],
+);
 
 /** The rows of all options of a check, including those that only the command line has. */
 export const FLAG_ROWS = [...OPTION_ROWS, ...rowsOf<CommandOption>(COMMAND_OPTIONS)];
@@ -370,8 +376,7 @@ function flagOf(name: OptionName): string {
   return flag === undefined ? name : `--${flag.name}`;
 }
 
-/** The source of the options: command line or program. Messages name an option by its flag or field accordingly. */
-export type Caller = "command" | "program";
+export type { Caller };
 
 export function labelOf(key: OptionName, caller: Caller): string {
   return caller === "command" ? flagOf(key) : key;

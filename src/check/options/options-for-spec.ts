@@ -9,9 +9,10 @@ import type { Model } from "../../spec/model/model.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
 import type { Features } from "../combinations/features.ts";
 import { modelFeatures } from "../combinations/model-features.ts";
-import { optionFeatures, refuseCombinations } from "../combinations/refuse.ts";
+import { refuseCombinations } from "../combinations/refuse.ts";
 import { wrongOption } from "../errors.ts";
 import type { CheckOptions } from "./check-options.ts";
+import { optionFeatures } from "./option-features.ts";
 import { type GivenParameter, labelOf } from "./option-table.ts";
 import type { CheckedOptions } from "./options.ts";
 

@@ -6,7 +6,7 @@ import { isTemporal } from "../../spec/model/definitions.ts";
 import type { Mode, ModelKind } from "../combinations/features.ts";
 import { accepts } from "../combinations/refuse.ts";
 import { wordsFor } from "../options/check-words.ts";
-import { OPTION_ROWS, optionWords } from "../options/option-table.ts";
+import { FEATURE_ROWS, optionWords } from "../options/option-table.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { shellCommand } from "../system/shell.ts";
 
@@ -86,7 +86,7 @@ function hasWorkForWalks({ properties }: SearchResult): boolean {
 function simulateCommand({ file }: RunInfo, options: CheckedOptions): string {
   // A simulation has its own limits.
   const { maxDepth, maxStates, maxSeconds, ...unlimited } = options.given;
-  const refused = OPTION_ROWS.filter(([name]) => !accepts("simulate", name)).map(([name]) => [
+  const refused = FEATURE_ROWS.filter(([name]) => !accepts("simulate", name)).map(([name]) => [
     name,
     undefined,
   ]);

@@ -2,12 +2,13 @@
 
 import { readFileSync, statSync } from "node:fs";
 import { dirname, resolve } from "node:path";
-import { optionFeatures, refuseInMode } from "../../check/combinations/refuse.ts";
+import { refuseInMode } from "../../check/combinations/refuse.ts";
 import { documentPath } from "../../check/documents.ts";
 import { describeThrown, EXIT, UserError } from "../../check/errors.ts";
 import { bundle } from "../../check/load/bundle.ts";
 import { SpecThread } from "../../check/load/spec-thread.ts";
 import { foundFiles, mapFiles } from "../../check/load/tla-files.ts";
+import { optionFeatures } from "../../check/options/option-features.ts";
 import { optionWords } from "../../check/options/option-table.ts";
 import { checkOptions } from "../../check/options/options.ts";
 import { displayPath } from "../../check/paths.ts";
