@@ -101,8 +101,8 @@ function searchFeatures({ given, search, caller }: CheckedOptions): Features {
     : given;
   return {
     ...optionFeatures(asked, caller),
-    ...(search.dump && { tlcDump: { label: "-dump" } }),
-    ...(search.walks && { tlcSimulate: { label: "-simulate" } }),
+    ...(search.kind.name === "ordered" && search.kind.dump && { tlcDump: { label: "-dump" } }),
+    ...(search.kind.name === "tlc-walks" && { tlcSimulate: { label: "-simulate" } }),
   };
 }
 
