@@ -121,7 +121,9 @@ const searches = new Map<string, Promise<FinishedRun>>();
 
 /** Runs a command line with real searches, and plants a note in each. Lines that differ only in their output share them. */
 function finishedBy(line: readonly string[]): Promise<Ran> {
-  return run(line, async (path, options, hooks) => {
+  return run(line, async (path, given, hooks) => {
+    // The limit applies to this whole process, which outgrows the default of dscheck spark.
+    const options = { ...given, search: { ...given.search, memoryBytesMax: 4 * 2 ** 30 } };
     const { search, parameters, seed, expect, fullStates } = options;
     const key = JSON.stringify([path, search, parameters, seed, expect, fullStates]);
     if (!searches.has(key)) searches.set(key, checkHere(path, options, hooks));
