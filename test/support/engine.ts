@@ -105,7 +105,9 @@ export function explore(
     const resumed = isFirst ? kept : null;
     isFirst = false;
     const now = adjusted({ ...DEFAULTS, ...options, workers: 1 }, adjustments);
-    return exploreOnce(model.switchIgnoreOff(adjustments.ignoreOff), now, memory, storage, resumed);
+    // For a split model, this call returns the unsplit model, so its result must not be searched.
+    model.switchIgnoreOff(adjustments.ignoreOff);
+    return exploreOnce(model, now, memory, storage, resumed);
   });
 }
 
