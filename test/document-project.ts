@@ -94,8 +94,8 @@ export class DocumentProject {
     const { stdout, stderr } = dscheck(words, this.#directoryFor(words[0]!), {
       DSCHECK_TYPES: undefined,
     });
-    // On a slow machine a search says after 30 seconds how far it is.
-    expect(stderr.replaceAll(/^depth .*\n/gm, "")).toBe("");
+    // On a slow machine a search says how far it is, and a simulation that it is shrinking or confirming a failure.
+    expect(stderr.replaceAll(/^(depth|\w+ failed;) .*\n/gm, "")).toBe("");
     const time = /^Time .*\n(?: .*\n)*/m;
     const [known] = time.exec(before) ?? [];
     const now = known === undefined ? stdout : stdout.replace(time, () => known);

@@ -9,7 +9,7 @@ const REQUEST = "a request, such as --set requests=1";
 const EQUAL_EPOCH =
   "a follower that is offered an epoch which it has already promised, such as with --nodes 3 --faults disconnect=1";
 
-/** What makes the model use a rule. */
+/** The bounds or faults that each rule needs. */
 const NEEDS: { readonly [Rule in Name]: string } = {
   isQuorum: "a leader",
   mayCommit: REQUEST,

@@ -1,4 +1,4 @@
-/** What a simulation with a budget of states finds, and when it counts as a pass. */
+/** Simulations with a budget of states: their findings, and the conditions for a pass. */
 import { afterAll, expect, test } from "vitest";
 import { dscheck, Scratch } from "./binary.ts";
 

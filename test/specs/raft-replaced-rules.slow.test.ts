@@ -1,4 +1,4 @@
-/** What a check of the packaged Raft says about replaced rules: reductions, assumptions, notes and lemmas. */
+/** Checks of the packaged Raft with replaced rules: reductions, assumptions, notes and lemmas. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { assert } from "dscheck";

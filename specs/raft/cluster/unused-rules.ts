@@ -5,7 +5,7 @@ import type { Rules } from "../protocol.ts";
 const ELECTION = "an election, such as --set maxElections=1";
 const REPLICATION = "a leader with an entry, such as --set maxElections=1 --set requests=1";
 
-/** What makes the model use a rule. The other rules of the core need a leader with an entry. */
+/** The bounds or faults that each rule needs. The other rules of the core need a leader with an entry. */
 const NEEDS: { readonly [rule: string]: string } = {
   mayStand: ELECTION,
   peers: ELECTION,

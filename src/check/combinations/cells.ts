@@ -5,7 +5,7 @@ export type Cell = Works | Refusal;
 
 export interface Works {
   readonly works: true;
-  /** What the user does not get, for the manual. */
+  /** The manual prints this text about the limit. */
   readonly limit?: string;
 }
 
