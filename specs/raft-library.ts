@@ -9,6 +9,7 @@ export default defineSpec({
   parameters: {
     driver: text({ default: "", meaning: "the shell command that starts the driver" }),
     ...fullRaftParameters,
+    warnings: integer({ default: 0, simulate: 1, max: 1, meaning: "1 declares the rules that only warn" }),
     answerSeconds: integer({ default: 30, min: 1, meaning: "the longest wait for one answer of the driver" }),
   },
   assumptions: [
@@ -18,5 +19,11 @@ export default defineSpec({
     },
   ],
   model: (m, p) =>
-    raftLibrary(m, p, { driver: p.driver, directory: "current", answerSeconds: p.answerSeconds, full: true }),
+    raftLibrary(m, p, {
+      driver: p.driver,
+      directory: "current",
+      answerSeconds: p.answerSeconds,
+      full: true,
+      warnings: p.warnings === 1,
+    }),
 });

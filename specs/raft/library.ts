@@ -18,6 +18,7 @@ import { basicPlan, fullPlan } from "./library/plan.ts";
 import { declareProgress } from "./library/progress.ts";
 import { declareSafety } from "./library/safety.ts";
 import { declareSystem } from "./library/system.ts";
+import { declareWarnings } from "./library/warnings.ts";
 
 export { fullRaftParameters, raftParameters } from "./library/parameters.ts";
 export type { Entry, RaftView, ReadOutput } from "./library/view.ts";
@@ -25,11 +26,13 @@ export type { Entry, RaftView, ReadOutput } from "./library/view.ts";
 export interface RaftDriver extends DriverOptions {
   /** Makes a full check. The spec must then have `fullRaftParameters`. */
   readonly full?: boolean;
+  /** Declares the rules that only warn. Their memory is part of the state, so it enlarges an exhaustive search. */
+  readonly warnings?: boolean;
 }
 
 /** Declares a cluster of the driver's nodes, its clients, and Raft's properties. Returns them, for further properties. */
 export function raftLibrary(m: Model, p: BasicValues, driver: RaftDriver) {
-  const { full = false, ...options } = driver;
+  const { full = false, warnings = false, ...options } = driver;
   const hello = driverHello(options, p.nodes);
   const system = declareSystem(m, full ? fullPlan(p, hello) : basicPlan(p, hello), options);
   declareInputs(m, system);
@@ -39,6 +42,7 @@ export function raftLibrary(m: Model, p: BasicValues, driver: RaftDriver) {
   if (full) declareEarlyProperties(m, system);
   declareProgress(m, system);
   declareGoals(m, system);
+  if (warnings) declareWarnings(system);
   if (full) noteUnusedInputs(m, system);
   const { nodes, network, cluster } = system;
   return { nodes, network, cluster };

@@ -34,6 +34,7 @@ import { startDriver } from "./process.ts";
 import { type Connection, Driver } from "./protocol.ts";
 import { startTrial } from "./trial.ts";
 import { type NodeValue, stateValue, viewOf, visibleFieldsOf } from "./views.ts";
+import { type AnyWatchOptions, declareWatch, type Watch, watchEvent } from "./watch.ts";
 
 type Options = ImplementationOptions<Id, object, object>;
 
@@ -142,7 +143,9 @@ function declare(m: Model, name: string, nodes: IdSet, options: Options): Implem
   const initial = (i: Id): NodeValue => nodeAfter(silent(graph.resets[members.indexOf(i)], "reset"));
   const variable = m.perNode(name, nodes, initial, { persistent: restart });
 
-  const take = (s: State, node: Id, command: string): State => {
+  let watch: Watch | null = null;
+
+  const take = (s: State, node: Id, command: string, received: LibraryMessage | null = null): State => {
     const old = s.get(variable, node);
     if (hasCrashed(old)) return s;
     const [before, step] = [viewOf(node, old), steps.step(old[HIDDEN], command)];
@@ -150,18 +153,20 @@ function declare(m: Model, name: string, nodes: IdSet, options: Options): Implem
     const sent = step.result.sent.map((message) => {
       const { wire: _, ...shown } = message;
       const fields = { ...(stateValue(shown) as LibraryMessage), from: node, to: members[message.to - 1] };
-      return { ...fields, [HIDDEN]: driver.deliver(step.to.node, message) };
+      return value({ ...fields, [HIDDEN]: driver.deliver(step.to.node, message) });
     });
-    const next = s.set(variable, node, made).send(network, ...sent);
-    if (observe === undefined || hasCrashed(made)) return next;
+    let next = s.set(variable, node, made).send(network, ...sent);
+    if ((observe === undefined && watch === null) || hasCrashed(made)) return next;
     const outputs = step.result.outputs.map(stateValue) as object[];
-    const observed = observe(next, { node, before, after: viewOf(node, made), outputs });
+    const seen = { node, before, after: viewOf(node, made), outputs };
+    if (watch !== null) next = next.record(watch, watchEvent(seen, command, received, sent));
+    const observed = observe === undefined ? next : observe(next, seen);
     if (typeof observed === "object" && observed !== null) return observed;
     throw new RuleError("observe must return a state");
   };
   m.receive("Deliver", network, (s, message) => {
     if (accepts !== undefined && !accepts(s, message)) return;
-    if (HIDDEN in message) return take(s, message.to, message[HIDDEN] as string);
+    if (HIDDEN in message) return take(s, message.to, message[HIDDEN] as string, message);
     throw new RuleError(
       `got a message that the library did not send; use another network than ${network.kind.name}`,
     );
@@ -224,6 +229,10 @@ function declare(m: Model, name: string, nodes: IdSet, options: Options): Implem
         valueAt: (i) => s.get(variable, i),
         step: (id, command) => steps.step(id, command),
       }),
+    watch(rules) {
+      if (watch !== null) throw new SpecError("watch() can be called only once; give it all rules");
+      watch = declareWatch(m, rules as unknown as AnyWatchOptions);
+    },
     view(s, node) {
       const now = s.get(variable, node);
       // An action could mistake the unchanged view for a refused input, and drop the state that has the crash.

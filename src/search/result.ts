@@ -286,6 +286,8 @@ export interface SearchResult {
   readonly noEvidence?: string;
   /** The stalls that a simulation has found, but that do not fail it; absent if none. */
   readonly noProgress?: readonly ToleratedStall[];
+  /** The broken rules of a library that only warn. */
+  readonly ruleWarnings?: readonly ToleratedStall[];
   /** Set if the search skipped states. A trace may then not be the shortest. */
   readonly sampled?: Sample;
   /** Set if `--simulate` did not search the whole model. */

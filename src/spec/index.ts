@@ -24,6 +24,7 @@ export type {
   LibraryMessage,
   NodeStep,
   Trial,
+  WatchedStep,
 } from "./model/implementation.ts";
 export type { Model } from "./model/model.ts";
 export type { NetworkOptions } from "./model/options.ts";

@@ -7,6 +7,7 @@ import { wholeReads } from "../engine/evaluation/plain-evaluations.ts";
 import { toItf } from "../engine/itf.ts";
 import { callSite } from "../spec/call-site.ts";
 import { AssertionFailure } from "../spec/errors.ts";
+import type { PropertyDefinition } from "../spec/model/definitions.ts";
 import { type SeenStep, withStep } from "../spec/model/sees.ts";
 import { stutteringRule } from "../spec/model/stuttering.ts";
 import { HIDDEN } from "../spec/values/value.ts";
@@ -24,6 +25,8 @@ export interface Failure
   readonly kind: Exclude<ViolationKind, "scenario" | "no-progress">;
   /** The name of the property, the name of the action that threw, or "deadlock". */
   readonly name: string;
+  /** Set for a rule of a library that only warns. It counts only for a claim that names it. */
+  readonly isWarning?: true;
 }
 
 /** A trace so far: its states, and the names of the actions between them. */
@@ -87,11 +90,20 @@ export function failedProperties(stepper: Stepper, path: Path): Failure[] {
         instance: boundText(bound, question.of),
         ...(kind === "invariant" && answer === false && falseConjunctIn(stepper, name, path.states.at(-1)!)),
         message: answer instanceof Error ? answer.message : "",
+        ...(question.kind === "step" && answer === false && warningAt(stepper, question.of, path)),
         reads: readValues(stepper, path.states, reads, kind === "step" ? "step" : "state"),
         location: (answer instanceof Error ? callSite(answer) : null) ?? location,
       });
   }
   return found;
+}
+
+function warningAt(
+  stepper: Stepper,
+  { isWarning, explain }: PropertyDefinition,
+  { states }: Path,
+): Pick<Failure, "isWarning" | "message"> | undefined {
+  return isWarning && { isWarning, message: stepper.look(states.at(-1)!, (s) => explain!(s, s)) };
 }
 
 /** Returns the names of the reachability properties that are true at the end of a path. */

@@ -273,7 +273,7 @@ export function claimedFinding(run: ScenarioRun, claim: Claim): Failure | null {
 export function judge(run: ScenarioRun, claim: Claim): string | null {
   const last = run.trace.length - 1;
   if (claim.outcome === "holds" || claim.outcome === "reached") {
-    const [first] = run.findings;
+    const first = run.findings.find(({ isWarning }) => !isWarning);
     if (first !== undefined) return `${findingText(first)} ${stepText(first.step)}`;
     return claim.name === null || run.reached.includes(claim.name)
       ? null
@@ -288,8 +288,8 @@ export function judge(run: ScenarioRun, claim: Claim): string | null {
   return `a different failure occurs: ${findingText(other)} ${stepText(last)}`;
 }
 
-function isClaimed({ kind, name }: Failure, claim: Claim): boolean {
-  return OUTCOMES[kind] === claim.outcome && (claim.name === null || claim.name === name);
+function isClaimed({ kind, name, isWarning }: Failure, claim: Claim): boolean {
+  return OUTCOMES[kind] === claim.outcome && (claim.name === null ? !isWarning : claim.name === name);
 }
 
 function findingText({ kind, name, instance }: Failure): string {

@@ -178,6 +178,19 @@ describe("the command", () => {
     expect(replay("--set", "driver=node full-raft-driver.mjs none").code).toBe(1);
   }, 180_000);
 
+  test("reports a warning without failing, and prints a command that fails for it", () => {
+    const set = "without=Linearizable";
+    const walks = ["--simulate", "--seed", "1", "--max-states", "300"];
+    const { code, text } = command("reads-locally", `nodes=3 ${set}`, ...walks, "--expect", "nothing-found");
+    expect(code, text).toBe(0);
+    expect(text).toContain("Also seen, WARNING: the library breaks ReadHasQuorum");
+    const key = /--property ReadHasQuorum .*?--repeat (\S+)/.exec(text)![1];
+    const again = ["--simulate", "--property", "ReadHasQuorum", "--repeat", key];
+    expect(command("reads-locally", `nodes=3 ${set}`, ...again).text).toContain(
+      "VIOLATED: step property ReadHasQuorum",
+    );
+  }, 180_000);
+
   test("does not blame the library for the term of a corrupted disk", () => {
     const words = ["--property", "TermGrows", "--no-audit"];
     const { code, text } = command(

@@ -3,7 +3,7 @@ import type { Model, StateView } from "dscheck";
 import { is, List } from "immutable";
 import type { PropertyName } from "./plan.ts";
 import { isDown, nodesIn, type System } from "./system.ts";
-import { committedIn, leads, type RaftView, votersIn, writesIn } from "./view.ts";
+import { committedIn, leads, type RaftView, staysLeader, votersIn, writesIn } from "./view.ts";
 
 export function declareEarlyProperties(m: Model, system: System): void {
   declareNodeRules(m, system);
@@ -12,9 +12,6 @@ export function declareEarlyProperties(m: Model, system: System): void {
   declareReportedWrites(m, system);
   declareNextAboveMatch(m, system);
 }
-
-const staysLeader = (old: RaftView, now: RaftView): boolean =>
-  leads(old) && leads(now) && old.term === now.term;
 
 /** These fields are optional. A rule about a field that no leader shows is reported as vacuous. */
 const shows = (view: RaftView, field: "match" | "next"): boolean =>

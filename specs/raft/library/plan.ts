@@ -2,6 +2,17 @@
 import { type DriverHello, ParameterError } from "dscheck";
 import { type BasicValues, type FullValues, fullRaftParameters } from "./parameters.ts";
 
+export const WARNINGS = [
+  "ReadHasQuorum",
+  "KeepsEntries",
+  "VotersFollowLog",
+  "CommitsSendersEntry",
+  "MatchFromOwnTerm",
+  "ElectedByMajority",
+  "OneChange",
+] as const;
+export type WarningName = (typeof WARNINGS)[number];
+
 const PROPERTIES = [
   "Linearizable",
   "ElectionSafety",
@@ -23,6 +34,7 @@ const PROPERTIES = [
   "ReadAnswered",
   "SecondLeader",
   "SnapshotInstalled",
+  ...WARNINGS,
 ] as const;
 export type PropertyName = (typeof PROPERTIES)[number];
 

@@ -40,6 +40,8 @@ export type Output =
   | { readonly restarted: true };
 
 export const leads = ({ role }: RaftView): boolean => role === "leader";
+export const staysLeader = (old: RaftView, now: RaftView): boolean =>
+  leads(old) && leads(now) && old.term === now.term;
 export const committedIn = ({ log, commit }: RaftView): List<Entry> => log.take(commit);
 export const writesIn = (log: List<Entry>): List<number> =>
   log.map((entry) => entry.value).filter((write) => write !== null);

@@ -35,6 +35,7 @@ import { displayPath } from "../paths.ts";
 import { restartingSearch } from "../restart/restarting-search.ts";
 import { restartingSimulation } from "../restart/restarting-simulation.ts";
 import { splittingSearch } from "../restart/splitting-search.ts";
+import type { Tolerated } from "../simulate/findings.ts";
 import { withExhaustiveSearch } from "../simulate/spent.ts";
 import type { Searched } from "../simulate/state.ts";
 import { packageVersion } from "../version.ts";
@@ -112,11 +113,7 @@ export async function checkHere(
     const command = commandFor(file, repeating, found.stopped !== null && found.unconfirmed === undefined);
     const next = nextCommands(info, found, options, bundled.readers.length > 0);
     const run = { ...notebook.addedTo(info, found, bundled), ...remarks, command, ...(next && { next }) };
-    const noProgress = tolerated.map(({ repeating: again, ...one }) => ({
-      ...one,
-      command: commandFor(file, again, false),
-    }));
-    const whole = { ...found, ...(noProgress.length > 0 && { noProgress }) };
+    const whole = { ...found, ...toleratedFields(file, tolerated) };
     const placed = await withRewrittenLine(withSourcePlaces(whole, run, bundled, options.search.properties));
     const compared = await comparedWithRepair({ run, result: placed }, bundled, options, hooks);
     const simulated = { run, result: compared, options: repeating, bundle: bundleData(bundled) };
@@ -272,6 +269,9 @@ function withSourcePlaces(
     ...result,
     properties: undecided(result, run, selected),
     violations: result.violations.map(inSource),
+    ...(result.ruleWarnings && {
+      ruleWarnings: result.ruleWarnings.map((one) => ({ ...one, violation: inSource(one.violation) })),
+    }),
     ...(result.noProgress && {
       noProgress: result.noProgress.map((one) => ({ ...one, violation: inSource(one.violation) })),
     }),
@@ -301,4 +301,18 @@ function placedFailure(failure: SearchFailure, bundled: Bundle): SearchFailure {
   const location = sourcePlace(failure.location, bundled);
   if (location === null) return { ...failure, message, location };
   return { ...failure, message: `${location.file}:${location.line}: ${message}`, location };
+}
+
+/** Returns the findings that do not fail a simulation, each with the command that repeats it. */
+function toleratedFields(
+  file: string,
+  tolerated: readonly Tolerated[],
+): Pick<SearchResult, "noProgress" | "ruleWarnings"> {
+  const all = tolerated.map(({ repeating, ...one }) => ({
+    ...one,
+    command: commandFor(file, repeating, false),
+  }));
+  const noProgress = all.filter(({ violation }) => violation.kind === "no-progress");
+  const ruleWarnings = all.filter((one) => !noProgress.includes(one));
+  return { ...(noProgress.length > 0 && { noProgress }), ...(ruleWarnings.length > 0 && { ruleWarnings }) };
 }

@@ -16,7 +16,11 @@ export async function confirm(state: SimulationState, suspect: Suspect, key: Gui
   const isTolerated = state.tolerates(suspect.failure);
   if (!isTolerated) state.noteSuspect(suspect, "confirming");
   state.options = withParameters(given, suspect.parameters);
-  const round = await searchAlong(state, key, { signal: state.graceOver.signal });
+  const hooks = { signal: state.graceOver.signal };
+  const round = state.isWarning(suspect.failure)
+    ? await searchForWarning(state, key, suspect.failure, hooks)
+    : await searchAlong(state, key, hooks);
+  if (state.isWarning(suspect.failure) && state.findings.tolerated.length > toleratedCount) return;
   if (state.findings.violations.length > knownCount) return;
   const { failure, stopped, ignoreOff } = round.found;
   if (failure !== null || (stopped !== null && stopped.by !== "sample" && stopped.by !== "bounds")) {
@@ -31,14 +35,35 @@ export async function confirm(state: SimulationState, suspect: Suspect, key: Gui
   else state.last = { ...round, found: notRepeated(round.found, suspect.failure) };
 }
 
+function guidedBy(state: SimulationState, key: GuideKey) {
+  const kind: GuidedKind = { name: "guided", ...key, seed: state.seed, known: state.findings.known };
+  return { kind, symmetry: false, workers: 1, statesMax: null };
+}
+
+/** Runs a guided search that checks only one warning, and records its trace without failing the simulation. */
+async function searchForWarning(
+  state: SimulationState,
+  key: GuideKey,
+  name: string,
+  hooks: SearchHooks,
+): Promise<Searched> {
+  const { latest } = state;
+  const changes = { ...guidedBy(state, key), properties: [name], keepGoing: false };
+  const round = await searchWith(state, changes, state.confirmUntil, hooks);
+  const violation = round.found.violations.find(({ property }) => property === name);
+  if (violation === undefined) return round;
+  state.findings.tolerate(violation, key, state.options, round.loadedInfo!.parameters);
+  state.latest = latest;
+  return round;
+}
+
 /** Runs the guided search that a key names, and records its findings. */
 export async function searchAlong(
   state: SimulationState,
   key: GuideKey,
   hooks: SearchHooks = {},
 ): Promise<Searched> {
-  const kind: GuidedKind = { name: "guided", ...key, seed: state.seed, known: state.findings.known };
-  const guided = { kind, symmetry: false, workers: 1, statesMax: null };
+  const guided = guidedBy(state, key);
   const stuck: Violation[] = [];
   // A fair run may make a path longer than a walk.
   const changes = key.testsProgress === true ? { ...guided, depthMax: null } : guided;

@@ -14,7 +14,7 @@ export interface Suspect {
   readonly parameters: ParameterValues;
 }
 
-/** A stall that does not fail the simulation. */
+/** A stall or a warning that does not fail the simulation. */
 export interface Tolerated {
   readonly violation: Violation;
   /** The values of all parameters. With `--vary`, they may differ from the given ones. */
@@ -62,7 +62,7 @@ export class Findings {
     return added.length > 0;
   }
 
-  /** Records a stall that the guided search with `key` has found, with the options `searched`. */
+  /** Records a stall or a warning that the guided search with `key` has found, with the options `searched`. */
   tolerate(violation: Violation, key: Key, searched: CheckedOptions, parameters: ParameterValues): void {
     const { vary, ...given } = searched.given;
     const repeating = {

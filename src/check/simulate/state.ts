@@ -112,10 +112,15 @@ export class SimulationState {
     return this.widest?.found.inOrder === undefined && this.totals.stateCount < this.statesMax;
   }
 
-  /** Returns whether a failure is a stall that is only reported, and does not fail the simulation. */
+  /** Returns whether a failure is a stall or a warning that is only reported, and does not fail the simulation. */
   tolerates(failure: string): boolean {
     const { search, requiresProgress } = this.options;
+    if (this.isWarning(failure)) return true;
     return isStallName(failure) && search.properties === null && requiresProgress !== true;
+  }
+
+  isWarning(failure: string): boolean {
+    return this.totals.scope.warnings.includes(failure);
   }
 
   /** Returns whether a stage that must end at `until` may start another search. */

@@ -4,7 +4,7 @@ import { emptyReport, type WalkReport, type WalkScope } from "../../search/walks
 
 export class WalkTotals {
   readonly sum = emptyReport();
-  scope: WalkScope = { varied: {}, checked: [], temporal: [], dropping: [] };
+  scope: WalkScope = { varied: {}, checked: [], warnings: [], temporal: [], dropping: [] };
   #lastNew: WalkCoverage["lastNew"] = null;
 
   /** The states that all walks have visited, including their initial states. */

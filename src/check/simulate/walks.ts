@@ -81,6 +81,8 @@ export async function takeRound(
   const round = await searchWith(state, { kind }, until, { onWalks });
   const { walk, first, failing } = ends;
   if (walk !== null) state.nextWalk = walk + 1;
+  // The walk is taken again, to look for the harm that follows a warning.
+  if (first !== null && state.isWarning(first.failure)) state.nextWalk = first.walk;
   if (walk !== null && first === null) state.patience *= PATIENCE_FACTOR;
   const isOvertaken = failing !== null && failing !== first;
   // After an error or an interrupt, the suspect stays, and the report names it.

@@ -69,7 +69,8 @@ export function ciRowLines(row: CiRow, paint: Paint): string[] {
     for (const text of neighboursInWords(result)) say(`nearby bounds ${text}`);
   }
   for (const text of input === null ? [] : toleratedInWords(input.result)) say(text);
-  for (const { command } of input?.result.noProgress ?? []) lines.push(`${indent}  ${command}`);
+  for (const { command } of [...(input?.result.noProgress ?? []), ...(input?.result.ruleWarnings ?? [])])
+    lines.push(`${indent}  ${command}`);
   if (input !== null) for (const text of skippingInWords(input.result)) say(text);
   const assumed = input && assumptionsText(input.run, input.result);
   if (assumed !== null) say(assumed);

@@ -147,6 +147,8 @@ export interface CheckReport extends TlaFiles {
   readonly noEvidence?: string;
   /** The findings of the kind "no-progress" that do not fail a simulation; absent if none. */
   readonly noProgress?: readonly (ReportedViolation & Pick<ToleratedStall, "parameters" | "command">)[];
+  /** The broken rules of a library that only warn; absent if none. */
+  readonly ruleWarnings?: readonly (ReportedViolation & Pick<ToleratedStall, "parameters" | "command">)[];
   readonly expected: Expected | null;
   readonly time: { readonly wallSeconds: number };
   readonly memory: SearchResult["memory"];
@@ -221,6 +223,12 @@ export function checkReport(
     ...(result.noEvidence && { noEvidence: result.noEvidence }),
     ...(result.noProgress && {
       noProgress: result.noProgress.map(({ violation, ...where }) => ({
+        ...reportedViolation(violation, run, fullStates),
+        ...where,
+      })),
+    }),
+    ...(result.ruleWarnings && {
+      ruleWarnings: result.ruleWarnings.map(({ violation, ...where }) => ({
         ...reportedViolation(violation, run, fullStates),
         ...where,
       })),

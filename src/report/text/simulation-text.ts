@@ -54,8 +54,22 @@ export function stallsInWords(stalls: readonly Violation[]): string {
   return `long runs of the fair actions did not reach the goal of ${listed(goals)}`;
 }
 
-/** Returns the sentences on the stalls that do not fail a simulation; none if it has no such stall. */
-export function toleratedInWords({ noProgress }: SearchResult): string[] {
+/** Returns the sentences on the findings that do not fail a simulation; none if it has no such finding. */
+export function toleratedInWords(result: SearchResult): string[] {
+  return [...toleratedStallsInWords(result), ...ruleWarningsInWords(result)];
+}
+
+function ruleWarningsInWords({ ruleWarnings }: SearchResult): string[] {
+  if (ruleWarnings === undefined) return [];
+  const rules = ruleWarnings.map(
+    ({ violation: { property, trace } }) => `${property} after ${plural(trace.length - 1, "step")}`,
+  );
+  return [
+    `Also seen, WARNING: the library breaks ${listed(rules)}. A warning fails the check only with --property.`,
+  ];
+}
+
+function toleratedStallsInWords({ noProgress }: SearchResult): string[] {
   if (noProgress === undefined) return [];
   const stalls = stallsInWords(noProgress.map(({ violation }) => violation));
   return [

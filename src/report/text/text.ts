@@ -41,6 +41,10 @@ function detailBlocks(run: RunInfo, result: SearchResult, options: TextOptions):
       ...(violations.length > 1 ? causeLines(violation, run, options) : []),
     ]),
     ...(result.noProgress ?? []).map((stall) => toleratedLines(stall, run, options)),
+    ...(result.ruleWarnings ?? []).map((warning) => [
+      options.paint.unsure("Warning, which does not fail the check:"),
+      ...toleratedLines(warning, run, options),
+    ]),
     ...(hasTable ? [propertyLines(run, result, options)] : []),
     ...(options.coverage === true ? [actionLines(result, options)] : []),
   ];

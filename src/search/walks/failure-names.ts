@@ -1,4 +1,11 @@
 /** A simulation reports each failure once. A failure is a property, except for stalls and for the crashes of a library. */
+import type { PropertyDefinition } from "../../spec/model/definitions.ts";
+import type { Model } from "../../spec/model/model.ts";
+
+/** Returns the rules that walks report without failing. There are none if the user has selected properties. */
+export function warningsOf({ properties }: Model, selected: readonly string[] | null): PropertyDefinition[] {
+  return selected === null ? properties.filter(({ isWarning }) => isWarning) : [];
+}
 
 export const NO_CRASH = "NoCrash";
 

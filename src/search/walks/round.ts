@@ -34,6 +34,8 @@ export interface WalkScope {
   readonly varied: Readonly<Record<string, readonly ParameterValue[]>>;
   /** The invariants and step properties that walks check. In TLA+, these may be the safety parts of temporal formulas. */
   readonly checked: readonly string[];
+  /** The rules of a library that only warn. */
+  readonly warnings: readonly string[];
   /** The temporal properties that the progress test checks. */
   readonly temporal: readonly string[];
   /** The networks from which walks drop messages by a written `m.ignore` test. */

@@ -8,6 +8,7 @@
 import { STOP } from "../../engine/stop.ts";
 import { CONTROL, STATS, statsOf } from "../../engine/store/memory.ts";
 import { Coverage } from "./coverage.ts";
+import { warningsOf } from "./failure-names.ts";
 import { LiveSubject } from "./live/live-subject.ts";
 import { ModelSubject } from "./model-subject.ts";
 import { testedProperties } from "./progress/sampling.ts";
@@ -133,6 +134,7 @@ function scopeOf(
   return {
     varied,
     checked: [...new Set(safety.map(({ name }) => name))],
+    warnings: warningsOf(model, options.properties).map(({ name }) => name),
     temporal: testedProperties(model, options),
     dropping: [...new Set(dropping)],
   };

@@ -152,9 +152,9 @@ export class Declarations {
     return this.variables;
   }
 
-  /** Returns the selected and required properties, and those that a reduction rests on. Null selects all. @internal */
+  /** Returns the selected and required properties, and those that a reduction rests on. Null selects all but warnings. @internal */
   checkedProperties(selected: readonly string[] | null): readonly PropertyDefinition[] {
-    if (selected === null) return this.properties;
+    if (selected === null) return this.properties.filter(({ isWarning }) => !isWarning);
     const needed = [...selected, ...this.reductions.flatMap(({ restsOn }) => restsOn)];
     return this.properties.filter(({ name, isRequired }) => isRequired || needed.includes(name));
   }

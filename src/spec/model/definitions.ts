@@ -173,6 +173,8 @@ export interface PropertyDefinition {
   readonly explain?: (before: StateView, after: StateView) => string;
   /** Set for an invariant that applies only to initial states. */
   readonly isInitial?: true;
+  /** Set for a rule of a library that only warns. Only random walks check it, unless it is selected. */
+  readonly isWarning?: true;
   /** Set for a property that is checked even if it is not selected. */
   readonly isRequired?: true;
   /** Set for a formula of TLA+ that is decided when the search is over. Its kind is `temporal`. */

@@ -59,6 +59,25 @@ export interface NodeStep<Node extends Id, View, Output> {
   readonly outputs: readonly Output[];
 }
 
+/** A step of a node, with its cause and its messages. */
+export interface WatchedStep<Node extends Id, View, Output> extends NodeStep<Node, View, Output> {
+  /** Null for a delivery. */
+  readonly input: string | null;
+  /** Null if the step has none. */
+  readonly argument: unknown;
+  readonly received: LibraryMessage<Node> | null;
+  readonly sent: readonly LibraryMessage<Node>[];
+}
+
+export interface WatchOptions<Step, Rule extends string, Memory> {
+  /** The meaning of each rule, by its name. */
+  readonly rules: Readonly<Record<Rule, string>>;
+  /** The memory before the first step. It is a state value that traces omit. */
+  readonly memory: Memory;
+  /** Returns the memory after a step, and calls `warn` for each rule that the step breaks. */
+  step(memory: Memory, step: Step, warn: (rule: Rule, text: string) => void): Memory;
+}
+
 export interface DriverOptions {
   /** A shell command, or a driver that runs inside dscheck. */
   readonly driver: string | DriverFunction;
@@ -96,6 +115,10 @@ export interface Implementation<Node extends Id, View> {
   view(state: StateView, node: Node): View;
   /** Lets an action try out what the library would do from this state. */
   trial(state: StateView): Trial<Node, View>;
+  /** Declares rules that only warn. Random walks report them and continue; they fail a check only if it selects them. */
+  watch<Rule extends string, Memory, Output = object>(
+    options: WatchOptions<WatchedStep<Node, View, Output>, Rule, Memory>,
+  ): void;
 }
 
 /** The nodes of a library during random walks. */

@@ -12,7 +12,7 @@ import type { SeenStep } from "../../../spec/model/sees.ts";
 import { stutteringRule } from "../../../spec/model/stuttering.ts";
 import { HIDDEN } from "../../../spec/values/value.ts";
 import type { Parts } from "../../../step/stepper.ts";
-import { failureName, NO_CRASH } from "../failure-names.ts";
+import { failureName, NO_CRASH, warningsOf } from "../failure-names.ts";
 import { DEADLOCK, type ModelSystemOptions } from "../model-system.ts";
 import type { Checked, WalkedSystem } from "../system.ts";
 import { isOfLibrary, type LiveState } from "./live-state.ts";
@@ -133,7 +133,7 @@ function checksOf(model: Model, { properties, known }: ModelSystemOptions): Live
     );
   const questions = [
     ...model.constraints.map((of): Question => ({ kind: "constraint", of })),
-    ...checked.map((of): Question => ({ kind: of.kind, of })),
+    ...[...checked, ...warningsOf(model, properties)].map((of): Question => ({ kind: of.kind, of })),
   ];
   return questions
     .filter(({ of }) => !known.includes(of.name))

@@ -1,0 +1,179 @@
+/**
+ * Rules that a correct Raft library normally keeps, and that fail at the faulty step. A library may break one by design,
+ * so they only warn. Each rule reads the step of one node, and the memory of warning-memory.ts.
+ */
+import { changed, value } from "dscheck";
+import { is, type List } from "immutable";
+import { type Plan, WARNINGS, type WarningName } from "./plan.ts";
+import type { System } from "./system.ts";
+import { leads, type RaftView, staysLeader, votersIn } from "./view.ts";
+import {
+  afterReceiving,
+  afterSending,
+  emptyMemory,
+  type Memory,
+  type SeenStep,
+  seenStep,
+} from "./warning-memory.ts";
+
+const MEANINGS: Readonly<Record<WarningName, string>> = {
+  ReadHasQuorum: "a leader answers a read only after it has heard of half of the voters since the read began",
+  KeepsEntries: "a follower drops entries only for a conflict with a leader's log",
+  VotersFollowLog: "equal logs and commit indexes give equal voters",
+  CommitsSendersEntry: "a follower commits only an entry that the sender of the message has",
+  MatchFromOwnTerm: "an answer from an older term raises no match index",
+  ElectedByMajority: "a new leader has heard from a majority of its voters, whose logs were not newer",
+  OneChange: "a leader has at most one uncommitted change of the voters",
+};
+
+/** Returns the text of a warning, or null. */
+type Rule = (step: SeenStep, memory: Memory, plan: Plan) => string | null;
+
+const RULES: Readonly<Record<WarningName, Rule>> = {
+  ReadHasQuorum: readWithoutQuorum,
+  KeepsEntries: droppedEntries,
+  VotersFollowLog: otherVoters,
+  CommitsSendersEntry: foreignCommit,
+  MatchFromOwnTerm: oldMatch,
+  ElectedByMajority: minorityElection,
+  OneChange: secondChange,
+};
+
+export function declareWarnings({ plan, cluster }: System): void {
+  const names = WARNINGS.filter(plan.checks);
+  if (names.length === 0) return;
+  cluster.watch({
+    rules: Object.fromEntries(names.map((name) => [name, MEANINGS[name]])),
+    memory: emptyMemory(plan),
+    step(old: Memory, watched: SeenStep["watched"], warn) {
+      const step = seenStep(watched, old);
+      const memory = afterReceiving(old, step, plan);
+      for (const name of names) {
+        const text = RULES[name](step, memory, plan);
+        if (text !== null) warn(name, text);
+      }
+      return withChange(withConfiguration(afterSending(memory, step), step, plan), step, plan);
+    },
+  });
+}
+
+/** Half of the voters are enough, because they overlap every majority. */
+function readWithoutQuorum(step: SeenStep, memory: Memory, plan: Plan): string | null {
+  const { node, before, after, outputs, received } = step.watched;
+  for (const output of step.hasRestarted ? [] : outputs) {
+    const read = "read" in output ? memory.reads.get(output.read) : undefined;
+    if (!("read" in output) || read?.node !== node.number) continue;
+    const hasHeardOf = (j: number): boolean => step.own(memory).heard.get(j - 1, 0) >= read.count;
+    const voters = votersIn(before, plan);
+    const configurations = [read.voters, voters, votersIn(after, plan)];
+    if (configurations.some((all) => 2 * all.count(hasHeardOf) >= all.size)) continue;
+    const reason = (): string => {
+      if (!voters.includes(node.number)) return "although it is no voter";
+      if (received === null) return "without a message";
+      if (!voters.includes(received.from.number))
+        return `after a message of the non-voter ${received.from.name}`;
+      const age = hasHeardOf(received.from.number) ? "a new message" : "a message from before the read";
+      return `after ${age}, from ${received.from.name}`;
+    };
+    return `${node.name} answers read ${output.read} ${reason()}; since the read began, it has heard of ${voters.count(hasHeardOf)} of ${voters.size} voters`;
+  }
+  return null;
+}
+
+/** A restart may lose the entries that the node has not acknowledged, such as those that it made as a leader. */
+function droppedEntries(step: SeenStep, memory: Memory): string | null {
+  const { node, before, after, outputs } = step.watched;
+  const { kept, sender } = step;
+  const owed = step.hasRestarted ? step.own(memory).acknowledged : leads(before) ? 0 : before.log.size;
+  if (kept >= Math.min(owed, before.log.size) || kept < after.log.size) return null;
+  const first = before.log.get(kept)!;
+  // The sender may have made the entry after it sent the message.
+  if (sender !== null && first.term < sender.term && !is(sender.log?.get(kept), first)) return null;
+  const isCrash = step.hasRestarted && step.watched.input !== "restart";
+  const how = isCrash ? ", in a crash" : outputs.some((one) => "installed" in one) ? ", for a snapshot" : "";
+  return `${node.name} drops entries ${kept + 1} to ${before.log.size} without a conflict, at ${step.name}${how}`;
+}
+
+/** By LogMatching, the last term and the length identify a log. Returns null if the step cannot break VotersFollowLog. */
+function configurationKey({ watched: { before, after }, kept }: SeenStep, plan: Plan): string | null {
+  const { log, commit } = after;
+  const hasSameLog = kept === log.size && kept === before.log.size;
+  if (hasSameLog && commit === before.commit && is(votersIn(before, plan), votersIn(after, plan)))
+    return null;
+  return log.isEmpty() || votersIn(after, plan).isEmpty()
+    ? null
+    : `${log.last()!.term} ${log.size} ${commit}`;
+}
+
+/** Libraries differ in when a node counts itself, so the two nodes themselves are not compared. */
+function otherVoters(step: SeenStep, memory: Memory, plan: Plan): string | null {
+  const { node, after } = step.watched;
+  const key = configurationKey(step, plan);
+  const first = key === null ? undefined : memory.configurations.get(key);
+  if (first === undefined) return null;
+  const voters = votersIn(after, plan);
+  const isDisputed = (j: number): boolean =>
+    j !== node.number && j !== first.node && voters.includes(j) !== first.voters.includes(j);
+  if (!voters.concat(first.voters).some(isDisputed)) return null;
+  const when = step.hasRestarted ? " after a restart" : "";
+  return `${node.name} has the voters ${voters.join(", ")}${when}, but n${first.node} had ${first.voters.join(", ")} with the same log and commit index`;
+}
+
+function withConfiguration(memory: Memory, step: SeenStep, plan: Plan): Memory {
+  const key = configurationKey(step, plan);
+  if (key === null || memory.configurations.has(key)) return memory;
+  const { node, after } = step.watched;
+  const first = value({ node: node.number, voters: votersIn(after, plan) });
+  return changed(memory, { configurations: memory.configurations.set(key, first) });
+}
+
+function foreignCommit({ watched, sender, hasRestarted }: SeenStep): string | null {
+  const { node, before, after, received } = watched;
+  if (received === null || sender?.log == null || hasRestarted || leads(before) || leads(after)) return null;
+  const at = after.commit - 1;
+  if (after.commit <= before.commit || is(after.log.get(at), sender.log.get(at))) return null;
+  return `${node.name} commits its entry ${after.commit}, which the sender ${received.from.name} did not have`;
+}
+
+function oldMatch({ watched: { node, before, after, received }, sender }: SeenStep): string | null {
+  if (received === null || sender === null || sender.term >= after.term || !staysLeader(before, after))
+    return null;
+  const matchIn = (view: RaftView): number => view.match?.get(received.from.number - 1) ?? 0;
+  if (matchIn(after) <= matchIn(before)) return null;
+  return `${node.name} raises its match index for ${received.from.name} to ${matchIn(after)} in term ${after.term}, for a message from term ${sender.term}`;
+}
+
+/** A restart can undo an unsynced change of the voters and elect a single voter, so the voters after the step count too. */
+function minorityElection(step: SeenStep, memory: Memory, plan: Plan): string | null {
+  const { node, before, after } = step.watched;
+  if (!leads(after) || staysLeader(before, after)) return null;
+  const supports = (j: number): boolean =>
+    j === node.number || step.own(memory).supportedIn.get(j - 1) === after.term;
+  const isMajority = (voters: List<number>): boolean => 2 * voters.count(supports) > voters.size;
+  const voters = votersIn(before, plan);
+  if (isMajority(voters) || isMajority(votersIn(after, plan))) return null;
+  const who = voters.includes(node.number) ? node.name : `the non-voter ${node.name}`;
+  return `${who} leads term ${after.term} with the support of ${voters.count(supports)} of ${voters.size} voters`;
+}
+
+/** A library that changes its voters only at a commit never meets this test. */
+function beginsChange({ watched: { before, after, received } }: SeenStep, plan: Plan): boolean {
+  return (
+    received === null &&
+    staysLeader(before, after) &&
+    after.log.size > before.log.size &&
+    votersIn(after, plan).size !== votersIn(before, plan).size
+  );
+}
+
+function secondChange(step: SeenStep, { changes }: Memory, plan: Plan): string | null {
+  const { node, before, after } = step.watched;
+  if (!beginsChange(step, plan) || changes.get(after.term, 0) <= before.commit) return null;
+  return `${node.name} changes its voters in entry ${after.log.size}, but the change in entry ${changes.get(after.term)} is not committed`;
+}
+
+function withChange(memory: Memory, step: SeenStep, plan: Plan): Memory {
+  if (!beginsChange(step, plan)) return memory;
+  const { term, log } = step.watched.after;
+  return changed(memory, { changes: memory.changes.set(term, log.size) });
+}
