@@ -10,6 +10,13 @@ export default defineSpec({
     driver: text({ default: "", meaning: "the shell command that starts the driver" }),
     ...fullRaftParameters,
     warnings: integer({ default: 0, simulate: 1, max: 1, meaning: "1 declares the rules that only warn" }),
+    shapes: integer({
+      default: 0,
+      simulate: 1,
+      simulateUnless: ["nodes", "learners", "spares"],
+      max: 1,
+      meaning: "1 also starts with other numbers of voters and learners",
+    }),
     answerSeconds: integer({ default: 30, min: 1, meaning: "the longest wait for one answer of the driver" }),
   },
   assumptions: [
@@ -25,5 +32,6 @@ export default defineSpec({
       answerSeconds: p.answerSeconds,
       full: true,
       warnings: p.warnings === 1,
+      shapes: p.shapes === 1,
     }),
 });

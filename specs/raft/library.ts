@@ -28,13 +28,15 @@ export interface RaftDriver extends DriverOptions {
   readonly full?: boolean;
   /** Declares the rules that only warn. Their memory is part of the state, so it enlarges an exhaustive search. */
   readonly warnings?: boolean;
+  /** Also starts with other numbers of voters and learners, if the driver and the budgets allow changes of the members. */
+  readonly shapes?: boolean;
 }
 
 /** Declares a cluster of the driver's nodes, its clients, and Raft's properties. Returns them, for further properties. */
 export function raftLibrary(m: Model, p: BasicValues, driver: RaftDriver) {
-  const { full = false, warnings = false, ...options } = driver;
+  const { full = false, warnings = false, shapes = false, ...options } = driver;
   const hello = driverHello(options, p.nodes);
-  const system = declareSystem(m, full ? fullPlan(p, hello) : basicPlan(p, hello), options);
+  const system = declareSystem(m, full ? fullPlan(p, hello) : basicPlan(p, hello), options, shapes);
   declareInputs(m, system);
   declareFaults(m, system);
   m.final("Quiet", () => true);

@@ -221,6 +221,11 @@ function declare(m: Model, name: string, nodes: IdSet, options: Options): Implem
   };
   return {
     input: (s, node, input, argument) => take(s, node, driver.input(input, argument)),
+    reset(s, node, first) {
+      const at = members.indexOf(node);
+      const step = silent(steps.step(graph.resets[at].to.id, driver.reset(at + 1, first)), "reset");
+      return s.set(variable, node, nodeAfter(step, visibleFieldsOf(s.get(variable, node))));
+    },
     trial: (s) =>
       startTrial(s, {
         driver,

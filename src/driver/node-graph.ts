@@ -20,7 +20,7 @@ import {
 import { dirname } from "node:path";
 import { RuleError } from "../spec/errors.ts";
 import type { FirstMembers } from "../spec/model/implementation.ts";
-import { canonical, commandName, Driver, differenceOf, type Result } from "./protocol.ts";
+import { canonical, commandName, Driver, differenceOf, isReset, type Result } from "./protocol.ts";
 
 export interface Step {
   /** Null for the `reset` that creates a node. */
@@ -35,6 +35,8 @@ export interface Step {
 export interface NodeState {
   readonly id: string;
   readonly node: number;
+  /** The `reset` with other members that began the node's history, if any. A digest need not include its fields. */
+  readonly origin?: string | undefined;
   /** The first step in `reachedBy` ends the history that rebuilds this state. */
   readonly reachedBy: Step[];
   /** By command. */
@@ -185,9 +187,11 @@ export class NodeGraph {
       throw new RuleError(`the library crashed at reset: ${result.crashed}`);
     if (this.states.size === 0) this.#hasDigests = result.digest !== null;
     const identity = this.#hasDigests && result.digest !== null ? result.digest : [from?.id, command];
-    const hash = createHash("sha256").update(canonical([node, result.view, identity]));
+    const origin = from !== null && isReset(command) ? command : from?.origin;
+    const facts = [node, result.view, identity, ...(origin === undefined ? [] : [origin])];
+    const hash = createHash("sha256").update(canonical(facts));
     const id = (result.crashed === null ? "" : CRASHED) + hash.digest("base64url").slice(0, 22);
-    const to: NodeState = this.states.get(id) ?? { id, node, reachedBy: [], next: new Map() };
+    const to: NodeState = this.states.get(id) ?? { id, node, origin, reachedBy: [], next: new Map() };
     const step = { from, command, line, result, to };
     this.states.set(id, to);
     to.reachedBy.push(step);

@@ -69,6 +69,10 @@ export function differenceOf(one: Result, other: Result): string | null {
   return null;
 }
 
+export function isReset(command: string): boolean {
+  return command.startsWith('{"do":"reset"');
+}
+
 /** Returns a short name for a command, such as `timeout` or `MsgVote from node 2`. */
 export function commandName(command: string): string {
   const { do: verb, input, message, from } = JSON.parse(command);

@@ -19,6 +19,7 @@ export interface IntegerParameter extends Common<number> {
   readonly fault: boolean;
   /** The default under `--simulate`, if it differs. */
   readonly simulate?: number;
+  readonly simulateUnless?: readonly string[];
 }
 
 export interface FlagParameter extends Common<boolean> {
@@ -58,6 +59,8 @@ interface IntegerOptions extends Common<number> {
   readonly max?: number;
   /** The default under `--simulate`, which can afford larger budgets. */
   readonly simulate?: number;
+  /** `simulate` does not apply if the user gives one of these parameters. */
+  readonly simulateUnless?: readonly string[];
 }
 
 /** Declares an integer parameter in [min, max]. By default `min` is 0 and `max` is 1,000,000. */

@@ -2,6 +2,7 @@
 import type { Model, StateView } from "dscheck";
 import { is, List } from "immutable";
 import type { PropertyName } from "./plan.ts";
+import { planIn } from "./shapes.ts";
 import { isDown, nodesIn, type System } from "./system.ts";
 import { committedIn, leads, type RaftView, staysLeader, votersIn, writesIn } from "./view.ts";
 
@@ -87,7 +88,7 @@ function declareMajority(m: Model, system: System): void {
     (s, next, { i }) => {
       const [old, now] = [cluster.view(s, i), cluster.view(next, i)];
       if (hasFirstMembers(next, system))
-        return isOnMajority(next, old.commit > now.commit ? old : now, List(plan.voters));
+        return isOnMajority(next, old.commit > now.commit ? old : now, List(planIn(s, system).voters));
       // Once the members may change, only the leader that commits an entry knows which voters count for it.
       if (!staysLeader(old, now) || now.commit <= old.commit) return true;
       return [old, now].some((view) => isOnMajority(next, now, votersIn(view, plan)));
@@ -118,7 +119,8 @@ function declareReportedWrites(m: Model, system: System): void {
   const isDurable = (s: StateView, isHeldIn: (log: RaftView["log"]) => boolean): boolean => {
     const holders = [...nodes].filter((i) => isHeldIn(cluster.view(s, i).log));
     if (!hasFirstMembers(s, system)) return holders.length > 0;
-    return 2 * holders.filter((i) => plan.voters.includes(i.number)).length > plan.voters.length;
+    const { voters } = planIn(s, system);
+    return 2 * holders.filter((i) => voters.includes(i.number)).length > voters.length;
   };
   m.invariant(
     "ReportsCommittedWrites",

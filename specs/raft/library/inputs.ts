@@ -2,6 +2,7 @@
 import type { Budget, Cell, Model, StateView } from "dscheck";
 import type { Set } from "immutable";
 import type { Plan } from "./plan.ts";
+import { planIn } from "./shapes.ts";
 import { isDown, nodesIn, type System, spending } from "./system.ts";
 import { leads, membersIn, type Node, type RaftView, votersIn } from "./view.ts";
 
@@ -52,7 +53,7 @@ function declarePlain(m: Model, system: System, { input, budget: name, isFor }: 
   const budget = m.budget(name, plan.limit(input));
   m.action(actionName(input), { i: nodes }, (s, { i }) => {
     const view = cluster.view(s, i);
-    if (!isFor(view) || isDown(s, system, i) || isWaitingSpare(view, plan, i)) return;
+    if (!isFor(view) || isDown(s, system, i) || isWaitingSpare(view, planIn(s, system), i)) return;
     return spending(s, budget, (next) => cluster.input(next, i, input));
   });
 }

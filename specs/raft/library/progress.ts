@@ -5,6 +5,7 @@
 import type { Model, StateView, Trial } from "dscheck";
 import { List } from "immutable";
 import { Recovery } from "./recovery.ts";
+import { planIn } from "./shapes.ts";
 import { isClosed, nodesIn, powerOf, type System, spending } from "./system.ts";
 import type { Node, RaftView } from "./view.ts";
 
@@ -37,9 +38,9 @@ export function declareProgress(m: Model, system: System): void {
 }
 
 function recoveryFrom(s: StateView, system: System, trial: Trial<Node, RaftView>): Recovery {
-  const { plan, nodes, leaving } = system;
+  const { nodes, leaving } = system;
   for (const i of nodes)
     for (const j of nodes) if (isClosed(s, system, i, j)) trial.input(i, "connect", j.number);
   const staying = [...nodes].filter((i) => !nodesIn(s, leaving).has(i));
-  return new Recovery(trial, plan, [...nodes], staying);
+  return new Recovery(trial, planIn(s, system), [...nodes], staying);
 }

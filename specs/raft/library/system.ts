@@ -15,6 +15,7 @@ import type {
 import { Set } from "immutable";
 import { declareObserver, type Observer, observed } from "./observer.ts";
 import type { Plan } from "./plan.ts";
+import { declareShapes, type Shapes } from "./shapes.ts";
 import {
   expectOptionalFields,
   expectRaftView,
@@ -40,9 +41,11 @@ export interface System {
   /** The nodes that a leader was asked to add, and to remove. The library may have refused. */
   readonly joining: Cell<Set<Node>> | null;
   readonly leaving: Cell<Set<Node>> | null;
+  /** Null or absent if every behaviour starts with the members of `plan`. */
+  readonly shapes?: Shapes | null;
 }
 
-export function declareSystem(m: Model, plan: Plan, driver: DriverOptions): System {
+export function declareSystem(m: Model, plan: Plan, driver: DriverOptions, variesShape = false): System {
   const { limit, voters, learners } = plan;
   const nodes = m.orderedIds("node", plan.size);
   const network = m.network<LibraryMessage<Node>>("net", nodes, {
@@ -69,9 +72,19 @@ export function declareSystem(m: Model, plan: Plan, driver: DriverOptions): Syst
       return hasCrashed ? next.set(power, step.node, "down") : next;
     },
   });
+  const shapes = variesShape ? declareShapes(m, plan) : null;
+  if (shapes !== null)
+    m.initial((s) =>
+      [...shapes.plans].map(([name, { voters, learners }]) =>
+        [...nodes].reduce(
+          (next, i) => cluster.reset(next, i, { voters, learners }),
+          s.set(shapes.chosen, name),
+        ),
+      ),
+    );
   if (plan.hears("start"))
     m.initial((s) => [...nodes].reduce((next, i) => cluster.input(next, i, "start"), s));
-  return { plan, nodes, network, cluster, observer, power, closed, joining, leaving };
+  return { plan, nodes, network, cluster, observer, power, closed, joining, leaving, shapes };
 }
 
 export function powerOf(s: StateView, { power }: Pick<System, "power">, i: Node): Power {

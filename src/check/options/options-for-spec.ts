@@ -53,7 +53,7 @@ export function givenParameters(
   if (options.given?.simulate)
     for (const [name, parameter] of Object.entries(spec.parameters))
       if (parameter.type === "integer" && parameter.simulate !== undefined)
-        given[name] ??= parameter.simulate;
+        if (!parameter.simulateUnless?.some((other) => from.has(other))) given[name] ??= parameter.simulate;
   return given;
 }
 

@@ -111,6 +111,8 @@ export interface Trial<Node extends Id, View> {
 export interface Implementation<Node extends Id, View> {
   /** Returns the state after a node has handled an input of its driver. `argument` must be plain JSON. */
   input(state: State, node: Node, name: string, argument?: unknown): State;
+  /** Returns the state in which a node is new, with these first members. Use it in `m.initial`; `observe` does not see it. */
+  reset(state: State, node: Node, members: FirstMembers): State;
   /** Returns the driver's view of a node. */
   view(state: StateView, node: Node): View;
   /** Lets an action try out what the library would do from this state. */
