@@ -45,6 +45,12 @@ export interface Step<State> {
 /** The result of checking a step: a failure's name, a state that a constraint excludes, or a state to continue from. */
 export type Checked = { readonly failure: string } | "outside" | "inside";
 
+/** A fact about a step, such as the type of a message that it sent, and the node that the fact concerns. */
+export interface Trait {
+  readonly kind: string;
+  readonly node: number;
+}
+
 export interface System<State> {
   /** The names of the ids. */
   readonly nodes: readonly string[];
@@ -58,6 +64,8 @@ export interface System<State> {
   steps(state: State, offer: Offer): readonly Step<State>[];
   /** Estimates, without a step, the limit of the budget that an offer spends: Infinity for none, null if disabled. */
   budgetOf?(state: State, offer: Offer): number | null;
+  /** Returns the facts that may make a step rare. */
+  traitsOf?(from: State, step: Step<State>): readonly Trait[];
   check(from: State, step: Step<State>): Checked;
   /** Checks a state in which a walk ends. Returns the name of a failure, such as a deadlock, or null. */
   checkEnd(state: State): string | null;

@@ -14,10 +14,11 @@ import { HIDDEN } from "../../../spec/values/value.ts";
 import type { Parts } from "../../../step/stepper.ts";
 import { failureName, NO_CRASH, warningsOf } from "../failure-names.ts";
 import { DEADLOCK, type ModelSystemOptions } from "../model-system.ts";
-import type { Checked, WalkedSystem } from "../system.ts";
+import type { Checked, Offer, Trait, WalkedSystem } from "../system.ts";
 import { isOfLibrary, type LiveState } from "./live-state.ts";
-import { type LiveStep, LiveSteps } from "./live-steps.ts";
+import { type LiveOffer, type LiveStep, LiveSteps } from "./live-steps.ts";
 import { RepeatedQuestion } from "./repeated-question.ts";
+import { changeTrait, messageTrait } from "./traits.ts";
 
 interface LiveCheck {
   readonly question: Question;
@@ -66,6 +67,17 @@ export class LiveSystem extends LiveSteps implements WalkedSystem<LiveState> {
       return instances.some((one) => one.answer(normalized, normalized, label) !== true);
     });
     return failed?.question.of.name ?? null;
+  }
+
+  traitsOf(from: LiveState, step: LiveStep): Trait[] {
+    const received = (offer: Offer): unknown => (offer as LiveOffer).received;
+    const waiting = this.moves.filter(({ role, from }) => role === "delivery" && from === step.node);
+    return [
+      changeTrait(from, step, received(step.offer)),
+      ...waiting.flatMap((move) =>
+        this.offersOf(step.to, move).map((one) => messageTrait(one, received(one))),
+      ),
+    ];
   }
 
   checkEnd(state: LiveState): string | null {

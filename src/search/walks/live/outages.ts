@@ -7,6 +7,7 @@ import { drawHold, type Hold } from "../holds.ts";
 import { drawnFor, type Random } from "../random.ts";
 import { NO_NODE, type Offer, type Step, type System } from "../system.ts";
 import type { Schedule } from "../walk.ts";
+import { Aim } from "./aim.ts";
 import { Events, firstStep } from "./events.ts";
 
 /** A part of a walk with one hold. It ends after its events and then its deliveries, or when no message is left. */
@@ -48,6 +49,7 @@ export function drawOutage(random: Random, node: number, nodeCount: number): Str
 export class OutageSchedule implements Schedule {
   readonly #random: Random;
   readonly #events: Events;
+  readonly #aim: Aim;
   /** The probability of an event while a message could be delivered. */
   readonly #haste: number;
   /** The share of messages that wait until their stretch ends. */
@@ -72,6 +74,7 @@ export class OutageSchedule implements Schedule {
     this.#seniority = random.pick([0, 0.9, 0.9]);
     this.#stretches = [drawCalm(random, 2)];
     this.#salt = random.salt();
+    this.#aim = new Aim(random);
   }
 
   next<State>(system: System<State>, state: State): Step<State> | null {
@@ -81,11 +84,13 @@ export class OutageSchedule implements Schedule {
       if (!this.#arrivals.has(key)) this.#arrivals.set(key, this.#arrivalCount++);
     if (this.#isOver(messages)) this.#advance(system.nodes.length);
     const free = messages.filter((offer) => !this.#isHeld(offer));
-    return (
+    const step =
+      this.#aim.fault(system, state, offers) ??
       (this.#random.chance(this.#haste) ? null : this.#delivery(system, state, free)) ??
       this.#event(system, state, offers) ??
-      this.#delivery(system, state, messages)
-    );
+      this.#delivery(system, state, messages);
+    if (step !== null) this.#aim.note(system, state, step);
+    return step;
   }
 
   #isHeld(offer: Offer): boolean {
