@@ -156,6 +156,7 @@ const MAY_IMPORT: Readonly<Record<Layer, readonly string[]>> = {
     "src/report/itf.ts",
     "src/report/notation.ts",
     "src/report/changes.ts",
+    "src/report/library.ts",
     "src/report/decoded.ts",
     "src/report/json-mistake.ts",
     "src/report/lasso.ts",

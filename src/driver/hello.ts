@@ -19,6 +19,7 @@ export function readHello(answer: Readonly<Record<string, unknown>>): DriverHell
     links: readLinks(answer.links ?? null),
     timers: readTimers(answer.timers ?? {}, names),
     members: readMembers(answer.members ?? false),
+    ...readFirstIndex(answer.firstIndex ?? null),
   };
 }
 
@@ -37,6 +38,12 @@ function readLinks(links: unknown): DriverHello["links"] {
 function readMembers(members: unknown): boolean {
   if (typeof members !== "boolean") noteIgnored("members", members, "it must be true or false");
   return members === true;
+}
+
+function readFirstIndex(firstIndex: unknown): Pick<DriverHello, "firstIndex"> {
+  if (Number.isSafeInteger(firstIndex)) return { firstIndex: Number(firstIndex) };
+  if (firstIndex !== null) noteIgnored("firstIndex", firstIndex, "it must be a whole number");
+  return {};
 }
 
 function readTimers(timers: unknown, inputs: readonly string[]): DriverHello["timers"] {

@@ -87,6 +87,7 @@ function validate(m: Model, nodes: IdSet, options: Options): void {
     "observe",
     "accepts",
     "members",
+    "indexes",
   ]);
   const network = options?.network;
   const isAmongNodes = network?.kind?.rules != null && network.kind.owners.every((set) => set === nodes);
@@ -94,6 +95,10 @@ function validate(m: Model, nodes: IdSet, options: Options): void {
     [m.driverHooks === null, "can be called only once in a spec"],
     [nodes?.ordered === true, "requires ids from m.orderedIds(), because a library can tell its nodes apart"],
     ...driverRules(options),
+    [
+      options?.indexes === undefined || Number.isInteger(options.indexes.first),
+      'takes "indexes" with a whole number as "first"',
+    ],
     [isAmongNodes, 'requires the option "network": a network among the same nodes'],
   ]);
 }
@@ -181,6 +186,8 @@ function declare(m: Model, name: string, nodes: IdSet, options: Options): Implem
       isCacheable: typeof options.driver !== "string",
       ...(!graph.hasDigests && { lacksDigests: true }),
     },
+    variables: { views: name, network: network.kind.name, firstIndex: options.indexes?.first ?? 0 },
+    indexFields: options.indexes?.fields ?? [],
     reportedCrashes,
     beginSearch(checkpoint, isFirst) {
       const shared = checkpoint ? join(checkpoint.directory, DRIVER_STEPS) : `${file}.${DRIVER_STEPS}`;

@@ -21,7 +21,8 @@ import {
   same,
   setMembers,
 } from "./itf.ts";
-import { notation, position } from "./notation.ts";
+import { isOfView, viewsFirst } from "./library.ts";
+import { notation, position, withoutLibrary } from "./notation.ts";
 
 /** A changed value. `before` is undefined for an added value, and `after` for a removed one. */
 export interface ValueChange {
@@ -90,7 +91,7 @@ export function changesByPosition(
   after: ItfState,
   networks: readonly string[] = [],
 ): Change[] {
-  return allChanges(before, after, networks, comparePositions);
+  return withoutLibrary(() => allChanges(before, after, networks, comparePositions));
 }
 
 function allChanges(
@@ -120,10 +121,11 @@ export function changesBesideMessages(
   const lists = byPosition ? comparePositions : compareItems;
   const sent = [...messages.sent, ...messages.doubled];
   const taken = [...messages.received, ...messages.discarded, ...messages.lost];
-  return allChanges(before, after, networks, lists, (name, part) => {
+  const changes = allChanges(before, after, networks, lists, (name, part) => {
     const here = ({ network, to }: TraceMessage): boolean => network === name && to === part.to;
     return accountedFor(part, sent.filter(here), taken.filter(here));
   });
+  return viewsFirst(changes);
 }
 
 /** Whether a message that a step received is still in the network, so that it can be received again. */
@@ -197,13 +199,32 @@ function compare(
     return [{ path, added, removed }];
   }
   const [oldList, newList] = [listItems(before), listItems(after)];
-  if (oldList !== null && newList !== null) return lists(path, oldList, newList);
+  if (oldList !== null && newList !== null)
+    return (isOfView(path) ? compareInView : lists)(path, oldList, newList);
   const [oldRecord, newRecord] = [recordFields(before), recordFields(after)];
-  if (oldRecord === null || newRecord === null || !sameKeys(oldRecord, newRecord))
+  // A library's view may have some fields only in one role.
+  if (oldRecord === null || newRecord === null || !(sameKeys(oldRecord, newRecord) || isOfView(path)))
     return [{ path, before, after }];
-  return Object.keys(oldRecord).flatMap((field) =>
+  return Object.keys({ ...oldRecord, ...newRecord }).flatMap((field) =>
     compare(`${path}.${fieldText(field)}`, oldRecord[field], newRecord[field], lists),
   );
+}
+
+/** The items of a list before and after a step, up to which a library's list of plain values is shown whole. */
+const ROW_ITEMS_MAX = 16;
+
+/**
+ * Compares a library's lists strictly by position, because equal entries of a log are still different entries. A short
+ * list of plain values is usually a set of nodes, or has an item for each node, so its indexes would only confuse.
+ */
+function compareInView(path: string, before: readonly Itf[], after: readonly Itf[]): Change[] {
+  const items = [...before, ...after];
+  if (items.length <= ROW_ITEMS_MAX && items.every((item) => item === null || typeof item !== "object"))
+    return [{ path, before, after }];
+  return (before.length > after.length ? before : after).flatMap((_, at) => {
+    const change = { path: `${path}[${position(at)}]`, before: before[at], after: after[at] };
+    return at < Math.min(before.length, after.length) && same(before[at], after[at]) ? [] : [change];
+  });
 }
 
 /** Returns a map's entries, or null. The TLA+ value `<<>>` is treated as an empty map if `other` is a map. */

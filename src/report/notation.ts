@@ -5,7 +5,28 @@ export interface Notation {
   readonly modelValues: readonly string[];
 }
 
+/** The variables of `m.implementation`. */
+export interface LibraryVariables {
+  readonly views: string;
+  readonly network: string;
+  /** The spec's histories. */
+  readonly histories: readonly string[];
+  /** The index of the first item of a list. */
+  readonly firstIndex: number;
+}
+
+interface Printed {
+  readonly notation?: Notation;
+  readonly library?: LibraryVariables;
+}
+
 let current: Notation | undefined;
+let currentLibrary: LibraryVariables | undefined;
+
+/** Returns the variables of the spec's real library; undefined if it has none. */
+export function library(): LibraryVariables | undefined {
+  return currentLibrary;
+}
 
 /** Returns the current TLA+ notation; undefined if values are printed in TypeScript notation. */
 export function notation(): Notation | undefined {
@@ -13,25 +34,28 @@ export function notation(): Notation | undefined {
 }
 
 /** Sets the notation for a thread or a page that shows only one spec. */
-export function useNotation(next: Notation | undefined): void {
-  current = next;
+export function useNotation(declared: Printed | undefined): void {
+  current = declared?.notation;
+  currentLibrary = declared?.library;
 }
 
 /** Calls `print` with the notation of `run`. Pass null for TypeScript notation, as needed for paths in JSON reports. */
-export function inNotation<T>(
-  run: { readonly declared?: { readonly notation?: Notation } } | null,
-  print: () => T,
-): T {
-  const outer = current;
-  current = run?.declared?.notation;
+export function inNotation<T>(run: { readonly declared?: Printed } | null, print: () => T): T {
+  const outer = { ...(current && { notation: current }), ...(currentLibrary && { library: currentLibrary }) };
+  useNotation(run?.declared);
   try {
     return print();
   } finally {
-    current = outer;
+    useNotation(outer);
   }
 }
 
-/** Converts a list index to the spec's numbering: from 0 in TypeScript, from 1 in TLA+. */
+/** Calls `compare` as if the spec had no library. Stored formats name the changes of a library like any others. */
+export function withoutLibrary<T>(compare: () => T): T {
+  return inNotation({ declared: { ...(current && { notation: current }) } }, compare);
+}
+
+/** Converts a list index to the spec's numbering: from 0 in TypeScript, from 1 in TLA+, or as a library counts. */
 export function position(index: number): number {
-  return current === undefined ? index : index + 1;
+  return index + (current === undefined ? (currentLibrary?.firstIndex ?? 0) : 1);
 }

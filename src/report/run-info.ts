@@ -5,12 +5,14 @@ import type { Place, Subformula } from "../step/trace.ts";
 /** The declarations of a model, for reports that list or draw them. */
 import { queuedOf } from "./counts.ts";
 import { listed } from "./layout.ts";
-import type { Notation } from "./notation.ts";
+import type { LibraryVariables, Notation } from "./notation.ts";
 import type { TypeCheck } from "./type-check.ts";
 
 export interface Declared {
   /** Set only for a TLA+ spec. */
   readonly notation?: Notation;
+  /** Set only for a spec with `m.implementation`. */
+  readonly library?: LibraryVariables;
   /** The initial predicate of a TLA+ spec. */
   readonly initial?: Subformula;
   readonly idSets: readonly {

@@ -11,6 +11,7 @@ import type { PropertyDefinition } from "../spec/model/definitions.ts";
 import { type SeenStep, withStep } from "../spec/model/sees.ts";
 import { stutteringRule } from "../spec/model/stuttering.ts";
 import { HIDDEN } from "../spec/values/value.ts";
+import { withLibraryIndexes } from "./library-indexes.ts";
 import { attemptedStep, boundText, callText } from "./step-text.ts";
 import { type Parts, readerOf, type Stepper } from "./stepper.ts";
 import { falseConjunctIn } from "./subformulas.ts";
@@ -180,7 +181,12 @@ export function shownAt(
   return (
     frontEnd?.partOf(readerOf(parts), slot) ?? {
       what: stepper.variableAt(slot).describe(slot) + (field === null ? "" : `.${field}`),
-      value: toItf(valueAt(parts, slot, field)),
+      value: withLibraryIndexes(
+        stepper.model,
+        stepper.variableAt(slot).name,
+        field,
+        toItf(valueAt(parts, slot, field)),
+      ),
     }
   );
 }

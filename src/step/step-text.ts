@@ -7,6 +7,7 @@ import type { Model } from "../spec/model/model.ts";
 import { mailboxOf } from "../spec/state/messages.ts";
 import type { Mailbox, StateVariable } from "../spec/state/state-variable.ts";
 import { type IdSet, isId, membersOf, nameOfId } from "../spec/values/ids.ts";
+import { withLibraryIndexes } from "./library-indexes.ts";
 import type { AttemptedStep, Itf, ItfState, TraceMessage, TraceStep } from "./trace.ts";
 
 /** Returns a text such as `Timeout(n1)`. A delivery shows its sender and receiver: `Vote(n1->n2)`. */
@@ -93,7 +94,8 @@ export function stateToItf(model: Model, valueAt: (slot: number) => unknown): It
     const entries: Itf[] = [];
     for (let slot = variable.firstSlot; slot < variable.firstSlot + variable.slotCount; slot++) {
       const names = variable.ownerIds(slot).map(nameOfId);
-      entries.push([names.length === 1 ? names[0] : { "#tup": names }, toItf(valueAt(slot))]);
+      const shown = withLibraryIndexes(model, variable.name, null, toItf(valueAt(slot)));
+      entries.push([names.length === 1 ? names[0] : { "#tup": names }, shown]);
     }
     state[variable.name] = { "#map": entries };
   }

@@ -267,7 +267,7 @@ export class LiveSource {
   }
 
   #snapshotNow(): Snapshot {
-    useNotation(this.#run.declared.notation);
+    useNotation(this.#run.declared);
     const { search } = this.#status;
     return {
       subject: {

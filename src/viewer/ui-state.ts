@@ -106,7 +106,7 @@ export class UiState {
 
   #showSnapshot(now: Snapshot): void {
     const isLive = this.reports === null;
-    useNotation(now.subject.declared.notation);
+    useNotation(now.subject.declared);
     const was = this.steps.peek().length;
     const tracesBefore = this.snapshot.peek().traces;
     this.snapshot.value = now;

@@ -3,6 +3,7 @@
 import { changesBesideMessages, changesOf } from "../report/changes.ts";
 import { format, formatMessage, MESSAGE_WORDS, recordFields } from "../report/itf.ts";
 import { afterLast } from "../report/lasso.ts";
+import { viewsFirst } from "../report/library.ts";
 import type { TraceMessage, TraceStep } from "../step/trace.ts";
 import type { Look } from "./diagram/diagram.ts";
 import { changeText } from "./diagram/lanes.ts";
@@ -21,7 +22,7 @@ export function summaryOf(
     ({ path }) => !excluded.includes(/^[^.[]*/.exec(path)![0]),
   );
   if (changes.length === 0) return changesOf(before.state, step.state).length === 0 ? "changes nothing" : "";
-  return changes
+  return viewsFirst(changes)
     .map((change) => `${change.path.replace(/^\w+\[[^\]]*\]\./, "")} ${changeText(change)}`)
     .join(", ");
 }

@@ -160,6 +160,7 @@ test.each([
   [{ links: "fifo" }, { links: null }, '"fifo" in the field "links"'],
   [{ members: "yes" }, { members: false }, '"yes" in the field "members"'],
   [{ timers: { lease: "leader", tick: "any" } }, { timers: { lease: "leader" } }, '{"tick":"any"}'],
+  [{ firstIndex: "2" }, { members: false }, '"2" in the field "firstIndex"'],
   [{ timers: { lease: "leaders" } }, { timers: {} }, '{"lease":"leaders"}'],
 ])("the invalid part of %j in the answer to hello is ignored, with a note", (given, read, words) => {
   const hello = { protocol: 1, library: "raft", inputs: ["lease"] };

@@ -4,7 +4,7 @@ import { fullRaftParameters, raftLibrary } from "../../specs/raft/library.ts";
 import librarySpec from "../../specs/raft-library.ts";
 import { checkOptions } from "../../src/check/options/options.ts";
 import { givenParameters } from "../../src/check/options/options-for-spec.ts";
-import { type DriverFunction, defineSpec } from "../../src/index.ts";
+import { type DriverFunction, defineSpec, type Spec } from "../../src/index.ts";
 import { mapEntries, recordFields } from "../../src/report/itf.ts";
 import { Stepper } from "../../src/step/stepper.ts";
 
@@ -52,5 +52,7 @@ test.each([
   [{ simulate: true, set: ["learners=1"] }, undefined],
   [{}, undefined],
 ])("the options %j give shapes the value %s", (options, shapes) => {
-  expect(givenParameters(librarySpec, checkOptions(options, "cli")).shapes).toBe(shapes);
+  expect(givenParameters(librarySpec as unknown as Spec, checkOptions(options, "command")).shapes).toBe(
+    shapes,
+  );
 });

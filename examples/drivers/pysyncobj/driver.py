@@ -22,6 +22,7 @@ HELLO = {
     "inputs": list(INPUTS),
     "links": "ordered",
     "members": True,
+    "firstIndex": 2,
     "timers": {"stepDown": "leader", "saveCommit": "any"},
 }
 

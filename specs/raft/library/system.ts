@@ -62,6 +62,7 @@ export function declareSystem(m: Model, plan: Plan, driver: DriverOptions, varie
     ...driver,
     ...(hasNonVoters ? { members: { voters, learners } } : {}),
     network,
+    indexes: { first: plan.hello.firstIndex ?? 1, fields: ["commit", "snapshot", "match", "next"] },
     accepts: (s, { from, to }) => !isDown(s, { power }, to) && !isClosed(s, { closed }, from, to),
     observe(s, step) {
       expectRaftView(step.after);

@@ -57,6 +57,9 @@ export function declareWarnings({ plan, cluster }: System): void {
   });
 }
 
+/** Converts a position in a view's log, counted from 1, to the library's index. */
+const indexOf = (position: number, { hello }: Plan): number => position + (hello.firstIndex ?? 1) - 1;
+
 /** Half of the voters are enough, because they overlap every majority. */
 function readWithoutQuorum(step: SeenStep, memory: Memory, plan: Plan): string | null {
   const { node, before, after, outputs, received } = step.watched;
@@ -81,7 +84,7 @@ function readWithoutQuorum(step: SeenStep, memory: Memory, plan: Plan): string |
 }
 
 /** A restart may lose the entries that the node has not acknowledged, such as those that it made as a leader. */
-function droppedEntries(step: SeenStep, memory: Memory): string | null {
+function droppedEntries(step: SeenStep, memory: Memory, plan: Plan): string | null {
   const { node, before, after, outputs } = step.watched;
   const { kept, sender } = step;
   const owed = step.hasRestarted ? step.own(memory).acknowledged : leads(before) ? 0 : before.log.size;
@@ -91,7 +94,7 @@ function droppedEntries(step: SeenStep, memory: Memory): string | null {
   if (sender !== null && first.term < sender.term && !is(sender.log?.get(kept), first)) return null;
   const isCrash = step.hasRestarted && step.watched.input !== "restart";
   const how = isCrash ? ", in a crash" : outputs.some((one) => "installed" in one) ? ", for a snapshot" : "";
-  return `${node.name} drops entries ${kept + 1} to ${before.log.size} without a conflict, at ${step.name}${how}`;
+  return `${node.name} drops entries ${indexOf(kept + 1, plan)} to ${indexOf(before.log.size, plan)} without a conflict, at ${step.name}${how}`;
 }
 
 /** By LogMatching, the last term and the length identify a log. Returns null if the step cannot break VotersFollowLog. */
@@ -127,20 +130,24 @@ function withConfiguration(memory: Memory, step: SeenStep, plan: Plan): Memory {
   return changed(memory, { configurations: memory.configurations.set(key, first) });
 }
 
-function foreignCommit({ watched, sender, hasRestarted }: SeenStep): string | null {
+function foreignCommit({ watched, sender, hasRestarted }: SeenStep, _: Memory, plan: Plan): string | null {
   const { node, before, after, received } = watched;
   if (received === null || sender?.log == null || hasRestarted || leads(before) || leads(after)) return null;
   const at = after.commit - 1;
   if (after.commit <= before.commit || is(after.log.get(at), sender.log.get(at))) return null;
-  return `${node.name} commits its entry ${after.commit}, which the sender ${received.from.name} did not have`;
+  return `${node.name} commits its entry ${indexOf(after.commit, plan)}, which the sender ${received.from.name} did not have`;
 }
 
-function oldMatch({ watched: { node, before, after, received }, sender }: SeenStep): string | null {
+function oldMatch(
+  { watched: { node, before, after, received }, sender }: SeenStep,
+  _: Memory,
+  plan: Plan,
+): string | null {
   if (received === null || sender === null || sender.term >= after.term || !staysLeader(before, after))
     return null;
   const matchIn = (view: RaftView): number => view.match?.get(received.from.number - 1) ?? 0;
   if (matchIn(after) <= matchIn(before)) return null;
-  return `${node.name} raises its match index for ${received.from.name} to ${matchIn(after)} in term ${after.term}, for a message from term ${sender.term}`;
+  return `${node.name} raises its match index for ${received.from.name} to ${indexOf(matchIn(after), plan)} in term ${after.term}, for a message from term ${sender.term}`;
 }
 
 /** A restart can undo an unsynced change of the voters and elect a single voter, so the voters after the step count too. */
@@ -169,7 +176,7 @@ function beginsChange({ watched: { before, after, received } }: SeenStep, plan: 
 function secondChange(step: SeenStep, { changes }: Memory, plan: Plan): string | null {
   const { node, before, after } = step.watched;
   if (!beginsChange(step, plan) || changes.get(after.term, 0) <= before.commit) return null;
-  return `${node.name} changes its voters in entry ${after.log.size}, but the change in entry ${changes.get(after.term)} is not committed`;
+  return `${node.name} changes its voters in entry ${indexOf(after.log.size, plan)}, but the change in entry ${indexOf(changes.get(after.term, 0), plan)} is not committed`;
 }
 
 function withChange(memory: Memory, step: SeenStep, plan: Plan): Memory {

@@ -107,7 +107,7 @@ export async function runReplay(
     );
     const instantiate = (): Model => loaded.instantiate(parameters, [], reductionsOn);
     const exact = modelForScenario(reductionsOn.length === 0 ? usual : instantiate(), instantiate, request);
-    useNotation(declaredBy(exact).notation);
+    useNotation(declaredBy(exact));
     checkNames(spec, exact, request);
     // A new version of dscheck may change the variables of a packaged spec, and the user cannot undo that. So allow the
     // recorded values to differ.

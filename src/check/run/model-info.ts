@@ -193,6 +193,12 @@ export function declaredBy(model: Model): Declared {
       meaning,
       location,
     })),
+    ...(model.driverHooks && {
+      library: {
+        ...model.driverHooks.variables,
+        histories: model.variables.filter(({ role }) => role === "history").map(({ name }) => name),
+      },
+    }),
     ...(frontEnd && {
       notation: { modelValues: frontEnd.modelValues },
       ...(frontEnd.subformulas.initial && { initial: frontEnd.subformulas.initial }),

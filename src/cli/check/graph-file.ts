@@ -27,7 +27,7 @@ export async function writeGraph(
     const model = loaded.instantiate(parameters);
     checkAgainstModel(loaded.spec, model, options);
     const run = { ...runInfo(loaded, model, parameters, options), parameters };
-    useNotation(run.declared.notation);
+    useNotation(run.declared);
     const { depthMax, properties, deadlock } = options.search;
     const graph = exploreGraph(model, { statesMax: GRAPH_STATES_MAX, depthMax, properties, deadlock });
     if (graph === null)

@@ -65,7 +65,7 @@ export async function loadLiveModel(
     });
     const info = runInfo(loaded, model, parameters, options);
     const declared = declaredInSource(info.declared, loaded.bundle);
-    useNotation(declared.notation);
+    useNotation(declared);
     const words = [
       command,
       loaded.file,

@@ -22,7 +22,7 @@ import { addTo } from "../../util/maps.ts";
 const LISTED_MAX = 24;
 
 export function replText(run: ModelAnswer["run"], { paint, width }: Pick<TextOptions, "paint" | "width">) {
-  useNotation(run.declared.notation);
+  useNotation(run.declared);
   const options = { paint, width, fullStates: false };
   return { opening, lastStep, place, news, offerList, stepList, state, trace, result };
 

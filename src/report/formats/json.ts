@@ -95,7 +95,7 @@ export interface CheckReport extends TlaFiles {
   /** The id sets that symmetry reduction permuted. */
   readonly symmetry: readonly string[];
   /** The model's ids and variables, for interpreting its states; null if the spec could not be loaded. */
-  readonly model: Pick<Declared, "idSets" | "variables" | "notation"> | null;
+  readonly model: Pick<Declared, "idSets" | "variables" | "notation" | "library"> | null;
   readonly workers: number;
   readonly verdict: Verdict;
   readonly states: SearchResult["states"];
@@ -183,6 +183,7 @@ export function checkReport(
       idSets: run.declared.idSets,
       variables: run.declared.variables,
       ...(run.declared.notation && { notation: run.declared.notation }),
+      ...(run.declared.library && { library: run.declared.library }),
     },
     workers: result.workers,
     verdict: result.verdict,

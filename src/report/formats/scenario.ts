@@ -4,6 +4,8 @@
  */
 import type { Itf, TraceStep, Violation } from "../../step/trace.ts";
 import { claimOf } from "../claim.ts";
+import { recordFields } from "../itf.ts";
+import { deliveredIn } from "../library.ts";
 import { inNotation } from "../notation.ts";
 import type { RunInfo } from "../run-info.ts";
 import { headline } from "../text/trace-text.ts";
@@ -30,14 +32,29 @@ export function scenarioFile(run: RunInfo, violation: Violation, specPath: strin
       ? []
       : ["parameters:", ...parameters.map(([name, value]) => `  ${scalar(name)}: ${flow(value)}`)]),
     ...(place === null ? [] : [`initial: ${place}`]),
-    ...(trace.length === 1 ? ["steps: []"] : ["steps:", ...trace.slice(1).flatMap(stepLines)]),
+    ...(trace.length === 1
+      ? ["steps: []"]
+      : ["steps:", ...inNotation(run, () => trace.slice(1).flatMap(stepLines))]),
     ...(claim === null ? [] : [`expect: ${scalar(claim)}`]),
   ];
   return `${lines.join("\n")}\n`;
 }
 
-function stepLines({ action, choice }: TraceStep): string[] {
+function stepLines(step: TraceStep): string[] {
+  const { action, choice } = step;
   const text = scalar(action ?? "");
+  const delivered = deliveredIn(step);
+  if (delivered !== null) {
+    // The fields are only a comment, so that the scenario still fits a repaired library that sends other numbers.
+    const { message = {}, ...others } = choice === null ? {} : choiceFields(choice);
+    const typed = choice?.place == null ? { type: delivered.type, ...recordFields(message) } : message;
+    const about = choice?.place == null ? delivered.fields : `${delivered.type} ${delivered.fields}`;
+    return [
+      `  - action: ${text}`,
+      `    message: ${flow(typed)}${about === "" ? "" : comment(" #", about)}`,
+      ...Object.entries(others).map(([name, value]) => `    ${name}: ${flow(value)}`),
+    ];
+  }
   if (choice === null) return [`  - ${text}`];
   const fields = Object.entries(choiceFields(choice)).map(([name, value]) => `    ${name}: ${flow(value)}`);
   return [`  - action: ${text}`, ...fields];

@@ -3,9 +3,10 @@
  * docs/SCENARIOS.md describes the format. While `version` is 1, fields may be added but never changed.
  */
 import type { AttemptedStep, Itf, ItfState, TraceStep, Violation } from "../../step/trace.ts";
-import { changesBesideMessages, listChangesIn } from "../changes.ts";
+import { type Change, changesBesideMessages, listChangesIn } from "../changes.ts";
 import { claimOf } from "../claim.ts";
 import { type Entries, MESSAGE_WORDS, mapEntries, ownerText, same } from "../itf.ts";
+import { withoutLibrary } from "../notation.ts";
 import type { RunInfo } from "../run-info.ts";
 import { byPath } from "./json.ts";
 
@@ -40,13 +41,15 @@ export function scriptFile(run: RunInfo, violation: Violation): string {
 }
 
 function stepLine(step: TraceStep, before: TraceStep, run: RunInfo, nodes: readonly string[]): object {
-  const lists = listChangesIn(changesBesideMessages(before.state, step.state, run.networks, step));
+  const changes = (byPosition: boolean): Change[] =>
+    withoutLibrary(() => changesBesideMessages(before.state, step.state, run.networks, step, byPosition));
+  const lists = listChangesIn(changes(false));
   return {
     ...stepStart(step.step, step, nodes),
     fault: step.fault,
     faultKind: step.faultKind,
     ...Object.fromEntries(MESSAGE_WORDS.map((word) => [word, step[word]])),
-    changed: byPath(changesBesideMessages(before.state, step.state, run.networks, step, true)),
+    changed: byPath(changes(true)),
     ...(Object.keys(lists).length === 0 ? {} : { lists }),
     after: changedParts(before.state, step.state, run),
   };

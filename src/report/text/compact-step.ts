@@ -4,6 +4,7 @@ import type { Itf, TraceMessage, TraceStep } from "../../step/trace.ts";
 import { groups } from "../../util/maps.ts";
 import { type Change, isSetChange, itemTexts } from "../changes.ts";
 import { format, formatMessage, mapEntries, recordFields } from "../itf.ts";
+import { isBookkeeping, isOfView } from "../library.ts";
 import { eventText } from "../timeline.ts";
 
 /** Lists names, and writes three or more consecutive ones as a range: `n1, n3..n5`. */
@@ -45,6 +46,22 @@ export function foldedChanges(changes: readonly Change[]): Change[] {
  * `server[n1].term` is shortened to `term` if that name is unique. The summary ends in "..." if some effects did not fit.
  */
 export function stepSummary(step: TraceStep, changes: readonly Change[], room: number): string {
+  const items = summaryItems(step, changes, []);
+  if (items.join(", ").length <= room) return items.join(", ");
+  const shown: string[] = [];
+  for (const item of items) if ([...shown, item, "..."].join(", ").length <= room) shown.push(item);
+  return [...shown, "..."].join(", ");
+}
+
+/** Summarizes a step of a real library, whatever the length: the node's changes, its messages, and then the rest. */
+export function librarySummary(step: TraceStep, changes: readonly Change[]): string {
+  const own = changes.filter(({ path }) => isOfView(path));
+  const others = changes.filter((change) => !own.includes(change) && !isBookkeeping(change));
+  return summaryItems(step, own, others).join(", ");
+}
+
+/** `later` are the changes to list after the step's messages. */
+function summaryItems(step: TraceStep, changes: readonly Change[], later: readonly Change[]): string[] {
   const node = step.received[0]?.to ?? Object.values(step.arguments)[0];
   const own = typeof node === "string" ? `[${node}].` : null;
   // The names of all variables, and of the fields of each per-node variable.
@@ -52,23 +69,22 @@ export function stepSummary(step: TraceStep, changes: readonly Change[], room: n
     const [, mine = null] = mapEntries(value)?.find(([owner]) => owner === node) ?? [];
     return [name, ...Object.keys(recordFields(mine) ?? {})];
   });
-  const items = [
-    ...(step.operations ?? []).map(eventText),
-    ...foldedChanges(changes).map((change) => {
+  const summaries = (some: readonly Change[]): string[] =>
+    foldedChanges(some).map((change) => {
       const at = own === null ? -1 : change.path.indexOf(own);
       const field = at < 0 || /\W/.test(change.path.slice(0, at)) ? "" : change.path.slice(at + own!.length);
       const isUnique = names.filter((name) => name === /^\w*/.exec(field)![0]).length === 1;
       return changeSummary(isUnique ? field : change.path, change);
-    }),
+    });
+  return [
+    ...(step.operations ?? []).map(eventText),
+    ...summaries(changes),
     ...broadcasts(step.sent).map(
       (all) => `sent ${typeOf(all[0])} to ${namesText(all.map(({ to }) => format(to)))}`,
     ),
     ...(step.discardsItself ? step.discarded.map((one) => `discarded ${typeOf(one)}`) : []),
+    ...summaries(later),
   ];
-  if (items.join(", ").length <= room) return items.join(", ");
-  const shown: string[] = [];
-  for (const item of items) if ([...shown, item, "..."].join(", ").length <= room) shown.push(item);
-  return [...shown, "..."].join(", ");
 }
 
 function changeSummary(path: string, change: Change): string {

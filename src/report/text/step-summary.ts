@@ -4,7 +4,8 @@ import type { TraceStep, Violation } from "../../step/trace.ts";
 import { format, MESSAGE_WORDS } from "../itf.ts";
 import { inNotation } from "../notation.ts";
 import type { RunInfo } from "../run-info.ts";
-import { effectRows, messageText, readsByPath } from "./trace-text.ts";
+import { readsByPath } from "./read-rows.ts";
+import { effectRows, messageText } from "./trace-text.ts";
 
 /**
  * Returns a step's changes, other than the messages that it sent and received. A `path` is like `server[n1].role`. A

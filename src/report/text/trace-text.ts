@@ -1,15 +1,7 @@
 /** A counterexample as text: what each step did and changed, and why the property failed at the end. */
 
 import type { SearchResult } from "../../search/result.ts";
-import type {
-  Ending,
-  Itf,
-  ItfState,
-  ReadValue,
-  TraceMessage,
-  TraceStep,
-  Violation,
-} from "../../step/trace.ts";
+import type { Ending, Itf, ItfState, TraceMessage, TraceStep, Violation } from "../../step/trace.ts";
 import { groups } from "../../util/maps.ts";
 import { type Change, changesBesideMessages, isSetChange, itemTexts, staysInNetwork } from "../changes.ts";
 import {
@@ -23,12 +15,14 @@ import {
 } from "../itf.ts";
 import { afterLast, fairRows, loopText, NO_FAIR_ACTION, repeats } from "../lasso.ts";
 import { capital, columns, hang, hangProse, listed, plural } from "../layout.ts";
-import { inNotation, notation } from "../notation.ts";
+import { deliveryText, isOfView } from "../library.ts";
+import { inNotation, library, notation } from "../notation.ts";
 import { logLine } from "../printable.ts";
 import type { RunInfo } from "../run-info.ts";
 import { storyOf } from "../story.ts";
 import { eventText, operationText, outcomeText, timelineOf } from "../timeline.ts";
-import { broadcasts, foldedChanges, namesText, stepSummary } from "./compact-step.ts";
+import { broadcasts, foldedChanges, librarySummary, namesText, stepSummary } from "./compact-step.ts";
+import { readRows } from "./read-rows.ts";
 import type { Paint } from "./style.ts";
 import { conjunctRows, narrowRow } from "./tla-rows.ts";
 
@@ -150,7 +144,7 @@ function stepsInFull({ trace, causes = [] }: Violation, extraLines: (step: numbe
     left -= extraLines(step);
   }
   // The initial state is worth its lines only if the spec has several.
-  return new Set(trace[0].choice === null ? full : [0, ...full]);
+  return new Set(trace[0].choice === null || library() !== undefined ? full : [0, ...full]);
 }
 
 /** Returns the lines labelled "Cause"; none if the cause is unknown. */
@@ -260,7 +254,7 @@ function legend(
 }
 
 /** Returns the marks, number and action of a step. */
-function headLines(step: TraceStep, isFirst: boolean, width: number): string[] {
+function headLines(step: TraceStep, isFirst: boolean, width: number, suffix = ""): string[] {
   const mark = `${step.relevant && !isFirst ? "*" : " "}${step.fault ? "!" : " "}`;
   const { innerAction } = step;
   const inner = innerAction === undefined ? "" : ` > ${innerAction.text}`;
@@ -268,7 +262,7 @@ function headLines(step: TraceStep, isFirst: boolean, width: number): string[] {
   const place = at === null ? "" : `  (${at.file}:${at.line}:${at.column})`;
   return hang(
     `${mark} ${String(step.step).padStart(4)}  `,
-    cutShort(step.action ?? "initial state") + inner + place,
+    cutShort(step.action ?? "initial state") + suffix + inner + place,
     width,
   );
 }
@@ -284,16 +278,32 @@ function abbreviated(
   options: TextOptions,
 ): string[] {
   const { paint, width } = options;
-  const lines = headLines(step, before === null, width);
-  if (before === null) return lines;
+  const lines = headLines(step, before === null, width, deliveryText(step));
+  if (before === null)
+    return library() === undefined
+      ? lines
+      : [...lines, ...stateLines(startOfLibrary(step.state), run, width)];
   const changes = changesBesideMessages(before.state, step.state, run.networks, step).filter(
     ({ path }) => !run.budgets.includes(path),
   );
+  if (library() !== undefined) {
+    const summary = logLine(librarySummary(step, changes));
+    if (lines.at(-1)!.length + 2 + summary.length > width)
+      return [...lines, ...hang(INDENT, summary, width).map(paint.faint)];
+    return summary === "" ? lines : [...lines.slice(0, -1), `${lines.at(-1)}  ${paint.faint(summary)}`];
+  }
   const start = lines.at(-1)!.length + 2 + SUMMARY_ROOM_MIN <= width ? `${lines.pop()}  ` : INDENT;
   return [
     ...lines,
     (start + paint.faint(logLine(stepSummary(step, changes, width - start.length)))).trimEnd(),
   ].filter((line) => line !== "");
+}
+
+/** Returns the views of an initial state, and the texts that say which initial state it is. */
+function startOfLibrary(state: ItfState): ItfState {
+  return Object.fromEntries(
+    Object.entries(state).filter(([name, value]) => isOfView(name) || typeof value === "string"),
+  );
 }
 
 /** Formats a step and its changes. For an initial state, prints all variables. */
@@ -465,31 +475,4 @@ const LISTED_MAX = 4;
 function shortList(texts: readonly string[]): string {
   const more = texts.length - LISTED_MAX;
   return listed(more <= 0 ? texts : [...texts.slice(0, LISTED_MAX), `${more} more`]);
-}
-
-/** Returns each path that was read, with its reads before and after the last step. `last` is the later of the two. */
-export function readsByPath(reads: readonly ReadValue[]) {
-  return groups(reads, ({ what }) => what).map((all) => {
-    const [before, after] = ["before", "after"].map((side) => all.find((read) => read.side === side));
-    return { before, after, last: after ?? before! };
-  });
-}
-
-/** Formats a value that a step property read before the step. If it did not read it again, the new value is unknown. */
-function stepReadText(before: ReadValue, after: ReadValue | undefined): string {
-  const was = format(before.value);
-  if (after === undefined) return `${was}, before the step`;
-  const is = format(after.value);
-  return was === is ? `${is}, unchanged` : `${was} -> ${is}`;
-}
-
-/** Returns a row for each value read. For a step property, the values before and after the step share a row. */
-function readRows({ kind, reads, trace }: Violation, compact = false): string[][] {
-  return readsByPath(reads).map(({ before, after, last: { what, value, writtenAt } }) => {
-    const shown = kind === "step" && before !== undefined ? stepReadText(before, after) : format(value);
-    const step = writtenAt === 0 ? undefined : trace.find((one) => one.step === writtenAt);
-    const written =
-      step === undefined ? "initial value" : `step ${writtenAt}${compact ? "" : `, ${step.action}`}`;
-    return [what, `${shown}  (${written})`];
-  });
 }

@@ -20,6 +20,8 @@ export interface DriverHello {
   readonly timers: Readonly<Record<string, "leader" | "follower" | "any" | "never">>;
   /** Whether `reset` may name the first members. */
   readonly members: boolean;
+  /** The library's index of the first entry of a log in a view. Absent if the driver does not say. */
+  readonly firstIndex?: number;
 }
 
 /** The numbers of the nodes that form the cluster at the start. */
@@ -87,6 +89,13 @@ export interface DriverOptions {
   readonly answerSeconds?: number;
 }
 
+export interface Indexes {
+  /** The index that the library gives the first item of a list in a view, such as a log. */
+  readonly first: number;
+  /** The fields of a view with indexes that count from 1, or with lists of them. Traces show them as counted from `first`. */
+  readonly fields?: readonly string[];
+}
+
 export interface ImplementationOptions<Node extends Id, View, Output> extends DriverOptions {
   /** Carries the library's messages. The action `Deliver` is declared for it. */
   readonly network: Network<LibraryMessage<Node>>;
@@ -96,6 +105,8 @@ export interface ImplementationOptions<Node extends Id, View, Output> extends Dr
   readonly accepts?: (state: StateView, message: LibraryMessage<Node>) => boolean;
   /** Sent with each `reset`. By default all nodes are voters. */
   readonly members?: FirstMembers;
+  /** How traces show indexes. By default, lists count from 0. */
+  readonly indexes?: Indexes;
 }
 
 /** A mutable copy of the nodes and their messages. Its steps change no state, and `observe` does not see them. */
@@ -137,6 +148,10 @@ export interface LiveLibrary {
 export interface DriverHooks {
   /** The library's name and version. `isCacheable` is false if the library could change without dscheck noticing. */
   readonly about: { readonly library: string; readonly isCacheable: boolean; readonly lacksDigests?: true };
+  /** The names of the variables of the views and of the messages, and the index of the first item of a list. */
+  readonly variables: { readonly views: string; readonly network: string; readonly firstIndex: number };
+  /** The fields of a view whose numbers traces shift to `firstIndex`. */
+  readonly indexFields: readonly string[];
   /** The names of the crashes that NoCrash accepts. Only a search that cannot say "holds" may add any. */
   readonly reportedCrashes: Set<string>;
   /** Lets the workers share the library's steps. The first worker must call this before any other does. */

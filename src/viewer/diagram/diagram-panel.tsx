@@ -1,6 +1,8 @@
 /** Renders the space-time diagram, with one row per step and the lanes beside the rows. Draws only the visible rows. */
+
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { plural } from "../../report/layout.ts";
+import { deliveryText } from "../../report/library.ts";
 import type { TraceStep } from "../../step/trace.ts";
 import type { UiState } from "../ui-state.ts";
 import { announcementOf, endingText, marksText, summaryOf } from "../words.ts";
@@ -267,7 +269,7 @@ function Row({ ui, at, row, textWidth, height }: RowProps) {
               <span class="row-head">{head}</span>
               <span class="row-tail">{tail}</span>
             </span>
-            <span class="row-arguments">{argumentsText(step)}</span>
+            <span class="row-arguments">{argumentsText(step) + deliveryText(step)}</span>
           </span>
           <span class="row-summary">{summary}</span>
         </span>

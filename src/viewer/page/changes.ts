@@ -16,6 +16,7 @@ import {
   setMembers,
   tupleItems,
 } from "../../report/itf.ts";
+import { isOfView, viewsFirst } from "../../report/library.ts";
 import { position } from "../../report/notation.ts";
 import type { Itf, ItfState } from "../../step/trace.ts";
 
@@ -46,8 +47,10 @@ export function difference(
 
 /** Returns one node for each variable. If `before` is null (the initial state), all nodes are marked `same`. */
 export function differencesOf(before: ItfState | null, after: ItfState): Difference[] {
-  return Object.entries(after).map(([name, value]) =>
-    difference(name, name, before === null ? value : before[name], value),
+  return viewsFirst(
+    Object.entries(after).map(([name, value]) =>
+      difference(name, name, before === null ? value : before[name], value),
+    ),
   );
 }
 
@@ -128,11 +131,10 @@ function aligned(path: string, before: readonly Itf[], after: readonly Itf[]): D
   const add = (at: number, old: Itf | undefined, now: Itf | undefined): void => {
     made.push(difference(`[${position(at)}]`, `${path}[${position(at)}]`, old, now));
   };
+  // Equal entries of a library's log are still different entries, so its lists are compared by position.
+  const common = isOfView(path) ? [] : commonItems(before, after);
   let [i, j] = [0, 0];
-  for (const [oldCommon, nowCommon] of [
-    ...commonItems(before, after),
-    [before.length, after.length] as const,
-  ]) {
+  for (const [oldCommon, nowCommon] of [...common, [before.length, after.length] as const]) {
     for (; i < oldCommon && j < nowCommon; i++, j++) add(j, before[i], after[j]);
     for (; i < oldCommon; i++) add(i, before[i], undefined);
     for (; j < nowCommon; j++) add(j, undefined, after[j]);

@@ -17,7 +17,8 @@ pub fn hello(options: Options) -> JsonValue {
     inputs.extend(timers.entries().map(|(name, _)| name));
     // Each manifest gives the driver the version number of the library that it pins.
     let library = concat!("raft-rs ", env!("CARGO_PKG_VERSION"));
-    object! { protocol: 1, library: library, inputs: inputs, timers: timers, members: true }
+    let first = crate::store::START_INDEX + 1;
+    object! { protocol: 1, library: library, inputs: inputs, timers: timers, members: true, firstIndex: first }
 }
 
 pub fn input(node: &mut Node, name: &str, argument: Option<u64>) -> Result<(), String> {

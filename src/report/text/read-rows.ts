@@ -1,0 +1,53 @@
+/** The values that a failed property read, as the rows of a table. */
+import type { ReadValue, Violation } from "../../step/trace.ts";
+import { groups } from "../../util/maps.ts";
+import { format } from "../itf.ts";
+import { isOfView } from "../library.ts";
+
+/** Returns each path that was read, with its reads before and after the last step. `last` is the later of the two. */
+export function readsByPath(reads: readonly ReadValue[]) {
+  return groups(reads, ({ what }) => what).map((all) => {
+    const [before, after] = ["before", "after"].map((side) => all.find((read) => read.side === side));
+    return { before, after, last: after ?? before! };
+  });
+}
+
+/** Formats a value that a step property read before the step. If it did not read it again, the new value is unknown. */
+function stepReadText(before: ReadValue, after: ReadValue | undefined): string {
+  const was = format(before.value);
+  if (after === undefined) return `${was}, before the step`;
+  const is = format(after.value);
+  return was === is ? `${is}, unchanged` : `${was} -> ${is}`;
+}
+
+/** Returns a row for each value read. For a step property, the values before and after the step share a row. */
+export function readRows({ kind, reads, trace }: Violation, compact = false): string[][] {
+  const fields = reads.filter(({ what }) => isOfView(what) && what.includes("]."));
+  const isInViewRow = ({ what }: ReadValue): boolean =>
+    fields.some((one) => what === one.what || what === nodePath(one));
+  const others = readsByPath(reads.filter((read) => !isInViewRow(read))).map(
+    ({ before, after, last: { what, value, writtenAt } }) => {
+      const shown = kind === "step" && before !== undefined ? stepReadText(before, after) : format(value);
+      const step = writtenAt === 0 ? undefined : trace.find((one) => one.step === writtenAt);
+      const written =
+        step === undefined ? "initial value" : `step ${writtenAt}${compact ? "" : `, ${step.action}`}`;
+      return [what, `${shown}  (${written})`];
+    },
+  );
+  return [...viewRows(fields), ...others];
+}
+
+/** Reading the view of a library's node reads all its fields. So a view gets one row. */
+function viewRows(fields: readonly ReadValue[]): string[][] {
+  return groups(readsByPath(fields), ({ last }) => nodePath(last)).map((all) => {
+    const texts = all.map(({ before, last }) => {
+      const values = new Set([before ?? last, last].map(({ value }) => format(value)));
+      return `${last.what.slice(nodePath(last).length + 1)}: ${[...values].join(" -> ")}`;
+    });
+    return [nodePath(all[0].last), `{${texts.join(", ")}}`];
+  });
+}
+
+function nodePath({ what }: ReadValue): string {
+  return what.slice(0, what.indexOf("].") + 1);
+}
