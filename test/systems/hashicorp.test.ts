@@ -72,5 +72,5 @@ test("the library shows each bug without dscheck", () => {
     ["test", "-vet=off", "-v", "./confirm"],
     join(ROOT, "examples/drivers/hashicorp"),
   );
-  expect(text.match(/^--- PASS/gm)).toHaveLength(8);
+  expect(text.match(/^--- PASS/gm)).toHaveLength(10);
 });

@@ -53,6 +53,7 @@ test.each([
   ["removed-target", "0.9", "a write after twice the timeout: CannotReplicateException"],
   ["promoted-restart", "0.9", "the restart fails in promoteToVotingMember"],
   ["null-leader", "0.9", "the transport got a message for null: true"],
+  ["kept-conflict", "0.9", "the log ends in an older term than its snapshot: true"],
 ])("without dscheck, %s on %s prints: %s", (name, version, printed) => {
   const { directory } = buildDriver("microraft", version);
   output(

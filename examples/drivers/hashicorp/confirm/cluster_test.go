@@ -20,6 +20,7 @@ type register struct {
 	value                 atomic.Value
 	restores              atomic.Int32
 	hasAppliedUncommitted atomic.Bool
+	persistsSlowly        atomic.Bool
 }
 
 func (r *register) Apply(l *raft.Log) any {
@@ -38,13 +39,19 @@ func (r *register) Restore(source io.ReadCloser) error {
 }
 
 func (r *register) Snapshot() (raft.FSMSnapshot, error) {
-	return snapshot(r.value.Load().(string)), nil
+	return snapshot{r.value.Load().(string), &r.persistsSlowly}, nil
 }
 
-type snapshot string
+type snapshot struct {
+	value  string
+	isSlow *atomic.Bool
+}
 
 func (s snapshot) Persist(sink raft.SnapshotSink) error {
-	_, err := io.WriteString(sink, string(s))
+	for s.isSlow.Load() {
+		time.Sleep(10 * time.Millisecond)
+	}
+	_, err := io.WriteString(sink, s.value)
 	return err
 }
 
@@ -56,6 +63,8 @@ type link struct {
 	delaysAnswers atomic.Bool
 	losesAnswers  atomic.Bool
 	mayCampaign   atomic.Bool
+	// Each holds the id of a server, as a string, or nothing.
+	losesAnswersOf, sendsEntriesOnlyTo atomic.Value
 }
 
 var errLost = errors.New("the message was lost")
@@ -63,11 +72,14 @@ var errLost = errors.New("the message was lost")
 func (l *link) AppendEntries(id raft.ServerID, to raft.ServerAddress,
 	request *raft.AppendEntriesRequest, response *raft.AppendEntriesResponse) error {
 	time.Sleep(time.Millisecond)
+	if only := l.sendsEntriesOnlyTo.Load(); only != nil && only != string(id) && len(request.Entries) > 0 {
+		return errLost
+	}
 	err := l.InmemTransport.AppendEntries(id, to, request, response)
 	for l.delaysAnswers.Load() {
 		time.Sleep(10 * time.Millisecond)
 	}
-	if l.losesAnswers.Load() {
+	if l.losesAnswers.Load() || l.losesAnswersOf.Load() == string(id) {
 		return errLost
 	}
 	return err

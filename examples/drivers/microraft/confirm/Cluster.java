@@ -3,6 +3,8 @@ import io.microraft.RaftEndpoint;
 import io.microraft.RaftNode;
 import io.microraft.model.message.RaftMessage;
 import io.microraft.model.message.PreVoteRequest;
+import io.microraft.persistence.NopRaftStore;
+import io.microraft.persistence.RaftStore;
 import io.microraft.statemachine.StateMachine;
 import io.microraft.transport.Transport;
 import java.util.ArrayList;
@@ -33,6 +35,10 @@ final class Cluster {
 
   /** A long timeout of node 1 stands for a pause, or a slow clock. */
   Cluster(int size, int firstTimeoutSeconds) {
+    this(size, firstTimeoutSeconds, new NopRaftStore());
+  }
+
+  Cluster(int size, int firstTimeoutSeconds, RaftStore firstStore) {
     List<RaftEndpoint> members = new ArrayList<>();
     for (int number = 1; number <= size; number++) members.add(new Member(number));
     for (int number = 1; number <= size; number++) {
@@ -43,6 +49,7 @@ final class Cluster {
           .setLeaderHeartbeatTimeoutSecs(number == 1 ? firstTimeoutSeconds : 3);
       var builder = RaftNode.newBuilder().setGroupId("g").setLocalEndpoint(new Member(number));
       builder.setInitialGroupMembers(members).setConfig(config.build()).setTransport(host).setStateMachine(host);
+      if (number == 1) builder.setStore(firstStore);
       nodes.put(number, builder.build());
     }
     for (int number = size; number >= 1; number--) node(number).start().join();

@@ -5,15 +5,26 @@ import io.microraft.RaftEndpoint;
 import io.microraft.RaftNode;
 import io.microraft.exception.RaftException;
 import io.microraft.model.impl.DefaultRaftModelFactory;
+import io.microraft.model.log.LogEntry;
+import io.microraft.model.log.RaftGroupMembersView;
+import io.microraft.model.log.SnapshotChunk;
+import io.microraft.model.message.AppendEntriesRequest;
 import io.microraft.model.message.AppendEntriesSuccessResponse;
 import io.microraft.model.message.InstallSnapshotResponse;
 import io.microraft.model.message.PreVoteRequest;
 import io.microraft.model.message.RaftMessage;
 import io.microraft.model.message.VoteRequest;
+import io.microraft.model.persistence.RaftEndpointPersistentState;
+import io.microraft.model.persistence.RaftTermPersistentState;
+import io.microraft.persistence.RaftStore;
 import io.microraft.persistence.RestoredRaftState;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
@@ -35,6 +46,7 @@ public final class Confirm {
         case "removed-target" -> removedTarget();
         case "null-leader" -> nullLeader();
         case "promoted-restart" -> promotedRestart();
+        case "kept-conflict" -> keptConflict();
         default -> throw new IllegalArgumentException("give the name of a finding, such as removed-leader");
       });
       System.exit(0); // The nodes' threads would keep running.
@@ -133,6 +145,67 @@ public final class Confirm {
       return "the node restarts";
     } catch (RaftException thrown) {
       return "the restart fails in " + thrown.getCause().getStackTrace()[0].getMethodName();
+    }
+  }
+
+  /** The old leader has uncommitted entries beyond the index of the next leader's snapshot, and crashes once it has stored that. */
+  private static String keptConflict() throws Exception {
+    var disk = new DiskUntilSnapshot();
+    var cluster = new Cluster(3, 60, disk.store());
+    cluster.write(1, "old");
+    cluster.filter = (from, to, message) -> from != 1 && to != 1 && (from == 2 || !(message instanceof PreVoteRequest));
+    for (int count = 0; count < 10; count++) cluster.node(1).replicate("uncommitted");
+    for (int count = 0; count < 10; count++) cluster.write(2, "new");
+    cluster.filter = (from, to, message) -> to != 1 || !(message instanceof AppendEntriesRequest);
+    var host = cluster.new Host();
+    var builder = RaftNode.newBuilder().setGroupId("g").setTransport(host).setStateMachine(host);
+    RaftNode restarted = builder.setRestoredState(disk.atCrash.get(30, TimeUnit.SECONDS)).build();
+    cluster.filter = (from, to, message) -> false;
+    restarted.start().get();
+    var log = restarted.getReport().get().getResult().getLog();
+    return "the log ends in an older term than its snapshot: " + (log.getLastLogOrSnapshotTerm() < log.getLastSnapshotTerm());
+  }
+
+  /** Keeps what the library has stored at its first flush of a snapshot. A proxy fits the RaftStore of every version. */
+  private static final class DiskUntilSnapshot implements InvocationHandler {
+    final CompletableFuture<RestoredRaftState> atCrash = new CompletableFuture<>();
+    private final TreeMap<Long, LogEntry> log = new TreeMap<>();
+    private RaftEndpointPersistentState endpoint;
+    private RaftGroupMembersView members;
+    private RaftTermPersistentState term;
+    private SnapshotChunk chunk;
+
+    RaftStore store() {
+      return (RaftStore) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {RaftStore.class}, this);
+    }
+
+    @Override
+    public Object invoke(Object store, Method method, Object[] arguments) {
+      switch (method.getName()) {
+        case "persistAndFlushLocalEndpoint" -> endpoint = (RaftEndpointPersistentState) arguments[0];
+        case "persistAndFlushInitialGroupMembers" -> members = (RaftGroupMembersView) arguments[0];
+        case "persistAndFlushTerm" -> term = (RaftTermPersistentState) arguments[0];
+        case "persistLogEntry" -> add(arguments[0]);
+        case "persistLogEntries" -> ((List<?>) arguments[0]).forEach(this::add);
+        case "truncateLogEntriesFrom" -> log.tailMap((long) arguments[0], true).clear();
+        case "truncateLogEntriesUntil" -> log.headMap((long) arguments[0], true).clear();
+        case "persistSnapshotChunk" -> chunk = (SnapshotChunk) arguments[0];
+        case "flush" -> {
+          if (chunk != null) atCrash.complete(restored());
+        }
+        default -> {}
+      }
+      return null;
+    }
+
+    private void add(Object entry) {
+      log.put(((LogEntry) entry).getIndex(), (LogEntry) entry);
+    }
+
+    private RestoredRaftState restored() {
+      var snapshot = new DefaultRaftModelFactory().createSnapshotEntryBuilder().setTerm(chunk.getTerm());
+      snapshot.setIndex(chunk.getIndex()).setGroupMembersView(chunk.getGroupMembersView()).setSnapshotChunks(List.of(chunk));
+      return new RestoredRaftState(endpoint, members, term, snapshot.build(), List.copyOf(log.values()));
     }
   }
 
