@@ -26,7 +26,7 @@ export type { Entry, RaftView, ReadOutput } from "./library/view.ts";
 export interface RaftDriver extends DriverOptions {
   /** Makes a full check. The spec must then have `fullRaftParameters`. */
   readonly full?: boolean;
-  /** Declares the rules that only warn. Their memory is part of the state, so it enlarges an exhaustive search. */
+  /** Declares the rules that only warn. Random walks check them. */
   readonly warnings?: boolean;
   /** Also starts with other numbers of voters and learners, if the driver and the budgets allow changes of the members. */
   readonly shapes?: boolean;

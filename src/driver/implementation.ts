@@ -195,6 +195,9 @@ function declare(m: Model, name: string, nodes: IdSet, options: Options): Implem
       graph.share(shared);
       if (isFirst && checkpoint?.resume) expectSameLibrary(graph);
     },
+    stopWatching() {
+      watch = null;
+    },
     beginWalks() {
       steps = new LiveNodes(graph);
       return steps;

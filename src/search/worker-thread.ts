@@ -161,11 +161,20 @@ interface Begun {
   readonly memory: SharedMemory;
 }
 
+/** Connects a model's library to this search. The trace of a walk shows the warnings on its way, even if none is checked. */
+function beginLibrary(of: Model, isFirst: boolean): void {
+  const { checkpoint, kind, properties } = setup.options;
+  of.driverHooks?.beginSearch(checkpoint, isFirst);
+  const isOfWalks = kind.name === "walks" || kind.name === "guided";
+  if (!isOfWalks && !of.checkedProperties(properties).some(({ isWarning }) => isWarning))
+    of.driverHooks?.stopWatching();
+}
+
 /** Loads the model and gets the shared memory. Returns null if the spec is refused. */
 async function begin(): Promise<Begun | null> {
   if (setup.buffers !== null) {
     model = splitModel(await load(setup.spec as LoadedSpec), setup.options.plans);
-    model.driverHooks?.beginSearch(setup.options.checkpoint, false);
+    beginLibrary(model, false);
     return { spec: setup.spec as LoadedSpec, memory: memoryOf(setup.buffers) };
   }
   const prepared = await prepare(setup.spec);
@@ -183,7 +192,7 @@ async function begin(): Promise<Begun | null> {
   const { spec, loadInfo } = prepared;
   const isOrdered = orderOf(model, setup.options.kind) !== null;
   if (!isOrdered && traitsOf(setup.options.kind).loadsCopy) copy = await loadCopy(spec);
-  for (const one of [model, copy]) one?.driverHooks?.beginSearch(checkpoint, one === model);
+  for (const one of [model, copy]) if (one) beginLibrary(one, one === model);
   post({
     type: "loaded",
     loaded: {

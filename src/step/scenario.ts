@@ -321,9 +321,12 @@ class Recording {
   readonly differences: StepDifference[] = [];
   /** The differences reported so far, so that one that persists is not reported again for every later state. */
   readonly #noted = new Set<string>();
+  /** The paths of a library's warnings. A search that checks no warning records none, but a replay does. */
+  readonly #warnings: readonly string[];
 
   constructor({ model }: Stepper, stepsOnly: boolean) {
     this.stepsOnly = stepsOnly;
+    this.#warnings = model.properties.flatMap(({ name, isWarning }) => (isWarning ? `warnings.${name}` : []));
     this.networks = model.variables.filter(({ network }) => network !== null).map(({ name }) => name);
   }
 
@@ -345,7 +348,8 @@ class Recording {
   }
 
   /** Returns the candidates that match the recording. If none does: returns the closest if `stepsOnly`, else throws. */
-  matching<T>(step: number, candidates: readonly T[], compare: (one: T) => ValueDifference[]): T[] {
+  matching<T>(step: number, candidates: readonly T[], compareAll: (one: T) => ValueDifference[]): T[] {
+    const compare = (one: T) => compareAll(one).filter(({ path }) => !this.#warnings.includes(path));
     const nearest = this.nearest(step, candidates, compare);
     const differences = nearest.length === 0 ? [] : compare(nearest[0]!);
     if (differences.length === 0) return nearest;

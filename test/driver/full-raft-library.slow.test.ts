@@ -191,6 +191,18 @@ describe("the command", () => {
     );
   }, 180_000);
 
+  test("gives a search that checks no warning the same states with warnings=1, and a trace that replays", () => {
+    const report = join(scratch.directory, "unwatched.json");
+    const statesWith = (set: string, ...words: string[]) =>
+      /States .*? distinct/.exec(
+        command("needs-no-votes", `elections=2 writes=0 ${set}`, "--no-audit", ...words).text,
+      )![0];
+    expect(statesWith("warnings=1", "--report", `json=${report}`)).toBe(statesWith("warnings=0"));
+    const replayed = dscheck(["replay", report], FIXTURES);
+    expect(replayed).toMatchObject({ code: 0, stderr: "" });
+    expect(replayed.stdout).toContain("warnings.ElectedByMajority");
+  });
+
   test("does not blame the library for the term of a corrupted disk", () => {
     const words = ["--property", "TermGrows", "--no-audit"];
     const { code, text } = command(

@@ -159,6 +159,8 @@ export interface DriverHooks {
     checkpoint: { readonly directory: string; readonly resume: boolean } | undefined,
     isFirst: boolean,
   ): void;
+  /** Stops the rules of `watch`, so that their memory does not enlarge a search that checks none of them. */
+  stopWatching(): void;
   /** Runs the model's steps on live nodes until `endWalks`. Their states are valid only during that time. */
   beginWalks(): LiveLibrary;
   endWalks(): void;
