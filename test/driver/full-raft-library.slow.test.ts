@@ -230,6 +230,32 @@ describe("the command", () => {
     expect(command("keeps-next", spent).text).toContain("VIOLATED: invariant NextAboveMatch");
   });
 
+  test("keeps the budget that the shape of a trace needs in the command of the exhaustive search", () => {
+    const { stdout } = dscheck(
+      [
+        ...[
+          "raft-library",
+          "--set",
+          "driver=node full-raft-driver.mjs counts-learners",
+          "--set",
+          "without=add",
+        ],
+        ...[
+          "--property",
+          "CommittedOnMajority",
+          "--simulate",
+          "--repeat",
+          "w3.g.1.4.1.4.2-2.8",
+          "--workers",
+          "1",
+        ],
+      ],
+      FIXTURES,
+    );
+    expect(stdout).toContain('"2 voters and 1 learner"');
+    expect(stdout).toMatch(/--set additions=1 .*--set shapes=1/);
+  }, 180_000);
+
   test("reports each failed property with --continue", () => {
     const { text } = command("appends-twice,reports-early", "", "--continue", "--no-audit");
     expect(text).toContain("CommitsWritesOnce(n1) is violated");

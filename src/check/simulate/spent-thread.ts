@@ -112,12 +112,16 @@ function lowestFor(variants: Variants, from: Variant, { spent, violations, ignor
     violations.every((one) => failsAlong(new Stepper(model.switchIgnoreOff(ignoreOff)), one));
   // A replay on a library is slow. Without a replay, nothing says how far a bound may fall.
   const canReplay = from.model.driverHooks === null && replays(from.model);
+  // A lower budget may also remove the initial state of a trace, as it does with the shapes of a Raft library.
+  const startCount = Math.max(...violations.map(({ trace }) => trace[0]?.choice?.of ?? 1));
+  const hasAllStarts = (model: Model): boolean =>
+    startCount === 1 || new Stepper(model).initialStates().length >= startCount;
   const fits = ({ model }: Variant): boolean => {
     const limits = limitsOf(model);
     if (Object.entries(spent).some(([name, count]) => (limits.get(name) ?? 0) < count)) return false;
     return canReplay
       ? replays(model)
-      : from.model.bounds.every(({ name, limit }) => limits.get(name) === limit);
+      : from.model.bounds.every(({ name, limit }) => limits.get(name) === limit) && hasAllStarts(model);
   };
   return variants.limiting.reduce((variant, name) => lowered(variants, variant, name, fits), from);
 }
