@@ -34,6 +34,7 @@ import { startDriver } from "./process.ts";
 import { type Connection, Driver } from "./protocol.ts";
 import { startTrial } from "./trial.ts";
 import { type NodeValue, stateValue, viewOf, visibleFieldsOf } from "./views.ts";
+import { type AnyWatchOptions, declareWatch, type Watch, watchEvent } from "./watch.ts";
 
 type Options = ImplementationOptions<Id, object, object>;
 
@@ -86,6 +87,7 @@ function validate(m: Model, nodes: IdSet, options: Options): void {
     "observe",
     "accepts",
     "members",
+    "indexes",
   ]);
   const network = options?.network;
   const isAmongNodes = network?.kind?.rules != null && network.kind.owners.every((set) => set === nodes);
@@ -93,6 +95,10 @@ function validate(m: Model, nodes: IdSet, options: Options): void {
     [m.driverHooks === null, "can be called only once in a spec"],
     [nodes?.ordered === true, "requires ids from m.orderedIds(), because a library can tell its nodes apart"],
     ...driverRules(options),
+    [
+      options?.indexes === undefined || Number.isInteger(options.indexes.first),
+      'takes "indexes" with a whole number as "first"',
+    ],
     [isAmongNodes, 'requires the option "network": a network among the same nodes'],
   ]);
 }
@@ -142,7 +148,9 @@ function declare(m: Model, name: string, nodes: IdSet, options: Options): Implem
   const initial = (i: Id): NodeValue => nodeAfter(silent(graph.resets[members.indexOf(i)], "reset"));
   const variable = m.perNode(name, nodes, initial, { persistent: restart });
 
-  const take = (s: State, node: Id, command: string): State => {
+  let watch: Watch | null = null;
+
+  const take = (s: State, node: Id, command: string, received: LibraryMessage | null = null): State => {
     const old = s.get(variable, node);
     if (hasCrashed(old)) return s;
     const [before, step] = [viewOf(node, old), steps.step(old[HIDDEN], command)];
@@ -150,18 +158,20 @@ function declare(m: Model, name: string, nodes: IdSet, options: Options): Implem
     const sent = step.result.sent.map((message) => {
       const { wire: _, ...shown } = message;
       const fields = { ...(stateValue(shown) as LibraryMessage), from: node, to: members[message.to - 1] };
-      return { ...fields, [HIDDEN]: driver.deliver(step.to.node, message) };
+      return value({ ...fields, [HIDDEN]: driver.deliver(step.to.node, message) });
     });
-    const next = s.set(variable, node, made).send(network, ...sent);
-    if (observe === undefined || hasCrashed(made)) return next;
+    let next = s.set(variable, node, made).send(network, ...sent);
+    if ((observe === undefined && watch === null) || hasCrashed(made)) return next;
     const outputs = step.result.outputs.map(stateValue) as object[];
-    const observed = observe(next, { node, before, after: viewOf(node, made), outputs });
+    const seen = { node, before, after: viewOf(node, made), outputs };
+    if (watch !== null) next = next.record(watch, watchEvent(seen, command, received, sent));
+    const observed = observe === undefined ? next : observe(next, seen);
     if (typeof observed === "object" && observed !== null) return observed;
     throw new RuleError("observe must return a state");
   };
   m.receive("Deliver", network, (s, message) => {
     if (accepts !== undefined && !accepts(s, message)) return;
-    if (HIDDEN in message) return take(s, message.to, message[HIDDEN] as string);
+    if (HIDDEN in message) return take(s, message.to, message[HIDDEN] as string, message);
     throw new RuleError(
       `got a message that the library did not send; use another network than ${network.kind.name}`,
     );
@@ -176,12 +186,17 @@ function declare(m: Model, name: string, nodes: IdSet, options: Options): Implem
       isCacheable: typeof options.driver !== "string",
       ...(!graph.hasDigests && { lacksDigests: true }),
     },
+    variables: { views: name, network: network.kind.name, firstIndex: options.indexes?.first ?? 0 },
+    indexFields: options.indexes?.fields ?? [],
     reportedCrashes,
     beginSearch(checkpoint, isFirst) {
       const shared = checkpoint ? join(checkpoint.directory, DRIVER_STEPS) : `${file}.${DRIVER_STEPS}`;
       if (isFirst) prepareShared(shared, checkpoint?.resume === false);
       graph.share(shared);
       if (isFirst && checkpoint?.resume) expectSameLibrary(graph);
+    },
+    stopWatching() {
+      watch = null;
     },
     beginWalks() {
       steps = new LiveNodes(graph);
@@ -216,6 +231,11 @@ function declare(m: Model, name: string, nodes: IdSet, options: Options): Implem
   };
   return {
     input: (s, node, input, argument) => take(s, node, driver.input(input, argument)),
+    reset(s, node, first) {
+      const at = members.indexOf(node);
+      const step = silent(steps.step(graph.resets[at].to.id, driver.reset(at + 1, first)), "reset");
+      return s.set(variable, node, nodeAfter(step, visibleFieldsOf(s.get(variable, node))));
+    },
     trial: (s) =>
       startTrial(s, {
         driver,
@@ -224,6 +244,10 @@ function declare(m: Model, name: string, nodes: IdSet, options: Options): Implem
         valueAt: (i) => s.get(variable, i),
         step: (id, command) => steps.step(id, command),
       }),
+    watch(rules) {
+      if (watch !== null) throw new SpecError("watch() can be called only once; give it all rules");
+      watch = declareWatch(m, rules as unknown as AnyWatchOptions);
+    },
     view(s, node) {
       const now = s.get(variable, node);
       // An action could mistake the unchanged view for a refused input, and drop the state that has the crash.

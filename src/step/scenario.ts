@@ -273,7 +273,7 @@ export function claimedFinding(run: ScenarioRun, claim: Claim): Failure | null {
 export function judge(run: ScenarioRun, claim: Claim): string | null {
   const last = run.trace.length - 1;
   if (claim.outcome === "holds" || claim.outcome === "reached") {
-    const [first] = run.findings;
+    const first = run.findings.find(({ isWarning }) => !isWarning);
     if (first !== undefined) return `${findingText(first)} ${stepText(first.step)}`;
     return claim.name === null || run.reached.includes(claim.name)
       ? null
@@ -288,8 +288,8 @@ export function judge(run: ScenarioRun, claim: Claim): string | null {
   return `a different failure occurs: ${findingText(other)} ${stepText(last)}`;
 }
 
-function isClaimed({ kind, name }: Failure, claim: Claim): boolean {
-  return OUTCOMES[kind] === claim.outcome && (claim.name === null || claim.name === name);
+function isClaimed({ kind, name, isWarning }: Failure, claim: Claim): boolean {
+  return OUTCOMES[kind] === claim.outcome && (claim.name === null ? !isWarning : claim.name === name);
 }
 
 function findingText({ kind, name, instance }: Failure): string {
@@ -321,9 +321,12 @@ class Recording {
   readonly differences: StepDifference[] = [];
   /** The differences reported so far, so that one that persists is not reported again for every later state. */
   readonly #noted = new Set<string>();
+  /** The paths of a library's warnings. A search that checks no warning records none, but a replay does. */
+  readonly #warnings: readonly string[];
 
   constructor({ model }: Stepper, stepsOnly: boolean) {
     this.stepsOnly = stepsOnly;
+    this.#warnings = model.properties.flatMap(({ name, isWarning }) => (isWarning ? `warnings.${name}` : []));
     this.networks = model.variables.filter(({ network }) => network !== null).map(({ name }) => name);
   }
 
@@ -345,7 +348,8 @@ class Recording {
   }
 
   /** Returns the candidates that match the recording. If none does: returns the closest if `stepsOnly`, else throws. */
-  matching<T>(step: number, candidates: readonly T[], compare: (one: T) => ValueDifference[]): T[] {
+  matching<T>(step: number, candidates: readonly T[], compareAll: (one: T) => ValueDifference[]): T[] {
+    const compare = (one: T) => compareAll(one).filter(({ path }) => !this.#warnings.includes(path));
     const nearest = this.nearest(step, candidates, compare);
     const differences = nearest.length === 0 ? [] : compare(nearest[0]!);
     if (differences.length === 0) return nearest;

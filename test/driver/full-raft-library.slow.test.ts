@@ -178,6 +178,31 @@ describe("the command", () => {
     expect(replay("--set", "driver=node full-raft-driver.mjs none").code).toBe(1);
   }, 180_000);
 
+  test("reports a warning without failing, and prints a command that fails for it", () => {
+    const set = "without=Linearizable";
+    const walks = ["--simulate", "--seed", "1", "--max-states", "300"];
+    const { code, text } = command("reads-locally", `nodes=3 ${set}`, ...walks, "--expect", "nothing-found");
+    expect(code, text).toBe(0);
+    expect(text).toContain("Also seen, WARNING: the library breaks ReadHasQuorum");
+    const key = /--property ReadHasQuorum .*?--repeat (\S+)/.exec(text)![1];
+    const again = ["--simulate", "--property", "ReadHasQuorum", "--repeat", key];
+    expect(command("reads-locally", `nodes=3 ${set}`, ...again).text).toContain(
+      "VIOLATED: step property ReadHasQuorum",
+    );
+  }, 180_000);
+
+  test("gives a search that checks no warning the same states with warnings=1, and a trace that replays", () => {
+    const report = join(scratch.directory, "unwatched.json");
+    const statesWith = (set: string, ...words: string[]) =>
+      /States .*? distinct/.exec(
+        command("needs-no-votes", `elections=2 writes=0 ${set}`, "--no-audit", ...words).text,
+      )![0];
+    expect(statesWith("warnings=1", "--report", `json=${report}`)).toBe(statesWith("warnings=0"));
+    const replayed = dscheck(["replay", report], FIXTURES);
+    expect(replayed).toMatchObject({ code: 0, stderr: "" });
+    expect(replayed.stdout).toContain("warnings.ElectedByMajority");
+  });
+
   test("does not blame the library for the term of a corrupted disk", () => {
     const words = ["--property", "TermGrows", "--no-audit"];
     const { code, text } = command(
@@ -204,6 +229,32 @@ describe("the command", () => {
     expect(spent).toContain("timers=0");
     expect(command("keeps-next", spent).text).toContain("VIOLATED: invariant NextAboveMatch");
   });
+
+  test("keeps the budget that the shape of a trace needs in the command of the exhaustive search", () => {
+    const { stdout } = dscheck(
+      [
+        ...[
+          "raft-library",
+          "--set",
+          "driver=node full-raft-driver.mjs counts-learners",
+          "--set",
+          "without=add",
+        ],
+        ...[
+          "--property",
+          "CommittedOnMajority",
+          "--simulate",
+          "--repeat",
+          "w3.g.1.4.1.4.2-2.8",
+          "--workers",
+          "1",
+        ],
+      ],
+      FIXTURES,
+    );
+    expect(stdout).toContain('"2 voters and 1 learner"');
+    expect(stdout).toMatch(/--set additions=1 .*--set shapes=1/);
+  }, 180_000);
 
   test("reports each failed property with --continue", () => {
     const { text } = command("appends-twice,reports-early", "", "--continue", "--no-audit");

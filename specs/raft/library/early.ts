@@ -2,8 +2,9 @@
 import type { Model, StateView } from "dscheck";
 import { is, List } from "immutable";
 import type { PropertyName } from "./plan.ts";
+import { planIn } from "./shapes.ts";
 import { isDown, nodesIn, type System } from "./system.ts";
-import { committedIn, leads, type RaftView, votersIn, writesIn } from "./view.ts";
+import { committedIn, leads, type RaftView, staysLeader, votersIn, writesIn } from "./view.ts";
 
 export function declareEarlyProperties(m: Model, system: System): void {
   declareNodeRules(m, system);
@@ -12,9 +13,6 @@ export function declareEarlyProperties(m: Model, system: System): void {
   declareReportedWrites(m, system);
   declareNextAboveMatch(m, system);
 }
-
-const staysLeader = (old: RaftView, now: RaftView): boolean =>
-  leads(old) && leads(now) && old.term === now.term;
 
 /** These fields are optional. A rule about a field that no leader shows is reported as vacuous. */
 const shows = (view: RaftView, field: "match" | "next"): boolean =>
@@ -90,7 +88,7 @@ function declareMajority(m: Model, system: System): void {
     (s, next, { i }) => {
       const [old, now] = [cluster.view(s, i), cluster.view(next, i)];
       if (hasFirstMembers(next, system))
-        return isOnMajority(next, old.commit > now.commit ? old : now, List(plan.voters));
+        return isOnMajority(next, old.commit > now.commit ? old : now, List(planIn(s, system).voters));
       // Once the members may change, only the leader that commits an entry knows which voters count for it.
       if (!staysLeader(old, now) || now.commit <= old.commit) return true;
       return [old, now].some((view) => isOnMajority(next, now, votersIn(view, plan)));
@@ -121,7 +119,8 @@ function declareReportedWrites(m: Model, system: System): void {
   const isDurable = (s: StateView, isHeldIn: (log: RaftView["log"]) => boolean): boolean => {
     const holders = [...nodes].filter((i) => isHeldIn(cluster.view(s, i).log));
     if (!hasFirstMembers(s, system)) return holders.length > 0;
-    return 2 * holders.filter((i) => plan.voters.includes(i.number)).length > plan.voters.length;
+    const { voters } = planIn(s, system);
+    return 2 * holders.filter((i) => voters.includes(i.number)).length > voters.length;
   };
   m.invariant(
     "ReportsCommittedWrites",

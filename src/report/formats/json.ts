@@ -95,7 +95,7 @@ export interface CheckReport extends TlaFiles {
   /** The id sets that symmetry reduction permuted. */
   readonly symmetry: readonly string[];
   /** The model's ids and variables, for interpreting its states; null if the spec could not be loaded. */
-  readonly model: Pick<Declared, "idSets" | "variables" | "notation"> | null;
+  readonly model: Pick<Declared, "idSets" | "variables" | "notation" | "library"> | null;
   readonly workers: number;
   readonly verdict: Verdict;
   readonly states: SearchResult["states"];
@@ -147,6 +147,8 @@ export interface CheckReport extends TlaFiles {
   readonly noEvidence?: string;
   /** The findings of the kind "no-progress" that do not fail a simulation; absent if none. */
   readonly noProgress?: readonly (ReportedViolation & Pick<ToleratedStall, "parameters" | "command">)[];
+  /** The broken rules of a library that only warn; absent if none. */
+  readonly ruleWarnings?: readonly (ReportedViolation & Pick<ToleratedStall, "parameters" | "command">)[];
   readonly expected: Expected | null;
   readonly time: { readonly wallSeconds: number };
   readonly memory: SearchResult["memory"];
@@ -181,6 +183,7 @@ export function checkReport(
       idSets: run.declared.idSets,
       variables: run.declared.variables,
       ...(run.declared.notation && { notation: run.declared.notation }),
+      ...(run.declared.library && { library: run.declared.library }),
     },
     workers: result.workers,
     verdict: result.verdict,
@@ -221,6 +224,12 @@ export function checkReport(
     ...(result.noEvidence && { noEvidence: result.noEvidence }),
     ...(result.noProgress && {
       noProgress: result.noProgress.map(({ violation, ...where }) => ({
+        ...reportedViolation(violation, run, fullStates),
+        ...where,
+      })),
+    }),
+    ...(result.ruleWarnings && {
+      ruleWarnings: result.ruleWarnings.map(({ violation, ...where }) => ({
         ...reportedViolation(violation, run, fullStates),
         ...where,
       })),

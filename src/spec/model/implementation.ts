@@ -20,6 +20,8 @@ export interface DriverHello {
   readonly timers: Readonly<Record<string, "leader" | "follower" | "any" | "never">>;
   /** Whether `reset` may name the first members. */
   readonly members: boolean;
+  /** The library's index of the first entry of a log in a view. Absent if the driver does not say. */
+  readonly firstIndex?: number;
 }
 
 /** The numbers of the nodes that form the cluster at the start. */
@@ -59,6 +61,25 @@ export interface NodeStep<Node extends Id, View, Output> {
   readonly outputs: readonly Output[];
 }
 
+/** A step of a node, with its cause and its messages. */
+export interface WatchedStep<Node extends Id, View, Output> extends NodeStep<Node, View, Output> {
+  /** Null for a delivery. */
+  readonly input: string | null;
+  /** Null if the step has none. */
+  readonly argument: unknown;
+  readonly received: LibraryMessage<Node> | null;
+  readonly sent: readonly LibraryMessage<Node>[];
+}
+
+export interface WatchOptions<Step, Rule extends string, Memory> {
+  /** The meaning of each rule, by its name. */
+  readonly rules: Readonly<Record<Rule, string>>;
+  /** The memory before the first step. It is a state value that traces omit. */
+  readonly memory: Memory;
+  /** Returns the memory after a step, and calls `warn` for each rule that the step breaks. */
+  step(memory: Memory, step: Step, warn: (rule: Rule, text: string) => void): Memory;
+}
+
 export interface DriverOptions {
   /** A shell command, or a driver that runs inside dscheck. */
   readonly driver: string | DriverFunction;
@@ -66,6 +87,13 @@ export interface DriverOptions {
   readonly directory?: "spec" | "current";
   /** How long dscheck waits for one answer of a driver process; 30 unless given. */
   readonly answerSeconds?: number;
+}
+
+export interface Indexes {
+  /** The index that the library gives the first item of a list in a view, such as a log. */
+  readonly first: number;
+  /** The fields of a view with indexes that count from 1, or with lists of them. Traces show them as counted from `first`. */
+  readonly fields?: readonly string[];
 }
 
 export interface ImplementationOptions<Node extends Id, View, Output> extends DriverOptions {
@@ -77,6 +105,8 @@ export interface ImplementationOptions<Node extends Id, View, Output> extends Dr
   readonly accepts?: (state: StateView, message: LibraryMessage<Node>) => boolean;
   /** Sent with each `reset`. By default all nodes are voters. */
   readonly members?: FirstMembers;
+  /** How traces show indexes. By default, lists count from 0. */
+  readonly indexes?: Indexes;
 }
 
 /** A mutable copy of the nodes and their messages. Its steps change no state, and `observe` does not see them. */
@@ -92,10 +122,16 @@ export interface Trial<Node extends Id, View> {
 export interface Implementation<Node extends Id, View> {
   /** Returns the state after a node has handled an input of its driver. `argument` must be plain JSON. */
   input(state: State, node: Node, name: string, argument?: unknown): State;
+  /** Returns the state in which a node is new, with these first members. Use it in `m.initial`; `observe` does not see it. */
+  reset(state: State, node: Node, members: FirstMembers): State;
   /** Returns the driver's view of a node. */
   view(state: StateView, node: Node): View;
   /** Lets an action try out what the library would do from this state. */
   trial(state: StateView): Trial<Node, View>;
+  /** Declares rules that only warn. Random walks report them and continue; they fail a check only if it selects them. */
+  watch<Rule extends string, Memory, Output = object>(
+    options: WatchOptions<WatchedStep<Node, View, Output>, Rule, Memory>,
+  ): void;
 }
 
 /** The nodes of a library during random walks. */
@@ -112,6 +148,10 @@ export interface LiveLibrary {
 export interface DriverHooks {
   /** The library's name and version. `isCacheable` is false if the library could change without dscheck noticing. */
   readonly about: { readonly library: string; readonly isCacheable: boolean; readonly lacksDigests?: true };
+  /** The names of the variables of the views and of the messages, and the index of the first item of a list. */
+  readonly variables: { readonly views: string; readonly network: string; readonly firstIndex: number };
+  /** The fields of a view whose numbers traces shift to `firstIndex`. */
+  readonly indexFields: readonly string[];
   /** The names of the crashes that NoCrash accepts. Only a search that cannot say "holds" may add any. */
   readonly reportedCrashes: Set<string>;
   /** Lets the workers share the library's steps. The first worker must call this before any other does. */
@@ -119,6 +159,8 @@ export interface DriverHooks {
     checkpoint: { readonly directory: string; readonly resume: boolean } | undefined,
     isFirst: boolean,
   ): void;
+  /** Stops the rules of `watch`, so that their memory does not enlarge a search that checks none of them. */
+  stopWatching(): void;
   /** Runs the model's steps on live nodes until `endWalks`. Their states are valid only during that time. */
   beginWalks(): LiveLibrary;
   endWalks(): void;
