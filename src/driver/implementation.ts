@@ -32,8 +32,9 @@ import { LiveNodes } from "./live/live-nodes.ts";
 import { CRASHED, NodeGraph, prepareShared, type Step } from "./node-graph.ts";
 import { startDriver } from "./process.ts";
 import { type Connection, Driver } from "./protocol.ts";
+import { stateValue } from "./state-values.ts";
 import { startTrial } from "./trial.ts";
-import { type NodeValue, stateValue, viewOf, visibleFieldsOf } from "./views.ts";
+import { type NodeValue, nodeValue, viewOf, visibleFieldsOf } from "./views.ts";
 
 type Options = ImplementationOptions<Id, object, object>;
 
@@ -126,9 +127,9 @@ function declare(m: Model, name: string, nodes: IdSet, options: Options): Implem
   // A crash is a state and not an error, because a budget may still disable the step. The node keeps its last view.
   const nodeAfter = (step: Step, before = {}): NodeValue => {
     const { crashed, view } = step.result;
-    const fields = crashed === null ? (stateValue(view) as object) : { ...before, crashed };
-    const made = value({ ...fields, [HIDDEN]: step.to.id }) as unknown as NodeValue;
-    stepOf.set(made, step);
+    const fields = crashed === null ? (stateValue(view) as object) : value({ ...before, crashed });
+    const made = nodeValue(fields, step.to.id);
+    if (steps === graph) stepOf.set(made, step);
     return made;
   };
   const hasCrashed = (node: NodeValue): boolean => node[HIDDEN].startsWith(CRASHED);
@@ -148,13 +149,16 @@ function declare(m: Model, name: string, nodes: IdSet, options: Options): Implem
     const [before, step] = [viewOf(node, old), steps.step(old[HIDDEN], command)];
     const made = nodeAfter(step, before);
     const sent = step.result.sent.map((message) => {
-      const { wire: _, ...shown } = message;
-      const fields = { ...(stateValue(shown) as LibraryMessage), from: node, to: members[message.to - 1] };
-      return { ...fields, [HIDDEN]: driver.deliver(step.to.node, message) };
+      const fields: Record<string, unknown> = {};
+      for (const name in message) if (name !== "wire") fields[name] = stateValue(message[name]);
+      fields.from = node;
+      fields.to = members[message.to - 1];
+      fields[HIDDEN] = driver.deliver(step.to.node, message);
+      return value(fields) as unknown as LibraryMessage;
     });
     const next = s.set(variable, node, made).send(network, ...sent);
     if (observe === undefined || hasCrashed(made)) return next;
-    const outputs = step.result.outputs.map(stateValue) as object[];
+    const outputs = step.result.outputs.map((output) => stateValue(output)) as object[];
     const observed = observe(next, { node, before, after: viewOf(node, made), outputs });
     if (typeof observed === "object" && observed !== null) return observed;
     throw new RuleError("observe must return a state");
@@ -184,7 +188,7 @@ function declare(m: Model, name: string, nodes: IdSet, options: Options): Implem
       if (isFirst && checkpoint?.resume) expectSameLibrary(graph);
     },
     beginWalks() {
-      steps = new LiveNodes(graph);
+      steps = new LiveNodes(graph, variable.kind);
       return steps;
     },
     endWalks() {

@@ -46,6 +46,7 @@ const HELLO = JSON.stringify({ do: "hello", protocol: FORMATS.driver });
 const HELLO_OF_WALKS = JSON.stringify({ do: "hello", protocol: FORMATS.driver, digest: false });
 const LOOK = JSON.stringify({ do: "look" });
 const PAUSE_MS = 25;
+const RESULT_FIELDS = new Set(["crashed", "view", "digest", "sent", "outputs", "assumed"]);
 
 /** Returns JSON with sorted fields, so that equal values have equal texts. */
 export function canonical(value: unknown): string {
@@ -102,8 +103,13 @@ export class Driver {
   }
 
   input(input: string, argument?: unknown): string {
-    if (this.hello.inputs.includes(input)) return plainJson({ do: "input", input, argument }, "library");
-    throw new RuleError(`the driver has no input ${input}${didYouMean(String(input), this.hello.inputs)}`);
+    if (!this.hello.inputs.includes(input))
+      throw new RuleError(`the driver has no input ${input}${didYouMean(String(input), this.hello.inputs)}`);
+    const command = { do: "input", input, argument };
+    // plainJson is slow, and the usual arguments need no test.
+    return argument === undefined || Number.isFinite(argument)
+      ? JSON.stringify(command)
+      : plainJson(command, "library");
   }
 
   deliver(from: number, message: SentMessage): string {
@@ -129,32 +135,39 @@ export class Driver {
 
   /** Validates the answer to a command. */
   result(command: string, line: string): Result {
-    const { crashed, view, digest = null, sent, outputs, assumed, ...others } = this.#parsed(command, line);
+    const answer = this.#parsed(command, line);
+    const { crashed, view, digest = null, assumed } = answer;
     const claims = assumed ?? [];
     if (!Array.isArray(claims) || claims.some((one) => typeof one !== "string"))
       throw this.#nonsense(command, line, '"assumed" must be an array of strings');
     for (const claim of claims) this.assumed.add(claim);
     if (typeof crashed === "string") return { crashed, view: {}, digest: "", sent: [], outputs: [] };
+    const broken = this.#brokenRule(answer);
+    if (broken !== null) throw this.#nonsense(command, line, broken);
     // Go encodes an empty slice as null.
-    const [messages, given] = [sent ?? [], outputs ?? []];
+    const sent = (answer.sent ?? []) as SentMessage[];
+    if (sent.some(({ to }, at) => at > 0 && to < sent[at - 1].to)) sent.sort((a, b) => a.to - b.to);
+    const outputs = (answer.outputs ?? []) as JsonObject[];
+    return { crashed: null, view: view as JsonObject, digest: digest as string | null, sent, outputs };
+  }
+
+  /** Returns the first rule that an answer without a crash breaks, or null. */
+  #brokenRule(answer: JsonObject): string | null {
+    const { crashed, view, digest } = answer;
+    const sent = answer.sent ?? [];
+    const outputs = answer.outputs ?? [];
+    for (const name in answer)
+      if (!RESULT_FIELDS.has(name))
+        return `the field "${name}" is unknown${view === undefined ? "; write logs to standard error" : ""}`;
+    if (crashed != null) return '"crashed" must be a string';
+    if (!isFields(view)) return '"view" must be an object';
+    if (digest != null && typeof digest !== "string") return '"digest" must be a string';
+    if (!Array.isArray(outputs) || !outputs.every(isFields)) return '"outputs" must be an array of objects';
     const isNode = (to: unknown): boolean =>
       Number.isInteger(to) && Number(to) >= 1 && Number(to) <= this.#nodes;
-    const advice = view === undefined ? "; write logs to standard error" : "";
-    const rules: [holds: boolean, rule: string][] = [
-      [Object.keys(others).length === 0, `the field "${Object.keys(others)[0]}" is unknown${advice}`],
-      [crashed == null, '"crashed" must be a string'],
-      [isFields(view), '"view" must be an object'],
-      [digest === null || typeof digest === "string", '"digest" must be a string'],
-      [Array.isArray(given) && given.every(isFields), '"outputs" must be an array of objects'],
-      [
-        Array.isArray(messages) && messages.every((one) => isNode(one?.to) && typeof one.type === "string"),
-        `"sent" must be an array of messages, each with a "type" and with "to" between 1 and ${this.#nodes}`,
-      ],
-    ];
-    const broken = rules.find(([holds]) => !holds);
-    if (broken !== undefined) throw this.#nonsense(command, line, broken[1]);
-    const sorted = (messages as SentMessage[]).toSorted((a, b) => a.to - b.to);
-    return { crashed: null, view, digest, sent: sorted, outputs: given as JsonObject[] } as Result;
+    if (Array.isArray(sent) && sent.every((one) => isNode(one?.to) && typeof one.type === "string"))
+      return null;
+    return `"sent" must be an array of messages, each with a "type" and with "to" between 1 and ${this.#nodes}`;
   }
 
   #parsed(command: string, line: string): JsonObject {

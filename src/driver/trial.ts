@@ -6,7 +6,8 @@ import { type Id, nameOfId } from "../spec/values/ids.ts";
 import { HIDDEN } from "../spec/values/value.ts";
 import { CRASHED, type Step } from "./node-graph.ts";
 import { commandName, type Driver } from "./protocol.ts";
-import { type NodeValue, stateValue, visibleFieldsOf } from "./views.ts";
+import { stateValue } from "./state-values.ts";
+import { type NodeValue, visibleFieldsOf } from "./views.ts";
 
 interface InFlight {
   readonly to: Id;

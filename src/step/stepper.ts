@@ -312,7 +312,7 @@ export class Stepper {
 
   /** Whether the state satisfies all constraints of the spec. The search expands only such states. */
   isInside(parts: Parts): boolean {
-    return this.constraintsBroken(parts).length === 0;
+    return this.model.constraints.length === 0 || this.constraintsBroken(parts).length === 0;
   }
 
   /** Returns the names of the constraints that are false, or throw, in a state. */

@@ -1,6 +1,5 @@
 /** The schedule of walks on live nodes, on a system in which a node pings its peers and they answer. */
 import { expect, test } from "vitest";
-import { sharedJson } from "../../src/driver/live/shared-json.ts";
 import { progressText } from "../../src/report/progress/progress.ts";
 import { crashName } from "../../src/search/walks/failure-names.ts";
 import { drawOutage, OutageSchedule } from "../../src/search/walks/live/outages.ts";
@@ -88,15 +87,6 @@ test("an outage cuts off the given node with at most half of the nodes", () => {
 test("crashes that differ only in numbers or in their stacks have one name", () => {
   expect(crashName("index 7 of [1 2] at 0xc0af\nstack")).toBe(crashName("index 12 of [3] at 0xbe01"));
   expect(crashName("index 7 is missing")).not.toBe(crashName("term 7 is missing"));
-});
-
-test("a view shares only its unchanged parts with the last one", () => {
-  const old = { log: [{ term: 1 }], voters: [1, 2], match: [1, 2], lease: {} };
-  const fresh = { log: [{ term: 1 }, { term: 2 }], voters: [1, 2], match: [1], lease: [] };
-  const shared = sharedJson(old, structuredClone(fresh));
-  expect(shared).toStrictEqual(fresh);
-  expect(shared.log[0]).toBe(old.log[0]);
-  expect(shared.voters).toBe(old.voters);
 });
 
 test("the audit of a driver shows its progress", () => {

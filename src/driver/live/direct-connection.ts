@@ -71,6 +71,7 @@ export class DirectConnection implements Connection {
 
 /** Returns the end of the batch that starts at `start`. A batch has at least one command. */
 function batchEnd(commands: readonly string[], start: number): number {
+  if (start === commands.length - 1) return commands.length;
   let bytes = 0;
   for (let end = start; end < commands.length; end++) {
     bytes += Buffer.byteLength(commands[end]) + 1;

@@ -4,7 +4,7 @@
  * state, as the shrinker takes it, rebuilds the node.
  */
 import { RuleError } from "../../spec/errors.ts";
-import type { LiveLibrary } from "../../spec/model/implementation.ts";
+import type { FieldListener, LiveLibrary } from "../../spec/model/implementation.ts";
 import {
   CRASHED,
   historyOf,
@@ -13,8 +13,10 @@ import {
   notDeterministic,
   type Step,
 } from "../node-graph.ts";
-import { type Connection, Driver, differenceOf } from "../protocol.ts";
-import { sharedJson } from "./shared-json.ts";
+import { type Connection, Driver, differenceOf, type JsonObject } from "../protocol.ts";
+import { stateValue } from "../state-values.ts";
+import type { NodeValue } from "../views.ts";
+import { watchedNode } from "./watched-node.ts";
 
 /**
  * Returns a function that greets the driver of a live node, and says that walks need no digests. A driver may reject
@@ -37,6 +39,7 @@ function walkGreeter(nodes: number): (connection: Connection) => Driver {
 }
 
 export class LiveNodes implements LiveLibrary {
+  readonly variable: LiveLibrary["variable"];
   /** By node, from 0. Nodes may share a driver, which then rebuilds a node whenever another one has acted. */
   readonly #drivers: readonly Driver[];
   readonly #resets: readonly Step[];
@@ -45,7 +48,8 @@ export class LiveNodes implements LiveLibrary {
   readonly #current = new Map<Driver, NodeState>();
   #isDry = false;
 
-  constructor({ driver, resets }: NodeGraph) {
+  constructor({ driver, resets }: NodeGraph, variable: LiveLibrary["variable"]) {
+    this.variable = variable;
     const connections = resets.map(() => driver.connection.another?.());
     const greet = walkGreeter(resets.length);
     this.#drivers = connections.map((one) => (one ? greet(one) : driver));
@@ -72,6 +76,10 @@ export class LiveNodes implements LiveLibrary {
     }
   }
 
+  watched(node: unknown, onRead: FieldListener): object {
+    return watchedNode(node as NodeValue, onRead);
+  }
+
   step(id: string, command: string): Step {
     const from = this.#states.get(id)!;
     if (this.#isDry) {
@@ -86,7 +94,8 @@ export class LiveNodes implements LiveLibrary {
     if (this.#current.get(driver) !== from) this.#rebuild(driver, from);
     const [line] = driver.connection.ask([command]);
     const answer = driver.result(command, line);
-    const result = { ...answer, view: sharedJson(from.reachedBy[0].result.view, answer.view) };
+    // The view is stored as a state value, which shares its unchanged parts with the last view.
+    const result = { ...answer, view: stateValue(answer.view, from.reachedBy[0].result.view) as JsonObject };
     const id = (result.crashed === null ? "" : CRASHED) + this.#states.size;
     const step = this.#add({ from, command, line, result }, id, from.node);
     this.#current.set(driver, step.to);
@@ -99,8 +108,9 @@ export class LiveNodes implements LiveLibrary {
     const current = this.#current.get(driver);
     const missing = history.slice(history.findIndex(({ to }) => to === current) + 1);
     const lines = driver.connection.ask(missing.map(({ command }) => command));
-    for (const [at, { command, line, result, to }] of missing.entries()) {
+    for (const [at, { command, line, to }] of missing.entries()) {
       if (lines[at] === line) continue;
+      const result = driver.result(command, line);
       const difference = differenceOf(result, {
         ...driver.result(command, lines[at]),
         digest: result.digest,

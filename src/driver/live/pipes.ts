@@ -25,9 +25,12 @@ export class Pipes {
   }
 
   write(commands: readonly string[]): void {
-    const bytes = Buffer.from(jsonLines(commands));
+    const text = jsonLines(commands);
+    const size = Buffer.byteLength(text);
     try {
-      for (let at = 0; at < bytes.length; ) at += writeSync(this.#input, bytes, at);
+      // Only a signal cuts a blocking write short.
+      for (let at = writeSync(this.#input, text); at < size; )
+        at += writeSync(this.#input, Buffer.from(text), at);
     } catch (error) {
       // The driver has ended, which the next read reports.
       if ((error as NodeJS.ErrnoException).code !== "EPIPE") throw error;

@@ -98,9 +98,10 @@ export class ObservedSource implements Source, FieldReader {
   readonly #parts: ObservedParts;
   readonly #recorder: Recorder | null;
   readonly #side: 0 | 1;
-  readonly #proxies = new Map<number, unknown>();
+  /** Null until the first proxy is needed, like the next field. An evaluation without a recorder needs none. */
+  #proxies: Map<number, unknown> | null = null;
   /** The slots whose proxy was handed out but has not been read yet. */
-  readonly #unread = new Set<number>();
+  #unread: Set<number> | null = null;
   #open = true;
 
   /** Without a recorder, the function gets the values instead of proxies. `isProperty` allows reading histories. */
@@ -126,6 +127,8 @@ export class ObservedSource implements Source, FieldReader {
       this.#recorder.note(this.#side, slot, null);
       return parts.value(slot);
     }
+    this.#proxies ??= new Map();
+    this.#unread ??= new Set();
     if (!this.#proxies.has(slot)) this.#proxies.set(slot, this.#proxyAt(slot));
     return this.#proxies.get(slot);
   }
@@ -147,7 +150,7 @@ export class ObservedSource implements Source, FieldReader {
     recorder.note(this.#side, slot, SHAPE);
     const type = this.#parts.recordType!(slot);
     if (type !== null) {
-      this.#unread.add(slot);
+      this.#unread!.add(slot);
       return this.#handedOut(new RecordProxy(this, slot, type).record, slot);
     }
     const part = this.#parts.value(slot);
@@ -167,7 +170,7 @@ export class ObservedSource implements Source, FieldReader {
 
   /** Returns whether `read` has returned this object. */
   hasHandedOut(given: object): boolean {
-    return [...this.#proxies.values()].includes(given);
+    return [...(this.#proxies?.values() ?? [])].includes(given);
   }
 
   hitBound(bound: Bound): void {
@@ -181,7 +184,8 @@ export class ObservedSource implements Source, FieldReader {
   close(): void {
     // If the function got a record's proxy but read no field, it may have compared identities. Record a whole read.
     const end = this.#parts.split?.firstPart ?? Number.POSITIVE_INFINITY;
-    for (const slot of this.#unread) if (slot < end) this.#recorder?.note(this.#side, slot, null);
+    if (this.#unread !== null)
+      for (const slot of this.#unread) if (slot < end) this.#recorder?.note(this.#side, slot, null);
     this.#open = false;
   }
 
@@ -192,14 +196,14 @@ export class ObservedSource implements Source, FieldReader {
 
   readField(slot: number, field: string): unknown {
     this.assertOpen();
-    this.#unread.delete(slot);
+    this.#unread?.delete(slot);
     this.#recorder!.note(this.#side, slot, field);
     return this.#parts.field!(slot, field);
   }
 
   readRecord(slot: number): AnyRecord {
     this.assertOpen();
-    this.#unread.delete(slot);
+    this.#unread?.delete(slot);
     this.#recorder!.note(this.#side, slot, null);
     return this.peekRecord(slot);
   }
@@ -215,7 +219,7 @@ export class ObservedSource implements Source, FieldReader {
   changesOf(value: unknown, slot: number): ReadonlyMap<string, unknown> | null {
     const proxy = proxyOf(value);
     if (proxy === undefined || proxy.reader !== this || proxy.slot !== slot) return null;
-    this.#unread.delete(slot);
+    this.#unread?.delete(slot);
     return proxy.changed;
   }
 
@@ -223,9 +227,9 @@ export class ObservedSource implements Source, FieldReader {
   #fieldsOf(part: object, slot: number): object {
     const recorder = this.#recorder!;
     const side = this.#side;
-    this.#unread.add(slot);
+    this.#unread!.add(slot);
     const readWhole = (): void => {
-      this.#unread.delete(slot);
+      this.#unread?.delete(slot);
       recorder.note(side, slot, null);
     };
     return new Proxy(part, {

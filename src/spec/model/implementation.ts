@@ -98,8 +98,15 @@ export interface Implementation<Node extends Id, View> {
   trial(state: StateView): Trial<Node, View>;
 }
 
+/** Is called with a field that a function reads; with null if it uses the value as a whole. */
+export type FieldListener = (field: string | null) => void;
+
 /** The nodes of a library during random walks. */
 export interface LiveLibrary {
+  /** The slots that hold the nodes. */
+  readonly variable: { readonly firstSlot: number; readonly slotCount: number };
+  /** Returns a proxy for the value of a node, which reports the reads of the node and of its view. */
+  watched(node: unknown, onRead: FieldListener): object;
   /** The number of states of nodes that are kept in memory. */
   readonly stateCount: number;
   /** Drops all states of nodes, except those after a reset. */

@@ -31,6 +31,11 @@ export class Events {
   /** The kind that the next event takes if it can; null for any. */
   #nextKind: number | null = null;
   #count = 0;
+  /** The last offers, and their groups by kind. The offers of events seldom change. */
+  #grouped: { readonly offers: readonly Offer[]; readonly kinds: readonly Offer[][] } = {
+    offers: [],
+    kinds: [],
+  };
 
   constructor(random: Random) {
     this.#random = random;
@@ -38,7 +43,7 @@ export class Events {
   }
 
   next<State>(system: System<State>, state: State, offers: readonly Offer[]): Step<State> | null {
-    const repeats = offers.filter(({ move }) => move.kind === this.#nextKind);
+    const repeats = this.#nextKind === null ? [] : offers.filter(({ move }) => move.kind === this.#nextKind);
     const step = this.#stepOf(system, state, repeats) ?? this.#ofDrawnKind(system, state, offers);
     if (step === null) return null;
     const { kind } = step.offer.move;
@@ -47,7 +52,7 @@ export class Events {
   }
 
   #ofDrawnKind<State>(system: System<State>, state: State, offers: readonly Offer[]): Step<State> | null {
-    const kinds = groups(offers, ({ move }) => move.kind);
+    const kinds = this.#kindsOf(offers);
     const weights = kinds.map(([{ move }]) => this.#weights[move.kind] ?? 1);
     for (let at = this.#random.index(weights); at >= 0; at = this.#random.index(weights)) {
       if (this.#weighs(system, state, kinds[at])) return this.#ofDrawnKind(system, state, offers);
@@ -56,6 +61,13 @@ export class Events {
       weights[at] = 0;
     }
     return null;
+  }
+
+  #kindsOf(offers: readonly Offer[]): readonly Offer[][] {
+    const old = this.#grouped.offers;
+    if (old.length !== offers.length || offers.some((offer, at) => offer !== old[at]))
+      this.#grouped = { offers, kinds: groups(offers, ({ move }) => move.kind) };
+    return this.#grouped.kinds;
   }
 
   /** Gives the kind of the offers its weight, if it has none and is enabled. Returns whether it did. */

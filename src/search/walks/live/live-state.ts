@@ -1,5 +1,6 @@
 /** The state of a walk on live nodes. Its values are not encoded or stored, because they seldom occur twice. */
 import { is } from "immutable";
+import type { LiveLibrary } from "../../../spec/model/implementation.ts";
 import { HIDDEN, isValueObject } from "../../../spec/values/value.ts";
 import type { Parts } from "../../../step/stepper.ts";
 
@@ -19,6 +20,10 @@ export function isOfLibrary(part: unknown): part is Fields {
   return isValueObject(part) && HIDDEN in part;
 }
 
+export function holdsNode({ variable: { firstSlot, slotCount } }: LiveLibrary, slot: number): boolean {
+  return slot >= firstSlot && slot < firstSlot + slotCount;
+}
+
 /** Whether two parts are equal, apart from a node's hidden field. */
 export function looksSame(one: unknown, other: unknown): boolean {
   if (!isOfLibrary(one) || !isOfLibrary(other)) return is(one, other);
@@ -30,6 +35,8 @@ export function looksSame(one: unknown, other: unknown): boolean {
 }
 
 export function nextState({ parts: old, shown }: LiveState, parts: Parts): LiveState {
-  const isKept = (slot: number): boolean => parts[slot] === old[slot] || looksSame(parts[slot], old[slot]);
-  return { parts, shown: parts.map((part, slot) => (isKept(slot) ? shown[slot] : part)) };
+  const next = [...shown];
+  for (let slot = 0; slot < parts.length; slot++)
+    if (parts[slot] !== old[slot] && !looksSame(parts[slot], old[slot])) next[slot] = parts[slot];
+  return { parts, shown: next };
 }

@@ -10,6 +10,7 @@ import {
   supposing,
 } from "../../../engine/evaluation/evaluate-spec.ts";
 import { messagesFor } from "../../../engine/evaluation/instances.ts";
+import type { PartAt } from "../../../engine/evaluation/observe.ts";
 import { droppedFrom } from "../../../engine/ignore/ignored.ts";
 import { hashOfText } from "../../../engine/parts/words.ts";
 import type { LiveLibrary } from "../../../spec/model/implementation.ts";
@@ -22,11 +23,43 @@ import { type Parts, readerOf, Stepper } from "../../../step/stepper.ts";
 import { cached } from "../../../util/maps.ts";
 import { moveOf, nodeNames } from "../model-steps.ts";
 import type { Move, Offer, Step } from "../system.ts";
-import { isOfLibrary, type LiveState, nextState } from "./live-state.ts";
+import { holdsNode, isOfLibrary, type LiveState, nextState } from "./live-state.ts";
+import { MemoizedCall } from "./memoized-call.ts";
 
 export interface LiveOffer extends Offer {
   /** The message itself; null if the move receives none. */
   readonly received: unknown;
+  readonly memory: OfferMemory;
+}
+
+/** For each outcome of an action, its operations that spend a budget. */
+type Spendings = readonly (readonly Operation[])[];
+
+/** The memoized calls of an offer's action. Each is null until it is needed. */
+interface OfferMemory {
+  evaluations: MemoizedCall<ActionResult> | null;
+  spendings: MemoizedCall<Spendings> | null;
+}
+
+/** The offers of a move, for the value that its link had last. */
+interface KnownOffers {
+  /** The slot of the link; -1 if the move has none. */
+  readonly slot: number;
+  link: unknown;
+  offers: readonly LiveOffer[];
+}
+
+/** Splits items into runs of those that `joins` accepts. Every other item is a run of its own. */
+function runsOf<T>(items: readonly T[], joins: (item: T) => boolean): T[][] {
+  const runs: T[][] = [];
+  for (const [at, item] of items.entries())
+    if (at > 0 && joins(item) && joins(items[at - 1])) runs.at(-1)!.push(item);
+    else runs.push([item]);
+  return runs;
+}
+
+function isDisabled({ outcomes, error }: ActionResult): boolean {
+  return outcomes.length === 0 && error === null;
 }
 
 export interface LiveStep extends Step<LiveState> {
@@ -39,8 +72,12 @@ export class LiveSteps {
   readonly moves: readonly Move[];
   readonly stepper: Stepper;
   readonly #library: LiveLibrary;
-  /** By move: its offers, for the value that its link had last. */
-  readonly #offers: { readonly link: unknown; readonly offers: readonly LiveOffer[] }[] = [];
+  /** By move. */
+  readonly #offers: readonly KnownOffers[];
+  /** The moves in their order. Neighbours without a link share an array, because their offers never change. */
+  readonly #runs: readonly (readonly Move[])[];
+  /** By run, for the runs without a link. */
+  readonly #fixedOffers: (readonly LiveOffer[])[] = [];
   /** By kind: the slot of a budget that the kind was seen to spend. */
   readonly #budgets: number[] = [];
   readonly #hashes = new WeakMap<object, number>();
@@ -51,32 +88,44 @@ export class LiveSteps {
     this.stepper = new Stepper(model);
     this.nodes = nodeNames(model);
     this.moves = this.stepper.instances.map((instance) => moveOf(instance, this.nodes));
+    this.#offers = this.stepper.instances.map(({ slot }) => ({ slot, link: undefined, offers: [] }));
+    this.#runs = runsOf(this.moves, ({ ordinal }) => this.#offers[ordinal].slot < 0);
   }
 
   offersOf({ parts }: LiveState, move: Move): readonly LiveOffer[] {
-    const instance = this.stepper.instances[move.ordinal];
-    const link = instance.slot < 0 ? null : parts[instance.slot];
-    if (this.#offers[move.ordinal]?.link !== link) {
-      const offers = messagesFor(instance, readerOf(parts)).map((received) => {
+    const known = this.#offers[move.ordinal];
+    const link = known.slot < 0 ? null : parts[known.slot];
+    if (known.link !== link) {
+      const offers = messagesFor(this.stepper.instances[move.ordinal], readerOf(parts)).map((received) => {
         const content = received === null ? 0 : this.#hashOf(received as object);
-        return { move, message: received === null ? -1 : content, content, received };
+        return {
+          move,
+          message: received === null ? -1 : content,
+          content,
+          received,
+          memory: { evaluations: null, spendings: null },
+        };
       });
-      this.#offers[move.ordinal] = { link, offers: offers.sort((a, b) => a.content - b.content) };
+      known.offers = offers.sort((a, b) => a.content - b.content);
+      known.link = link;
     }
-    return this.#offers[move.ordinal].offers;
+    return known.offers;
   }
 
   offers(state: LiveState): Offer[] {
-    const offers: Offer[] = [];
-    for (const move of this.moves) for (const offer of this.offersOf(state, move)) offers.push(offer);
-    return offers;
+    const byRun = this.#runs.map((moves, at) => {
+      if (moves.length === 1) return this.offersOf(state, moves[0]);
+      this.#fixedOffers[at] ??= moves.flatMap((move) => this.offersOf(state, move));
+      return this.#fixedOffers[at];
+    });
+    return ([] as Offer[]).concat(...byRun);
   }
 
   steps(state: LiveState, offer: Offer): readonly Step<LiveState>[] {
     if (this.lacksBudget(state, offer)) return [];
     const { role, from, to, kind } = offer.move;
     const node = role === "delivery" ? to : from;
-    const { outcomes, error } = this.#evaluate(state, offer);
+    const { outcomes, error } = this.#evaluate(state, offer as LiveOffer);
     if (error !== null)
       return [{ offer, outcome: 0, to: state, node, isFault: false, spendsBudget: false, threw: true }];
     const instance = this.stepper.instances[offer.move.ordinal];
@@ -109,14 +158,15 @@ export class LiveSteps {
   }
 
   budgetOf(state: LiveState, offer: Offer): number | null {
-    const outcome = this.#dryOutcomes(state, offer).at(0);
-    if (outcome === undefined) return null;
-    return outcome.operations.find(({ code }) => code === "spend")?.kind.limit ?? Number.POSITIVE_INFINITY;
+    const spent = this.#spendingsOf(state, offer as LiveOffer).at(0);
+    if (spent === undefined) return null;
+    return spent.at(0)?.kind.limit ?? Number.POSITIVE_INFINITY;
   }
 
   /** Returns a part as a search would decode it, because a spec may depend on the order of a Set or Map. */
   normalized(part: unknown, slot: number): unknown {
-    if (typeof part !== "object" || part === null || isOfLibrary(part)) return part;
+    if (typeof part !== "object" || part === null || holdsNode(this.#library, slot) || isOfLibrary(part))
+      return part;
     const { codec } = this.stepper;
     const name = (): string => this.stepper.variableAt(slot).describe(slot);
     return cached(this.#normalized, part, () =>
@@ -124,24 +174,37 @@ export class LiveSteps {
     );
   }
 
-  #evaluate({ parts }: LiveState, offer: Offer): ActionResult {
-    const instance = this.stepper.instances[offer.move.ordinal];
-    return evaluateAction(instance, (offer as LiveOffer).received, (slot) =>
-      this.normalized(parts[slot], slot),
-    );
+  /** Most offers that a walk tries are disabled, and stay so. An offer is memoized once it has been disabled. */
+  #evaluate({ parts }: LiveState, offer: LiveOffer): ActionResult {
+    const { memory } = offer;
+    if (memory.evaluations !== null) return memory.evaluations.resultIn(parts);
+    const result = this.#call(offer, readerOf(parts));
+    if (isDisabled(result))
+      memory.evaluations = new MemoizedCall(this.#library, (partAt) => this.#call(offer, partAt), isDisabled);
+    return result;
   }
 
-  #dryOutcomes(state: LiveState, offer: Offer): ActionResult["outcomes"] {
-    return this.#library.dryRun(() => supposing(() => this.#evaluate(state, offer).outcomes)) ?? [];
+  #call({ move, received }: LiveOffer, partAt: PartAt): ActionResult {
+    const instance = this.stepper.instances[move.ordinal];
+    return evaluateAction(instance, received, (slot) => this.normalized(partAt(slot), slot));
   }
 
-  /** An empty budget disables a step only after the action has run, so this runs the action without the library. */
+  /** Runs the action without the library. */
+  #spendingsOf({ parts }: LiveState, offer: LiveOffer): Spendings {
+    offer.memory.spendings ??= new MemoizedCall<Spendings>(this.#library, (partAt) => {
+      const outcomes = this.#library.dryRun(() => supposing(() => this.#call(offer, partAt).outcomes)) ?? [];
+      return outcomes.map(({ operations }) => operations.filter(({ code }) => code === "spend"));
+    });
+    return offer.memory.spendings.resultIn(parts);
+  }
+
+  /** An empty budget disables a step only after the action has run, so this asks a dry run. */
   lacksBudget(state: LiveState, offer: Offer): boolean {
     const budget = this.#budgets[offer.move.kind];
     if (budget === undefined || state.parts[budget] !== 0) return false;
-    const outcomes = this.#dryOutcomes(state, offer);
+    const spendings = this.#spendingsOf(state, offer as LiveOffer);
     const spends = ({ slot, operand }: Operation): boolean => slot === budget && operand !== 0;
-    return outcomes.length > 0 && outcomes.every(({ operations }) => operations.some(spends));
+    return spendings.length > 0 && spendings.every((operations) => operations.some(spends));
   }
 
   /** Returns the parts after the operations of an outcome, or null if one is not possible. */

@@ -15,6 +15,7 @@ import type { Parts } from "../../../step/stepper.ts";
 import { failureName, NO_CRASH } from "../failure-names.ts";
 import { DEADLOCK, type ModelSystemOptions } from "../model-system.ts";
 import type { Checked, WalkedSystem } from "../system.ts";
+import { CheckedStep } from "./checked-step.ts";
 import { isOfLibrary, type LiveState } from "./live-state.ts";
 import { type LiveStep, LiveSteps } from "./live-steps.ts";
 import { RepeatedQuestion } from "./repeated-question.ts";
@@ -29,12 +30,17 @@ export class LiveSystem extends LiveSteps implements WalkedSystem<LiveState> {
   readonly startFailures: readonly (string | null)[];
   readonly reached = new Set<string>();
   readonly #options: ModelSystemOptions;
+  readonly #checked = new CheckedStep();
   readonly #checks: readonly LiveCheck[];
 
   constructor(model: Model, library: LiveLibrary, options: ModelSystemOptions) {
     super(model, library);
     this.#options = options;
-    this.#checks = checksOf(model, options);
+    this.#checks = checksOf(
+      model,
+      options,
+      (question, bound) => new RepeatedQuestion(question, bound, this.#checked, library),
+    );
     const starts = this.stepper.initialStates().filter((parts) => this.stepper.isInside(parts));
     this.starts = starts.map((parts) => ({ parts, shown: parts }));
     this.startFailures = starts.map((parts) => this.#failure(parts, parts, null));
@@ -63,7 +69,8 @@ export class LiveSystem extends LiveSteps implements WalkedSystem<LiveState> {
     const failed = this.#checks.find(({ question, instances }) => {
       if (question.kind !== "step" || stutteringRule(question.of, seen.action) === "exempt") return false;
       const normalized = this.#normalizedParts(parts);
-      return instances.some((one) => one.answer(normalized, normalized, label) !== true);
+      this.#checked.moveTo(normalized, normalized);
+      return !allHold(instances, label);
     });
     return failed?.question.of.name ?? null;
   }
@@ -106,26 +113,37 @@ export class LiveSystem extends LiveSteps implements WalkedSystem<LiveState> {
 
   /** Returns the name of the first check that fails. `step` is null in an initial state. */
   #failure(before: Parts, after: Parts, step: LiveStep | null): string | null {
-    return this.#checks.find((check) => this.#fails(check, before, after, step))?.question.of.name ?? null;
+    this.#checked.moveTo(before, after);
+    for (const check of this.#checks) if (this.#fails(check, step)) return check.question.of.name;
+    return null;
   }
 
   /** A goal or a constraint fails only by throwing. */
-  #fails({ question, instances }: LiveCheck, before: Parts, after: Parts, step: LiveStep | null): boolean {
+  #fails({ question, instances }: LiveCheck, step: LiveStep | null): boolean {
     const { kind, of } = question;
-    if (kind === "invariant") return instances.some((one) => one.answer(after, after) !== true);
+    if (kind === "invariant") return !allHold(instances, null);
     if (kind === "step") {
       const applies = step !== null && !of.except.includes(step.offer.move.words[0]);
-      return applies && instances.some((one) => one.answer(before, after, step.label) !== true);
+      return applies && !allHold(instances, step.label ?? null);
     }
     if (this.reached.has(of.name)) return false;
-    const answers = instances.map((one) => one.answer(after, after));
+    const answers = instances.map((one) => one.answer(null));
     if (!answers.includes(true)) return answers.some((answer) => answer instanceof Error);
     if (kind === "reachable") this.reached.add(of.name);
     return false;
   }
 }
 
-function checksOf(model: Model, { properties, known }: ModelSystemOptions): LiveCheck[] {
+function allHold(instances: readonly RepeatedQuestion[], label: SeenStep | null): boolean {
+  for (const one of instances) if (one.answer(label) !== true) return false;
+  return true;
+}
+
+function checksOf(
+  model: Model,
+  { properties, known }: ModelSystemOptions,
+  instanceOf: (question: Question, bound: Record<string, unknown>) => RepeatedQuestion,
+): LiveCheck[] {
   const checked = model
     .checkedProperties(properties)
     .filter(
@@ -139,6 +157,6 @@ function checksOf(model: Model, { properties, known }: ModelSystemOptions): Live
     .filter(({ of }) => !known.includes(of.name))
     .map((question) => {
       const bindings = productOf("bindings" in question.of ? question.of.bindings : []);
-      return { question, instances: bindings.map((bound) => new RepeatedQuestion(question, bound)) };
+      return { question, instances: bindings.map((bound) => instanceOf(question, bound)) };
     });
 }
