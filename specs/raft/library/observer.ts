@@ -65,7 +65,7 @@ export function declareObserver(m: Model, nodes: IdSet<Node>, plan: Plan): Obser
     (all, { term, log }: { term: number; log: List<Entry> }) =>
       log.reduce((next, entry, at) => {
         const key = value({ index: at + 1, entry });
-        return next.set(key, Math.min(term, next.get(key, term)));
+        return next.get(key, Number.POSITIVE_INFINITY) <= term ? next : next.set(key, term);
       }, all),
   );
   const declareClients = plan.isFull ? clientsInLogOrder : clientsInAnyOrder;
@@ -94,10 +94,9 @@ function declareReported(m: Model): Reported {
 }
 
 export function observed(s: State, observer: Observer, step: Step): State {
-  const { node, before, after, outputs } = step;
+  const { node, after, outputs } = step;
   let next = s;
-  // A reset and a built-in restart are not observed, so record the view before this step too.
-  const views = !observer.seesRestarts || hasNews(step) ? [before, after] : [];
+  const views = viewsToRecord(observer, step);
   for (const view of views) {
     if (leads(view)) next = next.record(observer.leaders, { term: view.term, node });
     if (view.commit > 0) next = next.record(observer.committed, { term: view.term, log: committedIn(view) });
@@ -112,14 +111,17 @@ export function observed(s: State, observer: Observer, step: Step): State {
   return outputs.reduce((state, output) => withOutput(state, observer, step, output), next);
 }
 
-/** Most steps elect no leader and commit nothing, and recording a log is slow. */
-function hasNews({ before, after }: Step): boolean {
-  return (
-    before.role !== after.role ||
-    before.term !== after.term ||
-    before.commit !== after.commit ||
-    !is(committedIn(before), committedIn(after))
-  );
+/**
+ * Most steps elect no leader and commit nothing, and recording a log is slow. A reset and a built-in restart are not
+ * observed, so the view before the step counts too, unless the view after it shows the same facts.
+ */
+function viewsToRecord({ seesRestarts }: Observer, { before, after }: Step): RaftView[] {
+  if (!seesRestarts || before.role !== after.role || before.term !== after.term) return [before, after];
+  const keepsCommitted =
+    before.commit <= after.commit &&
+    (is(before.log, after.log) || is(committedIn(before), after.log.take(before.commit)));
+  if (!keepsCommitted) return [before, after];
+  return before.commit === after.commit ? [] : [after];
 }
 
 function withOutput(s: State, observer: Observer, step: Step, output: Output): State {

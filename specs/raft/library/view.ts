@@ -76,23 +76,22 @@ export function expectRaftView({ term, role, log, commit }: RaftView): void {
 export function expectOptionalFields(view: RaftView, plan: Plan): void {
   const isNode = (one: number) => Number.isInteger(one) && one >= 1 && one <= plan.size;
   const isIndex = (one: number | null) => one === null || Number.isInteger(one);
-  const expect = (holds: boolean, field: string, rule: string): void => {
-    if (!holds) throw new Error(`"${field}" in the driver's view must be ${rule}; see DRIVERS.md`);
-  };
-  expect(
-    "voters" in view || !plan.needsVoters,
-    "voters",
-    "present in a check with learners or membership changes",
-  );
-  expect(view.commit >= 0, "commit", `the number of committed entries, not ${view.commit}`);
-  expect(Number.isInteger(view.snapshot ?? 0), "snapshot", "a number of entries");
+  if (plan.needsVoters && !("voters" in view))
+    refuse("voters", "present in a check with learners or membership changes");
+  if (!(view.commit >= 0)) refuse("commit", `the number of committed entries, not ${view.commit}`);
+  if (!Number.isInteger(view.snapshot ?? 0)) refuse("snapshot", "a number of entries");
   for (const field of ["voters", "learners"] as const) {
-    const list = view[field] ?? List<number>();
-    expect(List.isList(list) && list.every(isNode), field, `an array of numbers from 1 to ${plan.size}`);
+    const list = view[field] ?? null;
+    if (list !== null && !(List.isList(list) && list.every(isNode)))
+      refuse(field, `an array of numbers from 1 to ${plan.size}`);
   }
   for (const field of ["match", "next"] as const) {
-    const list = view[field] ?? List<null>();
-    const isValid = List.isList(list) && [0, plan.size].includes(list.size) && list.every(isIndex);
-    expect(isValid, field, `an array with an index or null for each of the ${plan.size} nodes`);
+    const list = view[field] ?? null;
+    if (list !== null && !(List.isList(list) && [0, plan.size].includes(list.size) && list.every(isIndex)))
+      refuse(field, `an array with an index or null for each of the ${plan.size} nodes`);
   }
+}
+
+function refuse(field: string, rule: string): never {
+  throw new Error(`"${field}" in the driver's view must be ${rule}; see DRIVERS.md`);
 }
