@@ -22,6 +22,30 @@ test("a step of a walk costs about one command, even after a budget is spent", (
   expect(commands.length / simulation.steps).toBeLessThan(1.2);
 });
 
+test("a sample of the levels follows the walks only if they have found few views", () => {
+  const spec = scratch.write(
+    "digits.ts",
+    `import { defineSpec, integer } from "dscheck";
+    export default defineSpec({ name: "digits", parameters: { views: integer({ default: 1, meaning: "views" }) }, model(m, p) {
+      const driver = () => {
+        let number = 0;
+        const push = (digit) => { number = (11 * number + digit) % p.views; };
+        return { inputs: { push }, deliver() {}, view: () => ({ number }) };
+      };
+      const nodes = m.orderedIds("node", 1);
+      const { input, view } = m.implementation("digits", nodes, { driver, network: m.network("net", nodes, { kind: "bag" }) });
+      m.action("Push", { i: nodes, digit: [1, 2, 3, 4, 5] }, (s, { i, digit }) => input(s, i, "push", digit));
+      m.invariant("Natural", { i: nodes }, (s, { i }) => view(s, i).number >= 0);
+    } });`,
+  );
+  const statesWith = (views: number): number => {
+    const words = ["--set", `views=${views}`, "--simulate", "--max-states", "1200", "--format", "json"];
+    return JSON.parse(dscheck([spec, "--workers", "1", ...words]).stdout).states.distinct;
+  };
+  expect(statesWith(999_983)).toBe(1 + 5 + 25 + 125);
+  expect(statesWith(101)).toBeGreaterThanOrEqual(1200);
+});
+
 test("a failing walk is shrunk, and its scenario fails until the library is repaired", () => {
   const scenario = join(scratch.directory, "overflow.yaml");
   const { violations } = check("overflows", ["--simulate", "--report", `scenario=${scenario}`]);

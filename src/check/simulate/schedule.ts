@@ -22,12 +22,16 @@ const CYCLE_SECONDS = 60;
 /** Without a time limit, the first sample follows this many states of walks. The number grows like the samples. */
 const CYCLE_STATES = 100_000;
 
+/** Samples are left out on a library while its walks have found this many views, and one for each so many steps. */
+const MANY_VIEWS = 1_000;
+const STEPS_PER_VIEW_MAX = 100;
+
 export async function alternateByStates(state: SimulationState): Promise<void> {
   const until = state.secondsMax;
   for (let states = CYCLE_STATES; hasWork(state); states *= WIDENING) {
     await walkUntil(state, { until, ...(state.width !== null && { untilStates: states }) });
     await searchNeighbours(state, until);
-    if (state.width !== null && state.isOpen(until)) await sampleLevels(state, state.width, until);
+    if (wantsSample(state) && state.isOpen(until)) await sampleLevels(state, state.width!, until);
   }
 }
 
@@ -46,7 +50,18 @@ async function beginWithNeighbours(state: SimulationState, seconds: number): Pro
 }
 
 function hasWork(state: SimulationState): boolean {
-  return state.isOpen(state.secondsMax) && (state.width !== null || state.canWalk);
+  return state.isOpen(state.secondsMax) && (wantsSample(state) || state.canWalk);
+}
+
+function isOnLibrary({ widest }: SimulationState): boolean {
+  return widest!.loadedInfo?.implementation !== undefined;
+}
+
+/** A sample rebuilds a node for each step. On a large model, it costs more than the walks, and stays near the start. */
+function wantsSample(state: SimulationState): boolean {
+  const { newValues: views, steps } = state.totals.sum;
+  const isLarge = views >= MANY_VIEWS && views * STEPS_PER_VIEW_MAX >= steps;
+  return state.width !== null && !(isLarge && isOnLibrary(state));
 }
 
 /** The times of the simulation at which a cycle is half over, at which the walks' share of it ends, and at which it ends. */
@@ -58,7 +73,7 @@ interface Cycle {
 
 async function runCycle(state: SimulationState, seconds: number): Promise<void> {
   // Each round starts new driver processes, and levels are slow on a library. So only stale walks give way to them.
-  const isFirstOnLibrary = state.widest!.loadedInfo?.implementation !== undefined && state.nextWalk === 0;
+  const isFirstOnLibrary = isOnLibrary(state) && state.nextWalk === 0;
   if (isFirstOnLibrary) return walkUntil(state, { until: state.secondsMax, endsIfStale: true });
   const start = state.seconds;
   const cycle = { middle: start + seconds / 2, shareEnd: start + WALK_SHARE * seconds, end: start + seconds };
