@@ -35,6 +35,7 @@ import { type Connection, Driver } from "./protocol.ts";
 import { stateValue } from "./state-values.ts";
 import { startTrial } from "./trial.ts";
 import { type NodeValue, nodeValue, viewOf, visibleFieldsOf } from "./views.ts";
+import { type AnyWatchOptions, declareWatch, type Watch, watchEvent } from "./watch.ts";
 
 type Options = ImplementationOptions<Id, object, object>;
 
@@ -143,7 +144,9 @@ function declare(m: Model, name: string, nodes: IdSet, options: Options): Implem
   const initial = (i: Id): NodeValue => nodeAfter(silent(graph.resets[members.indexOf(i)], "reset"));
   const variable = m.perNode(name, nodes, initial, { persistent: restart });
 
-  const take = (s: State, node: Id, command: string): State => {
+  let watch: Watch | null = null;
+
+  const take = (s: State, node: Id, command: string, received: LibraryMessage | null = null): State => {
     const old = s.get(variable, node);
     if (hasCrashed(old)) return s;
     const [before, step] = [viewOf(node, old), steps.step(old[HIDDEN], command)];
@@ -156,16 +159,18 @@ function declare(m: Model, name: string, nodes: IdSet, options: Options): Implem
       fields[HIDDEN] = driver.deliver(step.to.node, message);
       return value(fields) as unknown as LibraryMessage;
     });
-    const next = s.set(variable, node, made).send(network, ...sent);
-    if (observe === undefined || hasCrashed(made)) return next;
+    let next = s.set(variable, node, made).send(network, ...sent);
+    if ((observe === undefined && watch === null) || hasCrashed(made)) return next;
     const outputs = step.result.outputs.map((output) => stateValue(output)) as object[];
-    const observed = observe(next, { node, before, after: viewOf(node, made), outputs });
+    const seen = { node, before, after: viewOf(node, made), outputs };
+    if (watch !== null) next = next.record(watch, watchEvent(seen, command, received, sent));
+    const observed = observe === undefined ? next : observe(next, seen);
     if (typeof observed === "object" && observed !== null) return observed;
     throw new RuleError("observe must return a state");
   };
   m.receive("Deliver", network, (s, message) => {
     if (accepts !== undefined && !accepts(s, message)) return;
-    if (HIDDEN in message) return take(s, message.to, message[HIDDEN] as string);
+    if (HIDDEN in message) return take(s, message.to, message[HIDDEN] as string, message);
     throw new RuleError(
       `got a message that the library did not send; use another network than ${network.kind.name}`,
     );
@@ -220,6 +225,11 @@ function declare(m: Model, name: string, nodes: IdSet, options: Options): Implem
   };
   return {
     input: (s, node, input, argument) => take(s, node, driver.input(input, argument)),
+    reset(s, node, first) {
+      const at = members.indexOf(node);
+      const step = silent(steps.step(graph.resets[at].to.id, driver.reset(at + 1, first)), "reset");
+      return s.set(variable, node, nodeAfter(step, visibleFieldsOf(s.get(variable, node))));
+    },
     trial: (s) =>
       startTrial(s, {
         driver,
@@ -228,6 +238,10 @@ function declare(m: Model, name: string, nodes: IdSet, options: Options): Implem
         valueAt: (i) => s.get(variable, i),
         step: (id, command) => steps.step(id, command),
       }),
+    watch(rules) {
+      if (watch !== null) throw new SpecError("watch() can be called only once; give it all rules");
+      watch = declareWatch(m, rules as unknown as AnyWatchOptions);
+    },
     view(s, node) {
       const now = s.get(variable, node);
       // An action could mistake the unchanged view for a refused input, and drop the state that has the crash.

@@ -59,6 +59,25 @@ export interface NodeStep<Node extends Id, View, Output> {
   readonly outputs: readonly Output[];
 }
 
+/** A step of a node, with its cause and its messages. */
+export interface WatchedStep<Node extends Id, View, Output> extends NodeStep<Node, View, Output> {
+  /** Null for a delivery. */
+  readonly input: string | null;
+  /** Null if the step has none. */
+  readonly argument: unknown;
+  readonly received: LibraryMessage<Node> | null;
+  readonly sent: readonly LibraryMessage<Node>[];
+}
+
+export interface WatchOptions<Step, Rule extends string, Memory> {
+  /** The meaning of each rule, by its name. */
+  readonly rules: Readonly<Record<Rule, string>>;
+  /** The memory before the first step. It is a state value that traces omit. */
+  readonly memory: Memory;
+  /** Returns the memory after a step, and calls `warn` for each rule that the step breaks. */
+  step(memory: Memory, step: Step, warn: (rule: Rule, text: string) => void): Memory;
+}
+
 export interface DriverOptions {
   /** A shell command, or a driver that runs inside dscheck. */
   readonly driver: string | DriverFunction;
@@ -92,10 +111,16 @@ export interface Trial<Node extends Id, View> {
 export interface Implementation<Node extends Id, View> {
   /** Returns the state after a node has handled an input of its driver. `argument` must be plain JSON. */
   input(state: State, node: Node, name: string, argument?: unknown): State;
+  /** Returns the state in which a node is new, with these first members. Use it in `m.initial`; `observe` does not see it. */
+  reset(state: State, node: Node, members: FirstMembers): State;
   /** Returns the driver's view of a node. */
   view(state: StateView, node: Node): View;
   /** Lets an action try out what the library would do from this state. */
   trial(state: StateView): Trial<Node, View>;
+  /** Declares rules that only warn. Random walks report them and continue; they fail a check only if it selects them. */
+  watch<Rule extends string, Memory, Output = object>(
+    options: WatchOptions<WatchedStep<Node, View, Output>, Rule, Memory>,
+  ): void;
 }
 
 /** Is called with a field that a function reads; with null if it uses the value as a whole. */

@@ -12,13 +12,14 @@ import type { SeenStep } from "../../../spec/model/sees.ts";
 import { stutteringRule } from "../../../spec/model/stuttering.ts";
 import { HIDDEN } from "../../../spec/values/value.ts";
 import type { Parts } from "../../../step/stepper.ts";
-import { failureName, NO_CRASH } from "../failure-names.ts";
+import { failureName, NO_CRASH, warningsOf } from "../failure-names.ts";
 import { DEADLOCK, type ModelSystemOptions } from "../model-system.ts";
-import type { Checked, WalkedSystem } from "../system.ts";
+import type { Checked, Offer, Trait, WalkedSystem } from "../system.ts";
 import { CheckedStep } from "./checked-step.ts";
 import { isOfLibrary, type LiveState } from "./live-state.ts";
-import { type LiveStep, LiveSteps } from "./live-steps.ts";
+import { type LiveOffer, type LiveStep, LiveSteps } from "./live-steps.ts";
 import { RepeatedQuestion } from "./repeated-question.ts";
+import { changeTrait, messageTrait } from "./traits.ts";
 
 interface LiveCheck {
   readonly question: Question;
@@ -73,6 +74,17 @@ export class LiveSystem extends LiveSteps implements WalkedSystem<LiveState> {
       return !allHold(instances, label);
     });
     return failed?.question.of.name ?? null;
+  }
+
+  traitsOf(from: LiveState, step: LiveStep): Trait[] {
+    const received = (offer: Offer): unknown => (offer as LiveOffer).received;
+    const waiting = this.moves.filter(({ role, from }) => role === "delivery" && from === step.node);
+    return [
+      changeTrait(from, step, received(step.offer)),
+      ...waiting.flatMap((move) =>
+        this.offersOf(step.to, move).map((one) => messageTrait(one, received(one))),
+      ),
+    ];
   }
 
   checkEnd(state: LiveState): string | null {
@@ -151,7 +163,7 @@ function checksOf(
     );
   const questions = [
     ...model.constraints.map((of): Question => ({ kind: "constraint", of })),
-    ...checked.map((of): Question => ({ kind: of.kind, of })),
+    ...[...checked, ...warningsOf(model, properties)].map((of): Question => ({ kind: of.kind, of })),
   ];
   return questions
     .filter(({ of }) => !known.includes(of.name))
