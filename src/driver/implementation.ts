@@ -32,8 +32,9 @@ import { LiveNodes } from "./live/live-nodes.ts";
 import { CRASHED, NodeGraph, prepareShared, type Step } from "./node-graph.ts";
 import { startDriver } from "./process.ts";
 import { type Connection, Driver } from "./protocol.ts";
+import { stateValue } from "./state-values.ts";
 import { startTrial } from "./trial.ts";
-import { type NodeValue, stateValue, viewOf, visibleFieldsOf } from "./views.ts";
+import { type NodeValue, nodeValue, viewOf, visibleFieldsOf } from "./views.ts";
 import { type AnyWatchOptions, declareWatch, type Watch, watchEvent } from "./watch.ts";
 
 type Options = ImplementationOptions<Id, object, object>;
@@ -132,9 +133,9 @@ function declare(m: Model, name: string, nodes: IdSet, options: Options): Implem
   // A crash is a state and not an error, because a budget may still disable the step. The node keeps its last view.
   const nodeAfter = (step: Step, before = {}): NodeValue => {
     const { crashed, view } = step.result;
-    const fields = crashed === null ? (stateValue(view) as object) : { ...before, crashed };
-    const made = value({ ...fields, [HIDDEN]: step.to.id }) as unknown as NodeValue;
-    stepOf.set(made, step);
+    const fields = crashed === null ? (stateValue(view) as object) : value({ ...before, crashed });
+    const made = nodeValue(fields, step.to.id);
+    if (steps === graph) stepOf.set(made, step);
     return made;
   };
   const hasCrashed = (node: NodeValue): boolean => node[HIDDEN].startsWith(CRASHED);
@@ -156,13 +157,16 @@ function declare(m: Model, name: string, nodes: IdSet, options: Options): Implem
     const [before, step] = [viewOf(node, old), steps.step(old[HIDDEN], command)];
     const made = nodeAfter(step, before);
     const sent = step.result.sent.map((message) => {
-      const { wire: _, ...shown } = message;
-      const fields = { ...(stateValue(shown) as LibraryMessage), from: node, to: members[message.to - 1] };
-      return value({ ...fields, [HIDDEN]: driver.deliver(step.to.node, message) });
+      const fields: Record<string, unknown> = {};
+      for (const name in message) if (name !== "wire") fields[name] = stateValue(message[name]);
+      fields.from = node;
+      fields.to = members[message.to - 1];
+      fields[HIDDEN] = driver.deliver(step.to.node, message);
+      return value(fields) as unknown as LibraryMessage;
     });
     let next = s.set(variable, node, made).send(network, ...sent);
     if ((observe === undefined && watch === null) || hasCrashed(made)) return next;
-    const outputs = step.result.outputs.map(stateValue) as object[];
+    const outputs = step.result.outputs.map((output) => stateValue(output)) as object[];
     const seen = { node, before, after: viewOf(node, made), outputs };
     if (watch !== null) next = next.record(watch, watchEvent(seen, command, received, sent));
     const observed = observe === undefined ? next : observe(next, seen);
@@ -199,7 +203,7 @@ function declare(m: Model, name: string, nodes: IdSet, options: Options): Implem
       watch = null;
     },
     beginWalks() {
-      steps = new LiveNodes(graph);
+      steps = new LiveNodes(graph, variable.kind);
       return steps;
     },
     endWalks() {
