@@ -5,11 +5,11 @@ import { keepMessages, ModelSystem, type ModelSystemOptions } from "../model-sys
 import type { Random } from "../random.ts";
 import type { Route, WalkRound } from "../round.ts";
 import { MixedSchedule } from "../schedule.ts";
-import { Shrinker } from "../shrink.ts";
 import type { Shrinking, Subject, WalkerSetup } from "../subject.ts";
 import type { Path } from "../system.ts";
 import type { Schedule } from "../walk.ts";
 import { guideOfLivePath } from "./live-guide.ts";
+import { LiveShrinker } from "./live-shrinker.ts";
 import type { LiveState } from "./live-state.ts";
 import { LiveSystem } from "./live-system.ts";
 import { OutageSchedule } from "./outages.ts";
@@ -19,9 +19,6 @@ const MIXED_SHARE = 0.1;
 
 /** The nodes' histories are dropped between two walks once they have this many steps. That bounds the memory. */
 const STATES_MAX = 5_000;
-
-/** The shrinker's limit. A step of a library takes far longer than a memoized step. */
-const SHRINK_WORK_MAX = 15_000;
 
 /** Walks that stay fresh for this many steps are not on a small model, so they continue until the time limit. */
 const STALE_STEPS_MAX = 30_000;
@@ -56,12 +53,13 @@ export class LiveSubject implements Subject<LiveState> {
   }
 
   shrink(path: Path<LiveState>, { random, mustStop, onRoute }: Shrinking): void {
-    let best = path;
+    const shrinker = new LiveShrinker(this.#system, path, mustStop);
     try {
-      best = new Shrinker(this.#system, random, mustStop, SHRINK_WORK_MAX).shrunk(path);
+      shrinker.deleteSteps();
+      shrinker.polish(random);
     } finally {
       // The route needs no live node, so it survives the death of one.
-      onRoute(this.#routeOf(best));
+      onRoute(this.#routeOf(shrinker.best));
     }
   }
 
