@@ -12,7 +12,7 @@ import type { StateView } from "../spec/state/state.ts";
 import type { History } from "../spec/state/variables.ts";
 import type { Id } from "../spec/values/ids.ts";
 import { HIDDEN, value } from "../spec/values/value.ts";
-import { stateValue } from "./views.ts";
+import { stateValue } from "./state-values.ts";
 
 type Step = WatchedStep<Id, object, object>;
 type Watched = Readonly<Record<string, unknown>>;
