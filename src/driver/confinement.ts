@@ -4,21 +4,37 @@
  */
 import { allOf } from "../spec/faults/disable.ts";
 import type { ActionDefinition } from "../spec/model/definitions.ts";
+import { isId, nameOfId } from "../spec/values/ids.ts";
 import type { Step } from "./node-graph.ts";
 
 const OFF_PATH = new Error("the command is not on the path");
 
 export class Confinement {
-  readonly #steps: ReadonlySet<string>;
+  #steps: ReadonlySet<string> = new Set();
+  /** The actions of the path, with their arguments. Any other is disabled before it reads a view. */
+  readonly #calls = new Set<string>();
+  #isRecording = false;
+  readonly #isActive: () => boolean;
   /** A property may give any command, in a trial. */
   #isInAction = false;
   /** Set during an action that gave another command. The spec may have caught the error. */
   #hasStrayed = false;
 
-  /** Changes the actions, so that an action is disabled if `expect` refuses one of its commands. */
-  constructor(path: readonly Step[], actions: readonly ActionDefinition[]) {
-    this.#steps = new Set(path.map(({ from, command }) => `${from!.id} ${command}`));
-    for (const action of actions) Object.assign(action, { run: this.#confined(action.run) });
+  /** Changes the actions, so that an action is disabled if it is not on the path, or if `expect` refuses a command. */
+  constructor(actions: readonly ActionDefinition[], isActive: () => boolean) {
+    this.#isActive = isActive;
+    for (const action of actions) Object.assign(action, { run: this.#confined(action) });
+  }
+
+  /** `follow` takes the path, and returns its steps. */
+  record(follow: () => readonly Step[]): this {
+    this.#isRecording = true;
+    try {
+      this.#steps = new Set(follow().map(({ from, command }) => `${from!.id} ${command}`));
+    } finally {
+      this.#isRecording = false;
+    }
+    return this;
   }
 
   /** Throws unless the path has this command. */
@@ -28,8 +44,11 @@ export class Confinement {
     throw OFF_PATH;
   }
 
-  #confined(run: ActionDefinition["run"]): ActionDefinition["run"] {
+  #confined({ name, receive, run }: ActionDefinition): ActionDefinition["run"] {
     return (state, argument) => {
+      const call = receive === null ? callOf(name, argument) : name;
+      if (this.#isRecording) this.#calls.add(call);
+      if (this.#isActive() && !this.#calls.has(call)) return null;
       this.#hasStrayed = false;
       this.#isInAction = true;
       try {
@@ -43,4 +62,13 @@ export class Confinement {
       }
     };
   }
+}
+
+/** Only ids and primitive values are compared. Calls that differ in other arguments stay enabled. */
+function callOf(action: string, argument: unknown): string {
+  const words = Object.values(argument ?? {}).map((one) => {
+    if (isId(one)) return nameOfId(one);
+    return typeof one === "object" ? "" : String(one);
+  });
+  return [action, ...words].join(" ");
 }

@@ -207,7 +207,9 @@ function declare(m: Model, name: string, nodes: IdSet, options: Options): Implem
       steps = graph;
     },
     confineTo(follow) {
-      graph.confinement = follow && new Confinement(graph.stepsDuring(follow), m.actions);
+      const isActive = (): boolean => graph.confinement !== null;
+      graph.confinement =
+        follow && new Confinement(m.actions, isActive).record(() => graph.stepsDuring(follow));
     },
     unconfined(evaluate) {
       const { confinement } = graph;
