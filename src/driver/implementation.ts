@@ -89,8 +89,10 @@ function validate(m: Model, nodes: IdSet, options: Options): void {
     "accepts",
     "members",
     "indexes",
+    "routine",
   ]);
   const network = options?.network;
+  const routine = options?.routine ?? [];
   const isAmongNodes = network?.kind?.rules != null && network.kind.owners.every((set) => set === nodes);
   expectRules("m.implementation()", [
     [m.driverHooks === null, "can be called only once in a spec"],
@@ -99,6 +101,10 @@ function validate(m: Model, nodes: IdSet, options: Options): void {
     [
       options?.indexes === undefined || Number.isInteger(options.indexes.first),
       'takes "indexes" with a whole number as "first"',
+    ],
+    [
+      Array.isArray(routine) && routine.every((name) => typeof name === "string"),
+      'takes a list of the names of actions as "routine"',
     ],
     [isAmongNodes, 'requires the option "network": a network among the same nodes'],
   ]);
@@ -187,6 +193,7 @@ function declare(m: Model, name: string, nodes: IdSet, options: Options): Implem
   m.driverHooks = {
     about: {
       library: driver.library,
+      routine: options.routine ?? [],
       isCacheable: typeof options.driver !== "string",
       ...(!graph.hasDigests && { lacksDigests: true }),
     },

@@ -288,6 +288,10 @@ export interface SearchResult {
   readonly noProgress?: readonly ToleratedStall[];
   /** The broken rules of a library that only warn. */
   readonly ruleWarnings?: readonly ToleratedStall[];
+  /** With `--simulate --continue` on a library: the failures by cause. `violations` has only those that fail the run. */
+  readonly findings?: readonly Finding[];
+  /** The entries of `--known` that cover no finding; absent if none. */
+  readonly unmatchedKnown?: readonly string[];
   /** Set if the search skipped states. A trace may then not be the shortest. */
   readonly sampled?: Sample;
   /** Set if `--simulate` did not search the whole model. */
@@ -330,6 +334,8 @@ export interface WalkCoverage {
   readonly steps: number;
   /** The number of walks that `--max-depth` ended. */
   readonly cutWalks: number;
+  /** The failing walks on a library that resembled a finding, and were not shrunk for lack of time; absent if 0. */
+  readonly skippedWalks?: number;
   /** The invariants and step properties that walks check, including the safety parts of TLA+ formulas. */
   readonly checked: readonly string[];
   /** The test of temporal properties: the walks that got a result, and the steps of its runs. Absent if none did. */
@@ -347,6 +353,20 @@ export interface WalkCoverage {
   readonly neverReached: readonly string[];
   /** With `--vary`: the values that each varied parameter had. */
   readonly varied?: Readonly<Record<string, readonly (number | boolean | string)[]>>;
+}
+
+/** The failures of a library that have one cause. */
+export interface Finding {
+  readonly name: string;
+  /** Only a new finding fails the run. A warning has shown no harm. */
+  readonly status: "new" | "known" | "warning";
+  /** The names that `--known` must cover: the finding's own, and those of the violations that follow its violation. */
+  readonly names: readonly string[];
+  readonly violation: Violation;
+  /** The traces of its other harms. */
+  readonly others: readonly Violation[];
+  /** The command that repeats `violation`. */
+  readonly command: string;
 }
 
 export interface SearchedNeighbour {
@@ -386,6 +406,8 @@ export interface Progress extends Omit<StateCounts, "boundTerminal"> {
   readonly audited?: { readonly done: number; readonly count: number };
   /** Set while `--simulate` takes random walks, which store no states. */
   readonly walks?: WalkCoverage;
+  /** Set while a walk on a library is shrunk to learn whether this failure has a new cause. */
+  readonly shrinking?: string;
   /** Set while `--vary` searches a neighbour: the raised parameter, as in `requests=2`. */
   readonly neighbour?: string;
   readonly found?: FoundFailure;

@@ -75,6 +75,7 @@ const EVIDENCE: Readonly<Record<Option | Exclude<CommandMode, "check" | "tlc" | 
   seed: { inSearch: ({ options }) => Number(options.seed ?? options.given.seed) === 7 },
   vary: { inSearch: ({ options }) => options.varies === true },
   requireProgress: { inSearch: ({ options }) => options.requiresProgress === true },
+  known: { inSearch: ({ options }) => options.known?.join() === "Safe" },
   repeat: mentions('"width":4321'),
   continue: { inSearch: ({ search }) => search.keepGoing },
   audit: { inSearch: ({ search }) => search.audit === "full" },

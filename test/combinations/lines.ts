@@ -37,6 +37,7 @@ export const WORDS: Readonly<Record<CommandMode | Option, readonly string[]>> = 
   seed: ["--seed", "7"],
   vary: ["--vary"],
   requireProgress: ["--require-progress"],
+  known: ["--known", "Safe"],
   repeat: ["--repeat", "s4321"],
   continue: ["--continue"],
   audit: ["--audit", "full"],
@@ -70,7 +71,7 @@ export function isWorded(name: string): name is Worded {
 /** Adds the mode that an option needs, unless the features already have it. */
 function withNeeded(features: readonly Worded[]): Worded[] {
   const has = (...names: Worded[]): boolean => names.some((name) => features.includes(name));
-  if (has("vary", "requireProgress", "repeat") && !has("simulate")) return [...features, "simulate"];
+  if (has("vary", "requireProgress", "known", "repeat") && !has("simulate")) return [...features, "simulate"];
   if (has("checkpointMinutes", "resume") && !has("checkpoint", "disk")) return [...features, "checkpoint"];
   return [...features];
 }

@@ -4,8 +4,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { ModelKind } from "../../src/check/combinations/features.ts";
+import "../../src/driver/implementation.ts";
 import type { Spec } from "../../src/spec/define-spec.ts";
 import { specOfTla } from "../../src/tla/spec.ts";
+import store from "../driver/fixtures/store.ts";
 import combined from "./spec.ts";
 
 export const DIRECTORY = mkdtempSync(join(tmpdir(), "dscheck-combinations-"));
@@ -39,6 +41,10 @@ function counter(name: string, definitions: string, config: string): string {
 
 export const TYPESCRIPT = fileURLToPath(new URL("./spec.ts", import.meta.url));
 SPECS.set(TYPESCRIPT, combined as unknown as Spec);
+
+/** For `--known`, which needs `m.implementation`. */
+export const LIBRARY = fileURLToPath(new URL("../driver/fixtures/store.ts", import.meta.url));
+SPECS.set(LIBRARY, store as unknown as Spec);
 
 /** It has a doubtful VIEW and a random value, for `--trust-view` and `--seed`. */
 export const TLA = counter(

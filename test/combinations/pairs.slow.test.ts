@@ -14,7 +14,7 @@ import { refuseOnCluster } from "../../src/check/spark/refusals.ts";
 import { COMMAND_MODES, cellsOf, isAccepted } from "./cells.ts";
 import { run } from "./commands.ts";
 import { type CommandMode, isWorded, lineOf } from "./lines.ts";
-import { DIRECTORY, PLAIN_TLA, SPEC_OF_KIND, SPECS, TLA, TYPESCRIPT } from "./models.ts";
+import { DIRECTORY, LIBRARY, PLAIN_TLA, SPEC_OF_KIND, SPECS, TLA, TYPESCRIPT } from "./models.ts";
 
 afterAll(() => rmSync(DIRECTORY, { recursive: true }));
 
@@ -45,6 +45,7 @@ async function refusalOf(line: readonly string[]): Promise<string | null> {
 
 /** Returns the command lines that could show a pair. The pair works if one of them is accepted. */
 function linesOf(mode: CommandMode, feature: Feature): string[][] {
+  if (feature === "known") return [lineOf(LIBRARY, mode, feature), lineOf(TLA, mode, feature)];
   if (isWorded(feature)) {
     const specs = mode.startsWith("tlc") ? [TLA, PLAIN_TLA] : [TYPESCRIPT, TLA, PLAIN_TLA];
     return specs.map((spec) => lineOf(spec, mode, feature));

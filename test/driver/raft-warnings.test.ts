@@ -67,17 +67,17 @@ const CASES: readonly [bug: string, steps: readonly string[], warning: string][]
   [
     "reads-locally",
     [...SETTLED, "Read(n1)"],
-    "ReadHasQuorum: n1 answers read 3 without a message; since the read began, it has heard of 1 of 3 voters",
+    "ReadHasQuorum: no message: n1 answers read 3; since the read began, it has heard of 1 of 3 voters",
   ],
   [
     "rewrites-log",
     [...SETTLED, "Write(n1)", "CrashAfter(n2, 1)", deliver(1, 2)],
-    "KeepsEntries: n2 drops entries 1 to 1 without a conflict, at Append, in a crash",
+    "KeepsEntries: crash in Append: n2 drops entries 1 to 1 without a conflict, at Append",
   ],
   [
     "follows-config-late",
     [...SETTLED, "Add(n1, n4)", deliver(1, 2)],
-    "VotersFollowLog: n2 has the voters 1, 2, 3, but n1 had 1, 2, 3, 4 with the same log and commit index",
+    "VotersFollowLog: while running: n2 has the voters 1, 2, 3, but n1 had 1, 2, 3, 4 with the same log and commit index",
   ],
   [
     "keeps-conflicts",
@@ -108,7 +108,7 @@ const CASES: readonly [bug: string, steps: readonly string[], warning: string][]
   [
     "overlaps-changes",
     [...SETTLED, "Add(n1, n4)", "Remove(n1, n3)"],
-    "OneChange: n1 changes its voters in entry 3, but the change in entry 2 is not committed",
+    "OneChange: second change: n1 changes its voters in entry 3, but the change in entry 2 is not committed",
   ],
 ];
 

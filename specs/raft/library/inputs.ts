@@ -3,7 +3,7 @@ import type { Budget, Cell, Model, StateView } from "dscheck";
 import type { Set } from "immutable";
 import type { Plan } from "./plan.ts";
 import { planIn } from "./shapes.ts";
-import { isDown, nodesIn, type System, spending } from "./system.ts";
+import { actionName, isDown, nodesIn, type System, spending } from "./system.ts";
 import { leads, membersIn, type Node, type RaftView, votersIn } from "./view.ts";
 
 export function declareInputs(m: Model, system: System): void {
@@ -37,8 +37,6 @@ export function hasTimer(view: RaftView, { hello }: Plan, input: string): boolea
 export function isWaitingSpare(view: RaftView, { voters, learners }: Plan, i: Node): boolean {
   return i.number > voters.length + learners.length && view.log.isEmpty();
 }
-
-const actionName = (input: string): string => input.charAt(0).toUpperCase() + input.slice(1);
 
 /** An input without an argument. */
 interface Plain {

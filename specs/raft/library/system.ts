@@ -45,6 +45,11 @@ export interface System {
   readonly shapes?: Shapes | null;
 }
 
+/** Most failures need some of these actions and of the library's timers, so they do not tell two bugs apart. */
+const ROUTINE = ["Timeout", "Heartbeat", "Write", "Read", "Connect", "Start", "StopFaults"];
+
+export const actionName = (input: string): string => input.charAt(0).toUpperCase() + input.slice(1);
+
 export function declareSystem(m: Model, plan: Plan, driver: DriverOptions, variesShape = false): System {
   const { limit, voters, learners } = plan;
   const nodes = m.orderedIds("node", plan.size);
@@ -63,6 +68,7 @@ export function declareSystem(m: Model, plan: Plan, driver: DriverOptions, varie
     ...(hasNonVoters ? { members: { voters, learners } } : {}),
     network,
     indexes: { first: plan.hello.firstIndex ?? 1, fields: ["commit", "snapshot", "match", "next"] },
+    routine: [...ROUTINE, ...plan.timers.map(actionName)],
     accepts: (s, { from, to }) => !isDown(s, { power }, to) && !isClosed(s, { closed }, from, to),
     observe(s, step) {
       expectRaftView(step.after);

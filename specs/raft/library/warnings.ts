@@ -26,7 +26,7 @@ const MEANINGS: Readonly<Record<WarningName, string>> = {
   OneChange: "a leader has at most one uncommitted change of the voters",
 };
 
-/** Returns the text of a warning, or null. */
+/** Returns the text of a warning, or null. The words before a colon become part of the name of a finding. */
 type Rule = (step: SeenStep, memory: Memory, plan: Plan) => string | null;
 
 const RULES: Readonly<Record<WarningName, Rule>> = {
@@ -71,14 +71,12 @@ function readWithoutQuorum(step: SeenStep, memory: Memory, plan: Plan): string |
     const configurations = [read.voters, voters, votersIn(after, plan)];
     if (configurations.some((all) => 2 * all.count(hasHeardOf) >= all.size)) continue;
     const reason = (): string => {
-      if (!voters.includes(node.number)) return "although it is no voter";
-      if (received === null) return "without a message";
-      if (!voters.includes(received.from.number))
-        return `after a message of the non-voter ${received.from.name}`;
-      const age = hasHeardOf(received.from.number) ? "a new message" : "a message from before the read";
-      return `after ${age}, from ${received.from.name}`;
+      if (!voters.includes(node.number)) return "leader is no voter";
+      if (received === null) return "no message";
+      if (!voters.includes(received.from.number)) return "answer of a non-voter";
+      return hasHeardOf(received.from.number) ? "too few answers" : "answer from before the read";
     };
-    return `${node.name} answers read ${output.read} ${reason()}; since the read began, it has heard of ${voters.count(hasHeardOf)} of ${voters.size} voters`;
+    return `${reason()}: ${node.name} answers read ${output.read}; since the read began, it has heard of ${voters.count(hasHeardOf)} of ${voters.size} voters`;
   }
   return null;
 }
@@ -93,8 +91,9 @@ function droppedEntries(step: SeenStep, memory: Memory, plan: Plan): string | nu
   // The sender may have made the entry after it sent the message.
   if (sender !== null && first.term < sender.term && !is(sender.log?.get(kept), first)) return null;
   const isCrash = step.hasRestarted && step.watched.input !== "restart";
-  const how = isCrash ? ", in a crash" : outputs.some((one) => "installed" in one) ? ", for a snapshot" : "";
-  return `${node.name} drops entries ${indexOf(kept + 1, plan)} to ${indexOf(before.log.size, plan)} without a conflict, at ${step.name}${how}`;
+  const hasInstalled = outputs.some((one) => "installed" in one);
+  const how = isCrash ? `crash in ${step.name}: ` : hasInstalled ? "snapshot: " : "";
+  return `${how}${node.name} drops entries ${indexOf(kept + 1, plan)} to ${indexOf(before.log.size, plan)} without a conflict, at ${step.name}`;
 }
 
 /** By LogMatching, the last term and the length identify a log. Returns null if the step cannot break VotersFollowLog. */
@@ -118,8 +117,8 @@ function otherVoters(step: SeenStep, memory: Memory, plan: Plan): string | null 
   const isDisputed = (j: number): boolean =>
     j !== node.number && j !== first.node && voters.includes(j) !== first.voters.includes(j);
   if (!voters.concat(first.voters).some(isDisputed)) return null;
-  const when = step.hasRestarted ? " after a restart" : "";
-  return `${node.name} has the voters ${voters.join(", ")}${when}, but n${first.node} had ${first.voters.join(", ")} with the same log and commit index`;
+  const when = step.hasRestarted ? "after a restart" : "while running";
+  return `${when}: ${node.name} has the voters ${voters.join(", ")}, but n${first.node} had ${first.voters.join(", ")} with the same log and commit index`;
 }
 
 function withConfiguration(memory: Memory, step: SeenStep, plan: Plan): Memory {
@@ -176,7 +175,7 @@ function beginsChange({ watched: { before, after, received } }: SeenStep, plan: 
 function secondChange(step: SeenStep, { changes }: Memory, plan: Plan): string | null {
   const { node, before, after } = step.watched;
   if (!beginsChange(step, plan) || changes.get(after.term, 0) <= before.commit) return null;
-  return `${node.name} changes its voters in entry ${indexOf(after.log.size, plan)}, but the change in entry ${indexOf(changes.get(after.term, 0), plan)} is not committed`;
+  return `second change: ${node.name} changes its voters in entry ${indexOf(after.log.size, plan)}, but the change in entry ${indexOf(changes.get(after.term, 0), plan)} is not committed`;
 }
 
 function withChange(memory: Memory, step: SeenStep, plan: Plan): Memory {

@@ -36,6 +36,7 @@ export type Option =
   | "seed"
   | "vary"
   | "requireProgress"
+  | "known"
   | "repeat"
   | "properties"
   | "deadlock"

@@ -56,6 +56,8 @@ export interface CheckOptions {
   readonly vary?: boolean;
   /** With `simulate`: "no progress" towards a temporal property fails the check, even if the property is not selected. */
   readonly requireProgress?: boolean;
+  /** With `simulate` on a library: the names of the findings that do not fail the check. It implies `continue`. */
+  readonly known?: readonly string[];
   /** With `simulate`: repeat the violations of an earlier run. The value is `simulation.repeat` of its report. */
   readonly repeat?: string;
   /** Seeds a simulation, and the random values of a TLA+ spec. */

@@ -189,6 +189,12 @@ export const OPTION_TABLE = {
     of: ["check"],
     help: "with --simulate: fail if the fair actions make no progress towards a temporal property, even if it is not selected",
   },
+  known: {
+    of: ["check"],
+    value: "NAME",
+    repeatable: true,
+    help: "with --simulate on a library: continue after each finding, and do not fail for the one with this name; * stands for any text (repeatable)",
+  },
   repeat: {
     of: ["check"],
     value: "KEY",

@@ -66,6 +66,10 @@ export function checkAgainstModel(spec: Spec, model: Model, options: CheckedOpti
       throw wrongOption(
         `${label("properties")}: ${spec.name} has no property ${name}${didYouMean(name, names)}`,
       );
+  if (options.known !== undefined && model.driverHooks === null)
+    throw wrongOption(
+      `${label("known")} has no effect: ${spec.name} has no m.implementation, and only the findings of a library have names; remove the option`,
+    );
   if (!options.search.symmetry && options.files.refines !== undefined && model.arrangedSets.size > 0)
     throw wrongOption(
       `${label("symmetry")} would check refinement for only one order of the ids, because ${spec.name} calls arrange(); remove the option, or return all initial states from m.initial()`,

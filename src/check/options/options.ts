@@ -46,6 +46,8 @@ export interface CheckedOptions {
   readonly repeat?: readonly Key[];
   /** Set if a stall fails a simulation although no property is selected. */
   readonly requiresProgress?: true;
+  /** The names of the findings of a library that do not fail a simulation. */
+  readonly known?: readonly string[];
   /** The command that repeats the run, if it cannot be derived from the options. */
   readonly command?: string;
   /** Set if the caller prints the text report. Advice that only this report has is then worth its time. */
@@ -88,6 +90,7 @@ export function checkOptions(raw: RawOptions, caller: Caller): CheckedOptions {
     seed: kind.seed,
     ...readSimulation(reader),
     ...(reader.flag("requireProgress", false) && { requiresProgress: true }),
+    ...(raw.known !== undefined && { known: reader.names("known")! }),
   };
 }
 
@@ -147,7 +150,7 @@ function readSearchOptions(reader: OptionReader, kind: SearchKind): SearchOption
     secondsMax:
       reader.seconds("maxSeconds") ?? (isSimulated && statesMax === null ? SIMULATED.secondsMax : null),
     memoryBytesMax: reader.memory("maxMemory"),
-    keepGoing: reader.flag("continue", false),
+    keepGoing: reader.flag("continue", false) || reader.raw.known !== undefined,
     audit: !trustsSymmetry && reader.audit(),
     ...(reader.flag("split", true) ? {} : { split: false }),
     ...(reader.flag("trustView", false) ? { trustsView: true } : {}),

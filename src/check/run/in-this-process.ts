@@ -31,6 +31,7 @@ import { isTla } from "../load/tla-files.ts";
 import { Notebook } from "../notes/notebook.ts";
 import { commandFor } from "../options/check-words.ts";
 import type { CheckedOptions } from "../options/options.ts";
+import { type Key, keysText } from "../options/repeat-keys.ts";
 import { displayPath } from "../paths.ts";
 import { restartingSearch } from "../restart/restarting-search.ts";
 import { restartingSimulation } from "../restart/restarting-simulation.ts";
@@ -99,9 +100,14 @@ export async function checkHere(
         searchWith,
       );
     const watched = progress.hooksFor(file, options);
-    const { loadedInfo, found, repeating, tolerated } =
+    const { loadedInfo, found, repeating, tolerated, causes } =
       options.seed === null
-        ? { ...(await search(checkpointing.options, watched)), repeating: options, tolerated: [] }
+        ? {
+            ...(await search(checkpointing.options, watched)),
+            repeating: options,
+            tolerated: [],
+            causes: null,
+          }
         : await progress.repeatedDuring(restartingSimulation(options, options.seed, watched, search));
     const bundled = await bundling;
     const info =
@@ -113,7 +119,8 @@ export async function checkHere(
     const command = commandFor(file, repeating, found.stopped !== null && found.unconfirmed === undefined);
     const next = nextCommands(info, found, options, bundled.readers.length > 0);
     const run = { ...notebook.addedTo(info, found, bundled), ...remarks, command, ...(next && { next }) };
-    const whole = { ...found, ...toleratedFields(file, tolerated) };
+    const findings = causes?.fields((key) => commandOfFinding(file, options, key));
+    const whole = { ...found, ...toleratedFields(file, tolerated), ...findings };
     const placed = await withRewrittenLine(withSourcePlaces(whole, run, bundled, options.search.properties));
     const compared = await comparedWithRepair({ run, result: placed }, bundled, options, hooks);
     const simulated = { run, result: compared, options: repeating, bundle: bundleData(bundled) };
@@ -275,6 +282,13 @@ function withSourcePlaces(
     ...(result.noProgress && {
       noProgress: result.noProgress.map((one) => ({ ...one, violation: inSource(one.violation) })),
     }),
+    ...(result.findings && {
+      findings: result.findings.map((one) => ({
+        ...one,
+        violation: inSource(one.violation),
+        others: one.others.map(inSource),
+      })),
+    }),
     specWarnings: result.specWarnings.map((warning) => ({
       ...warning,
       location: sourcePlace(warning.location, bundled),
@@ -315,4 +329,14 @@ function toleratedFields(
   const noProgress = all.filter(({ violation }) => violation.kind === "no-progress");
   const ruleWarnings = all.filter((one) => !noProgress.includes(one));
   return { ...(noProgress.length > 0 && { noProgress }), ...(ruleWarnings.length > 0 && { ruleWarnings }) };
+}
+
+/** Returns the command that repeats one finding of a library, even a known one. */
+function commandOfFinding(file: string, options: CheckedOptions, key: Key): string {
+  const { known, expect, ...given } = options.given;
+  return commandFor(
+    file,
+    { ...options, given: { ...given, continue: true, repeat: keysText([key]) } },
+    false,
+  );
 }

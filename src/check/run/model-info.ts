@@ -61,7 +61,12 @@ export function runInfo(
     ...(model.notesIfUnused.length === 0 ? {} : { notesIfUnused: model.notesIfUnused }),
     ...(model.givenSteps.length === 0 ? {} : { startAfter: model.givenSteps }),
     ...(model.appliedFaults.length === 0 ? {} : { faults: model.appliedFaults }),
-    ...(model.driverHooks && { implementation: model.driverHooks.about }),
+    ...(model.driverHooks && {
+      implementation: {
+        ...model.driverHooks.about,
+        rules: model.properties.flatMap(({ name, isWarning }) => (isWarning ? [name] : [])),
+      },
+    }),
     ...((model.frontEnd?.hasAssertions ?? callsAssert(spec.location)) && { hasAssertions: true }),
     deadlockChecked: search.deadlock && model.frontEnd?.checksDeadlock !== false,
     audited: search.audit !== false,

@@ -68,7 +68,12 @@ export async function searchAlong(
   // A fair run may make a path longer than a walk.
   const changes = key.testsProgress === true ? { ...guided, depthMax: null } : guided;
   const onStuck = (violation: Violation): void => void stuck.push(violation);
-  let round = await searchWith(state, changes, state.confirmUntil, { ...hooks, onStuck });
+  const search = (): Promise<Searched> =>
+    searchWith(state, { ...changes, ...withRules(state) }, state.confirmUntil, { ...hooks, onStuck });
+  const isFirst = state.latest === null;
+  let round = await search();
+  // Only a search shows whether the spec has rules.
+  if (isFirst && withRules(state) !== null) round = await search();
   const violation = stuck.findLast((one) => survives(one, round.found));
   if (violation !== undefined && state.tolerates(failureName(violation)))
     state.findings.tolerate(violation, key, state.options, round.loadedInfo!.parameters);
@@ -77,6 +82,12 @@ export async function searchAlong(
   state.latest = round;
   record(state, key, round);
   return round;
+}
+
+/** A failure is named after a warning in its trace. So a search that repeats a finding also checks the rules of `watch`. */
+function withRules({ findings: { causes }, latest }: SimulationState): { properties: string[] } | null {
+  if (causes === null || causes.naming.hasSelection || causes.naming.rules.length === 0) return null;
+  return { properties: latest!.loadedInfo!.declared.properties.map(({ name }) => name) };
 }
 
 /** Returns whether a lasso or stall counts: the search has audited its path, and has no violation of the property. */

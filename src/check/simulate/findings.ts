@@ -5,6 +5,7 @@ import type { Violation } from "../../step/trace.ts";
 import type { GivenParameter } from "../options/option-table.ts";
 import type { CheckedOptions } from "../options/options.ts";
 import { type Key, keysText } from "../options/repeat-keys.ts";
+import type { CauseBook, Traced } from "./cause-book.ts";
 
 /** A failure that has no confirmed trace yet. */
 export interface Suspect {
@@ -27,11 +28,13 @@ export class Findings {
   readonly violations: Violation[] = [];
   readonly tolerated: Tolerated[] = [];
   suspect: Suspect | null = null;
+  /** Set if failures are told apart by their causes. `violations` then lacks those that do not fail the simulation. */
+  causes: CauseBook | null = null;
   readonly #keys: Key[] = [];
 
   /** The names of the confirmed failures. */
   get names(): string[] {
-    return this.violations.map(failureName);
+    return this.causes?.traced.map(({ failure }) => failure) ?? this.violations.map(failureName);
   }
 
   /** The names of the failures that walks must pass. */
@@ -40,7 +43,7 @@ export class Findings {
   }
 
   get isEmpty(): boolean {
-    return this.violations.length === 0 && this.suspect === null;
+    return this.names.length === 0 && this.suspect === null;
   }
 
   /** Whether a trace keeps the messages that `m.ignore` drops. */
@@ -55,6 +58,11 @@ export class Findings {
 
   /** Records the new violations of the search that `key` names. Returns whether there are any. */
   add(key: Key, violations: readonly Violation[]): boolean {
+    if (this.causes !== null) {
+      const traced = this.causes.addAll(key, violations);
+      for (const one of traced) this.#note(one);
+      return traced.length > 0;
+    }
     const { names } = this;
     const added = violations.filter((one) => !names.includes(failureName(one)));
     this.violations.push(...added);
@@ -72,10 +80,22 @@ export class Findings {
     this.tolerated.push({ violation, parameters, repeating });
   }
 
+  /** Records a confirmed failure whose cause a worker has named. */
+  addTraced(traced: Traced): void {
+    this.causes!.traced.push(traced);
+    this.#note(traced);
+  }
+
+  #note(traced: Traced): void {
+    if (this.causes!.fails(traced)) this.violations.push(traced.violation);
+    if (!this.#keys.includes(traced.key)) this.#keys.push(traced.key);
+  }
+
   /** Returns the first of these properties that has no confirmed violation. */
   firstUnknown(properties: readonly string[] = []): string | undefined {
+    const confirmed = this.causes?.traced.map(({ violation }) => violation) ?? this.violations;
     return properties.find((name) =>
-      this.violations.every(({ kind, property }) => property !== name || kind === "no-progress"),
+      confirmed.every(({ kind, property }) => property !== name || kind === "no-progress"),
     );
   }
 

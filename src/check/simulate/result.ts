@@ -3,6 +3,7 @@ import { isDeepStrictEqual } from "node:util";
 import type { SearchResult } from "../../search/result.ts";
 import { failureName } from "../../search/walks/failure-names.ts";
 import type { CheckedOptions } from "../options/options.ts";
+import type { CauseBook } from "./cause-book.ts";
 import { missingEvidence } from "./evidence.ts";
 import type { Tolerated } from "./findings.ts";
 import { isExhaustive, spentBudgets, withEvidence, withoutVerdict, withViolations } from "./outcome.ts";
@@ -18,6 +19,8 @@ export interface Simulated extends Searched {
   /** The options of a command that gives the same result. */
   readonly repeating: CheckedOptions;
   readonly tolerated: readonly Tolerated[];
+  /** Null unless failures are told apart by their causes. */
+  readonly causes: CauseBook | null;
 }
 
 export function resultOf(state: SimulationState): Simulated {
@@ -41,7 +44,13 @@ export function resultOf(state: SimulationState): Simulated {
     full: state.full,
   });
   const repeating = isOneSearch ? options : findings.repeating(options);
-  return { ...round, found: withEvidence(found, why), repeating, tolerated: openStalls(state, found) };
+  return {
+    ...round,
+    found: withEvidence(found, why),
+    repeating,
+    tolerated: openStalls(state, found),
+    causes: findings.causes,
+  };
 }
 
 /** Returns the tolerated stalls, except those whose property has a verdict. */
@@ -56,11 +65,23 @@ function openStalls({ findings, full, widest }: SimulationState, { violations }:
 /** Returns whether the result of the last search needs no addition from the walks or the other searches. */
 function standsAlone({ last, findings, totals, neighbours }: SimulationState, timed: SearchResult): boolean {
   if (last === null || findings.suspect !== null) return false;
+  if (findings.causes !== null && !findings.isEmpty) return false;
   if (neighbours.some(({ outcome }) => outcome === "failed")) return false;
   // Walks ignore a VIEW, so they can find a violation that even an exhaustive search misses.
   const names = timed.violations.map(failureName);
   if (!findings.names.every((name) => names.includes(name))) return false;
   return isExhaustive(timed) || (totals.sum.walks === 0 && timed.sampled === undefined);
+}
+
+/** Removes the violations of one search on a library, because some may be known. Without another, no verdict remains. */
+function withoutViolations(result: SearchResult, hasNew: boolean): SearchResult {
+  const properties = result.properties.map((one) =>
+    one.verdict === "violated" ? { ...one, verdict: "undecided" as const } : one,
+  );
+  const rest = { ...result, violations: [], properties };
+  if (hasNew || result.failure !== null) return rest;
+  const isCut = result.stopped !== null && !["sample", "depth", "bounds"].includes(result.stopped.by);
+  return withoutVerdict(rest, isCut ? result.stopped : NOTHING_FOUND);
 }
 
 /** Adds the walks, and the findings of all searches, to the result of the last or the widest search. */
@@ -70,7 +91,13 @@ function combined(state: SimulationState, timed: SearchResult): SearchResult {
   const neighbours = state.neighbours.map(({ secondsHad, properties, ...searched }) => searched);
   const hasSkipped = totals.sum.walks > 0 || timed.sampled !== undefined;
   const stopped = hasSkipped || timed.stopped?.by !== "seconds" ? NOTHING_FOUND : timed.stopped;
-  const result = withViolations(state.last === null ? withoutVerdict(timed, stopped) : timed, violations);
+  const searched = state.last === null ? withoutVerdict(timed, stopped) : timed;
+  const result = withViolations(
+    findings.causes === null || searched.violations.length === 0
+      ? searched
+      : withoutViolations(searched, violations.length > 0),
+    violations,
+  );
   return {
     ...totals.mergedInto(result),
     workers: result.inOrder === undefined ? state.options.search.workers : 1,

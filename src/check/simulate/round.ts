@@ -1,6 +1,8 @@
 /** Runs one search of a simulation, and records its findings. */
 import { EXIT_BOUND, type SearchHooks, type SearchOptions, type SearchResult } from "../../search/result.ts";
+import type { CheckedOptions } from "../options/options.ts";
 import type { Key } from "../options/repeat-keys.ts";
+import { CauseBook } from "./cause-book.ts";
 import type { Searched, SimulationState } from "./state.ts";
 
 /** Searches with the user's options and `changes`, at most until the time `until`. */
@@ -24,11 +26,20 @@ export async function searchWith(
       ...(state.neighbour && { neighbour: `${state.neighbour.parameter}=${state.neighbour.value}` }),
       ...(search.kind.name === "walks" &&
         state.widest && { walks: state.totals.coverage(state.widest.found) }),
+      ...(search.kind.name === "walks" && state.totals.shrinking && { shrinking: state.totals.shrinking }),
     });
   const round = await state.search(options, { ...state.hooks, ...hooks, onProgress }, search);
   state.peakBytes = Math.max(state.peakBytes, round.found.memory.peakBytes);
   state.latest = round;
+  state.findings.causes ??= causeBookFor(options, round);
   return round;
+}
+
+/** Returns null unless the simulation continues after a violation of a library. */
+function causeBookFor({ search, known = [] }: CheckedOptions, { loadedInfo }: Searched): CauseBook | null {
+  if (!search.keepGoing || loadedInfo?.implementation === undefined) return null;
+  const { routine, rules } = loadedInfo.implementation;
+  return new CauseBook({ listed: known, routine, rules, hasSelection: search.properties !== null });
 }
 
 /** Records the findings of the search that a key names, and notes whether that search ends the simulation. */

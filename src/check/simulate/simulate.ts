@@ -19,7 +19,7 @@ import { failedBy } from "./outcome.ts";
 import { resultOf, type Simulated } from "./result.ts";
 import { alternateByStates, alternateByTime } from "./schedule.ts";
 import { type Search, type SimulationHooks, SimulationState } from "./state.ts";
-import { takeRound, walkBeyondBounds } from "./walks.ts";
+import { takeRound, walkBeyondBounds, walkForOtherCauses } from "./walks.ts";
 
 /** After an interrupt, a search that confirms a failure gets this time. CI systems kill a job 7 to 10 s after their first signal. */
 const CONFIRM_GRACE_MS = 5000;
@@ -39,6 +39,7 @@ export async function simulate(
     findNeighbours(state);
     await (options.search.secondsMax === null ? alternateByStates(state) : alternateByTime(state));
     await walkBeyondBounds(state);
+    await walkForOtherCauses(state);
   } catch (error) {
     // Each search loads the spec again. That fails if a driver no longer starts, and must not hide a finding.
     if (state.latest === null || state.findings.isEmpty) throw error;

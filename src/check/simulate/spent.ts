@@ -39,6 +39,8 @@ export async function withExhaustiveSearch(
   const { simulation, violations, bounds, ignoreOff = [] } = result;
   if (simulation?.spent === undefined || result.failure !== null || hooks.signal?.aborted === true)
     return result;
+  // One search for the repair of several bugs would be too large, and would stop at a known one.
+  if ((result.findings?.length ?? 0) > 1) return result;
   const isTla = run.declared.notation !== undefined;
   if (isTla || (bounds.every(({ limit }) => !limit) && !("nodes" in run.parameters))) return result;
   const request = {
@@ -94,7 +96,7 @@ function watchLimits(thread: Thread, { secondsMax, memoryBytesMax }: SearchOptio
 }
 
 function exhaustiveOptions(run: RunInfo, options: CheckedOptions, needed: Needed): CheckedOptions {
-  const { simulate, seed, vary, requireProgress, repeat, maxDepth, ...given } = options.given;
+  const { simulate, seed, vary, requireProgress, known, repeat, maxDepth, ...given } = options.given;
   // A parameter may have another default in a simulation, so the command names every value that is not the default.
   const values = Object.entries({ ...run.parameters, ...needed.parameters }).filter(
     ([name, value]) => value !== run.parameters[name] || !run.atDefault?.includes(name),

@@ -5,6 +5,8 @@ import { emptyReport, type WalkReport, type WalkScope } from "../../search/walks
 export class WalkTotals {
   readonly sum = emptyReport();
   scope: WalkScope = { varied: {}, checked: [], warnings: [], temporal: [], dropping: [] };
+  /** The failure of a walk that a worker was shrinking at the last report, to learn its cause. */
+  shrinking: string | undefined;
   #lastNew: WalkCoverage["lastNew"] = null;
 
   /** The states that all walks have visited, including their initial states. */
@@ -22,6 +24,8 @@ export class WalkTotals {
     sum.walks += report.walks;
     sum.steps += report.steps;
     sum.cutWalks += report.cutWalks;
+    sum.skippedWalks += report.skippedWalks;
+    this.shrinking = report.shrinking;
     sum.newValues += report.newValues;
     sum.progressTests += report.progressTests;
     sum.fairSteps += report.fairSteps;
@@ -55,7 +59,7 @@ export class WalkTotals {
 
   /** Returns what the walks and a sampled search have covered together. */
   coverage(result: SearchResult): WalkCoverage {
-    const { walks, steps, cutWalks, newValues, progressTests, fairSteps } = this.sum;
+    const { walks, steps, cutWalks, skippedWalks, newValues, progressTests, fairSteps } = this.sum;
     const { varied, checked } = this.scope;
     const { coverage, properties } = this.mergedInto(result);
     const goals = properties.filter(({ kind, verdict }) => kind === "reachable" && verdict === "undecided");
@@ -63,6 +67,7 @@ export class WalkTotals {
       walks,
       steps,
       cutWalks,
+      ...(skippedWalks > 0 && { skippedWalks }),
       checked,
       ...(this.tested.length > 0 && {
         progress: { properties: this.tested, walks: progressTests, steps: fairSteps },

@@ -7,6 +7,7 @@ import {
   type WalkRound,
 } from "../../search/walks/round.ts";
 import { confirm } from "./confirm.ts";
+import { confirmCause } from "./confirm-cause.ts";
 import type { Suspect } from "./findings.ts";
 import { withoutVerdict } from "./outcome.ts";
 import { searchWith } from "./round.ts";
@@ -21,6 +22,7 @@ const PATIENCE_FACTOR = 4;
 
 /** The states of the walks on a model that a search has covered. */
 const UNDECIDED_STATES = 20_000;
+const COVERED_STATES = 5_000;
 
 /** The limits of some walks: the time of the simulation, and the states of all its walks, at which they end. */
 interface WalkLimits {
@@ -51,6 +53,16 @@ export async function walkBeyondBounds(state: SimulationState): Promise<void> {
   state.last ??= last;
 }
 
+/** A search reports each property once. So if it has covered a library and found failures, walks look for other causes. */
+export async function walkForOtherCauses(state: SimulationState): Promise<void> {
+  const { last, totals, findings } = state;
+  if (last === null || findings.causes === null || findings.causes.traced.length === 0) return;
+  if (last.found !== state.full || findings.suspect !== null) return;
+  state.last = null;
+  await walkUntil(state, { until: state.secondsMax, untilStates: totals.stateCount + COVERED_STATES });
+  state.last ??= last;
+}
+
 /** Takes walks until one fails, and confirms that failure. Returns whether a walk has ended the round. */
 export async function takeRound(
   state: SimulationState,
@@ -74,6 +86,7 @@ export async function takeRound(
     varies: options.varies === true,
     patience: state.patience,
     known: findings.known,
+    ...(findings.causes && { causes: findings.causes.known }),
     seen: state.seen,
     walking: new SharedArrayBuffer(4 * options.search.workers),
   };
@@ -82,15 +95,18 @@ export async function takeRound(
   const { walk, first, failing } = ends;
   if (walk !== null) state.nextWalk = walk + 1;
   // The walk is taken again, to look for the harm that follows a warning.
-  if (first !== null && state.isWarning(first.failure)) state.nextWalk = first.walk;
+  if (first !== null && state.isWarning(first.failure) && findings.causes === null)
+    state.nextWalk = first.walk;
   if (walk !== null && first === null) state.patience *= PATIENCE_FACTOR;
   const isOvertaken = failing !== null && failing !== first;
   // After an error or an interrupt, the suspect stays, and the report names it.
   const isOrderly = round.found.failure === null && (round.found.stopped?.by ?? "seconds") === "seconds";
   if (isOvertaken && isOrderly) state.settleSuspect();
   const suspect = first && suspectOf(first, keepsIgnored);
-  if (suspect !== null && "guide" in suspect.key && (isOrderly || !isOvertaken))
-    await confirm(state, suspect, suspect.key);
+  if (suspect !== null && "guide" in suspect.key && (isOrderly || !isOvertaken)) {
+    const caused = first?.route?.caused;
+    await (caused ? confirmCause(state, suspect, suspect.key, caused) : confirm(state, suspect, suspect.key));
+  }
   noteEndOfRound(state, round, first !== null && first.route !== null);
   // Without a time limit, the next round reaches the overtaken walk, unless that walk lies beyond the budget.
   if (isOvertaken && state.last === null && options.search.secondsMax !== null)

@@ -17,6 +17,7 @@ import { orElse } from "../../check/errors.ts";
 import { displayPath, pathInside, slashed } from "../../check/paths.ts";
 import { REPORT_KINDS, reportFiles } from "../../report/formats/kinds.ts";
 import { GITHUB_SUMMARY_BYTES_MAX, SUMMARY_BYTES_MAX } from "../../report/formats/page-size.ts";
+import { tracesOf } from "../../report/text/findings.ts";
 import { categoryOfEnvironment, specFrom } from "../check/report-files.ts";
 import { attempt } from "../files.ts";
 import { jsonText } from "../terminal.ts";
@@ -71,7 +72,7 @@ export async function writeReports(
     add(null, "sarif", "results.sarif", ciSarif(rows, displayPath(config.file), category));
   if (reports.includes("markdown")) add(null, "markdown", "summary.md", ciMarkdown(rows, end));
   for (const { index, input } of rows) {
-    if (input === null || input.result.violations.length === 0) continue;
+    if (input === null || tracesOf(input.result).length === 0) continue;
     const start = join(directory, "traces", `${index + 1}-${input.run.spec.replaceAll(/[^\w.-]+/g, "-")}`);
     for (const [kind, ending] of TRACE_FILES.filter(([kind]) => reports.includes(kind)))
       for (const { file, text } of await reportFiles(

@@ -5,6 +5,7 @@ import { storedInWords } from "../../report/counts.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
 import { duration, hang } from "../../report/layout.ts";
 import { noteText } from "../../report/notes.ts";
+import { causesInWords, hasOnlyKnown } from "../../report/text/findings.ts";
 import { neighboursInWords, toleratedInWords, walksInWords } from "../../report/text/simulation-text.ts";
 import type { Paint } from "../../report/text/style.ts";
 import { skippingInWords } from "../../report/text/verdict-text.ts";
@@ -71,6 +72,9 @@ export function ciRowLines(row: CiRow, paint: Paint): string[] {
   for (const text of input === null ? [] : toleratedInWords(input.result)) say(text);
   for (const { command } of [...(input?.result.noProgress ?? []), ...(input?.result.ruleWarnings ?? [])])
     lines.push(`${indent}  ${command}`);
+  for (const { name, status } of input?.result.findings ?? [])
+    if (status === "new") say(`new finding: "${name}"`);
+  if (input !== null) for (const text of causesInWords(input.result)) say(text);
   if (input !== null) for (const text of skippingInWords(input.result)) say(text);
   const assumed = input && assumptionsText(input.run, input.result);
   if (assumed !== null) say(assumed);
@@ -97,6 +101,7 @@ function isNothingFound({ verdict, stopped }: SearchResult): boolean {
 
 export function verdictLabel(result: SearchResult): string {
   if (result.noEvidence !== undefined) return "NO EVIDENCE";
+  if (isNothingFound(result) && hasOnlyKnown(result)) return "NOTHING NEW";
   return isNothingFound(result) ? "NOTHING FOUND" : result.verdict;
 }
 

@@ -18,7 +18,7 @@ import type { TypesMode } from "../../report/type-check.ts";
 /** One check: a spec, its parameter values, the properties to check, the expected result and the limits. */
 export interface CheckConfig
   extends Pick<CheckOptions, "symmetry" | "deadlock" | "properties" | "continue" | "audit" | "split">,
-    Pick<CheckOptions, "simulate" | "seed" | "vary" | "requireProgress" | "skipIdle" | "reduce">,
+    Pick<CheckOptions, "simulate" | "seed" | "vary" | "requireProgress" | "known" | "skipIdle" | "reduce">,
     Pick<CheckOptions, "trustView" | "trustSymmetry" | "maxDepth" | "maxMemory" | "types">,
     Pick<CheckOptions, "strict" | "allowNotes"> {
   /** The path of the spec, relative to the configuration file. */

@@ -55,7 +55,7 @@ export const OPTION_GROUPS: Readonly<Record<string, readonly string[]>> = {
     "allow-note",
   ],
   "Real systems": ["real", "driver", "unseen", "merge", "skew"],
-  "Random walks": ["simulate", "vary", "require-progress", "seed", "repeat"],
+  "Random walks": ["simulate", "vary", "require-progress", "known", "seed", "repeat"],
   "Reductions and their audit": [
     "no-symmetry",
     "no-split",

@@ -13,6 +13,7 @@ import { duration, plural } from "../layout.ts";
 import { inNotation } from "../notation.ts";
 import { notesInWords, notesOf } from "../notes.ts";
 import { storyOf } from "../story.ts";
+import { tracesOf } from "../text/findings.ts";
 import { headline } from "../text/trace-text.ts";
 import { verdictInWords } from "../text/verdict-text.ts";
 import { typesInWords } from "../type-check.ts";
@@ -78,10 +79,12 @@ const ICON =
   "data:image/svg+xml,%3Csvg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 16 16'%3E%3Cpath d='M3 1v14M13 1v14M3 4l10 5' stroke='%230a52c4' stroke-width='2' fill='none'/%3E%3C/svg%3E";
 
 function snapshotOf({ run, result }: ReportInput): Snapshot {
-  const traces = result.violations.map((violation): ShownTrace => {
+  const traces = tracesOf(result).map((violation, at): ShownTrace => {
+    const finding = result.findings?.at(at);
     const { kind, property, instance, message, reads, location, ending, causes } = violation;
     return {
-      title: inNotation(run, () => headline(violation)),
+      title:
+        (finding ? `${finding.name} (${finding.status}): ` : "") + inNotation(run, () => headline(violation)),
       steps: violation.trace,
       failure: {
         ...{ kind, property, instance, message, reads, location },

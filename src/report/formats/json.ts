@@ -6,6 +6,7 @@
 import { FORMATS } from "../../formats.ts";
 import type {
   BoundResult,
+  Finding,
   PropertyResult,
   SearchResult,
   ToleratedStall,
@@ -26,9 +27,11 @@ import { inNotation } from "../notation.ts";
 import { type Note, notesOf } from "../notes.ts";
 import type { AddedProperty, Declared, Expected, FaultScope, RunInfo, TlaFiles } from "../run-info.ts";
 import { storyOf } from "../story.ts";
+import { violatedBy } from "../text/findings.ts";
 import { headline } from "../text/trace-text.ts";
 import type { TypeCheck } from "../type-check.ts";
 import { type Warning, warningsOf } from "../warnings.ts";
+import { scenarioFile } from "./scenario.ts";
 
 export const SCHEMA_VERSION = FORMATS.report;
 
@@ -75,6 +78,14 @@ export interface ReportedViolation extends Pick<Violation, "kind" | "falseConjun
   readonly causes?: Violation["causes"];
   /** The first step that differs in a correct version of the spec; absent if none is known. */
   readonly differsAt?: number;
+}
+
+export interface ReportedFinding extends Pick<Finding, "name" | "status" | "names" | "command"> {
+  /** The properties, and the actions with assertions, that its traces violate. */
+  readonly violates: readonly string[];
+  readonly violation: ReportedViolation;
+  /** The text of a scenario file for `violation`. Its path to the spec starts in the working directory. */
+  readonly scenario: string;
 }
 
 export interface ReportedError {
@@ -149,6 +160,10 @@ export interface CheckReport extends TlaFiles {
   readonly noProgress?: readonly (ReportedViolation & Pick<ToleratedStall, "parameters" | "command">)[];
   /** The broken rules of a library that only warn; absent if none. */
   readonly ruleWarnings?: readonly (ReportedViolation & Pick<ToleratedStall, "parameters" | "command">)[];
+  /** With `simulate` and `continue` on a library: one entry for each cause of a failure or a warning. */
+  readonly findings?: readonly ReportedFinding[];
+  /** The entries of `known` that cover no finding; absent if none. */
+  readonly unmatchedKnown?: readonly string[];
   readonly expected: Expected | null;
   readonly time: { readonly wallSeconds: number };
   readonly memory: SearchResult["memory"];
@@ -234,11 +249,23 @@ export function checkReport(
         ...where,
       })),
     }),
+    ...(result.findings && { findings: result.findings.map((one) => reportedFinding(one, run, fullStates)) }),
+    ...(result.unmatchedKnown && { unmatchedKnown: result.unmatchedKnown }),
     expected: ending.expected,
     time: { wallSeconds: Math.round(result.seconds * 1000) / 1000 },
     memory: result.memory,
     error: ending.error,
     exitCode: ending.exitCode,
+  };
+}
+
+function reportedFinding(finding: Finding, run: RunInfo, fullStates: boolean): ReportedFinding {
+  const { name, status, names, command, violation } = finding;
+  return {
+    ...{ name, status, names, command },
+    violates: violatedBy(finding),
+    violation: reportedViolation(violation, run, fullStates),
+    scenario: scenarioFile(run, violation, run.file),
   };
 }
 

@@ -8,7 +8,7 @@
  * fail are reported as passed, and still include their traces.
  */
 
-import type { PropertyResult } from "../../search/result.ts";
+import type { Finding, PropertyResult } from "../../search/result.ts";
 import type { Place, Violation } from "../../step/trace.ts";
 import { plural } from "../layout.ts";
 import { idOfNote, type Note, type NotePolicy, notesInWords, notesOf } from "../notes.ts";
@@ -162,6 +162,7 @@ function casesOf(input: ReportInput): Case[] {
   for (const violation of result.violations)
     if (violation.kind === "assertion" || violation.kind === "action-error")
       cases.push(violationCase(`action ${violation.property}`, violation, input));
+  cases.push(...(result.findings ?? []).map((finding) => findingCase(finding, input)));
   if (failure !== null) cases.push(runCase("check", failure.kind, "error", failure.message, verdict));
   // A "vacuous" warning gets no test case of its own, because its property's test case reports it.
   for (const warning of refusedWarnings(input))
@@ -172,6 +173,12 @@ function casesOf(input: ReportInput): Case[] {
     );
   cases.push(...notesOf(run, result).map((note) => noteCase(note, run.notePolicy)));
   return run.types === undefined ? cases : [...cases, ...typesCases(run.types)];
+}
+
+/** A finding that does not fail the check is a skipped case. */
+function findingCase({ name, status, violation }: Finding, input: ReportInput): Case {
+  const made = violationCase(`finding ${name}`, violation, input);
+  return status === "new" ? made : { ...made, outcome: "skipped", message: `${status}: ${made.message}` };
 }
 
 /** A note that does not fail the check is a skipped case, which fails no build. */

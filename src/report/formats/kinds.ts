@@ -4,6 +4,7 @@
  */
 
 import type { Violation } from "../../step/trace.ts";
+import { tracesOf } from "../text/findings.ts";
 import type { TextOptions } from "../text/trace-text.ts";
 import type { ReportInput } from "./report-input.ts";
 
@@ -73,7 +74,7 @@ export async function reportFiles(
   earlier = 0,
 ): Promise<ReportFile[]> {
   if (kind.of === "run") return [{ file, text: await kind.write(input) }];
-  const { violations } = input.result;
+  const violations = tracesOf(input.result);
   if (violations.length === 0) return [{ file, text: null }];
   const files: ReportFile[] = [];
   for (const [at, violation] of violations.entries()) {

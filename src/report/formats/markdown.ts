@@ -12,6 +12,7 @@ import { notesInWords, notesOf } from "../notes.ts";
 import { printable } from "../printable.ts";
 import { repositoryPath, type SourceRoot } from "../source-root.ts";
 import { storyOf } from "../story.ts";
+import { findingRows, tracesOf } from "../text/findings.ts";
 import { changeSummaries, messageSummaries, readSummaries } from "../text/step-summary.ts";
 import { stateLines } from "../text/trace-text.ts";
 import { verdictInWords } from "../text/verdict-text.ts";
@@ -27,8 +28,8 @@ const CELL_MAX = 2_000;
 const NOTES_BYTES = 1_000;
 
 export function markdownReport(input: ReportInput, bytesMax = SUMMARY_BYTES_MAX): string {
-  const { violations } = input.result;
-  const before = head(input, bytesMax / 8);
+  const violations = tracesOf(input.result);
+  const before = [head(input, bytesMax / 8), ...findingTable(input)].join("\n\n");
   const after = [
     propertyTable(input, bytesMax / 4),
     actionTable(input, bytesMax / 8),
@@ -38,6 +39,13 @@ export function markdownReport(input: ReportInput, bytesMax = SUMMARY_BYTES_MAX)
   const shown = blocksWithin(violations, room, (violation, share) => violationBlock(violation, input, share));
   const others = leftOut(violations.length - shown.length, "more counterexample");
   return cutPage(`${[before, ...shown, ...others, ...after].join("\n\n")}\n`, bytesMax);
+}
+
+function findingTable({ result: { findings = [] } }: ReportInput): string[] {
+  if (findings.length === 0) return [];
+  const [titles, ...rows] = findingRows(findings);
+  const cells = rows.map(([number, status, steps, ...names]) => [number, status, steps, ...names.map(code)]);
+  return ["### Findings", table(titles, cells).join("\n")];
 }
 
 function leftOut(count: number, what: string): string[] {

@@ -43,7 +43,7 @@ export interface Remark {
   /** Where the property or action is declared; the first line of the spec if that is unknown. */
   readonly place: Place;
   readonly violation: Violation | null;
-  /** Distinguishes remarks of one kind that have neither a name nor a violation. It has no line number. */
+  /** Distinguishes remarks of one kind and name, instead of the instance of their violation. It has no line number. */
   readonly instance?: string;
   /** Whether `--expect` asked for this outcome. */
   readonly expected: boolean;
@@ -57,6 +57,8 @@ export function remarksOf({ run, result, expected, allowed = {} }: ReportInput):
     remarks.push({ name: null, place: top, violation: null, expected: false, ...remark });
   };
   const failing = { level: met ? "notice" : "error", expected: met } as const;
+  const failingBy = (violation: Violation): Pick<Remark, "kind" | "level"> =>
+    isError(violation) ? { kind: "error", level: "error" } : { kind: kindOf(violation), ...failing };
 
   if (result.failure !== null)
     say({
@@ -67,9 +69,19 @@ export function remarksOf({ run, result, expected, allowed = {} }: ReportInput):
       message: verdictInWords(run, result),
       place: result.failure.location ?? placeOf(result.failure.action, run.declared.actions) ?? top,
     });
-  for (const violation of result.violations) {
+  for (const { name, status, violation } of result.findings ?? [])
     say({
-      ...(isError(violation) ? { kind: "error", level: "error" } : { kind: kindOf(violation), ...failing }),
+      ...(status === "new" ? failingBy(violation) : { kind: kindOf(violation), level: "warning" }),
+      name: violation.kind === "deadlock" ? null : violation.property,
+      title: `${capital(status)} finding: ${name}`,
+      message: violationMessage(violation, run),
+      place: violation.location ?? lastPlace(violation) ?? top,
+      violation,
+      instance: name,
+    });
+  for (const violation of result.findings === undefined ? result.violations : []) {
+    say({
+      ...failingBy(violation),
       name: violation.kind === "deadlock" ? null : violation.property,
       title: shortTitle(violation, run),
       message: violationMessage(violation, run),

@@ -244,7 +244,7 @@ function resultObject(remark: Remark, rules: readonly Rule[], input: ReportInput
 
 /** Identifies a finding across runs. It omits locations and the trace, which unrelated edits would change. */
 function fingerprint({ kind, name, violation, instance }: Remark, spec: readonly string[]): string {
-  return hashed([...spec, kind, name ?? "", violation?.instance ?? instance ?? ""].join("\u0000"));
+  return hashed([...spec, kind, name ?? "", instance ?? violation?.instance ?? ""].join("\u0000"));
 }
 
 /** Returns the spec's name and its sorted parameters. */

@@ -9,7 +9,7 @@ import { deliveredIn } from "../library.ts";
 import { inNotation } from "../notation.ts";
 import type { RunInfo } from "../run-info.ts";
 import { headline } from "../text/trace-text.ts";
-import { choiceFields, comment, literal } from "./vitest.ts";
+import { choiceFields, comment, literal } from "./literals.ts";
 
 export function scenarioFile(run: RunInfo, violation: Violation, specPath: string): string {
   const { kind, property, trace, ending } = violation;

@@ -2,13 +2,13 @@
  * A trace as a vitest test that replays the steps, and asserts the effect of each step and the final violation. The
  * test passes while the spec has the bug, and fails at the first difference.
  */
-import type { Itf, StepChoice, TraceStep, Violation } from "../../step/trace.ts";
+import type { TraceStep, Violation } from "../../step/trace.ts";
 import { claimOf } from "../claim.ts";
 import { inNotation } from "../notation.ts";
-import { printable } from "../printable.ts";
 import type { RunInfo } from "../run-info.ts";
 import { isAbsolute, uriOf } from "../source-root.ts";
 import { headline } from "../text/trace-text.ts";
+import { choiceFields, comment, key, literal, text } from "./literals.ts";
 import { effectLines } from "./replay-json.ts";
 
 /** The text `import.meta.url`, built from pieces because src/pack.js would replace it if it were written whole. */
@@ -63,11 +63,6 @@ export function vitestFile(run: RunInfo, violation: Violation, specPath: string)
   return `${lines.join("\n")}\n`;
 }
 
-/** Returns a one-line comment that begins with `start`. Line breaks in the text become spaces. */
-export function comment(start: string, given: string): string {
-  return `${start} ${printable(given.replace(/[\r\n\u2028\u2029]+/g, " "))}`;
-}
-
 /** Converts a path with slashes to a relative URL, and encodes the characters that are special in URLs. */
 function relativeUrl(path: string): string {
   // The path is absolute if the spec is on another drive.
@@ -88,32 +83,4 @@ function stepLines(step: TraceStep, before: TraceStep, run: RunInfo): string[] {
 
 function stepLiteral({ action, choice }: TraceStep): string {
   return choice === null ? text(action ?? "") : literal({ action, ...choiceFields(choice) });
-}
-
-/** Several enabled steps may have the same name. Returns the extra fields that a scenario needs to pick one of them. */
-export function choiceFields({ arguments: given, place }: StepChoice): Record<string, Itf> {
-  const isMessage = given?.message !== undefined && Object.keys(given).length === 1;
-  return {
-    ...(given && (isMessage ? given : { arguments: given })),
-    ...(place !== null && { choice: place }),
-  };
-}
-
-/** Formats a value like JSON on one line. `keyText` formats field names, and `stringText` formats strings. */
-export function literal(value: Itf, keyText = key, stringText = text): string {
-  if (typeof value === "string") return stringText(value);
-  if (typeof value !== "object" || value === null) return JSON.stringify(value);
-  const inner = (item: Itf): string => literal(item, keyText, stringText);
-  if (Array.isArray(value)) return `[${value.map(inner).join(", ")}]`;
-  const entries = Object.entries(value).map(([name, own]) => `${keyText(name)}: ${inner(own as Itf)}`);
-  return entries.length === 0 ? "{}" : `{ ${entries.join(", ")} }`;
-}
-
-function key(name: string): string {
-  // `__proto__: value` would set the prototype.
-  return /^[A-Za-z_$][\w$]*$/.test(name) && name !== "__proto__" ? name : JSON.stringify(name);
-}
-
-function text(given: string): string {
-  return JSON.stringify(given);
 }

@@ -177,7 +177,11 @@ export function progressText(progress: Progress, perSecond: number): string {
   if (progress.walks !== undefined) {
     const { walks, steps, lastNew } = progress.walks;
     const counts = `${short(walks)} walks  ${short(steps)} steps  ${short(perSecond)}/s`;
-    return `${counts}  last new value at ${clock(lastNew?.seconds ?? 0)}  ${bytes(memoryBytes)}  ${clock(seconds)}`;
+    const doing =
+      progress.shrinking === undefined
+        ? `last new value at ${clock(lastNew?.seconds ?? 0)}`
+        : `shrinking ${progress.shrinking}`;
+    return `${counts}  ${doing}  ${bytes(memoryBytes)}  ${clock(seconds)}`;
   }
   if (progress.audited !== undefined) {
     const { done, count } = progress.audited;

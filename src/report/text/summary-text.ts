@@ -36,9 +36,10 @@ export function summaryLines(
   const colour = isGood ? paint.good : verdict === "stopped" ? paint.unsure : paint.bad;
   const conclusion = [
     ...warningsOf(run, result).flatMap((one) => row("Warning", [warningText(one)]).map(paint.unsure)),
-    ...(violations.length === 1 || options.quiet ? violations : []).flatMap((one) =>
-      causeLines(one, run, options),
-    ),
+    ...(result.findings === undefined && (violations.length === 1 || options.quiet)
+      ? violations
+      : []
+    ).flatMap((one) => causeLines(one, run, options)),
     ...row("Expected", expected === null ? [] : [`${expected.outcome}: ${expected.met ? "met" : "NOT MET"}`]),
     ...row("Verdict", [verdictInWords(run, result)]).map(colour),
     ...noteLines(notesOf(run, result), run.notePolicy, options),

@@ -7,6 +7,8 @@ import { columns, hang, keepingWhole, plural } from "../layout.ts";
 import { logLine } from "../printable.ts";
 import { type Expected, isComplete, isLeftOut, type RunInfo, sawAll } from "../run-info.ts";
 import { undecidedInWords } from "./coverage-text.ts";
+import { tracesOf } from "./findings.ts";
+import { findingBlocks, findingTableLines } from "./findings-text.ts";
 import { summaryLines } from "./summary-text.ts";
 import { causeLines, originOf, type TextOptions, violationLines } from "./trace-text.ts";
 import { isError } from "./verdict-text.ts";
@@ -21,16 +23,17 @@ export function textReport(
   options: TextOptions,
 ): string {
   const { actions, properties } = run.declared;
-  const files = [...actions, ...properties, ...result.violations].map(({ location }) => location?.file ?? "");
+  const files = [...actions, ...properties, ...tracesOf(result)].map(({ location }) => location?.file ?? "");
   return keepingWhole([run.file, options.recipes ?? "", ...files], () => {
     const blocks = options.quiet ? [] : detailBlocks(run, result, options);
     blocks.push(summaryLines(run, result, expected, options));
+    if (result.findings?.length) blocks.push(findingTableLines(result.findings, options));
     return `${blocks.map((lines) => lines.join("\n")).join("\n\n")}\n`;
   });
 }
 
 function detailBlocks(run: RunInfo, result: SearchResult, options: TextOptions): string[][] {
-  const { violations } = result;
+  const violations = result.findings === undefined ? result.violations : [];
   const origin = originOf(result);
   const hasTable = !options.compact && result.properties.length > 0 && origin !== "walk";
   return [
@@ -45,6 +48,7 @@ function detailBlocks(run: RunInfo, result: SearchResult, options: TextOptions):
       options.paint.unsure("Warning, which does not fail the check:"),
       ...toleratedLines(warning, run, options),
     ]),
+    ...findingBlocks(run, result, options),
     ...(hasTable ? [propertyLines(run, result, options)] : []),
     ...(options.coverage === true ? [actionLines(result, options)] : []),
   ];

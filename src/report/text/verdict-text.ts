@@ -1,10 +1,11 @@
 /** The verdict as a sentence, for all report formats. It never claims more than "holds" within named bounds. */
-import type { PropertyResult, SearchResult } from "../../search/result.ts";
+import type { Finding, PropertyResult, SearchResult } from "../../search/result.ts";
 import type { Violation } from "../../step/trace.ts";
 import { assumptionsText, claimsAbsence } from "../assumptions.ts";
 import { isTemporal, loopText } from "../lasso.ts";
 import { bytes, capital, grouped, listed, plural, unbroken } from "../layout.ts";
 import { isComplete, isLeftOut, isOnlyCounted, REFINES, type RunInfo } from "../run-info.ts";
+import { causesInWords, hasOnlyKnown } from "./findings.ts";
 import {
   findingsInWords,
   NO_PROOF,
@@ -19,6 +20,7 @@ export function verdictInWords(run: RunInfo, result: SearchResult): string {
   const outcome = [
     noEvidenceInWords(result) ?? outcomeInWords(run, result),
     ...findingsInWords(result),
+    ...causesInWords(result),
     ...toleratedInWords(result),
     ...skippingInWords(result),
   ].join(" ");
@@ -69,7 +71,11 @@ function outcomeInWords(run: RunInfo, result: SearchResult): string {
   }
   const refinement = run.files?.refines === undefined ? null : refinementInWords(run, result);
   if (refinement !== null) return refinement;
+  if (violations.length > 0 && result.findings !== undefined)
+    return newFindingsInWords(result.findings, violations[0]);
   if (violations.length > 0) return violationsInWords(violations, result.properties);
+  if (hasOnlyKnown(result) && stopped?.by === "sample")
+    return "NOTHING NEW was found by simulation: no verdict.";
   if (isComplete(result) && run.declared.notation !== undefined && run.declared.variables.length === 0)
     return "HOLDS: every assumption is true; the module has no variables.";
   if (isComplete(result) && isOnlyCounted(run, result))
@@ -139,10 +145,18 @@ function whatHolds(run: RunInfo, result: SearchResult): string {
     : `the ${run.selected.checked} checked properties hold`;
 }
 
+function newFindingsInWords(findings: readonly Finding[], first: Violation): string {
+  const names = findings.flatMap(({ name, status }) => (status === "new" ? [`"${unbroken(name)}"`] : []));
+  return `${verdictWord(first)}: ${plural(names.length, "new finding")}: ${listed(names)}.`;
+}
+
+function verdictWord(first: Violation): string {
+  return first.kind === "deadlock" ? "DEADLOCK" : isError(first) ? "FAILED" : "VIOLATED";
+}
+
 function violationsInWords(violations: readonly Violation[], properties: readonly PropertyResult[]): string {
   const [first] = violations as readonly [Violation, ...Violation[]];
   if (first.kind === "no-progress") return `NO PROGRESS: ${stallsInWords(violations)}. ${NO_PROOF}`;
-  const word = first.kind === "deadlock" ? "DEADLOCK" : isError(first) ? "FAILED" : "VIOLATED";
   const parts = violations.map((violation) => {
     const steps = violation.trace.length - 1;
     const { ending } = violation;
@@ -162,7 +176,7 @@ function violationsInWords(violations: readonly Violation[], properties: readonl
     untraced.length === 0
       ? ""
       : ` Also violated: ${untraced.map(({ name }) => name).join(", ")} (--continue prints every trace).`;
-  return `${word}: ${parts.join("; ")}.${also}`;
+  return `${verdictWord(first)}: ${parts.join("; ")}.${also}`;
 }
 
 export function isError({ kind }: Violation): boolean {

@@ -18,6 +18,7 @@ interface EndedWalk {
   readonly values: readonly number[];
   readonly reached: readonly string[];
   readonly isCut: boolean;
+  readonly isSkipped: boolean;
   readonly tested: Pick<SampledTest, "outcome" | "fairSteps"> | null;
 }
 
@@ -44,7 +45,7 @@ export class Coverage {
     number: number,
     system: WalkedSystem<State>,
     { start, steps, failure }: Path<State>,
-    tested: EndedWalk["tested"] = null,
+    { tested = null, isSkipped = false }: Partial<Pick<EndedWalk, "tested" | "isSkipped">> = {},
   ): void {
     const values: number[] = [];
     let from = system.starts[start];
@@ -60,6 +61,7 @@ export class Coverage {
       reached: [...system.reached],
       isCut: failure === null && steps.length === this.#depthMax,
       tested,
+      isSkipped,
     });
   }
 
@@ -76,7 +78,7 @@ export class Coverage {
     this.#postedAt = performance.now();
   }
 
-  #count({ actions, values, reached, isCut, tested }: EndedWalk): void {
+  #count({ actions, values, reached, isCut, tested, isSkipped }: EndedWalk): void {
     const { report } = this;
     const newValues = this.#countNew(values);
     for (const name of actions) report.taken.set(name, (report.taken.get(name) ?? 0) + 1);
@@ -85,6 +87,7 @@ export class Coverage {
     report.walks++;
     report.steps += actions.length;
     if (isCut) report.cutWalks++;
+    if (isSkipped) report.skippedWalks++;
     report.newValues += newValues;
     if (tested !== null && tested.outcome !== "blocked") report.progressTests++;
     report.fairSteps += tested?.fairSteps ?? 0;

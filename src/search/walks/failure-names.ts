@@ -17,6 +17,12 @@ export function crashName(text: string): string {
     .replace(/#(?:[\s,]+#)+/g, "#")})`;
 }
 
+export function isCrashName(name: string): boolean {
+  return name.startsWith(`${NO_CRASH} (`);
+}
+
+export const DEADLOCK = "deadlock";
+
 const CRASH_INTRODUCTION = "the library crashed: ";
 
 /** Returns the message of a violation of NoCrash. */

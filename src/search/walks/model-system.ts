@@ -14,6 +14,7 @@ import type { SharedMemory } from "../../engine/store/memory.ts";
 import type { Model } from "../../spec/model/model.ts";
 import { initialStates } from "../bfs/initial-states.ts";
 import { isInside } from "../trace/counterexample.ts";
+import { DEADLOCK } from "./failure-names.ts";
 import { type Ids, ModelSteps } from "./model-steps.ts";
 import type { Checked, Path, Step, WalkedSystem } from "./system.ts";
 
@@ -24,7 +25,7 @@ export interface ModelSystemOptions {
   readonly known: readonly string[];
 }
 
-export const DEADLOCK = "deadlock";
+export { DEADLOCK };
 
 /** The size of the engine's index of states, which stays empty. */
 const STATE_SLOTS = 1024;

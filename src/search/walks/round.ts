@@ -1,5 +1,6 @@
 /** The plain data that the main thread and the workers exchange for one round of walks. */
 import type { ParameterValue } from "../../spec/parameters.ts";
+import type { Caused, KnownCauses } from "./causes/traced.ts";
 
 export type ParameterValues = Readonly<Record<string, ParameterValue>>;
 
@@ -19,6 +20,8 @@ export interface WalkRound {
   readonly patience: number;
   /** The names of the failures that are already reported. */
   readonly known: readonly string[];
+  /** Set if failures are told apart by their causes; see causes/examiner.ts. */
+  readonly causes?: KnownCauses;
   /** A bitmap with a bit for the hash of each value that a walk of any round has seen. */
   readonly seen: SharedArrayBuffer;
   /** An Int32 for each worker: 1 + the number of its running walk, or 0. It is new in each round. */
@@ -48,6 +51,10 @@ export interface WalkReport {
   steps: number;
   /** The number of walks that ended because they had the greatest length. */
   cutWalks: number;
+  /** The number of walks with a failure whose cause was not determined. */
+  skippedWalks: number;
+  /** Set while the worker shrinks a walk to learn the cause of this failure. */
+  shrinking?: string;
   /** The number of values of variables, other than networks, that no earlier walk has seen. */
   newValues: number;
   /** The number of walks on which the progress test had a result, and the steps of all its fair runs. */
@@ -82,6 +89,8 @@ export interface Route {
   readonly testsProgress?: true;
   /** The parameters whose values differ from the given ones. */
   readonly parameters: ParameterValues;
+  /** Set if the round names causes. */
+  readonly caused?: Caused;
 }
 
 export function emptyReport(): WalkReport {
@@ -89,6 +98,7 @@ export function emptyReport(): WalkReport {
     walks: 0,
     steps: 0,
     cutWalks: 0,
+    skippedWalks: 0,
     newValues: 0,
     progressTests: 0,
     fairSteps: 0,

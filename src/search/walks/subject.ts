@@ -28,6 +28,18 @@ export interface Shrinking {
   readonly onRoute: (route: Route) => void;
 }
 
+export interface Examining extends Omit<Shrinking, "onRoute"> {
+  /** Called before a walk is shrunk to learn its cause. */
+  readonly onShrinking: (failure: string) => void;
+}
+
+export interface Examined {
+  /** The failure that ends the round, or null. */
+  readonly failure: string | null;
+  /** Whether the walk has a failure whose cause was not determined. */
+  readonly isSkipped: boolean;
+}
+
 export interface Subject<State> {
   readonly varied: WalkScope["varied"];
   /** Stale walks end a round only during this many first steps of a worker. */
@@ -37,6 +49,8 @@ export interface Subject<State> {
   nextSchedule(random: Random): Schedule;
   /** Tests the temporal properties on the last walk, which has not failed. Returns null if this walk gets no test. */
   testProgress?(path: Path<State>, walk: number): SampledTest | null;
+  /** Replaces the failure of the last walk by one with a new cause, if any. Returns null if causes are not named. */
+  examine?(path: Path<State>, examining: Examining): Examined | null;
   /**
    * Shrinks the path of the last walk, or the finding of its progress test.
    * Reports a route even if shrinking throws. No walk may follow.

@@ -14,7 +14,7 @@ import { ModelSubject } from "./model-subject.ts";
 import { testedProperties } from "./progress/sampling.ts";
 import { Random } from "./random.ts";
 import type { Route, WalkRound, WalkScope } from "./round.ts";
-import { depthOfWalks, type Subject, type WalkerSetup } from "./subject.ts";
+import { depthOfWalks, type Examined, type Subject, type WalkerSetup } from "./subject.ts";
 import type { Path, WalkedSystem } from "./system.ts";
 import { type Schedule, walk } from "./walk.ts";
 import { WalkNumbers } from "./walk-numbers.ts";
@@ -51,8 +51,13 @@ class Walker<State> {
       statsOf(this.#setup.memory, this.#setup.worker)[STATS.generated] += stateCount;
       const isWhole = path.failure === null && system.starts.length > 0;
       const tested = isWhole ? this.#subject.testProgress?.(path, this.#round.firstWalk + number) : null;
-      const failure = path.failure ?? tested?.finding?.failure ?? null;
-      this.#coverage.note(number, system, path, tested);
+      const examined = this.#examine(number, path, random);
+      const failure =
+        examined === null ? (path.failure ?? tested?.finding?.failure ?? null) : examined.failure;
+      this.#coverage.note(number, system, path, {
+        tested: tested ?? null,
+        isSkipped: examined?.isSkipped ?? false,
+      });
       if (failure !== null) this.#noteFailure(number, failure);
       else if (tested?.isImpatient === true) this.#askForPatience(number);
       this.#numbers.release(stateCount);
@@ -83,6 +88,16 @@ class Walker<State> {
       next: (walked, state) => (this.#isStopped ? null : schedule.next(walked, state)),
     };
     return walk(system, untilStopped, empty, depthOfWalks(this.#setup.options));
+  }
+
+  #examine(number: number, path: Path<State>, random: Random): Examined | null {
+    const onShrinking = (failure: string): void => {
+      this.#coverage.report.shrinking = failure;
+      this.#coverage.post();
+    };
+    // A walk after the round's first failure does not count.
+    const mustStop = (): boolean => this.#isStopped || this.#numbers.firstFailed < number;
+    return this.#subject.examine?.(path, { random, mustStop, onShrinking }) ?? null;
   }
 
   #noteFailure(number: number, failure: string): void {

@@ -107,6 +107,8 @@ export interface ImplementationOptions<Node extends Id, View, Output> extends Dr
   readonly members?: FirstMembers;
   /** How traces show indexes. By default, lists count from 0. */
   readonly indexes?: Indexes;
+  /** The actions that most failures need, such as timers and writes. The name of a finding omits them. */
+  readonly routine?: readonly string[];
 }
 
 /** A mutable copy of the nodes and their messages. Its steps change no state, and `observe` does not see them. */
@@ -154,7 +156,12 @@ export interface LiveLibrary {
 /** The connection between a search and the driver of its model. */
 export interface DriverHooks {
   /** The library's name and version. `isCacheable` is false if the library could change without dscheck noticing. */
-  readonly about: { readonly library: string; readonly isCacheable: boolean; readonly lacksDigests?: true };
+  readonly about: {
+    readonly library: string;
+    readonly isCacheable: boolean;
+    readonly lacksDigests?: true;
+    readonly routine: readonly string[];
+  };
   /** The names of the variables of the views and of the messages, and the index of the first item of a list. */
   readonly variables: { readonly views: string; readonly network: string; readonly firstIndex: number };
   /** The fields of a view whose numbers traces shift to `firstIndex`. */

@@ -6,7 +6,7 @@
  */
 import type { Random } from "../random.ts";
 import { Shrinker } from "../shrink.ts";
-import type { Offer, Path, Step, System } from "../system.ts";
+import type { Move, Offer, Path, Step, System } from "../system.ts";
 import type { LiveState } from "./live-state.ts";
 import type { LiveOffer } from "./live-steps.ts";
 
@@ -24,7 +24,7 @@ type Matching = "loose" | "exact";
 
 export class LiveShrinker {
   /** The number of steps that were tried. */
-  work = 0;
+  #work = 0;
   readonly #system: System<LiveState>;
   readonly #mustStop: () => boolean;
   readonly #workMax: number;
@@ -53,6 +53,19 @@ export class LiveShrinker {
     }
   }
 
+  /** Tries to replace each input that is not routine by a routine one of its nodes, as a timeout may replace a restart. */
+  replaceSteps(isRoutine: (move: Move) => boolean): void {
+    const routine = this.#system.moves.filter((move) => move.role !== "delivery" && isRoutine(move));
+    const before = this.#best;
+    for (let at = before.steps.length - 2; at >= 0; at = Math.min(at, this.#best.steps.length - 1) - 1) {
+      const { move } = this.#best.steps[at].offer;
+      if (move.role === "delivery" || isRoutine(move)) continue;
+      for (const other of routine)
+        if ((other.from === move.from || other.from === move.to) && this.#tryReplacing(at, other)) break;
+    }
+    if (this.#best !== before) this.#deleteSingles();
+  }
+
   /** Changes the path at random, to leave a detour that no deletion removes. */
   polish(random: Random): void {
     const polished = new Shrinker(this.#system, random, this.#mustStop, POLISH_WORK).shrunk(this.#best);
@@ -62,13 +75,13 @@ export class LiveShrinker {
   }
 
   get #isOver(): boolean {
-    return this.work > this.#workMax || this.#mustStop();
+    return this.#work > this.#workMax || this.#mustStop();
   }
 
   /** Tries to delete all steps of each group, apart from the last step of the path. */
   #deleteGroups(groupOf: (step: LiveStep) => number): void {
-    const groups = new Set(this.#best.steps.map(groupOf));
-    for (const group of [...groups].reverse()) {
+    // The last step's group comes first. If that step is a costly test, its earlier runs would slow every attempt.
+    for (const group of new Set(this.#best.steps.map(groupOf).reverse())) {
       const { steps } = this.#best;
       const isDeleted = (step: LiveStep, at: number): boolean =>
         groupOf(step) === group && at < steps.length - 1;
@@ -96,24 +109,39 @@ export class LiveShrinker {
 
   /** Keeps the path without these steps, if it still fails in the same way. Returns whether it does. */
   #tryWithout(isDeleted: (step: LiveStep, at: number) => boolean, matching: Matching): boolean {
-    const { steps, failure } = this.#best;
+    const { steps } = this.#best;
     const first = steps.findIndex(isDeleted);
     if (first === -1 || this.#isOver) return false;
     const rest = steps.filter((step, at) => at > first && !isDeleted(step, at));
-    const tried = this.#followed(steps.slice(0, first), rest, matching);
-    if (tried.failure === failure) this.#best = tried;
-    return tried.failure === failure;
+    return this.#keeps(this.#followed(steps.slice(0, first), rest, matching));
+  }
+
+  #tryReplacing(at: number, move: Move): boolean {
+    if (this.#isOver) return false;
+    const { steps } = this.#best;
+    const other = { offer: { move, message: -1, content: 0 }, outcome: 0 };
+    return this.#keeps(this.#followed(steps.slice(0, at), [other, ...steps.slice(at + 1)], "loose"));
+  }
+
+  #keeps(tried: LivePath): boolean {
+    const isSame = tried.failure === this.#best.failure;
+    if (isSame) this.#best = tried;
+    return isSame;
   }
 
   /** Extends `steps` by those of `planned` that are enabled, until one fails. */
-  #followed(steps: LiveStep[], planned: readonly LiveStep[], matching: Matching): LivePath {
+  #followed(
+    steps: LiveStep[],
+    planned: readonly Pick<LiveStep, "offer" | "outcome">[],
+    matching: Matching,
+  ): LivePath {
     const system = this.#system;
     const { start } = this.#best;
     let state = steps.at(-1)?.to ?? system.starts[start];
     for (const old of planned) {
       const offer = closestOffer(system.offersOf(state, old.offer.move), old.offer, matching);
       if (offer === undefined) continue;
-      this.work++;
+      this.#work++;
       const outcomes = system.steps(state, offer);
       const step = outcomes.at(old.outcome) ?? outcomes.at(0);
       const checked = step === undefined ? "outside" : system.check(state, step);
@@ -134,6 +162,6 @@ function closestOffer(offers: readonly Offer[], old: Offer, matching: Matching):
 
 /** Returns null if the offer receives no message, or one without a type. */
 export function messageType(offer: Offer): string | null {
-  const type = ((offer as LiveOffer).received as { readonly type?: unknown } | null)?.type;
+  const type = ((offer as LiveOffer).received as { readonly type?: unknown } | null | undefined)?.type;
   return typeof type === "string" ? type : null;
 }

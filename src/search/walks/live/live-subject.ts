@@ -1,11 +1,12 @@
 /** One worker's walks on a model with a real library. */
 import type { LiveLibrary } from "../../../spec/model/implementation.ts";
+import { Examiner } from "../causes/examiner.ts";
 import { engineMemory } from "../model-subject.ts";
 import { keepMessages, ModelSystem, type ModelSystemOptions } from "../model-system.ts";
 import type { Random } from "../random.ts";
 import type { Route, WalkRound } from "../round.ts";
 import { MixedSchedule } from "../schedule.ts";
-import type { Shrinking, Subject, WalkerSetup } from "../subject.ts";
+import type { Examined, Examining, Shrinking, Subject, WalkerSetup } from "../subject.ts";
 import type { Path } from "../system.ts";
 import type { Schedule } from "../walk.ts";
 import { guideOfLivePath } from "./live-guide.ts";
@@ -29,6 +30,8 @@ export class LiveSubject implements Subject<LiveState> {
   readonly #setup: WalkerSetup;
   readonly #checked: ModelSystemOptions;
   readonly #library: LiveLibrary;
+  /** Null unless the round names causes. */
+  readonly #examiner: Examiner | null;
   #system: LiveSystem;
 
   constructor(setup: WalkerSetup, round: WalkRound) {
@@ -37,6 +40,11 @@ export class LiveSubject implements Subject<LiveState> {
     this.#setup = setup;
     this.#checked = { ...setup.options, known: round.known };
     this.#library = model.driverHooks!.beginWalks();
+    const { causes, shrinkSecondsMax } = round;
+    const walked = { model, library: this.#library, options: this.#checked };
+    this.#examiner = causes
+      ? new Examiner({ ...walked, causes, isRationed: shrinkSecondsMax !== null })
+      : null;
     this.#system = this.#newSystem();
   }
 
@@ -52,7 +60,14 @@ export class LiveSubject implements Subject<LiveState> {
     return random.chance(MIXED_SHARE) ? new MixedSchedule(random) : new OutageSchedule(random);
   }
 
-  shrink(path: Path<LiveState>, { random, mustStop, onRoute }: Shrinking): void {
+  examine(path: Path<LiveState>, examining: Examining): Examined | null {
+    return this.#examiner?.examine(path, examining) ?? null;
+  }
+
+  shrink(path: Path<LiveState>, shrinking: Shrinking): void {
+    const { random, mustStop, onRoute } = shrinking;
+    if (this.#examiner !== null)
+      return this.#examiner.finish(shrinking, (best, caused) => onRoute({ ...this.#routeOf(best), caused }));
     const shrinker = new LiveShrinker(this.#system, path, mustStop);
     try {
       shrinker.deleteSteps();
@@ -66,12 +81,16 @@ export class LiveSubject implements Subject<LiveState> {
   #routeOf(path: Path<LiveState>): Route {
     const { given, options, keepsIgnored } = this.#setup;
     given.model.driverHooks!.endWalks();
-    const system = new ModelSystem(given.model, engineMemory(given.model, options, 1), this.#checked);
+    // A known property may fail again, for another cause, in a stuttering step.
+    const checked = this.#examiner === null ? this.#checked : { ...this.#checked, known: [] };
+    const system = new ModelSystem(given.model, engineMemory(given.model, options, 1), checked);
     const guide = guideOfLivePath(this.#system, path, system);
     return { guide, keepsIgnored, parameters: {} };
   }
 
   #newSystem(): LiveSystem {
-    return new LiveSystem(this.#setup.given.model, this.#library, this.#checked);
+    return (
+      this.#examiner?.renewSystem() ?? new LiveSystem(this.#setup.given.model, this.#library, this.#checked)
+    );
   }
 }

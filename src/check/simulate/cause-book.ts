@@ -1,0 +1,127 @@
+/** The findings of `--simulate --continue` on a library: its confirmed failures, grouped by their causes. */
+import type { Finding, SearchResult } from "../../search/result.ts";
+import { type Alarm, causeOf, covers, type NamedStep } from "../../search/walks/causes/names.ts";
+import { type Caused, isListed, type KnownCauses, needsTrace } from "../../search/walks/causes/traced.ts";
+import { failureName } from "../../search/walks/failure-names.ts";
+import type { AttemptedStep, Violation } from "../../step/trace.ts";
+import { groups } from "../../util/maps.ts";
+import type { Key } from "../options/repeat-keys.ts";
+
+/** A confirmed failure, and the key of the search that repeats it. */
+export interface Traced extends Caused {
+  readonly violation: Violation;
+  readonly key: Key;
+}
+
+export interface Naming extends Pick<KnownCauses, "listed" | "routine"> {
+  /** The rules of `watch`. They fail the simulation only if properties are selected. */
+  readonly rules: readonly string[];
+  readonly hasSelection: boolean;
+}
+
+export class CauseBook {
+  readonly traced: Traced[] = [];
+  readonly naming: Naming;
+
+  constructor(naming: Naming) {
+    this.naming = naming;
+  }
+
+  get known(): KnownCauses {
+    const { listed, routine } = this.naming;
+    const traced = this.traced.map(({ cause, failure, isWarning }) => ({ cause, failure, isWarning }));
+    return { traced, listed, routine };
+  }
+
+  /** Returns whether a failure fails the simulation. */
+  fails(one: Caused): boolean {
+    return !one.isWarning && !isListed(one, this.naming.listed);
+  }
+
+  /** Names the violations of a search that no walk has prepared. Returns those that need a trace, which it records. */
+  addAll(key: Key, violations: readonly Violation[]): Traced[] {
+    const rank = (one: Violation): number =>
+      2 * stepsOf(one).length + Number(this.#alarmOf(one).warning === null);
+    const ordered = violations.toSorted((a, b) => rank(a) - rank(b));
+    const count = this.traced.length;
+    for (const [at, violation] of ordered.entries()) {
+      const earlier = ordered.slice(0, at).filter((other) => isPrefix(other, violation));
+      const one = { ...this.#caused(violation, earlier), violation, key };
+      if (needsTrace(one, this.known)) this.traced.push(one);
+    }
+    return this.traced.slice(count);
+  }
+
+  /** `commandOf` returns the command that runs the search of a key. New findings come first. */
+  fields(commandOf: (key: Key) => string): Pick<SearchResult, "findings" | "unmatchedKnown"> {
+    const { listed } = this.naming;
+    const findings = groups(this.traced, ({ cause }) => cause.finding).map((all) =>
+      this.#finding(all, commandOf),
+    );
+    const unmatchedKnown = listed.filter(
+      (entry) => !this.traced.some(({ cause }) => covers(entry, cause.name)),
+    );
+    return {
+      findings: findings.sort((a, b) => STATUSES.indexOf(a.status) - STATUSES.indexOf(b.status)),
+      ...(unmatchedKnown.length > 0 && { unmatchedKnown }),
+    };
+  }
+
+  #finding(all: readonly Traced[], commandOf: (key: Key) => string): Finding {
+    const harms = all.filter(({ isWarning }) => !isWarning);
+    const shown = harms.find((one) => this.fails(one)) ?? harms.at(0) ?? all[0];
+    const others = harms.filter((one) => one !== shown);
+    return {
+      name: shown.cause.finding,
+      status: this.fails(shown) ? "new" : isListed(shown, this.naming.listed) ? "known" : "warning",
+      names: [...new Set(all.map(({ cause }) => cause.name))],
+      violation: shown.violation,
+      others: others.map(({ violation }) => violation),
+      command: commandOf(shown.key),
+    };
+  }
+
+  #caused(violation: Violation, earlier: readonly Violation[]): Caused {
+    const alarm = this.#alarmOf(violation);
+    const trace = {
+      steps: stepsOf(violation).map(namedStep),
+      alarm,
+      earlier: earlier.map((one) => this.#alarmOf(one)),
+    };
+    const cause = causeOf(
+      trace,
+      this.naming.routine,
+      this.traced.map((one) => one.cause),
+    );
+    return { cause, failure: alarm.failure, isWarning: alarm.warning !== null && !this.naming.hasSelection };
+  }
+
+  #alarmOf(violation: Violation): Alarm {
+    const warning = this.naming.rules.includes(violation.property) ? violation.message : null;
+    return { failure: failureName(violation), warning, stepCount: stepsOf(violation).length };
+  }
+}
+
+const STATUSES: readonly Finding["status"][] = ["new", "warning", "known"];
+
+function stepsOf({ trace, failedStep }: Violation): AttemptedStep[] {
+  return [...trace.slice(1), ...(failedStep === undefined ? [] : [failedStep])];
+}
+
+function namedStep({ actionName, received }: AttemptedStep): NamedStep {
+  const type = (received.at(0)?.message as { readonly type?: unknown } | null | undefined)?.type;
+  return {
+    action: actionName!,
+    isDelivery: received.length > 0,
+    type: typeof type === "string" ? type : null,
+  };
+}
+
+/** Returns whether the trace of `whole` passes through the violation `first`. */
+function isPrefix(first: Violation, whole: Violation): boolean {
+  const isSame = (at: number): boolean =>
+    JSON.stringify(first.trace[at].state) === JSON.stringify(whole.trace.at(at)?.state);
+  return (
+    first.failedStep === undefined && first.kind !== "deadlock" && first.trace.every((_, at) => isSame(at))
+  );
+}

@@ -1,0 +1,43 @@
+/** The text of the findings of `--simulate --continue` on a library: a trace for each, and their table. */
+import type { Finding, SearchResult } from "../../search/result.ts";
+import { columns, hang } from "../layout.ts";
+import { logLine } from "../printable.ts";
+import type { RunInfo } from "../run-info.ts";
+import { findingRows } from "./findings.ts";
+import { causeLines, originOf, type TextOptions, violationLines } from "./trace-text.ts";
+
+/** A known finding gets only its command, so that the new ones stand out. */
+export function findingBlocks(run: RunInfo, result: SearchResult, options: TextOptions): string[][] {
+  return (result.findings ?? []).map(({ name, status, violation, command }, at) => [
+    options.paint.strong(logLine(`Finding ${at + 1} (${status}): ${name}`)),
+    ...(status === "known"
+      ? []
+      : [
+          ...violationLines(violation, run, { ...options, omitsCause: true }, originOf(result)),
+          ...causeLines(violation, run, options),
+        ]),
+    `Repeat    ${command}`,
+  ]);
+}
+
+export function findingTableLines(findings: readonly Finding[], { paint, width }: TextOptions): string[] {
+  const rows = findingRows(findings).map((row) => row.slice(0, -1));
+  const violated = findingRows(findings).map((row) => row.at(-1)!);
+  const indent = " ".repeat(columns(rows, "  ", Number.POSITIVE_INFINITY)[0].indexOf("name") + 2);
+  const lines = columns(rows, "  ", Number.POSITIVE_INFINITY).flatMap((line, at) =>
+    at === 0
+      ? [line]
+      : [line, ...detailsOf(findings[at - 1], violated[at]).flatMap((text) => hang(indent, text, width))],
+  );
+  const advice = "--report scenario=FILE writes a scenario for each finding. --known NAME accepts one.";
+  return [paint.strong("Findings"), ...lines, ...hang("  ", advice, width)];
+}
+
+/** Returns what the name of a finding does not say. */
+function detailsOf({ name, names, violation, others }: Finding, violated: string): string[] {
+  const further = names.filter((one) => one !== name);
+  if (further.length > 0) return further.map((one) => `also: ${one}`);
+  return others.length === 0 && name.startsWith(violation.property)
+    ? []
+    : [`leads to a violation of ${violated}`];
+}

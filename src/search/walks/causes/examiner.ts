@@ -1,0 +1,184 @@
+/**
+ * Decides whether a walk on a library shows a new cause. A failure without any trace always does. For a known warning,
+ * the site decides. Any other alarm is shrunk until it has a name, at most one alarm in a walk.
+ *
+ * Without a time limit, the result depends only on the walk and the round. With one, a worker rations its shrinking,
+ * and reports the walks that it has skipped.
+ */
+import type { LiveLibrary } from "../../../spec/model/implementation.ts";
+import type { Model } from "../../../spec/model/model.ts";
+import { DEADLOCK, NO_CRASH, warningsOf } from "../failure-names.ts";
+import { LiveShrinker } from "../live/live-shrinker.ts";
+import type { ModelSystemOptions } from "../model-system.ts";
+import type { Examined, Examining, Shrinking } from "../subject.ts";
+import type { Move } from "../system.ts";
+import { Alarms, type LivePath, namedStep, type SitedAlarm } from "./alarms.ts";
+import { causeOf, needsOf } from "./names.ts";
+import { PassingSystem } from "./passing-system.ts";
+import { type Caused, type KnownCauses, needsTrace } from "./traced.ts";
+
+/** With a time limit, a worker spends at most this share of its time on shrinking walks that may be known. */
+const SHRINKING_SHARE = 0.4;
+
+const PASSED: Examined = { failure: null, isSkipped: false };
+const SKIPPED: Examined = { failure: null, isSkipped: true };
+
+export interface ExaminerSetup {
+  readonly model: Model;
+  readonly library: LiveLibrary;
+  readonly options: ModelSystemOptions;
+  readonly causes: KnownCauses;
+  readonly isRationed: boolean;
+}
+
+/** An alarm, and the path that ends with it. */
+interface Failing {
+  readonly alarm: SitedAlarm;
+  readonly path: LivePath;
+}
+
+export class Examiner {
+  readonly #setup: ExaminerSetup;
+  readonly #alarms: Alarms;
+  readonly #warnings: readonly string[];
+  /** All properties that can give an alarm before the end of a path, and those of them that walks pass. */
+  readonly #checked: readonly string[];
+  readonly #passed: readonly string[];
+  #system!: PassingSystem;
+  readonly #startedAt = performance.now();
+  #shrinkingMs = 0;
+  /** The failure that ends the round. */
+  #found: (Failing & { readonly shrinker: LiveShrinker | null }) | null = null;
+
+  constructor(setup: ExaminerSetup) {
+    const { model, library, options } = setup;
+    this.#setup = setup;
+    this.#alarms = new Alarms(model, library, options);
+    this.#warnings = warningsOf(model, options.properties).map(({ name }) => name);
+    const safety = model
+      .checkedProperties(options.properties)
+      .filter(({ kind }) => kind === "invariant" || kind === "step");
+    this.#checked = [...new Set([...this.#warnings, ...safety.map(({ name }) => name)])].filter(
+      (name) => name !== NO_CRASH,
+    );
+    this.#passed = this.#checked.filter(
+      (name) => this.#warnings.includes(name) || options.known.includes(name),
+    );
+  }
+
+  /** Returns the system for the next walks. Call it before the first walk, and after the library has forgotten its states. */
+  renewSystem(): PassingSystem {
+    const { model, library, options } = this.#setup;
+    const known = [...options.known.filter((name) => name !== DEADLOCK), ...this.#warnings];
+    this.#system = new PassingSystem(model, library, { ...options, known });
+    return this.#system;
+  }
+
+  examine(path: LivePath, examining: Examining): Examined {
+    if (path.failure !== null && !this.#setup.options.known.includes(path.failure))
+      return this.#endRound({ alarm: this.#alarms.atEnd(this.#system, path), path }, null);
+    const all = this.#failuresOn(path);
+    if (all.length === 0) return PASSED;
+    if (this.#isSurelyNew(all[0])) return this.#endRound(all[0], null);
+    const isNamed = ({ alarm }: Failing): boolean => alarm.warning !== null && this.#hasFinding(alarm.site);
+    const open = all.filter((one) => !isNamed(one));
+    if (open.length === 0) return PASSED;
+    if (!this.#mayShrink) return SKIPPED;
+    const chosen = examining.random.pick(open);
+    examining.onShrinking(chosen.alarm.failure);
+    const begunAt = performance.now();
+    const shrinker = this.#shrunk(chosen, examining.mustStop);
+    this.#shrinkingMs += performance.now() - begunAt;
+    // The name of a half-shrunk path would look like a new finding.
+    if (examining.mustStop()) return SKIPPED;
+    const caused = this.#caused(shrinker.best);
+    // A warning that needs an earlier one is no finding. That one gets a trace which ends with it.
+    const isConsequence = caused.isWarning && caused.cause.site !== chosen.alarm.site;
+    return !isConsequence && needsTrace(caused, this.#setup.causes)
+      ? this.#endRound(chosen, shrinker)
+      : PASSED;
+  }
+
+  /** Shrinks the failure that has ended the round. Calls `onBest` with the best path even if shrinking throws. */
+  finish({ random, mustStop }: Shrinking, onBest: (path: LivePath, caused: Caused) => void): void {
+    const found = this.#found!;
+    let best = found.path;
+    try {
+      best = (found.shrinker ?? this.#shrunk(found, mustStop)).best;
+      const polisher = new LiveShrinker(this.#alarms.aimedAt(this.#system, found.alarm), best, mustStop);
+      polisher.polish(random);
+      // Random changes may lead to another bug.
+      const nameOf = (path: LivePath): string => this.#caused(path).cause.name;
+      if (nameOf(polisher.best) === nameOf(best)) best = polisher.best;
+    } finally {
+      onBest(best, this.#caused(best));
+    }
+  }
+
+  #endRound(failing: Failing, shrinker: LiveShrinker | null): Examined {
+    this.#found = { ...failing, shrinker };
+    return { failure: failing.alarm.failure, isSkipped: false };
+  }
+
+  /** Returns the failures that a walk has passed or avoided, and the one at its end, in their order. */
+  #failuresOn(path: LivePath): Failing[] {
+    const { start, steps } = path;
+    const passed = this.#alarms.on(this.#system, path, this.#passed).map((alarm) => ({
+      alarm,
+      path: { start, steps: steps.slice(0, alarm.stepCount), failure: alarm.failure },
+    }));
+    const thrown = [this.#system.starts[start], ...steps.map(({ to }) => to)].flatMap((state, at) => {
+      const step = this.#system.avoided.get(state);
+      this.#system.avoided.delete(state);
+      return step === undefined
+        ? []
+        : [{ start, steps: [...steps.slice(0, at), step], failure: step.offer.move.words[0] }];
+    });
+    const ended = [...thrown, ...(path.failure === null ? [] : [path])];
+    const all = [
+      ...passed,
+      ...ended.map((one) => ({ alarm: this.#alarms.atEnd(this.#system, one), path: one })),
+    ];
+    return all.sort((a, b) => a.alarm.stepCount - b.alarm.stepCount);
+  }
+
+  #hasFinding(name: string): boolean {
+    return this.#setup.causes.traced.some(({ cause }) => cause.finding === name);
+  }
+
+  /** Returns whether no deletion can turn the first alarm of a walk into a known finding. */
+  #isSurelyNew({ alarm, path }: Failing): boolean {
+    const { traced, routine } = this.#setup.causes;
+    const had = needsOf(path.steps.map(namedStep), routine);
+    return !traced.some(
+      ({ cause }) => cause.site === alarm.site && cause.needs.every((one) => had.includes(one)),
+    );
+  }
+
+  get #mayShrink(): boolean {
+    const hasTime = this.#shrinkingMs <= SHRINKING_SHARE * (performance.now() - this.#startedAt);
+    return !this.#setup.isRationed || hasTime;
+  }
+
+  #shrunk({ alarm, path }: Failing, mustStop: () => boolean): LiveShrinker {
+    const { routine } = this.#setup.causes;
+    const shrinker = new LiveShrinker(this.#alarms.aimedAt(this.#system, alarm), path, mustStop);
+    shrinker.deleteSteps();
+    shrinker.replaceSteps(({ words }: Move) => routine.includes(words[0]));
+    return shrinker;
+  }
+
+  #caused(path: LivePath): Caused {
+    const { traced, routine } = this.#setup.causes;
+    const alarm = this.#alarms.atEnd(this.#system, path);
+    const all = this.#alarms.on(this.#system, path, this.#checked);
+    const own = all.findIndex(({ site }) => site === alarm.site);
+    const trace = { steps: path.steps.map(namedStep), alarm, earlier: own === -1 ? all : all.slice(0, own) };
+    const cause = causeOf(
+      trace,
+      routine,
+      traced.map((one) => one.cause),
+    );
+    return { cause, failure: alarm.failure, isWarning: this.#warnings.includes(alarm.failure) };
+  }
+}

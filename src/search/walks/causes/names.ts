@@ -1,0 +1,92 @@
+/**
+ * Names the cause of a library's failure, from a shrunk trace. A name has no node, number or length, so that other
+ * traces of the same bug get the same name. The workers and the main thread share these rules.
+ *
+ * A name is a heuristic. In doubt it separates two failures, because a known name would otherwise hide a new bug.
+ */
+import { DEADLOCK, isCrashName } from "../failure-names.ts";
+
+export interface NamedStep {
+  readonly action: string;
+  readonly isDelivery: boolean;
+  /** The type of the delivered message; null if there is none. */
+  readonly type: string | null;
+}
+
+/** A failure or a warning within a trace. */
+export interface Alarm {
+  /** See `failureName`. */
+  readonly failure: string;
+  /** The text of a rule of `watch`; null for other alarms. */
+  readonly warning: string | null;
+  /** The number of steps up to the alarm, including an action that threw. */
+  readonly stepCount: number;
+}
+
+export interface Cause {
+  /** The name of the finding to which the failure belongs. */
+  readonly finding: string;
+  /** The name that `--known` must match. It differs from `finding` for a violation that follows another one. */
+  readonly name: string;
+  /** The finding's first alarm and its step, such as `Linearizable at Read`. */
+  readonly site: string;
+  /** The actions of the finding's trace that are not routine. */
+  readonly needs: readonly string[];
+}
+
+/** Returns the alarm and the kind of its step. A warning whose text starts with `case:` has that case instead. */
+export function siteOf({ failure, warning }: Alarm, step: NamedStep | undefined): string {
+  const named = /^([^:\d]+): /.exec(warning ?? "");
+  if (named !== null) return `${failure} (${named[1]})`;
+  const kind = step?.type ?? step?.action ?? failure;
+  return kind === failure || failure === DEADLOCK || isCrashName(failure) ? failure : `${failure} at ${kind}`;
+}
+
+function rareActions(steps: readonly NamedStep[], routine: readonly string[]): string[] {
+  const actions = steps.flatMap(({ action, isDelivery }) => (isDelivery ? [] : [action]));
+  return [...new Set(actions)].filter((action) => !routine.includes(action)).sort();
+}
+
+/** Returns the actions of these steps that are part of a name. That of the last step is part of the site instead. */
+export function needsOf(steps: readonly NamedStep[], routine: readonly string[]): string[] {
+  return rareActions(steps, routine).filter((action) => action !== steps.at(-1)!.action);
+}
+
+export interface ShrunkTrace {
+  readonly steps: readonly NamedStep[];
+  readonly alarm: Alarm;
+  /** The other alarms of the trace, in their order. */
+  readonly earlier: readonly Alarm[];
+}
+
+/** `findings`: the causes of the findings so far. */
+export function causeOf(
+  { steps, alarm, earlier }: ShrunkTrace,
+  routine: readonly string[],
+  findings: readonly Cause[],
+): Cause {
+  const siteAt = (one: Alarm): string => siteOf(one, steps[one.stepCount - 1]);
+  // The text of a crash says more than any step before it.
+  if (isCrashName(alarm.failure)) return standingAlone(alarm.failure, []);
+  const warned = [...earlier, alarm].find(({ warning }) => warning !== null);
+  if (warned !== undefined) return standingAlone(siteAt(warned), []);
+  // A violation is the consequence of an earlier one if it needs no further action.
+  const needed = rareActions(steps, routine);
+  const explains = ({ site, needs }: Cause, one: Alarm): boolean =>
+    site === siteAt(one) &&
+    needed.every((action) => needs.includes(action) || action === steps[one.stepCount - 1]?.action);
+  const parent = findings.find((cause) => earlier.some((one) => explains(cause, one)));
+  if (parent === undefined) return standingAlone(siteAt(alarm), needsOf(steps, routine));
+  return { ...parent, name: `${alarm.failure} after ${parent.finding}` };
+}
+
+function standingAlone(site: string, needs: readonly string[]): Cause {
+  const name = needs.length === 0 ? site : `${site} with ${needs.join("+")}`;
+  return { finding: name, name, site, needs };
+}
+
+/** Returns whether an entry of `--known` covers a name. A `*` stands for any text. */
+export function covers(entry: string, name: string): boolean {
+  const pieces = entry.split("*").map((piece) => piece.replace(/[\\^$.+?()[\]{}|]/g, "\\$&"));
+  return new RegExp(`^${pieces.join(".*")}$`, "s").test(name);
+}

@@ -1,0 +1,35 @@
+/** Decides which failures of a library deserve a trace of their own. Each trace ends a round of walks, so it is dear. */
+import { type Cause, covers } from "./names.ts";
+
+/** A failure with its cause. */
+export interface Caused {
+  readonly cause: Cause;
+  /** See `failureName`. */
+  readonly failure: string;
+  /** Whether it is a warning, which does not fail the simulation. */
+  readonly isWarning: boolean;
+}
+
+/** What the workers of a round know about the findings. */
+export interface KnownCauses {
+  /** The failures that have a confirmed trace. */
+  readonly traced: readonly Caused[];
+  /** The entries of `--known`. */
+  readonly listed: readonly string[];
+  /** The actions that are no part of a name. */
+  readonly routine: readonly string[];
+}
+
+export function isListed({ cause }: Pick<Caused, "cause">, listed: readonly string[]): boolean {
+  return listed.some((entry) => covers(entry, cause.name));
+}
+
+/** Every finding has a trace, and so have its first harm, every violated property, and the reason why the run fails. */
+export function needsTrace(one: Caused, { traced, listed }: KnownCauses): boolean {
+  const ofFinding = traced.filter(({ cause }) => cause.finding === one.cause.finding);
+  if (ofFinding.length === 0) return true;
+  if (one.isWarning) return false;
+  const harms = ofFinding.filter(({ isWarning }) => !isWarning);
+  if (harms.length === 0 || traced.every(({ failure }) => failure !== one.failure)) return true;
+  return !isListed(one, listed) && harms.every((harm) => isListed(harm, listed));
+}

@@ -1,0 +1,109 @@
+/** `--simulate --continue` on a library reports each cause once, and `--known` accepts some of them. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, expect, test } from "vitest";
+import type { CheckReport } from "../../src/report/formats/json.ts";
+import { dscheck, ROOT, Scratch } from "../cli/binary.ts";
+
+const scratch = new Scratch();
+afterAll(() => scratch.remove());
+
+const SPEC = "test/driver/fixtures/store.ts";
+const SIMULATE = [SPEC, "--simulate", "--continue", "--max-states", "800", "--types", "off", "--no-audit"];
+
+function run(bugs: string, ...words: string[]) {
+  const workers = words.includes("--workers") ? [] : ["--workers", "1"];
+  return dscheck([...SIMULATE, "--set", `bugs=${bugs}`, ...workers, ...words]);
+}
+
+const reportOf = (bugs: string, ...words: string[]): CheckReport =>
+  JSON.parse(run(bugs, ...words, "--format", "json").stdout);
+const rowsOf = ({ findings }: CheckReport): string[] =>
+  findings!.map(({ status, name }) => `${status}: ${name}`).sort();
+const known = (...names: string[]): string[] => names.flatMap((name) => ["--known", name]);
+
+const TRUNC = "TotalOrder at TRUNC";
+const SNAPSHOT = "TotalOrder at DIFF with Snapshot";
+const GAP = "SmallGap at Write with Snapshot";
+
+test.each([
+  ["1", "1"],
+  ["2", "2"],
+])("two bugs of one property get the same two names with seed %s and %s workers", (seed, workers) => {
+  const report = reportOf("trunc,snapshot", "--seed", seed, "--workers", workers);
+  expect(rowsOf(report)).toEqual([`new: ${SNAPSHOT}`, `new: ${TRUNC}`]);
+  expect(report.violations.map(({ steps }) => steps)).toEqual([7, 8]);
+  expect(report.exitCode).toBe(12);
+});
+
+test("two bugs that fail one assertion get two names", () => {
+  const report = reportOf("trunc,snapshot", "--set", "asserts=true");
+  expect(rowsOf(report)).toEqual(["new: Deliver at DIFF with Snapshot", "new: Deliver at TRUNC"]);
+});
+
+test("a known finding does not hide a bug of the same property and step that needs less", () => {
+  const report = reportOf("diff,snapshot", ...known(SNAPSHOT));
+  expect(rowsOf(report)).toEqual(["new: TotalOrder at DIFF"]);
+  expect([report.exitCode, report.unmatchedKnown]).toEqual([12, [SNAPSHOT]]);
+});
+
+test("one bug that violates two properties is one finding, and a known violation does not cover the other", () => {
+  const report = reportOf("skips", ...known(GAP));
+  expect(report.findings).toMatchObject([
+    { name: GAP, status: "new", names: [GAP, `NoLoss after ${GAP}`], violates: ["NoLoss", "SmallGap"] },
+  ]);
+  expect(report.violations.map(({ property }) => property)).toEqual(["NoLoss"]);
+});
+
+test("a harm is named after the warning in its trace, and its command gives the same name", () => {
+  const report = reportOf("skips", "--set", "warns=true");
+  const finding = { name: "NoGap (after a snapshot)", status: "new" };
+  expect(report.findings).toMatchObject([{ ...finding, violates: ["SmallGap", "NoLoss"] }]);
+  const again = dscheck([...report.findings![0].command.split(" ").slice(2), "--format", "json"]);
+  expect(JSON.parse(again.stdout).findings).toMatchObject([finding]);
+});
+
+test("a run with only known findings passes, names them in other formats too, and writes their scenarios", () => {
+  const file = (name: string): string => join(scratch.directory, name);
+  const kinds = ["scenario", "junit", "markdown", "sarif"];
+  const reports = kinds.flatMap((kind) => ["--report", `${kind}=${file(`out.${kind}`)}`]);
+  const listed = known("TotalOrder at T*", "Repaired at Write");
+  const { code, stdout } = run("trunc", ...listed, "--expect", "nothing-found", ...reports);
+  const text = stdout.replace(/\s+/g, " ");
+  expect(code, stdout).toBe(0);
+  expect(text).toContain(
+    `NOTHING NEW was found by simulation: no verdict. The library still has 1 KNOWN finding: "${TRUNC}".`,
+  );
+  expect(text).toContain('Listed as known, but NOT MET: "Repaired at Write".');
+  expect(text).toContain(`Findings status steps name 1 known 7 ${TRUNC}`);
+  for (const kind of kinds.slice(1)) expect(readFileSync(file(`out.${kind}`), "utf8"), kind).toContain(TRUNC);
+  expect(readFileSync(file("out.junit"), "utf8")).not.toContain("<failure");
+  const scenario = scratch.write("trunc.yaml", readFileSync(file("out.scenario"), "utf8"));
+  expect(dscheck(["replay", scenario]).code).toBe(0);
+});
+
+test("ci fails only the check with a new finding", () => {
+  const check = {
+    spec: join(ROOT, SPEC),
+    simulate: true,
+    maxStates: 800,
+    known: [TRUNC],
+    types: "off",
+    audit: false,
+  };
+  const checks = ["trunc", "trunc,snapshot"].map((bugs) => ({ ...check, parameters: { bugs } }));
+  scratch.write(
+    "dscheck.config.ts",
+    `import { defineConfig } from "dscheck"; export default defineConfig(${JSON.stringify({ checks })});`,
+  );
+  const { code, stdout } = dscheck(["ci", "--workers", "1"], scratch.directory);
+  expect(code).not.toBe(0);
+  expect(stdout.replace(/\s+/g, " ")).toMatch(
+    /ok .* NOTHING NEW.* 1 KNOWN finding.* FAILED .* new finding: "TotalOrder at DIFF with Snapshot"/,
+  );
+});
+
+test("--known is refused without a library", () => {
+  const { code, stderr } = dscheck(["specs/first/lock-service.ts", "--simulate", ...known("Any")]);
+  expect([code, stderr]).toEqual([151, expect.stringContaining("has no m.implementation")]);
+});
