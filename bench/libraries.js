@@ -7,13 +7,22 @@
  * The directory keeps the report of each run, and the scenario of each violation. Times include the start of the drivers,
  * shrinking and confirmation. The exit code is 1 if a bug is found with fewer than 80 % of the seeds, or if a run reports
  * a failure that its row does not expect.
+ *
+ *   node bench/libraries.js --findings [--against REVISION] [the same options]
+ *
+ * This runs the plain `raft-library --simulate --continue` on five libraries, and counts the findings of docs/FINDINGS.md
+ * that it reports. `--against` gives another revision the same drivers and time. The exit code is 1 if this tree reports
+ * fewer than 18 of the 24 findings, or one of them more than twice in a run.
  */
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
+import { LIBRARIES } from "./findings/catalogue.js";
+import { measureFindings } from "./findings/findings.js";
 import { allRows } from "./libraries/rows.js";
 import { BenchError, measuredRun } from "./measured-run.js";
+import { withRevision } from "./revision.js";
 
 /**
  * @typedef {import("./libraries/rows.js").Row} Row
@@ -30,6 +39,8 @@ const { values: options } = parseArgs({
     seconds: { type: "string", default: "120" },
     workers: { type: "string", default: "2" },
     output: { type: "string", default: join(ROOT, "node_modules/.cache/dscheck-libraries") },
+    findings: { type: "boolean" },
+    against: { type: "string" },
     list: { type: "boolean" },
   },
 });
@@ -92,13 +103,43 @@ async function printTable(rows) {
   console.log(`\nReports and scenarios are in ${options.output}`);
 }
 
+/** @template {{ name: string }} Named @param {Named[]} all */
+function selected(all) {
+  const some = all.filter(({ name }) => new RegExp(options.only).test(name));
+  if (some.length === 0) throw new BenchError(`--only: no row matches "${options.only}"; see --list`);
+  return some;
+}
+
+async function countFindings() {
+  const libraries = selected(LIBRARIES);
+  if (options.list) return console.log(libraries.map(({ name }) => name).join("\n"));
+  const { against, seconds, workers, output } = options;
+  const settings = { seeds: Number(options.seeds), seconds, workers, output, signal: interrupt.signal };
+  /** @param {import("./findings/findings.js").Tree[]} others */
+  const measure = (...others) =>
+    measureFindings(
+      [{ label: "this tree", directory: ROOT }, ...others],
+      libraries,
+      libraries.length === LIBRARIES.length,
+      settings,
+    );
+  const isMet = await (against === undefined
+    ? measure()
+    : withRevision(ROOT, against, interrupt.signal, (directory) => measure({ label: against, directory })));
+  if (!isMet) process.exitCode = 1;
+}
+
+async function timeBugs() {
+  if (options.against !== undefined) throw new BenchError("--against needs --findings");
+  const rows = selected(await allRows());
+  if (options.list) for (const { name, words = [] } of rows) console.log([name, ...words].join(" "));
+  else await printTable(rows);
+}
+
 try {
   if (!/^[1-9]\d*$/.test(options.seeds))
     throw new BenchError(`--seeds: ${options.seeds} is not a positive integer`);
-  const rows = (await allRows()).filter(({ name }) => new RegExp(options.only).test(name));
-  if (rows.length === 0) throw new BenchError(`--only: no row matches "${options.only}"; see --list`);
-  if (options.list) for (const { name, words = [] } of rows) console.log([name, ...words].join(" "));
-  else await printTable(rows);
+  await (options.findings ? countFindings() : timeBugs());
 } catch (error) {
   if (!(error instanceof BenchError)) throw error;
   console.error(error.message);
