@@ -314,19 +314,25 @@ export default defineSpec({
         .send(net, ...[...synced].map((to) => ({ type: "UPTODATE", from: i, to }) as const));
     };
 
-    m.receive("ACK", net, "ACK", (s, { from: j, to: i, zxid }) => {
+    /** Handles follower j's first ACK, which leader i takes for the ACK of NEWLEADER ("waitForNewLeaderAck"). */
+    const firstAck = (s: State, { from: j, to: i, zxid }: MessageOf<"ACK">): State => {
       const me = s.get(server, i);
-      if (counterOf(zxid) === 0) {
-        const synced = me.update("followers", (followers) => followers.set(j, true));
-        const next = s.set(server, i, synced);
-        if (me.phase === "broadcast") return next.send(net, { type: "UPTODATE", from: i, to: j });
-        const counted = me.counted.add(j);
-        return isQuorum(counted.size + 1)
-          ? lead(next, i)
-          : next.set(server, i, synced.set("counted", counted));
-      }
-      // The leader expects the ACK of NEWLEADER first, and gives up on any other ACK: ZOOKEEPER-4685.
-      if (me.followers.get(j) !== true) return s.record(surprises, "acknowledgement");
+      const synced = me.update("followers", (followers) => followers.set(j, true));
+      const next = s.set(server, i, synced);
+      // A leader that has its quorum does not look at the zxid.
+      if (me.phase === "broadcast") return next.send(net, { type: "UPTODATE", from: i, to: j });
+      // ZOOKEEPER-4685: the leader logs an error and does not count this follower, so it may never get its quorum.
+      if (counterOf(zxid) !== 0) return next.record(surprises, "acknowledgement");
+      const counted = me.counted.add(j);
+      return isQuorum(counted.size + 1) ? lead(next, i) : next.set(server, i, synced.set("counted", counted));
+    };
+
+    m.receive("ACK", net, "ACK", (s, message) => {
+      const { from: j, to: i, zxid } = message;
+      const me = s.get(server, i);
+      if (me.followers.get(j) !== true) return firstAck(s, message);
+      // "processAck" ignores an ACK of NEWLEADER that another ACK has overtaken.
+      if (counterOf(zxid) === 0) return s;
       const position = positionOf(me.log, zxid);
       const acked = me.update("acked", (all) => all.update(j, 0, (count) => Math.max(count, position)));
       return commit(s.set(server, i, acked), i);
@@ -424,7 +430,8 @@ export default defineSpec({
     m.restsOn("payload", ["LeadershipEver"]);
 
     m.invariant("ExpectedAcks", (s) => !s.get(surprises).has("acknowledgement"), {
-      meaning: "a follower acknowledges its leader's NEWLEADER message before it acknowledges any proposal",
+      meaning:
+        "while a new leader waits for its quorum, a follower acknowledges NEWLEADER before it acknowledges any proposal",
     });
 
     m.invariant("ExpectedCommits", (s) => !s.get(surprises).has("commit"), {

@@ -9,7 +9,7 @@ export default {
     "A joining follower can acknowledge a transaction before the leader's NEWLEADER message (the end of catch-up), and the leader treats this order as an error and steps down.",
   repair: "A follower must acknowledge NEWLEADER before it acknowledges any transaction.",
   happened:
-    "A follower's log thread acknowledges a transaction before the follower has acknowledged NEWLEADER. The leader expects the acknowledgement of NEWLEADER first, treats any other acknowledgement as an error, and steps down.",
+    "A follower's log thread acknowledges a transaction before the follower has acknowledged NEWLEADER. A leader that waits for its quorum expects the acknowledgement of NEWLEADER first. It treats any other acknowledgement as an error, does not count that follower, and steps down if it gets no quorum in time. A leader that already has its quorum accepts either order.",
   inference: null,
   sources: [
     "https://issues.apache.org/jira/browse/ZOOKEEPER-4685",
@@ -19,12 +19,13 @@ export default {
   elsewhere: { steps: 12, seconds: 10 },
   runs: [
     {
-      shows: "a follower acknowledges a transaction before it acknowledges NEWLEADER",
+      shows:
+        "a follower acknowledges a transaction before it acknowledges NEWLEADER, while the leader waits for its quorum",
       spec: "zookeeper.ts",
       parameters: { restart: 0, version: "logged-by-thread" },
       properties: ["ExpectedAcks"],
       expect: "violated:ExpectedAcks",
-      steps: 11,
+      steps: 12,
       seconds: 1,
     },
     {

@@ -38,7 +38,7 @@ export default {
       parameters: { version: "pr-1930" },
       properties: ["ExpectedAcks"],
       expect: "violated:ExpectedAcks",
-      steps: 10,
+      steps: 11,
       seconds: 2,
     },
     {
