@@ -24,9 +24,9 @@
  * or if `unreduced` names it or is "all". apache/zookeeper's protocol specification, ported in classic/zab-protocol.ts,
  * reaches the same epochs, histories and deliveries.
  *
- * Where versions of the protocol differ, a parameter selects the version, and the default matches ZooKeeper. These
- * parameters are `equalEpoch`, `lateJoin`, `giveUp`, `split` and `write`. The settings `lazy` and `election: "free"`
- * add behaviours in which two servers lead at the same time.
+ * Where versions of the protocol differ, a parameter selects the version: `equalEpoch`, `lateJoin`, `giveUp`, `split`
+ * and `write`. The defaults match ZooKeeper, except for `write`: ZooKeeper 3.9.2 and later write the history first. The
+ * settings `lazy` and `election: "free"` add behaviours in which two servers lead at the same time.
  *
  * With `split`, a leader appends a transaction in one step and proposes it in another. A server that joins between
  * these steps acknowledges a transaction that the leader has not proposed yet. NoSurprise then fails.

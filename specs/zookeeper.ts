@@ -11,10 +11,25 @@
  * no ties, so any server with the most recent log may win. zookeeper-election.ts models the election by votes.
  * Observers are left out.
  *
- * Abstractions that omit behaviours:
+ * A pass does not show that a release is correct. These abstractions hide defects of ZooKeeper 3.9.6. `files=true` and
+ * the switch in parentheses remove each of them (zookeeper/files.ts); docs/ZAB.md has the bounds that show the defects.
+ * - TRUNC removes every later log entry (truncKeepsFirst).
+ * - An election's winner takes no snapshot, and no snapshot keeps a truncated transaction (truncKeepsSnapshot).
+ * - TRUNC has no effect until NEWLEADER arrives (truncKeepsMemory).
+ * - A leader applies a transaction in the step that commits it (leaderAppliesLate).
+ * - A restart always succeeds (restartCanFail).
+ *
+ * Without `files`, the choice between DIFF, TRUNC and SNAP is simpler than ZooKeeper's. For example, an empty follower
+ * gets DIFF where ZooKeeper sends SNAP. So read a trace as if it began after a history that all servers have.
+ *
+ * These abstractions omit behaviours in every setting, and may hide further bugs:
  * - Both ends of a connection notice its loss at once.
  * - A crashed server is modelled as a server that has restarted and takes no step.
  * - A quorum has two servers, so there are exactly three.
+ * - No fault occurs during election or discovery.
+ * - A leader writes a transaction in the step that proposes it, and is in every quorum.
+ * - A write is atomic and durable, so a crash is never a power loss.
+ * - Servers take no periodic snapshots, and purge no files. There are no sessions and no reconfigurations.
  */
 import { choice, defineSpec, faultBudget, flag, type IdSet, integer, type State, value } from "dscheck";
 import { List, Map, Set } from "immutable";
@@ -29,13 +44,15 @@ import {
   positionOf,
   type Zxid,
 } from "./zab/server.ts";
+import { declareFiles, FILE_SWITCHES, type FileSwitches, type Packet } from "./zookeeper/files.ts";
 import {
   accepted,
+  type Log,
   type Message,
   type MessageOf,
   restarted,
-  Server,
   type ServerRecord,
+  startedWith,
   withWritten,
 } from "./zookeeper/server.ts";
 import { type Deed, VERSION_NAMES, VERSIONS, type Version, type VersionName } from "./zookeeper/versions.ts";
@@ -44,6 +61,9 @@ const needsSnapshots = (name: VersionName): boolean | undefined => {
   const version: Version = VERSIONS[name];
   return version.needsSnapshots;
 };
+
+const usesFileSwitch = (switches: FileSwitches): boolean =>
+  Object.entries(switches).some(([name, isOn]) => name in FILE_SWITCHES && isOn);
 
 type Surprise = "acknowledgement" | "commit";
 
@@ -64,6 +84,16 @@ export default defineSpec({
       default: "repaired",
       meaning: "the ZooKeeper version or proposed fix to model; see zookeeper/versions.ts",
     }),
+    commonHistory: flag({
+      default: false,
+      meaning: "all servers start with one committed transaction of epoch 1, instead of empty logs",
+    }),
+    files: flag({
+      default: false,
+      meaning:
+        "model the snapshot and log files: the leader chooses DIFF, TRUNC or SNAP as ZooKeeper does, TRUNC takes effect at once, and an election's winner takes a snapshot",
+    }),
+    ...FILE_SWITCHES,
   },
   assumptions: [
     {
@@ -76,17 +106,34 @@ export default defineSpec({
       meaning:
         "the selected ZooKeeper version does not show its bug with snapshots, because a leader then never sends a committed transaction as a proposal; set snapshots=false, or choose another version",
     },
+    {
+      holds: (p) => p.files || !usesFileSwitch(p),
+      meaning: `the switches ${Object.keys(FILE_SWITCHES).join(", ")} act on a server's files; set files=true`,
+    },
+    {
+      holds: ({ files, version }) => !files || version === "repaired",
+      meaning: "files=true models only the code of version=repaired; set files=false, or version=repaired",
+    },
+    {
+      holds: ({ files, snapshots }) => !files || !snapshots,
+      meaning: "with files=true the leader sends SNAP whenever ZooKeeper does; set snapshots=false",
+    },
   ],
   model(m, p) {
     const nodes: IdSet<Node> = m.scalarset("node", 3);
     const version: Version = VERSIONS[p.version];
-    const server = m.perNode("server", nodes, Server());
-    const net = m.network<Message>("network", nodes, { kind: "fifo" });
+    const common = List<Zxid>(p.commonHistory ? [firstZxid(1)] : []);
+    const server = m.perNode("server", nodes, startedWith(common));
+    const net = m.network<Packet>("network", nodes, { kind: "fifo" });
+    const files = p.files ? declareFiles(m, { nodes, server, net }, p, common) : null;
     const requests = m.budget("requests", p.requests);
     const disconnects = m.faultBudget("disconnect", p.disconnect);
     const restarts = m.faultBudget("restart", p.restart);
     const environment = m.faults(nodes);
-    const committed = m.history("committed", Map<number, Commit>(), (all, commit: Commit) =>
+    const commonCommits = Map<number, Commit>(
+      common.map((txn, at) => [at + 1, value({ position: at + 1, txn, by: epochOf(txn) })]),
+    );
+    const committed = m.history("committed", commonCommits, (all, commit: Commit) =>
       all.has(commit.position) ? all : all.set(commit.position, commit),
     );
     /** Epoch -> the number of its leaders. */
@@ -106,46 +153,55 @@ export default defineSpec({
 
     // --- election, discovery and the leader's side of synchronization ("LearnerHandler.syncFollower") -----------
 
-    /** Makes server j promise leader i's epoch and follow it, and sends j the transactions that it lacks. */
-    const sync = (s: State, i: Node, j: Node): State => {
+    // Until it has a quorum, a leader treats its whole log as committed.
+    const committedCountOf = ({ phase, applied, log }: ServerRecord): number =>
+      phase === "broadcast" ? applied : log.size;
+
+    /** Returns the messages with which leader i brings follower j up to date, in the model without files. */
+    const catchUp = (s: State, i: Node, j: Node): readonly Message[] => {
       const leader = s.get(server, i);
-      const { log, phase, acceptedEpoch: epoch } = leader;
+      const { log, acceptedEpoch: epoch } = leader;
       const { claimed } = s.get(server, j);
-      // Until it has a quorum, a leader treats its whole log as committed.
-      const committedCount = phase === "broadcast" ? leader.applied : log.size;
+      const committedCount = committedCountOf(leader);
       const position = positionOf(log, claimed);
       const isDiff = position >= 0 && position <= committedCount;
       const before = position < 0 ? log.findLastIndex((zxid) => zxid < claimed) + 1 : position;
-      const common = Math.min(before, committedCount);
+      const shared = Math.min(before, committedCount);
       // The leader does not send an `untold` transaction, unless it precedes `first`, the start of the in-memory log.
       const first = log.find((zxid) => !leader.untold.includes(zxid)) ?? Number.POSITIVE_INFINITY;
-      const missing = log.skip(common).filter((zxid) => zxid < first || !leader.untold.includes(zxid));
-      const isSnapshot = p.snapshots && common < committedCount;
+      const missing = log.skip(shared).filter((zxid) => zxid < first || !leader.untold.includes(zxid));
+      const isSnapshot = p.snapshots && shared < committedCount;
       const txns = isSnapshot ? log.skip(committedCount) : missing;
-      const started = isSnapshot
-        ? s.send(net, { type: "SNAP", from: i, to: j, txns: log.take(committedCount) })
-        : s;
-      return started
+      const newLeader: Message = {
+        type: "NEWLEADER",
+        from: i,
+        to: j,
+        epoch,
+        cutAfter: isDiff || isSnapshot ? null : lastZxid(log.take(shared)),
+        txns,
+        isSnapshot,
+        committed: txns.count((zxid) => positionOf(log, zxid) <= committedCount),
+      };
+      return isSnapshot
+        ? [{ type: "SNAP", from: i, to: j, txns: log.take(committedCount) }, newLeader]
+        : [newLeader];
+    };
+
+    /** Makes server j promise leader i's epoch and follow it, and sends j the transactions that it lacks. */
+    const sync = (s: State, i: Node, j: Node): State => {
+      const { acceptedEpoch } = s.get(server, i);
+      return s
         .update(server, i, (me) =>
-          me.merge({
-            followers: me.followers.set(j, false),
-            acked: me.acked.set(j, committedCount),
-          }),
+          me.merge({ followers: me.followers.set(j, false), acked: me.acked.set(j, committedCountOf(me)) }),
         )
         .update(server, j, (me) =>
-          me.merge({ role: "following", phase: "synchronization", leader: i, acceptedEpoch: epoch }),
+          me.merge({ role: "following", phase: "synchronization", leader: i, acceptedEpoch }),
         )
-        .send(net, {
-          type: "NEWLEADER",
-          from: i,
-          to: j,
-          epoch,
-          cutAfter: isDiff || isSnapshot ? null : lastZxid(log.take(common)),
-          txns,
-          isSnapshot,
-          committed: txns.count((zxid) => positionOf(log, zxid) <= committedCount),
-        });
+        .send(net, ...(files?.catchUp ?? catchUp)(s, i, j));
     };
+
+    const isLooking = (s: State, j: Node): boolean =>
+      s.get(server, j).role === "looking" && (files?.isRunning(s, j) ?? true);
 
     // Servers i and j elect i, whose log is at least as recent, and both promise a new epoch.
     m.action(
@@ -153,7 +209,7 @@ export default defineSpec({
       { i: nodes, j: nodes },
       (s, { i, j }) => {
         const [one, other] = [s.get(server, i), s.get(server, j)];
-        if (i === j || one.role !== "looking" || other.role !== "looking") return;
+        if (i === j || !isLooking(s, i) || !isLooking(s, j)) return;
         const isMoreRecent =
           one.currentEpoch > other.currentEpoch ||
           (one.currentEpoch === other.currentEpoch && one.claimed >= other.claimed);
@@ -165,7 +221,8 @@ export default defineSpec({
           acceptedEpoch: epoch,
           currentEpoch: epoch,
         });
-        return sync(s.set(server, i, leader).record(leaders, epoch), i, j);
+        const next = s.set(server, i, leader).record(leaders, epoch);
+        return sync(files?.elected(next, i) ?? next, i, j);
       },
       { by: ["i", "j"] },
     );
@@ -175,13 +232,16 @@ export default defineSpec({
       { i: nodes, j: nodes },
       (s, { i, j }) => {
         const [leader, me] = [s.get(server, i), s.get(server, j)];
-        if (leader.role !== "leading" || me.role !== "looking") return;
+        if (leader.role !== "leading" || !isLooking(s, j)) return;
         return me.acceptedEpoch <= leader.acceptedEpoch && sync(s, i, j);
       },
       { by: ["i", "j"] },
     );
 
     // --- a follower catches up ("Learner.syncWithLeader") --------------------------------------------------------
+
+    /** Appends transactions that server j has added to its `log` to its log file, if the model has files. */
+    const logged = (s: State, j: Node, txns: Log): State => files?.written(s, j, txns) ?? s;
 
     const deeds: { readonly [name in Deed]: (me: ServerRecord, epoch: number) => ServerRecord } = {
       epoch: (me, epoch) => me.set("currentEpoch", epoch),
@@ -209,7 +269,7 @@ export default defineSpec({
       const known = positionOf(me.log, me.claimed);
       return me.merge({
         // The follower has loaded its log into memory, up to the zxid that it reported to the leader.
-        applied: cutAfter === null && known >= 0 ? known : me.log.size,
+        applied: !p.files && cutAfter === null && known >= 0 ? known : me.log.size,
         unlogged: txns,
         commits: txns.take(count),
         ...(isSnapshot ? { disk: null, passedOver: version.marksAhead === true ? txns : txns.clear() } : {}),
@@ -233,7 +293,10 @@ export default defineSpec({
         const current = before.done > 0 ? before : begun(before, message);
         const deed = version.deeds[current.done]!;
         const me = deeds[deed](current, epoch).set("done", current.done + 1);
-        if (deed !== "answer") return s.set(server, j, me);
+        if (deed !== "answer") {
+          const saved = files?.saved(s, j) ?? s;
+          return logged(saved.set(server, j, me), j, me.log.skip(current.log.size));
+        }
         // If this handler wrote the uncommitted transactions itself, it also acknowledges them. Otherwise the log
         // thread acknowledges each one when it writes it.
         const own = version.deeds.includes("log") ? txns.skip(count) : txns.clear();
@@ -272,7 +335,12 @@ export default defineSpec({
       const me = s.get(server, j);
       const zxid = me.queue.first();
       if (zxid === undefined) return;
-      const next = s.set(server, j, withWritten(me, List([zxid])).merge({ queue: me.queue.shift() }));
+      const txns = List([zxid]);
+      const next = logged(
+        s.set(server, j, withWritten(me, txns).merge({ queue: me.queue.shift() })),
+        j,
+        txns,
+      );
       return me.leader === null ? next : next.send(net, { type: "ACK", from: j, to: me.leader, zxid });
     });
 
@@ -309,7 +377,7 @@ export default defineSpec({
         s.record(established, { epoch: currentEpoch, size: log.size }),
       );
       const synced = followers.filter((hasAnswered) => hasAnswered).keys();
-      return all
+      return (files?.established(all, i) ?? all)
         .update(server, i, (me) => me.merge({ phase: "broadcast", applied: log.size, counted: Set<Node>() }))
         .send(net, ...[...synced].map((to) => ({ type: "UPTODATE", from: i, to }) as const));
     };
@@ -343,20 +411,19 @@ export default defineSpec({
       if (me.role !== "leading" || me.phase !== "broadcast") return;
       const last = lastZxid(me.log);
       const zxid: Zxid = epochOf(last) === me.currentEpoch ? last + 1 : firstZxid(me.currentEpoch);
-      return s
-        .spend(requests)
-        .set(
-          server,
-          i,
-          me.update("log", (log) => log.push(zxid)),
-        )
-        .send(
-          net,
-          ...[...me.followers.keys()].map((to) => ({ type: "PROPOSAL", from: i, to, zxid }) as const),
-        );
+      const next = s.spend(requests).set(server, i, me.set("log", me.log.push(zxid)));
+      return logged(next, i, List([zxid])).send(
+        net,
+        ...[...me.followers.keys()].map((to) => ({ type: "PROPOSAL", from: i, to, zxid }) as const),
+      );
     });
 
     // --- faults ------------------------------------------------------------------------------------------------------
+
+    const lookAgain = (s: State, j: Node): State => {
+      const next = s.update(server, j, version.lookingAgain);
+      return files?.lookingAgain(next, j, s.get(server, j)) ?? next;
+    };
 
     /** Disconnects follower j from its leader. The leader resigns if it has no quorum left. */
     const leave = (s: State, j: Node): State => {
@@ -366,16 +433,13 @@ export default defineSpec({
       const followers = me.followers.delete(j);
       if (!isQuorum(followers.size + 1)) return resign(s, i);
       const left = s.set(server, i, me.merge({ followers, acked: me.acked.delete(j) }));
-      return left.update(server, j, version.lookingAgain).disconnect(net, i, j);
+      return lookAgain(left, j).disconnect(net, i, j);
     };
     const resign = (s: State, i: Node): State => {
       const { followers } = s.get(server, i);
       return nodes
         .filter((j) => followers.has(j))
-        .reduce(
-          (next, j) => next.update(server, j, version.lookingAgain).disconnect(net, i, j),
-          s.update(server, i, version.lookingAgain),
-        );
+        .reduce((next, j) => lookAgain(next, j).disconnect(net, i, j), lookAgain(s, i));
     };
 
     if (p.disconnect > 0)
@@ -394,9 +458,10 @@ export default defineSpec({
           const me = s.get(server, j);
           const next = restarted(me);
           const isStopped = environment.isDown(s, j) || environment.isPaused(s, j);
-          if (next.equals(me) && !isStopped) return;
-          const alone = me.role === "leading" ? resign(s, j) : leave(s, j);
-          return alone.spend(restarts).set(server, j, next);
+          const hasEffect = files?.needsRestart(s, j) ?? !next.equals(me);
+          if (!hasEffect && !isStopped) return;
+          const alone = (me.role === "leading" ? resign(s, j) : leave(s, j)).spend(restarts);
+          return files?.restarted(alone, j, s) ?? alone.set(server, j, next);
         },
         { fault: "restart" },
       );
@@ -486,7 +551,7 @@ export default defineSpec({
       { meaning: "a server that serves clients has applied every transaction committed in earlier epochs" },
     );
 
-    m.reachable("Committed", (s) => nodes.every((i) => s.get(server, i).applied > 0), {
+    m.reachable("Committed", (s) => nodes.every((i) => s.get(server, i).applied > common.size), {
       expected: p.requests >= 1,
     });
   },

@@ -63,6 +63,7 @@ import zk1419 from "./zk-1419.ts";
 import zk2162 from "./zk-2162.ts";
 import zk2247 from "./zk-2247.ts";
 import zk2307 from "./zk-2307.ts";
+import zk2354 from "./zk-2354.ts";
 import zk2845 from "./zk-2845.ts";
 import zk3023 from "./zk-3023.ts";
 import zk3104 from "./zk-3104.ts";
@@ -75,7 +76,9 @@ import zk4646 from "./zk-4646.ts";
 import zk4685 from "./zk-4685.ts";
 import zk4712 from "./zk-4712.ts";
 import zk4785 from "./zk-4785.ts";
+import zk4837 from "./zk-4837.ts";
 import zk4925 from "./zk-4925.ts";
+import zk5094 from "./zk-5094.ts";
 import zkRepairs from "./zk-repairs.ts";
 
 const bugs: readonly PublishedBug[] = [
@@ -139,6 +142,9 @@ const bugs: readonly PublishedBug[] = [
   zk4925,
   zk3104,
   zk3642,
+  zk4837,
+  zk5094,
+  zk2354,
   zkRepairs,
   zk1419,
   zk2162,

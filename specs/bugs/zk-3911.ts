@@ -11,7 +11,8 @@ export default {
     "A follower must write the committed transactions from its new leader to disk before it acknowledges them.",
   happened:
     "A new leader sends its transactions to a follower, followed by a NEWLEADER message. A follower acknowledged NEWLEADER before it had written the new leader's transactions to disk. It wrote them only after the leader had a quorum. A follower that crashed in between lost a transaction that it had acknowledged.",
-  inference: null,
+  inference:
+    "The trace does not tell this ticket from zk-4646 and zk-4785. Its steps also lose the transaction in ZooKeeper 3.9.1, which has this ticket's repair.",
   sources: [
     "https://issues.apache.org/jira/browse/ZOOKEEPER-3911",
     "https://github.com/apache/zookeeper/pull/1445",

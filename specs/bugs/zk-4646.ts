@@ -11,7 +11,8 @@ export default {
     "A follower must finish writing the committed transactions from its new leader to disk before it acknowledges them.",
   happened:
     "This bug remained after the repair of a similar bug, ZOOKEEPER-3911. A follower passed the new leader's transactions to the thread that writes its log, and immediately acknowledged the leader's NEWLEADER message, which follows those transactions. The follower did not wait until the transactions were on disk.",
-  inference: null,
+  inference:
+    "The trace has the same actions as that of zk-4785, so it does not tell the two tickets apart. The two versions in the model differ only in whether the follower queues the transactions before or after it writes the epoch.",
   sources: [
     "https://issues.apache.org/jira/browse/ZOOKEEPER-4646",
     "https://github.com/apache/zookeeper/pull/1993",

@@ -11,7 +11,8 @@ export default {
     "A follower must write the new leader's history to disk before it writes the epoch and acknowledges NEWLEADER.",
   happened:
     "A joining follower wrote the new leader's epoch (term) and history (log) in separate threads. Depending on thread timing, the epoch could reach the disk before the history. The repair in ZooKeeper writes the history first.",
-  inference: null,
+  inference:
+    "The trace has the same actions as that of zk-4646, so it does not tell the two tickets apart. In both traces, the follower has acknowledged NEWLEADER when it crashes.",
   sources: [
     "https://issues.apache.org/jira/browse/ZOOKEEPER-4785",
     "https://github.com/apache/zookeeper/pull/2111",

@@ -30,7 +30,9 @@
  *                as in the send queue of ZooKeeper's QuorumCnxManager. Even that one is dropped if the receiver can
  *                never learn anything from it. A server that has found a leader replies to a vote in the step in which
  *                the vote is sent. A later reply would be the same, unless the server has started to look again. In
- *                that case it notifies all servers anyway.
+ *                that case it notifies all servers anyway. This argument has a gap: ZooKeeper's receive queue keeps
+ *                older notifications, so a server can handle one after its sender has sent a newer one. Only the
+ *                comparisons with `unreduced=notifications` show that this changes no verdict, within their bounds.
  */
 import type { Model } from "dscheck";
 import { isBetter, type Notification, type Voter } from "./fast-election.ts";

@@ -3,7 +3,7 @@
  * are from its source code, org.apache.zookeeper.server.quorum.
  */
 import { List, Map, Record, type RecordOf, Set } from "immutable";
-import { lastZxid, type Node, type Zxid } from "../zab/server.ts";
+import { epochOf, lastZxid, type Node, type Zxid } from "../zab/server.ts";
 
 export type Log = List<Zxid>;
 
@@ -73,6 +73,12 @@ export const Server = Record<ServerFields>(
   "Server",
 );
 
+/** Returns a server that has just started with this committed history. */
+export function startedWith(log: Log): ServerRecord {
+  const claimed = lastZxid(log);
+  return Server({ acceptedEpoch: epochOf(claimed), currentEpoch: epochOf(claimed), log, claimed });
+}
+
 interface Header {
   readonly from: Node;
   readonly to: Node;
@@ -82,8 +88,10 @@ export type Message =
   /** All committed transactions, for a follower that lacks some of them. */
   | (Header & { readonly type: "SNAP"; readonly txns: Log })
   /**
-   * One message that stands for DIFF or TRUNC, the proposals and commits after it, and NEWLEADER. Merging them is
-   * sound: a follower persists nothing from the earlier messages until NEWLEADER arrives, so a crash undoes them.
+   * One message that stands for DIFF or TRUNC, the proposals and commits after it, and NEWLEADER. Merging them loses
+   * nothing for DIFF, because the follower only collects the proposals until NEWLEADER arrives. For TRUNC it hides
+   * bugs: ZooKeeper cuts the log file at once, and applies the commits to its memory, which survives a disconnect. With
+   * `files=true`, TRUNC is therefore a message of its own (files.ts).
    */
   | (Header & {
       readonly type: "NEWLEADER";

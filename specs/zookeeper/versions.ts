@@ -1,6 +1,10 @@
 /**
  * ZooKeeper: its versions and proposed fixes. They differ in the order of a follower's steps for NEWLEADER, and in the
  * state that a server keeps when it looks for a leader again.
+ *
+ * A version is not a whole release: it changes only the code that its comment names. For example, every release before
+ * 3.9.3 also has the bug of "queue-survives". A version's steps are those after DIFF. The model also uses them after
+ * TRUNC, where ZooKeeper writes a snapshot instead.
  */
 import { lastZxid } from "../zab/server.ts";
 import { accepted, Server, type ServerRecord } from "./server.ts";
@@ -42,13 +46,14 @@ const lookingAgain = (me: ServerRecord): ServerRecord => {
 };
 
 export const VERSIONS = {
-  // ZooKeeper 3.9.3, with the fix for ZOOKEEPER-4394 (pull request #2152).
+  // ZooKeeper 3.9.4 and later, with the fixes for ZOOKEEPER-4394 (pull request #2152), 4712 and 4925. These releases
+  // still have the defects that the header of zookeeper.ts lists.
   repaired: { deeds: ["log-committed", "apply", "epoch", "answer"], lookingAgain },
   // Before ZOOKEEPER-3911: the follower writes the proposals only after UPTODATE.
   "unlogged-until-uptodate": { deeds: ["epoch", "answer"], lookingAgain, needsSnapshots: false },
-  // After ZOOKEEPER-3911, as in 3.9.0: the log thread writes the proposals asynchronously.
+  // After ZOOKEEPER-3911, as in 3.9.0 and 3.9.1: the log thread writes the proposals asynchronously.
   "logged-by-thread": { deeds: ["epoch", "queue", "answer"], lookingAgain },
-  // Proposed fixes, each named after its pull request in apache/zookeeper.
+  // Proposed fixes, each named after its pull request in apache/zookeeper. Release 3.9.2 has #2111.
   "pr-1848": { deeds: ["epoch", "log", "apply", "answer"], lookingAgain },
   "pr-1930": { deeds: ["queue", "epoch", "answer"], lookingAgain },
   "pr-1993": { deeds: ["epoch", "log", "answer"], lookingAgain },
@@ -84,7 +89,7 @@ export const VERSIONS = {
     marksAhead: true,
     needsSnapshots: true,
   },
-  // ZOOKEEPER-4712: the log thread continues to write its queue after the server has started to look for a leader.
+  // ZOOKEEPER-4712, before 3.9.3: the log thread continues to write its queue while the server looks for a leader.
   "queue-survives": {
     deeds: ["log-committed", "apply", "epoch", "answer"],
     lookingAgain: (me) => {

@@ -46,6 +46,7 @@ const cases: readonly Case[] = [
   [zab, { nodes: 2, restart: 1 }],
   [zabProtocol, { nodes: 2, maxRestarts: 1 }],
   [zookeeper, { restart: 0, disconnect: 0, version: "hole-in-memory" }],
+  [zookeeper, { files: true, restart: 0, requests: 0 }],
   [zookeeperElection, { nodes: 2, epochs: 2, comparesEpochs: false }],
   [zookeeperDiskError, { permanent: true, turns: true }],
   [zookeeperStartup, { start: "always" }],
