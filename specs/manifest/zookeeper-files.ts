@@ -21,8 +21,9 @@ export const zookeeperFileChecks: readonly RecordedCheck[] = [
     properties: ["CommittedStable"],
     expect: "violated:CommittedStable",
     counts: { traceLength: 17 },
+    origin: "reference",
     source:
-      "dscheck; TRUNC keeps the first log entry, which unmodified ZooKeeper 3.9.6 also shows without dscheck",
+      "reference search; TRUNC keeps the first log entry, which unmodified ZooKeeper 3.9.6 also shows without dscheck",
   },
   {
     ...RECORDED,
