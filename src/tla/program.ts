@@ -52,6 +52,8 @@ export interface ProgramInput {
   readonly environment?: Environment;
   readonly files?: DataFiles;
   readonly seed?: number | undefined;
+  /** The fields of a message that name its sender and its receiver. Without them, they are guessed. */
+  readonly messageFields?: readonly string[] | undefined;
   readonly print?: (line: string) => void;
 }
 
@@ -95,6 +97,7 @@ export class Program {
    * symmetric states would draw different values.
    */
   readonly drawsInSearch: boolean;
+  readonly messageFields: ProgramInput["messageFields"];
   readonly compiler: Compiler;
   readonly run = new Run();
   readonly modules: Modules;
@@ -107,6 +110,7 @@ export class Program {
     this.#config = parseConfig(input.config);
     const constants = withValues(this.#config.constants, input);
     this.name = root.name;
+    this.messageFields = input.messageFields;
     this.names = new Names(textsInOrder(constants, files));
     const answers = new Answers(
       this.names,

@@ -35,7 +35,8 @@ export class WalkTotals {
   mergedInto(result: SearchResult): SearchResult {
     const { taken, reached } = this.sum;
     const actions = Object.entries(result.coverage.actions).map(([name, { enabled, generated }]) => {
-      const count = taken.get(name) ?? 0;
+      const names = [name, ...(this.scope.alternatives?.get(name) ?? [])];
+      const count = names.reduce((sum, one) => sum + (taken.get(one) ?? 0), 0);
       return [name, { enabled: enabled + count, generated: generated + count }];
     });
     return {
@@ -56,7 +57,7 @@ export class WalkTotals {
   /** Returns what the walks and a sampled search have covered together. */
   coverage(result: SearchResult): WalkCoverage {
     const { walks, steps, cutWalks, newValues, progressTests, fairSteps } = this.sum;
-    const { varied, checked } = this.scope;
+    const { varied, checked, alternatives } = this.scope;
     const { coverage, properties } = this.mergedInto(result);
     const goals = properties.filter(({ kind, verdict }) => kind === "reachable" && verdict === "undecided");
     return {
@@ -69,7 +70,11 @@ export class WalkTotals {
       }),
       values: newValues,
       lastNew: this.#lastNew,
-      neverTaken: Object.keys(coverage.actions).filter((name) => coverage.actions[name].generated === 0),
+      neverTaken: Object.keys(coverage.actions).flatMap((name) =>
+        coverage.actions[name].generated === 0
+          ? name
+          : (alternatives?.get(name) ?? []).filter((inner) => !this.sum.taken.has(inner)),
+      ),
       neverReached: goals.map(({ name }) => name),
       ...(Object.keys(varied).length > 0 && { varied }),
     };

@@ -13,16 +13,13 @@ import { Reproduction } from "./progress/reproduction.ts";
 import { ProgressSampling, type SampledTest, testedProperties } from "./progress/sampling.ts";
 import type { Random } from "./random.ts";
 import type { Route, WalkRound, WalkScope } from "./round.ts";
-import { MixedSchedule, UniformSchedule } from "./schedule.ts";
+import { drawSchedule } from "./schedule.ts";
 import { Shrinker } from "./shrink.ts";
 import { type Lowering, type Reproduced, reproducedIn, withSmallestParameters } from "./smallest.ts";
 import { depthOfWalks, type Shrinking, type Subject, type WalkerSetup } from "./subject.ts";
 import type { Path } from "./system.ts";
 import { type Variant, Variants } from "./variants.ts";
 import type { Schedule } from "./walk.ts";
-
-/** The share of uniform walks, for the bugs that eager delivery makes unlikely. */
-const UNIFORM_SHARE = 0.03;
 
 /**
  * One walk in this many keeps the messages that a written `m.ignore` test drops. Walks have no audit, and a wrong test
@@ -94,7 +91,7 @@ export class ModelSubject implements Subject<Ids> {
   }
 
   nextSchedule(random: Random): Schedule {
-    return random.chance(UNIFORM_SHARE) ? new UniformSchedule(random) : new MixedSchedule(random);
+    return drawSchedule(random);
   }
 
   testProgress(path: Path<Ids>, walk: number): SampledTest | null {

@@ -32,6 +32,8 @@ export const ROUND_STATES_MAX = 2 ** 30;
 export interface WalkScope {
   /** The parameters that are varied, with their values. */
   readonly varied: Readonly<Record<string, readonly ParameterValue[]>>;
+  /** In TLA+: the names under which walks count the alternatives inside an action, by the name of that action. */
+  readonly alternatives?: ReadonlyMap<string, readonly string[]> | undefined;
   /** The invariants and step properties that walks check. In TLA+, these may be the safety parts of temporal formulas. */
   readonly checked: readonly string[];
   /** The temporal properties that the progress test checks. */

@@ -17,6 +17,13 @@ const HELD = 1e-9;
 /** The factor for the weight of a rare kind, and of a node that a kind does not prefer. */
 const RARE = 0.02;
 
+/** The share of uniform walks, for the bugs that eager delivery makes unlikely. */
+const UNIFORM_SHARE = 0.03;
+
+export function drawSchedule(random: Random): Schedule {
+  return random.chance(UNIFORM_SHARE) ? new UniformSchedule(random) : new MixedSchedule(random);
+}
+
 /** Offers that share one weight in the draw, and their own weights within that share. */
 interface Lot {
   readonly offers: Offer[];

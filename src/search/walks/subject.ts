@@ -30,6 +30,7 @@ export interface Shrinking {
 
 export interface Subject<State> {
   readonly varied: WalkScope["varied"];
+  readonly alternatives?: WalkScope["alternatives"];
   /** Stale walks end a round only during this many first steps of a worker. */
   readonly staleStepsMax: number;
   /** Returns the system for the walk with this number. The states of earlier walks become invalid. */

@@ -10,6 +10,7 @@ import { CONTROL, STATS, statsOf } from "../../engine/store/memory.ts";
 import { Coverage } from "./coverage.ts";
 import { LiveSubject } from "./live/live-subject.ts";
 import { ModelSubject } from "./model-subject.ts";
+import { PlainSubject } from "./plain/plain-subject.ts";
 import { testedProperties } from "./progress/sampling.ts";
 import { Random } from "./random.ts";
 import type { Route, WalkRound, WalkScope } from "./round.ts";
@@ -19,8 +20,10 @@ import { type Schedule, walk } from "./walk.ts";
 import { WalkNumbers } from "./walk-numbers.ts";
 
 export function walkRound(setup: WalkerSetup, round: WalkRound): void {
-  if (setup.given.model.driverHooks === null) new Walker(setup, round, new ModelSubject(setup, round)).run();
-  else new Walker(setup, round, new LiveSubject(setup, round)).run();
+  const { driverHooks, frontEnd } = setup.given.model;
+  if (driverHooks !== null) new Walker(setup, round, new LiveSubject(setup, round)).run();
+  else if (frontEnd === null) new Walker(setup, round, new ModelSubject(setup, round)).run();
+  else new Walker(setup, round, new PlainSubject(setup, round)).run();
 }
 
 class Walker<State> {
@@ -124,7 +127,7 @@ class Walker<State> {
 
 function scopeOf(
   { given: { model }, options, keepsIgnored }: WalkerSetup,
-  { varied }: Pick<Subject<unknown>, "varied">,
+  { varied, alternatives }: Pick<Subject<unknown>, "varied" | "alternatives">,
 ): WalkScope {
   const safety = model
     .checkedProperties(options.properties)
@@ -132,6 +135,7 @@ function scopeOf(
   const dropping = keepsIgnored ? [] : model.ignores.map(({ network }) => network.name);
   return {
     varied,
+    alternatives,
     checked: [...new Set(safety.map(({ name }) => name))],
     temporal: testedProperties(model, options),
     dropping: [...new Set(dropping)],

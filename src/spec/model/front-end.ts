@@ -3,6 +3,7 @@
  * formulas that the front end decides itself. src/tla implements these types.
  */
 import type { SourceLocation } from "../call-site.ts";
+import type { PlainSteps } from "../front-end/plain-steps.ts";
 import type { StateView } from "../state/state.ts";
 import type { Shown } from "./formulas.ts";
 import type { OfRun, Use } from "./ordered.ts";
@@ -53,6 +54,8 @@ export interface FrontEnd {
   readonly run: OfRun;
   readonly encoding: Encoding;
   readonly subformulas: Subformulas;
+  /** Prepares the walks of `--simulate`, which check the properties with these names. */
+  readonly plainSteps: (selected: readonly string[]) => PlainSteps;
 }
 
 /** A part of a formula, as a report names it. */

@@ -5,7 +5,7 @@ import type { Compiled } from "../compile/compiler.ts";
 import { type Frame, NO_STATE } from "../compile/frame.ts";
 import { BeyondLimits, FalseAssertion, NoValue } from "../errors.ts";
 import type { TlaModel } from "../model/tla-model.ts";
-import type { Named } from "../program.ts";
+import type { Named, Program } from "../program.ts";
 import { type SafetyKind, safetyTest } from "../temporal/safety.ts";
 import { LEVEL, levelOf } from "../terms/level.ts";
 import type { Move } from "./moves.ts";
@@ -18,7 +18,8 @@ import { callOf, stepsOf } from "./trace.ts";
 const FIRST_PERIOD_MS = 3000;
 const PERIOD_MS = 60_000;
 
-type Test = Named & { readonly holds: Compiled<boolean> };
+export type Test = Named & { readonly holds: Compiled<boolean> };
+type Tests = Readonly<Record<SafetyKind | "constraints" | "actionConstraints" | "possible", readonly Test[]>>;
 type Found = Pick<OrderedFinding, "kind" | "property"> & Partial<OrderedFinding>;
 
 type CheckOptions = Pick<OrderedOptions, "properties" | "keepGoing">;
@@ -41,37 +42,41 @@ export function isSameFinding(one: Found, other: Found): boolean {
   return one.kind === other.kind && one.property === other.property;
 }
 
+/** Compiles the constraints, and the properties with these names. */
+export function testsOf(program: Program, names: readonly string[]): Tests {
+  const compiled = (all: readonly Named[]): Test[] =>
+    all.map((one) => ({ ...one, holds: program.compiler.predicate(one.term) }));
+  const selected = (all: readonly Named[]): Named[] => all.filter(({ name }) => names.includes(name));
+  const conjuncts = (kind: SafetyKind): Named[] =>
+    selected(program.properties).flatMap((one) => {
+      const term = safetyTest(one.term, kind);
+      return term === null ? [] : { ...one, term };
+    });
+  return {
+    constraints: compiled(program.constraints),
+    actionConstraints: compiled(program.actionConstraints),
+    possible: compiled(selected(program.possible)),
+    states: compiled([...selected(program.invariants), ...conjuncts("states")]),
+    initial: compiled(conjuncts("initial")),
+    steps: compiled(conjuncts("steps")),
+  };
+}
+
 export class Checks {
-  readonly tests: Readonly<
-    Record<SafetyKind | "constraints" | "actionConstraints" | "possible", readonly Test[]>
-  >;
+  readonly tests: Tests;
   readonly #tla: TlaModel;
   readonly #options: CheckOptions;
   readonly #result: OrderedResult;
   #dueAt = Date.now() + FIRST_PERIOD_MS;
 
   constructor(tla: TlaModel, options: CheckOptions, result: OrderedResult) {
-    const { program } = tla;
     this.#tla = tla;
     this.#options = options;
     this.#result = result;
-    const compiled = (all: readonly Named[]): Test[] =>
-      all.map((one) => ({ ...one, holds: program.compiler.predicate(one.term) }));
-    const selected = (all: readonly Named[]): Named[] =>
-      all.filter(({ name }) => options.properties.some((one) => one.name === name));
-    const conjuncts = (kind: SafetyKind): Named[] =>
-      selected(program.properties).flatMap((one) => {
-        const term = safetyTest(one.term, kind);
-        return term === null ? [] : { ...one, term };
-      });
-    this.tests = {
-      constraints: compiled(program.constraints),
-      actionConstraints: compiled(program.actionConstraints),
-      possible: compiled(selected(program.possible)),
-      states: compiled([...selected(program.invariants), ...conjuncts("states")]),
-      initial: compiled(conjuncts("initial")),
-      steps: compiled(conjuncts("steps")),
-    };
+    this.tests = testsOf(
+      tla.program,
+      options.properties.map(({ name }) => name),
+    );
   }
 
   get isOver(): boolean {

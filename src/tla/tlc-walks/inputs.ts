@@ -14,9 +14,10 @@ export class Inputs {
   #count = 0;
   #state: readonly Value[] | null = null;
 
-  constructor(formula: Term) {
+  /** `ignoresEffects`: whether the formula's effects are off, and cannot change its value. */
+  constructor(formula: Term, ignoresEffects = false) {
     const { hasEffect, draws } = factsOf(formula);
-    this.#isPure = !hasEffect && !draws;
+    this.#isPure = (ignoresEffects || !hasEffect) && !draws;
   }
 
   /** Whether an evaluation in `state` would repeat the recorded one. */

@@ -1,4 +1,4 @@
-/** Hashes values for the caches of one thread. A collection caches its hash, so a step pays only for what it changes. */
+/** Hashes values, for caches and walks. A collection caches its hash, so a step pays only for what it changes. */
 import { Atom, FiniteSet, type Value } from "./value.ts";
 
 /** A hash has 30 bits, so that V8 stores it as a small integer. */

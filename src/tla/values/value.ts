@@ -4,15 +4,14 @@
  */
 export type Value = boolean | number | Atom | FiniteSet | Mapping;
 
-let atomCount = 0;
-
 /** A string or a model value. Atoms are interned (names.ts), so `===` compares them. */
 export class Atom {
   readonly text: string;
   readonly isModelValue: boolean;
   /** Position in TLC's order. */
   readonly rank: number;
-  readonly hash = Math.imul(++atomCount, 0x9e3779b1) >>> 2;
+  /** It depends only on the text and the kind of the atom, so it is the same in all threads. */
+  readonly hash: number;
   /** Caches `codeOf`. */
   code: string | undefined;
   /** Caches the value's encoding; see split/encoder.ts. */
@@ -28,6 +27,7 @@ export class Atom {
     this.text = text;
     this.isModelValue = isModelValue;
     this.rank = rank;
+    this.hash = hashOfText(text, isModelValue ? 1 : 2);
     this.type = isModelValue && text.length > 2 && text[1] === "_" ? text.charCodeAt(0) : 0;
   }
 
@@ -35,6 +35,15 @@ export class Atom {
   isLike(other: unknown): boolean {
     return other instanceof Atom && this.isModelValue === other.isModelValue && this.type === other.type;
   }
+}
+
+function hashOfText(text: string, seed: number): number {
+  let hash = Math.imul(seed, 0x85ebca6b);
+  for (let at = 0; at < text.length; at++) {
+    hash = Math.imul(hash ^ text.charCodeAt(at), 0x9e3779b1);
+    hash ^= hash >>> 15;
+  }
+  return hash >>> 2;
 }
 
 export class FiniteSet {

@@ -1,0 +1,84 @@
+/**
+ * The steps of a TLA+ spec on plain values, for the walks of `--simulate`. src/tla/walks implements these types, and
+ * src/search/walks/plain schedules the steps. Only the front end knows the form of a state or a message.
+ */
+
+export interface PlainState {
+  readonly values: readonly unknown[];
+  /** TLCGet("level"). */
+  readonly level: number;
+}
+
+/** A part of an action, such as `A` in `(A \/ B) /\ C`. Together, the alternatives have exactly the steps of the action. */
+export interface Alternative {
+  /** The index among all alternatives. */
+  readonly kind: number;
+  /** The name of the model's action. */
+  readonly action: string;
+  /** The name for reports, such as `Next > A`. Alternatives may share a name. */
+  readonly name: string;
+  /** A guess. */
+  readonly isFault: boolean;
+}
+
+/** An alternative with fixed arguments, apart from the message that it receives. */
+export interface PlainCall {
+  readonly alternative: Alternative;
+  /** The texts of the arguments. */
+  readonly words: readonly string[];
+  /** The nodes among the arguments, as indexes into `PlainSteps.nodes`. */
+  readonly nodes: readonly number[];
+  /** The set from which the call takes a message; null if it takes none. */
+  readonly inbox: Inbox | null;
+  /** Whether an earlier evaluation shows that the call has no step from this state. Always false for a call with an inbox. */
+  isKnownDisabled(state: PlainState): boolean;
+  /** Returns the successors that differ from `state`, ignoring constraints. Returns null after an evaluation error. */
+  successors(state: PlainState, message: PlainMessage | null): readonly PlainState[] | null;
+  /** Guesses whether a step of this call spends a budget. */
+  spends(from: PlainState, to: PlainState): boolean;
+}
+
+export interface Inbox {
+  /** The messages, in an order that depends only on the state. `spent` has those with the count 0 in a bag. */
+  messagesIn(state: PlainState): {
+    readonly pending: readonly PlainMessage[];
+    readonly spent: readonly PlainMessage[];
+  };
+}
+
+export interface PlainMessage {
+  readonly value: unknown;
+  /** Indexes into `PlainSteps.nodes`, or -1. */
+  readonly from: number;
+  readonly to: number;
+  /** It is not 0, and is the same in all threads. */
+  readonly hash: number;
+}
+
+export interface PlainTest {
+  readonly name: string;
+  readonly kind: "invariant" | "step property" | "constraint";
+  /** Tests a step, or an initial state if `from` is null. Returns null after an evaluation error. */
+  holds(from: PlainState | null, to: PlainState): boolean | null;
+}
+
+export interface PlainSteps {
+  readonly nodes: readonly string[];
+  /** All initial states, also those outside the constraints. */
+  readonly starts: readonly PlainState[];
+  readonly calls: readonly PlainCall[];
+  /** The selected invariants, and the safety parts of the selected temporal formulas. */
+  readonly properties: readonly PlainTest[];
+  /** The state constraints and then the action constraints, in the order in which TLC evaluates them. */
+  readonly constraints: readonly PlainTest[];
+  /** Whether the whole next-state relation allows no step, not even a stuttering step. */
+  isDeadlock(state: PlainState): boolean;
+  /** Whether an action has an evaluation error in a state, for the arguments that it shares with `call`. */
+  throwsAround(call: PlainCall, state: PlainState): boolean;
+  /** Returns a hash of each variable that a step has changed. */
+  changedValues(from: PlainState, to: PlainState): number[];
+  /** Returns a measure of the data in a state. A step that loses a message gives a smaller state than one that sends it. */
+  sizeOf(state: PlainState): number;
+  /** Whether a state of the engine has the same values of the spec's variables. */
+  equals(state: PlainState, partAt: (slot: number) => unknown): boolean;
+}

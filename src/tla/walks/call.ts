@@ -1,0 +1,101 @@
+/** Evaluates one alternative of an action, with fixed arguments, on plain values. */
+import type {
+  Alternative,
+  Inbox,
+  PlainCall,
+  PlainMessage,
+  PlainState,
+} from "../../spec/front-end/plain-steps.ts";
+import type { Solver } from "../compile/compiler.ts";
+import { Frame, KEPT } from "../compile/frame.ts";
+import { NoValue } from "../errors.ts";
+import type { TlaAction } from "../model/split.ts";
+import type { Variable } from "../terms/term.ts";
+import type { Inputs } from "../tlc-walks/inputs.ts";
+import { force } from "../values/lazy.ts";
+import { same } from "../values/order.ts";
+import { textOf } from "../values/text.ts";
+import type { Value } from "../values/value.ts";
+
+export interface State extends PlainState {
+  readonly values: readonly Value[];
+}
+
+/** The data that all calls of one alternative share. */
+export interface Solvable extends Alternative {
+  readonly tlaAction: TlaAction;
+  readonly variables: readonly Variable[];
+  readonly solve: Solver;
+  /** Whether every step is guessed to spend a budget. */
+  isBudgeted: boolean;
+}
+
+export interface Arguments {
+  readonly row: readonly Value[];
+  readonly nodes: readonly number[];
+  readonly inbox: Inbox | null;
+}
+
+export class Call implements PlainCall {
+  readonly alternative: Solvable;
+  readonly row: readonly Value[];
+  readonly words: readonly string[];
+  readonly nodes: readonly number[];
+  readonly inbox: Inbox | null;
+  /** The inputs of the last evaluation without a step. */
+  readonly #disabledBy: Inputs;
+
+  constructor(alternative: Solvable, { row, nodes, inbox }: Arguments, disabledBy: Inputs) {
+    this.alternative = alternative;
+    this.row = row;
+    this.words = row.map(textOf);
+    this.nodes = nodes;
+    this.inbox = inbox;
+    this.#disabledBy = disabledBy;
+  }
+
+  isKnownDisabled({ values }: State): boolean {
+    return this.#disabledBy.areSameIn(values);
+  }
+
+  successors(state: State, message: PlainMessage | null): State[] | null {
+    const frame = Frame.of(state.values, state.level);
+    const found: State[] = [];
+    try {
+      this.alternative.solve(
+        frame,
+        message === null ? this.row : [...this.row, message.value as Value],
+        (built) => {
+          const values = this.#changed(state.values, frame, built);
+          if (values !== null) found.push({ values, level: state.level + 1 });
+          return false;
+        },
+      );
+    } catch (error) {
+      if (error instanceof NoValue) return null;
+      throw error;
+    }
+    if (found.length === 0 && message === null) this.#disabledBy.record(state.values, frame);
+    return found;
+  }
+
+  /** A step that raises a number, such as a count of elections, spends a budget too. */
+  spends(from: State, to: State): boolean {
+    if (this.alternative.isBudgeted) return true;
+    return to.values.some((value, at) => typeof value === "number" && value > (from.values[at] as number));
+  }
+
+  /** Returns null for a stuttering step. An unchanged variable keeps its object, because Inputs compares identities. */
+  #changed(before: readonly Value[], frame: Frame, built: Frame): Value[] | null {
+    let values: Value[] | null = null;
+    for (const variable of this.alternative.variables) {
+      if (built.values[variable.index] === KEPT) continue;
+      const value = force(built.get(variable));
+      // Read the old value through the frame, which then counts it as an input.
+      if (same(value, frame.get(variable) as Value)) continue;
+      values ??= before.slice();
+      values[variable.index] = value;
+    }
+    return values;
+  }
+}

@@ -1,0 +1,156 @@
+/** The walks of --simulate on plain TLA+ values: their steps, checks and schedule. */
+import { describe, expect, test } from "vitest";
+import type { PlainOffer } from "../../../src/search/walks/plain/deliveries.ts";
+import { PlainSchedule } from "../../../src/search/walks/plain/plain-schedule.ts";
+import { PlainSystem } from "../../../src/search/walks/plain/plain-system.ts";
+import { Random } from "../../../src/search/walks/random.ts";
+import { drawSchedule } from "../../../src/search/walks/schedule.ts";
+import { walk } from "../../../src/search/walks/walk.ts";
+import type { PlainState } from "../../../src/spec/front-end/plain-steps.ts";
+import { textOf } from "../../../src/tla/values/text.ts";
+import type { Value } from "../../../src/tla/values/value.ts";
+import { explore } from "../../support/engine.ts";
+import type { TlaCase } from "../models.ts";
+import { modelOf } from "../support.ts";
+import { BAG, QUEUES, setOfMessages, WRAPPED } from "./specs.ts";
+
+const { raw } = String;
+
+function systemOf(one: TlaCase, known: readonly string[] = []) {
+  const model = modelOf(one);
+  const plain = model.frontEnd!.plainSteps(model.properties.map(({ name }) => name));
+  return { plain, system: new PlainSystem(plain, { deadlock: true, known }) };
+}
+
+function walksOf(one: TlaCase, count: number, depth: number, known: readonly string[] = []) {
+  const { plain, system } = systemOf(one, known);
+  return Array.from({ length: count }, (_, number) => {
+    const random = new Random(1, number);
+    const schedule = new PlainSchedule(drawSchedule(random), system, plain, random);
+    return walk(system, schedule, { start: 0, steps: [], failure: null }, depth);
+  });
+}
+
+/** Searches all steps that walks can take, and returns the number of new states in each level. */
+function levelsOf(one: TlaCase): number[] {
+  const { system } = systemOf(one);
+  const seen = new Set<string>();
+  const isNew = ({ values }: PlainState): boolean =>
+    seen.size < seen.add(values.map((value) => textOf(value as Value)).join()).size;
+  const counts: number[] = [];
+  for (let level = system.starts.filter(isNew); level.length > 0; ) {
+    counts.push(level.length);
+    level = level
+      .flatMap((state) => system.offers(state).flatMap((offer) => system.steps(state, offer as PlainOffer)))
+      .map(({ to }) => to)
+      .filter(isNew);
+  }
+  return counts;
+}
+
+const counter = (next: string, config = "", more = ""): TlaCase => ({
+  text: `, TLC\nVARIABLES x, y\nInit == x = 0 /\\ y = 0\n${more}\nNext == ${next}`,
+  config,
+});
+
+const UP_AND_DOWN = raw`Up(k) == x' = (x + k) % 7
+Down == x > 0 /\ x' = x - 1`;
+
+describe("the alternatives together have the steps of Next", () => {
+  test.each(
+    Object.entries({
+      "a wrapped choice": {
+        text: raw`${WRAPPED.text}
+Small == noise < 30 /\ \A i \in Node : done[i] < 2`,
+        config: `${WRAPPED.config} CONSTRAINT Small`,
+      },
+      "a bag, and a set of nodes that changes": BAG,
+      "a filtered set": setOfMessages("src", "dst"),
+      queues: QUEUES,
+      "a choice between guards and updates": counter(
+        raw`y < 3 /\ y' = y + 1 /\ (Down \/ \E k \in 1..2 : Up(k)) /\ x' # 3`,
+        "",
+        UP_AND_DOWN,
+      ),
+      "a LET around the choice": counter(raw`LET z == x + 1 IN (Up(z) \/ Down) /\ y' = z`, "", UP_AND_DOWN),
+      "random values": counter(raw`(Up(RandomElement(1..6)) \/ Down) /\ y' = x`, "", UP_AND_DOWN),
+      "the level and an action constraint": counter(
+        raw`TLCGet("level") < 4 /\ (Up(1) \/ Up(2)) /\ y' = y + 1`,
+        "ACTION_CONSTRAINT Skips",
+        `${UP_AND_DOWN}\nSkips == x' # 3`,
+      ),
+    }),
+  )("%s", (_, one) => {
+    const { levels } = explore(modelOf(one));
+    expect(levels.length).toBeGreaterThan(2);
+    expect(levelsOf(one)).toEqual(levels);
+  });
+});
+
+test("alternatives get the names of the innermost actions, and roles from the guesses", () => {
+  const rolesOf = (one: TlaCase) => [
+    ...new Set(systemOf(one).system.moves.map(({ words, role }) => `${words[0]}: ${role}`)),
+  ];
+  expect(rolesOf(WRAPPED)).toEqual(["Next > Work: local", "Next > Never: local", "Next > Crash: fault"]);
+  expect(rolesOf(BAG)).toEqual([
+    ...["Ask: local", "Replace: local", "Reset: local"],
+    ...["Receive > OnPing: delivery", "Receive > OnPong: delivery", "Echo: delivery", "DropMessage: fault"],
+  ]);
+});
+
+test("a delivery has the link of its message, also between numbered nodes", () => {
+  const steps = walksOf(BAG, 30, 10).flatMap((path) => path.steps);
+  const pings = steps.filter(({ offer }) => offer.move.words[0] === "Receive > OnPing");
+  const links = pings.map(({ offer: { move }, node }) => `${move.from}->${move.to} at ${node}`);
+  expect(new Set(links)).toEqual(new Set(["0->1 at 1", "1->0 at 0"]));
+  expect(steps.map(({ offer }) => offer.move.words[0])).toContain("Echo");
+});
+
+describe("a step outside a constraint", () => {
+  const next = raw`(\E k \in 1..40 : x' = k /\ y' = y) \/ (x' = x /\ y' = y + 1)`;
+  const limits = "Zero == x = 0\nBelow == x < 40";
+
+  test("is disabled, and does not end a walk", () => {
+    const lengths = walksOf(counter(next, "CONSTRAINT Zero", limits), 20, 50).map(
+      ({ steps }) => steps.length,
+    );
+    // Some walks leave the second action out.
+    expect(new Set([0, ...lengths])).toEqual(new Set([0, 50]));
+  });
+
+  test("is still checked", () => {
+    const paths = walksOf(counter(next, "CONSTRAINT Zero INVARIANT Below", limits), 20, 50);
+    expect(paths.map(({ failure }) => failure)).toContain("Below");
+  });
+});
+
+test.each([
+  ["no step", raw`x < 3 /\ x' = x + 1 /\ y' = y`, "", "deadlock"],
+  ["a stuttering step", raw`x' = (IF x < 3 THEN x + 1 ELSE x) /\ y' = y`, "", null],
+  ["a step outside a constraint", raw`x' = x + 1 /\ y' = y`, "CONSTRAINT Low", null],
+  ["an evaluation error", raw`x' = <<1, 2, 3>>[x + 1] /\ y' = y`, "", "Next"],
+  ["a false action property", raw`x' = x + 1 /\ y' = y`, "PROPERTY Slow", "Slow"],
+])("a walk that reaches %s ends with the right failure", (_, next, config, failure) => {
+  const one = counter(next, config, "Low == x <= 3\nSlow == [][x' < 3]_x");
+  expect(walksOf(one, 1, 10)).toMatchObject([{ steps: { length: failure === "Next" ? 4 : 3 }, failure }]);
+});
+
+test("after an action's error is reported, walks take no step of that action where it has the error", () => {
+  const one = counter(
+    raw`(Up(1) \/ Bad) /\ y' = y`,
+    "",
+    raw`${UP_AND_DOWN}
+Bad == x = 2 /\ x' = Head(<<>>)`,
+  );
+  expect(Math.max(...walksOf(one, 10, 10, ["Next"]).map(({ steps }) => steps.length))).toBe(2);
+});
+
+test("some walks prefer the outcome that sends, and complete an exchange that any loss would end", () => {
+  const lossy = {
+    text: raw`VARIABLES net, round
+Init == net = {0} /\ round = 0
+Next == round \in net /\ round' = round + 1 /\ \E sent \in SUBSET {round + 1, -1} : net' = sent`,
+  };
+  const complete = walksOf(lossy, 40, 40).filter(({ steps }) => steps.length === 40);
+  expect(complete.length).toBeGreaterThan(2);
+});
