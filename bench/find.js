@@ -2,11 +2,13 @@
 /**
  * Measures which bugs of find/bugs.js a strategy finds, how soon, and with how long a trace. Build first.
  *
- *   node bench/find.js [--deep | --liveness] [--repaired] [--only REGEXP] [--seeds 1] [--seconds 60] [--workers 2]
+ *   node bench/find.js [--deep | --liveness | --tla CHECKOUTS] [--repaired] [--only REGEXP] [--seeds 1] [--seconds 60] [--workers 2]
  *                      [--strategies simulate,uniform,exhaustive] [--against REVISION]
  *
  * `--deep` takes the short list of deep bugs, and `--liveness` those of find/liveness.js. `--repaired` removes the
  * defects, and fails if a violation or "no progress" is found.
+ * `--tla` takes the public specs of find/tla/cases.js from a directory that holds each repository as OWNER/NAME. Its
+ * strategies are `simulate` and `tlc`, which needs TLA2TOOLS. A miss also shows the steps of walks for each CPU second.
  * `--against` adds the `--simulate` of another revision. Uniform walks use one process for each worker, and are not shrunk.
  */
 import { join } from "node:path";
@@ -15,13 +17,20 @@ import { parseArgs } from "node:util";
 import { build } from "esbuild";
 import { BUGS, DEEP_BUGS } from "./find/bugs.js";
 import { LARGE_LIVENESS_BUGS, LIVENESS_BUGS } from "./find/liveness.js";
+import { TLA_CASES } from "./find/tla/cases.js";
+import { simulateIn, tlc } from "./find/tla/strategies.js";
 import { BenchError, measuredRun } from "./measured-run.js";
 import { withRevision } from "./revision.js";
 
 /**
  * @typedef {import("./find/bugs.js").Bug} Bug
- * @typedef {{ seconds: number, verdict: string, found: { property: string, steps: number } | null }} Run
- * @typedef {(bug: Bug, seed: number) => Promise<Run>} Strategy
+ * @typedef {{ seconds: number, verdict: string, found: { property: string, steps: number } | null, stepsPerCpuSecond?: number }} Run
+ * @typedef {Pick<Bug, "name" | "property" | "isHeldOut">} Row
+ */
+
+/**
+ * @template [Case=Bug]
+ * @typedef {(bug: Case, seed: number) => Promise<Run>} Strategy
  */
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
@@ -31,6 +40,7 @@ const { values: options } = parseArgs({
   options: {
     deep: { type: "boolean" },
     liveness: { type: "boolean" },
+    tla: { type: "string" },
     repaired: { type: "boolean" },
     only: { type: "string", default: "" },
     seeds: { type: "string", default: "1" },
@@ -94,20 +104,25 @@ function median(numbers) {
   return (sorted[(sorted.length - 1) >> 1] + sorted[sorted.length >> 1]) / 2;
 }
 
-/** Names the property only if it is not the selected one. @type {(bug: Bug, runs: Run[]) => string} */
+/** Names the property only if it is not the selected one. @type {(bug: Row, runs: Run[]) => string} */
 function cellOf({ property }, runs) {
   const found = runs.flatMap((one) => one.found ?? []);
   const count = `${found.length}/${runs.length}`;
-  if (found.length === 0) return `${count}, ${runs[0].verdict}`;
+  const rates = runs.flatMap((one) => one.stepsPerCpuSecond ?? []);
+  const rate = rates.length === 0 ? "" : `, ${Math.round(median(rates))} steps a CPU second`;
+  if (found.length === 0) return `${count}, ${runs[0].verdict}${rate}`;
   const others = new Set(found.map((one) => one.property).filter((name) => name !== property));
   const seconds = median(runs.map((one) => one.seconds)).toFixed(1);
   return [count, `${seconds} s`, `${median(found.map(({ steps }) => steps))} steps`, ...others].join(", ");
 }
 
-/** @param {[name: string, strategy: Strategy][]} strategies */
-async function printTable(strategies) {
-  const bugs = selectedBugs();
-  /** @type {Bug[][]} */
+/**
+ * @template {Row} Case
+ * @param {Case[]} bugs
+ * @param {[name: string, strategy: Strategy<Case>][]} strategies
+ */
+async function printTable(bugs, strategies) {
+  /** @type {Row[][]} */
   const foundBy = strategies.map(() => []);
   console.log(
     `| bug (* held out) | ${strategies.map(([name]) => name).join(" | ")} |\n|---|${"---|".repeat(strategies.length)}`,
@@ -124,38 +139,68 @@ async function printTable(strategies) {
     }
     console.log(`| ${bug.name}${bug.isHeldOut ? " *" : ""} | ${cells.join(" | ")} |`);
   }
-  /** @param {Bug[]} some */
+  /** @param {Row[]} some */
   const counts = (some) => `${some.length} (${some.filter(({ isHeldOut }) => isHeldOut).length} *)`;
   console.log(
     `| found with at least half of the seeds, of ${counts(bugs)} | ${foundBy.map(counts).join(" | ")} |`,
   );
 }
 
-/** @type {Record<string, Strategy>} */
-const STRATEGIES = { simulate: checkIn(ROOT, true), uniform, exhaustive: checkIn(ROOT, false) };
-
-/** @type {[string, Strategy][]} */
-const strategies = options.strategies.split(",").map((name) => {
-  if (!Object.hasOwn(STRATEGIES, name))
-    throw new BenchError(`--strategies: ${name} is not one of ${Object.keys(STRATEGIES).join(", ")}`);
-  return [name, STRATEGIES[name]];
-});
-if (options.liveness && strategies.some(([name]) => name === "uniform"))
-  throw new BenchError(
-    "--strategies: uniform walks check no temporal property; remove uniform or --liveness",
-  );
-await build({
-  entryPoints: [join(ROOT, "bench/find/uniform.ts")],
-  outfile: UNIFORM,
-  bundle: true,
-  platform: "node",
-  format: "esm",
-  packages: "external",
-  alias: { dscheck: join(ROOT, "src/index.ts") },
-});
-const { against } = options;
-if (against === undefined) await printTable(strategies);
-else
+/**
+ * Prints the table of the strategies that `--strategies` and `--against` select.
+ * @template {Row} Case
+ * @param {Case[]} bugs
+ * @param {Record<string, () => Strategy<Case>>} known
+ * @param {(tree: string) => Strategy<Case>} simulationIn
+ */
+async function compare(bugs, known, simulationIn) {
+  /** @type {[string, Strategy<Case>][]} */
+  const strategies = options.strategies.split(",").map((name) => {
+    if (!Object.hasOwn(known, name))
+      throw new BenchError(`--strategies: ${name} is not one of ${Object.keys(known).join(", ")}`);
+    return [name, known[name]()];
+  });
+  const { against } = options;
+  if (against === undefined) return printTable(bugs, strategies);
   await withRevision(ROOT, against, interrupt.signal, (tree) =>
-    printTable([...strategies, [against, checkIn(tree, true)]]),
+    printTable(bugs, [...strategies, [against, simulationIn(tree)]]),
   );
+}
+
+/** @param {string} checkouts */
+async function compareOnTla(checkouts) {
+  if (options.deep || options.liveness)
+    throw new BenchError("--tla has its own bugs; remove --deep and --liveness");
+  const { seconds, workers, repaired: isRepaired = false } = options;
+  const setting = { checkouts, isRepaired, seconds, workers, signal: interrupt.signal };
+  // A published bug has no repair here.
+  const cases = TLA_CASES.filter(
+    ({ name, defect }) => new RegExp(options.only).test(name) && (defect || !isRepaired),
+  );
+  const known = { simulate: () => simulateIn(ROOT, setting), tlc: () => tlc(setting) };
+  await compare(cases, known, (tree) => simulateIn(tree, setting));
+}
+
+async function compareOnTypeScript() {
+  if (options.liveness && options.strategies.split(",").includes("uniform"))
+    throw new BenchError(
+      "--strategies: uniform walks check no temporal property; remove uniform or --liveness",
+    );
+  await build({
+    entryPoints: [join(ROOT, "bench/find/uniform.ts")],
+    outfile: UNIFORM,
+    bundle: true,
+    platform: "node",
+    format: "esm",
+    packages: "external",
+    alias: { dscheck: join(ROOT, "src/index.ts") },
+  });
+  const known = {
+    simulate: () => checkIn(ROOT, true),
+    uniform: () => uniform,
+    exhaustive: () => checkIn(ROOT, false),
+  };
+  await compare(selectedBugs(), known, (tree) => checkIn(tree, true));
+}
+
+await (options.tla === undefined ? compareOnTypeScript() : compareOnTla(options.tla));
