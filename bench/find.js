@@ -25,7 +25,7 @@ import { withRevision } from "./revision.js";
 /**
  * @typedef {import("./find/bugs.js").Bug} Bug
  * @typedef {{ seconds: number, verdict: string, found: { property: string, steps: number } | null, stepsPerCpuSecond?: number }} Run
- * @typedef {Pick<Bug, "name" | "property" | "isHeldOut">} Row
+ * @typedef {{ name: string, property: string, isHeldOut?: boolean }} Row
  */
 
 /**
