@@ -94,7 +94,7 @@ test("the command of VS Code gets modules, steps, coverage and an end", () => {
   );
   expect(stdout).toContain("\n<Init line 5, col 1 to line 5, col 1 of module M>: 1:1\n");
   expect(stdout).toContain(`\nParsing file ${scratch.directory}`);
-  expect(stdout).toContain(`\n2: <${FLIP}>\n/\\ x = 1\n\n`);
+  expect(stdout).toContain(`\n2: <${FLIP}>\n/\\ x = 1\n/\\ y = 0\n\n`);
   expect(stdout).toContain(`\n<${FLIP.replace("(1)", "")}>: 1:1\n`);
 });
 

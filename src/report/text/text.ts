@@ -75,7 +75,7 @@ function titleLines(run: RunInfo, result: SearchResult, { paint, width, compact 
   const hidden = all.filter((name) => name !== "nodes" && run.atDefault?.includes(name));
   if (!compact || settings(all).length <= 1 || hidden.length === 0) return [title, ...settings(all)];
   const shown = all.filter((name) => !hidden.includes(name));
-  return [title, ...settings(shown, "(others: default)")];
+  return [title, ...settings(shown, shown.length === 0 ? "(all parameters: default)" : "(others: default)")];
 }
 
 /** Lists the properties with their verdicts. After a violation, undecided properties are only counted. */

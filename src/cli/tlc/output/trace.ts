@@ -3,10 +3,16 @@ import { format } from "../../../report/itf.ts";
 import type { Place, TraceStep, Violation } from "../../../step/trace.ts";
 import { CODE, error, info, type Message, type OutputStyle, rangeText } from "./message.ts";
 
-export function traceMessages({ trace, ending }: Violation, { isTool, variables }: OutputStyle): Message[] {
+export function traceMessages(
+  { trace, ending, kind }: Violation,
+  { isTool, variables }: OutputStyle,
+): Message[] {
   if (variables === "none" || trace.length === 0) return [];
+  // Like TLC, show the whole state that violates a safety property, or both states of such a step.
+  const wholeCount = ending !== undefined ? 0 : kind === "step" ? 2 : 1;
   const states = trace.map((step, at) => {
-    const lines = stateLines(step, variables === "changed" ? trace[at - 1] : undefined);
+    const isWhole = variables === "all" || at >= trace.length - wholeCount;
+    const lines = stateLines(step, isWhole ? undefined : trace[at - 1]);
     return state(CODE.state, [`${at + 1}: ${stepLabel(step)}`, ...lines, ""]);
   });
   if (ending === undefined) return [error(CODE.behavior, "The behavior up to this point is:"), ...states];
@@ -35,7 +41,17 @@ export function stateLines(step: TraceStep, before?: TraceStep): string[] {
 }
 
 function stepLabel({ action, location }: TraceStep): string {
-  return action === null ? "<Initial predicate>" : actionLabel(action, location);
+  return action === null ? "<Initial predicate>" : actionLabel(withTightArguments(action), location);
+}
+
+/** TLC puts no space between the arguments of a call, but keeps those inside an argument: `A(n1,{n1, n2})`. */
+function withTightArguments(call: string): string {
+  let depth = 0;
+  return call.replace(/"(?:[^"\\]|\\.)*"|<<|>>|[()[\]{}]|, /g, (token) => {
+    if (["<<", "(", "[", "{"].includes(token)) depth++;
+    if ([">>", ")", "]", "}"].includes(token)) depth--;
+    return token === ", " && depth === 1 ? "," : token;
+  });
 }
 
 /** Formats a call such as `Send(n1)` with its location. Editors accept only a plain name, without an instance's. */
