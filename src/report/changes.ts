@@ -120,7 +120,12 @@ export function changesBesideMessages(
   const lists = byPosition ? comparePositions : compareItems;
   const sent = [...messages.sent, ...messages.doubled];
   const taken = [...messages.received, ...messages.discarded, ...messages.lost];
-  return allChanges(before, after, networks, lists, (name, part) => {
+  // The messages of a TLA+ step explain the whole change of a guessed network, which is not among `networks`.
+  const guessed = [...sent, ...taken]
+    .map(({ network }) => network)
+    .filter((name) => !networks.includes(name));
+  const unexplained = { ...before, ...Object.fromEntries(guessed.map((name) => [name, after[name]])) };
+  return allChanges(unexplained, after, networks, lists, (name, part) => {
     const here = ({ network, to }: TraceMessage): boolean => network === name && to === part.to;
     return accountedFor(part, sent.filter(here), taken.filter(here));
   });
@@ -128,10 +133,12 @@ export function changesBesideMessages(
 
 /** Whether a message that a step received is still in the network, so that it can be received again. */
 export function staysInNetwork(
-  { network, to, message }: TraceMessage,
+  { network, to, message, stays }: TraceMessage,
   before: ItfState,
   { state, sent }: Pick<TraceStep, "state" | "sent">,
+  networks: readonly string[],
 ): boolean {
+  if (!networks.includes(network)) return stays === true;
   const countIn = (part?: Itf): number => copiesIn(part).filter((other) => same(other, message)).length;
   const parts = partsOf(network, before, state).filter((part) => part.to === to);
   const arrived = sent.filter((other) => other.network === network && same(other.message, message)).length;

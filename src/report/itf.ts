@@ -153,6 +153,11 @@ export function nodeName(node: Itf): string {
   return typeof node === "string" ? node : format(node);
 }
 
+/** Formats the sender or the receiver of a message. In TLA+, such a name may stand for a number, so it has no quotes. */
+export function endText(end: string): string {
+  return notation() === undefined ? format(end) : end;
+}
+
 /** Formats a field name for use in a path. */
 export function fieldText(field: Itf): string {
   return notation() === undefined ? format(field) : String(field);

@@ -8,7 +8,16 @@
 
 import type { Itf, TraceMessage, TraceStep } from "../step/trace.ts";
 import { cached } from "../util/maps.ts";
-import { commonEnds, copiesIn, mapEntries, nodeName, recordFields, same, tupleItems } from "./itf.ts";
+import {
+  commonEnds,
+  copiesIn,
+  MESSAGE_WORDS,
+  mapEntries,
+  nodeName,
+  recordFields,
+  same,
+  tupleItems,
+} from "./itf.ts";
 import type { RunInfo } from "./run-info.ts";
 
 /** One copy of a message. A message that can be received repeatedly has one copy for each delivery. */
@@ -49,7 +58,8 @@ export function followMessages(trace: readonly TraceStep[], run: MessageRun): Me
   trace.forEach((step, at) => {
     const before = at === 0 ? null : trace[at - 1];
     for (const network of networksOf(step, run)) {
-      if (before === null) copies.begin(network, step);
+      if (!run.networks.includes(network)) copies.infer(network, step);
+      else if (before === null) copies.begin(network, step);
       else copies.follow(network, before, step, isTransport(before, step, run));
     }
   });
@@ -121,6 +131,23 @@ class Copies {
       if (part.ordered) this.#followQueue(part, traffic);
       else this.#followBag(part, traffic);
       for (const { message } of step.discarded.filter(here)) this.#noteDiscarded(part, message, step.step);
+    }
+  }
+
+  /** Follows a network from the step's lists alone, because the form of its variable is unknown, as in TLA+. */
+  infer(network: string, step: TraceStep): void {
+    const listed = (word: (typeof MESSAGE_WORDS)[number]): [Part, TraceMessage][] =>
+      step[word].filter((one) => one.network === network).map((one) => [linkOf(one), one]);
+    for (const [link, { message, stays }] of listed("received"))
+      this.#deliver(link, message, step.step, stays !== true);
+    for (const [link, { message }] of [...listed("lost"), ...listed("discarded")])
+      this.#lose(link, message, step.step);
+    for (const [link, { message }] of listed("discarded")) this.#noteDiscarded(link, message, step.step);
+    for (const [link, { message }] of listed("sent"))
+      this.#in(link).push(this.#make(link, message, step.step));
+    for (const [link, { message }] of listed("doubled")) {
+      const original = this.#in(link).find((copy) => same(copy.message, message));
+      this.#in(link).push(this.#make(link, message, step.step, original?.id));
     }
   }
 
@@ -207,8 +234,8 @@ class Copies {
   #lose(part: Part, message: Itf, at: number): void {
     const flying = this.#in(part);
     const position = flying.findIndex((copy) => same(copy.message, message));
-    const [copy] = flying.splice(position, 1);
-    if (copy !== undefined) copy.lostAt = at;
+    const [copy] = position < 0 ? [] : flying.splice(position, 1);
+    if (copy !== undefined && (copy.receivedAt === null || part.content !== null)) copy.lostAt = at;
   }
 
   /** Records a send that the network merged into an equal message. Without such a message, the copy is in flight. */
@@ -254,7 +281,17 @@ function goneOf(
 }
 
 function networksOf(step: TraceStep, run: MessageRun): string[] {
-  return [...new Set([...run.networks, ...[...step.sent, ...step.received].map(({ network }) => network)])];
+  return [...new Set([...run.networks, ...networksIn([step])])];
+}
+
+/** Returns the networks in which the steps have messages. For a TLA+ spec, only this tells the guessed networks. */
+export function networksIn(steps: readonly TraceStep[]): string[] {
+  const messages = steps.flatMap((step) => MESSAGE_WORDS.flatMap((word) => step[word]));
+  return [...new Set(messages.map(({ network }) => network))];
+}
+
+function linkOf({ network, from, to }: TraceMessage): Part {
+  return { network, owner: `${from ?? ""}->${to}`, from, to, content: null, ordered: false };
 }
 
 /** Returns a network's mailboxes or channels. If the network is not in the state, infers them from the messages. */

@@ -54,6 +54,8 @@ export interface TlaFiles {
   readonly library?: readonly string[];
   readonly refines?: string;
   readonly map?: string;
+  /** `--message-fields`, which the loader needs too. It affects no verdict, so reports do not store it. */
+  readonly messageFields?: string;
 }
 
 /** The commands that may follow a search that stopped at a limit. Each is null if it cannot work or cannot help. */

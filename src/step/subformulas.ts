@@ -1,5 +1,6 @@
 /** Adds the subformulas of a TLA+ spec to a counterexample. If their evaluation fails, the report omits them. */
 import { supposing } from "../engine/evaluation/evaluate-spec.ts";
+import type { StepMessages } from "./step-text.ts";
 import type { Parts, Stepper, Successor } from "./stepper.ts";
 import type { TraceStep, Violation } from "./trace.ts";
 
@@ -10,6 +11,16 @@ export function innerActionIn({ model }: Stepper, made: Successor): Pick<TraceSt
     subformulas &&
     supposing(() => subformulas.innerAction(made.instance.action.name, bound, made.from, made.parts));
   return innerAction ? { innerAction } : {};
+}
+
+/** Returns the messages of a step in the networks that dscheck has guessed. */
+export function guessedMessagesIn({ model }: Stepper, made: Successor): Partial<StepMessages> {
+  const subformulas = model.frontEnd?.subformulas;
+  const bound = made.argument as Readonly<Record<string, unknown>>;
+  const messages =
+    subformulas &&
+    supposing(() => subformulas.messages(made.instance.action.name, bound, made.from, made.parts));
+  return messages ? { ...messages, ...(messages.discarded.length > 0 && { discardsItself: true }) } : {};
 }
 
 /** The invariant must be false in `state`. */

@@ -20,7 +20,7 @@ import {
   type StepMessages,
 } from "./step-text.ts";
 import type { Parts, Stepper, Successor } from "./stepper.ts";
-import { innerActionIn } from "./subformulas.ts";
+import { guessedMessagesIn, innerActionIn } from "./subformulas.ts";
 import type { OperationEvent, ReadValue, TraceMessage, TraceStep } from "./trace.ts";
 import { BLANK_STEP } from "./trace.ts";
 
@@ -29,6 +29,7 @@ export function traceStep(stepper: Stepper, step: number, made: Successor | null
   return {
     ...(made === null ? BLANK_STEP : actionStep(stepper, made)),
     ...(made && innerActionIn(stepper, made)),
+    ...(made && guessedMessagesIn(stepper, made)),
     step,
     state: stepper.stateOf(parts),
     enabled: enabledIn(stepper, parts),

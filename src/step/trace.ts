@@ -27,6 +27,8 @@ export interface TraceMessage {
   readonly from: string | null;
   readonly to: string;
   readonly message: Itf;
+  /** Only in TLA+: set for a received message that is still in the network. */
+  readonly stays?: true;
 }
 
 /** The call or the end of a client's operation, which a step marked for the `m.linearizable` named `property`. */

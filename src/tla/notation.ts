@@ -7,11 +7,13 @@
 import type { Shown } from "../spec/model/formulas.ts";
 import type { FrontEnd } from "../spec/model/front-end.ts";
 import type { ShownState } from "../spec/model/ordered.ts";
+import { networksOf } from "./guess/networks.ts";
+import { guessedNodes, nameOfNode } from "./guess/nodes.ts";
 import { profileOf } from "./model/sampling-profile.ts";
 import type { TlaModel } from "./model/tla-model.ts";
 import { declareCalls } from "./notation-calls.ts";
 import type { Program } from "./program.ts";
-import { same } from "./values/order.ts";
+import { areSame, same } from "./values/order.ts";
 import { isFieldName, textOf } from "./values/text.ts";
 import { Atom, FiniteSet, isModelValue, keysOf, Mapping, type Value } from "./values/value.ts";
 
@@ -48,12 +50,19 @@ export function declareNotation(tla: TlaModel): Printing {
   };
 }
 
-/** Guesses the nodes, for the lanes of diagrams: the set of model values that is the domain of the most variables. */
+/**
+ * Guesses the nodes, for the lanes of diagrams: the set of model values that is the domain of the most variables.
+ * Numbers and strings are often other things than nodes, so they count only in a spec with messages.
+ */
 function nodesOf(program: Program): Pick<Printing, "variables" | "idSets"> {
   const [state = []] = profileOf(program).sample;
-  const domains = state.map((value) =>
-    value instanceof Mapping && value.keys?.every(isModelValue) ? value.keys : null,
-  );
+  const guessed = guessedNodes(program);
+  const arePlain = !guessed.every(isModelValue) && networksOf(program).length > 0;
+  const domains = state.map((value) => {
+    if (!(value instanceof Mapping)) return null;
+    if (arePlain) return areSame(keysOf(value), guessed) ? guessed : null;
+    return value.keys?.every(isModelValue) ? value.keys : null;
+  });
   const names = domains.map((keys) => keys && textOf(new FiniteSet(keys)));
   const uses = (name: string): number => names.filter((other) => other === name).length;
   const [nodes] = names.filter((name) => name !== null).sort((a, b) => uses(b) - uses(a));
@@ -62,7 +71,7 @@ function nodesOf(program: Program): Pick<Printing, "variables" | "idSets"> {
     const name = textOf(new FiniteSet(members));
     return [
       name,
-      { name, ordered: !program.orbits.includes(members), members: members.map(({ text }) => text) },
+      { name, ordered: !program.orbits.some((orbit) => orbit === members), members: members.map(nameOfNode) },
     ] as const;
   });
   return {

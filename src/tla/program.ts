@@ -52,8 +52,8 @@ export interface ProgramInput {
   readonly environment?: Environment;
   readonly files?: DataFiles;
   readonly seed?: number | undefined;
-  /** The fields of a message that name its sender and its receiver. Without them, they are guessed. */
-  readonly messageFields?: readonly string[] | undefined;
+  /** The value of `--message-fields`: `FROM,TO` or `none`. Without it, the fields are guessed. */
+  readonly messageFields?: string | undefined;
   readonly print?: (line: string) => void;
 }
 

@@ -3,11 +3,14 @@
 import "../guard/patches/index.ts";
 import { Spec } from "../spec/define-spec.ts";
 import { AssumptionError, ParameterError, UnsupportedError } from "../spec/errors.ts";
+import { NO_MESSAGE_FIELDS } from "../spec/front-end/guesses.ts";
 import { SEED } from "../spec/model/front-end.ts";
 import type { Model } from "../spec/model/model.ts";
 import type { ParameterValue } from "../spec/parameters.ts";
 import { BeyondLimits, FalseAssumption, isStackOverflow, TlaError, UndefinedName } from "./errors.ts";
 import { subformulasOf } from "./explain/subformulas.ts";
+import { carriersOf } from "./guess/carriers.ts";
+import { guessesOf } from "./guess/networks.ts";
 import { mistakesIn } from "./mistakes.ts";
 import { TlaModel } from "./model/tla-model.ts";
 import { declareNotation } from "./notation.ts";
@@ -64,8 +67,19 @@ function programOf(sources: TlaSources, constants: Readonly<Record<string, strin
   if (stray !== undefined)
     throw new ParameterError(`the value for ${stray} has no effect: no module declares that name`);
   program.checkAssumptions();
+  expectMessages(program);
   last = { key, program };
   return program;
+}
+
+/** Throws if `--message-fields` names fields that no sampled message has. */
+function expectMessages(program: Program): void {
+  const { messageFields } = program;
+  if (messageFields === undefined || messageFields === NO_MESSAGE_FIELDS) return;
+  if (carriersOf(program).some(({ from }) => from !== null)) return;
+  throw new ParameterError(
+    `--message-fields ${messageFields} has no effect: no sampled state has a set, bag or queue of records with these fields; correct the names, or remove the option`,
+  );
 }
 
 /** Loads a program. If names are missing because a PlusCal algorithm is untranslated, the error says so. */
@@ -115,6 +129,7 @@ function declare(model: Model, program: Program, { modules, config }: TlaSources
     encoding: tla.encoding,
     subformulas: subformulasOf(tla),
     run: declareRun(tla),
+    guesses: () => guessesOf(program, plainStepsOf(tla, []).calls),
     plainSteps: (selected) => plainStepsOf(tla, selected),
   };
 }

@@ -41,6 +41,7 @@ interface PackedStep extends Partial<Record<(typeof MESSAGE_WORDS)[number], read
   readonly step: number;
   readonly action?: string;
   readonly name?: string;
+  readonly inner?: TraceStep["innerAction"];
   readonly at?: TraceStep["location"];
   readonly args?: TraceStep["arguments"];
   /** The kind of fault, or true if the kind is unknown. */
@@ -54,7 +55,7 @@ interface PackedStep extends Partial<Record<(typeof MESSAGE_WORDS)[number], read
   readonly set?: readonly number[];
 }
 
-type PackedMessage = readonly [network: number, from: number, to: number, message: number];
+type PackedMessage = readonly [network: number, from: number, to: number, message: number, stays?: true];
 
 export function packSnapshot({ subject, traces }: Snapshot): PackedSnapshot {
   const shapes = new Pool<readonly string[]>();
@@ -128,17 +129,19 @@ function packTrace(
       if (last.get(at) !== number) set.push(at, number);
       last.set(at, number);
     }
-    const message = ({ network, from, to, message }: TraceMessage): PackedMessage => [
+    const message = ({ network, from, to, message, stays }: TraceMessage): PackedMessage => [
       texts.numberOf(network),
       from === null ? -1 : texts.numberOf(from),
       texts.numberOf(to),
       numberOf(message),
+      ...((stays ? [stays] : []) as [true?]),
     ];
     const moved = MESSAGE_WORDS.filter((word) => step[word].length > 0);
     return {
       step: step.step,
       ...(step.action === null ? {} : { action: step.action }),
       ...(step.actionName === null ? {} : { name: step.actionName }),
+      ...(step.innerAction && { inner: step.innerAction }),
       ...(step.location === null ? {} : { at: step.location }),
       ...(Object.keys(step.arguments).length === 0 ? {} : { args: step.arguments }),
       ...(step.fault ? { fault: step.faultKind ?? true } : {}),
@@ -182,17 +185,19 @@ function unpackTrace(packed: PackedTrace, values: readonly Itf[], texts: readonl
       }
       state = stateOf(state, slots, filled, touched);
     }
-    const message = ([network, from, to, content]: PackedMessage): TraceMessage => ({
+    const message = ([network, from, to, content, stays]: PackedMessage): TraceMessage => ({
       network: texts[network],
       from: from < 0 ? null : texts[from],
       to: texts[to],
       message: values[content]!,
+      ...(stays && { stays }),
     });
     return {
       step: step.step,
       action: step.action ?? null,
       actionName: step.name ?? null,
       location: step.at ?? null,
+      ...(step.inner && { innerAction: step.inner }),
       arguments: step.args ?? {},
       fault: step.fault !== undefined,
       ...(step.fault === undefined || step.fault === true ? {} : { faultKind: step.fault }),

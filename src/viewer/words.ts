@@ -1,13 +1,17 @@
 /** Describes steps in words, for the rows of the diagram, for screen readers and for tooltips. */
 
 import { changesBesideMessages, changesOf } from "../report/changes.ts";
-import { format, formatMessage, MESSAGE_WORDS, recordFields } from "../report/itf.ts";
+import { endText, formatMessage, MESSAGE_WORDS, recordFields } from "../report/itf.ts";
 import { afterLast } from "../report/lasso.ts";
+import { networksIn } from "../report/messages.ts";
+import { notation } from "../report/notation.ts";
 import type { TraceMessage, TraceStep } from "../step/trace.ts";
 import type { Look } from "./diagram/diagram.ts";
 import { changeText } from "./diagram/lanes.ts";
 import type { Subject } from "./source.ts";
 import type { UiState } from "./ui-state.ts";
+
+const CHANGE_LENGTH_USUAL = 32;
 
 /** Summarizes a step's changes outside networks and budgets: `currentTerm → 1, role → leader`. */
 export function summaryOf(
@@ -16,20 +20,23 @@ export function summaryOf(
   { networks, budgets }: Pick<Subject, "networks" | "budgets">,
 ): string {
   if (before === null) return "";
-  const excluded = [...networks, ...budgets];
+  const excluded = [...networks, ...networksIn([step]), ...budgets];
   const changes = changesOf(before.state, step.state, networks).filter(
     ({ path }) => !excluded.includes(/^[^.[]*/.exec(path)![0]),
   );
   if (changes.length === 0) return changesOf(before.state, step.state).length === 0 ? "changes nothing" : "";
-  return changes
-    .map((change) => `${change.path.replace(/^\w+\[[^\]]*\]\./, "")} ${changeText(change)}`)
-    .join(", ");
+  const texts = changes.map(
+    (change) => `${change.path.replace(/^\w+\[[^\]]*\]\./, "")} ${changeText(change)}`,
+  );
+  // A row is cut off, and the history variables of a TLA+ spec are long.
+  const isLong = (text: string): boolean => notation() !== undefined && text.length > CHANGE_LENGTH_USUAL;
+  return [...texts.filter((text) => !isLong(text)), ...texts.filter(isLong)].join(", ");
 }
 
 export function messageText(message: TraceMessage, networks: readonly string[]): string {
   const { network, from, to } = message;
   const where = networks.length > 1 ? `${network} ` : "";
-  return `${where}${from === null ? "" : format(from)}→${format(to)} ${formatMessage(message.message, from, to)}`;
+  return `${where}${from === null ? "" : endText(from)}→${endText(to)} ${formatMessage(message.message, from, to)}`;
 }
 
 /** Describes a step in a few sentences for a screen reader. */

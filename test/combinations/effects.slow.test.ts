@@ -65,6 +65,7 @@ const EVIDENCE: Readonly<Record<Option | Exclude<CommandMode, "check" | "tlc" | 
   faults: hasParameter("breaks"),
   config: hasFile("config"),
   library: hasFile("library"),
+  messageFields: { inSearch: ({ options }) => options.files.messageFields === "none" },
   refines: hasFile("refines"),
   map: hasFile("map"),
   trustView: { inSearch: ({ search }) => search.trustsView === true },
@@ -135,7 +136,7 @@ function finishedBy(line: readonly string[]): Promise<Ran> {
   });
 }
 
-const OF_TLA = ["config", "library", "trustView", "trustSymmetry"];
+const OF_TLA = ["config", "library", "messageFields", "trustView", "trustSymmetry"];
 
 async function isShown(
   evidence: Evidence,

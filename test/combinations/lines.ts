@@ -27,6 +27,7 @@ export const WORDS: Readonly<Record<CommandMode | Option, readonly string[]>> = 
   faults: ["--faults", "breaks=1"],
   config: ["--config", inDirectory("Full.cfg")],
   library: ["--library", DIRECTORY],
+  messageFields: ["--message-fields", "none"],
   refines: ["--refines", TYPESCRIPT, "--map", TYPESCRIPT],
   map: ["--refines", TYPESCRIPT, "--map", TYPESCRIPT],
   trustView: ["--trust-view"],

@@ -24,7 +24,7 @@ async function refusalOf(line: readonly string[]): Promise<string | null> {
   const { error } = await run(line, async (path, options) => {
     try {
       refinementEntry(path, options.files);
-      if (!isTla(path) && (options.files.config ?? options.files.library))
+      if (!isTla(path) && (options.files.config ?? options.files.library ?? options.files.messageFields))
         throw wrongOption("not a TLA+ spec");
       const spec = SPECS.get(path)!;
       const model = spec.instantiate(spec.resolve(givenParameters(spec, options)));

@@ -31,6 +31,7 @@ export type Option =
   | "faults"
   | "config"
   | "library"
+  | "messageFields"
   | "refines"
   | "map"
   | "seed"

@@ -248,6 +248,7 @@ function notInTlc(reason: string): Refusal {
 export const tlcRunsOnce = notInTlc("TLC runs one search");
 export const tlcHasOwnFlag = notInTlc("use TLC's `-simulate` and `-seed`");
 export const dumpIsNotSaved = notInTlc("a checkpoint does not preserve the order of the dump");
+export const tlcShowsNoMessages = notInTlc("its traces show variables, and no messages");
 export const tlcWalksStoreNothing = notInTlc("TLC's walks store no states");
 export const tlcWalksHaveOwnLimits = notInTlc("use `-depth` and `num=`");
 export const tlcWalksAreUnreduced = notInTlc("TLC's walks have no reduction and no audit");

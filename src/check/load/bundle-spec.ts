@@ -9,9 +9,11 @@ import { isTla, type TlaFiles } from "./tla-files.ts";
 export async function bundleSpec(path: string, files: TlaFiles): Promise<Bundle> {
   const entry = refinementEntry(path, files);
   if (isTla(path)) return (await import("./tla-bundle.ts")).bundleTla(path, files);
-  const option = ["config", "library"].find((name) => name in files);
+  const option = (["config", "library", "messageFields"] as const).find((name) => name in files);
   if (option === undefined) return bundle(path, new Map(), [], entry);
-  throw wrongOption(`--${option} has no effect: ${displayPath(path)} is not a TLA+ spec`);
+  throw wrongOption(
+    `--${option === "messageFields" ? "message-fields" : option} has no effect: ${displayPath(path)} is not a TLA+ spec`,
+  );
 }
 
 /** Returns the files that the bundle of a TypeScript or TLA+ spec depends on. */

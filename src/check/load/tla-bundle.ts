@@ -1,7 +1,7 @@
 /**
  * Bundles a TLA+ spec as a JavaScript module that every worker thread can import. The module contains the text of all
  * TLA+ modules and of the configuration, so its hash covers them. File paths depend on the machine, so they go into a
- * second module.
+ * second module, together with `--message-fields`, which affects no search.
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { basename, dirname, extname, join, parse } from "node:path";
@@ -28,7 +28,8 @@ export function bundleTla(path: string, files: TlaFiles): Bundle {
   writeFileSync(
     join(directory, "places.mjs"),
     `import { FilesOfBundle } from ${JSON.stringify(DATA_URL)};
-export { specOfTla } from ${JSON.stringify(SPEC_URL)};
+import { specOfTla as specOf } from ${JSON.stringify(SPEC_URL)};
+export const specOfTla = (sources) => specOf({ ...sources, messageFields: ${JSON.stringify(files.messageFields)} });
 export const files = ${JSON.stringify(sources.map(({ file, lines }) => ({ file, lines })))};
 export const data = new FilesOfBundle(${JSON.stringify(file)}, ${JSON.stringify(path)});\n`,
   );

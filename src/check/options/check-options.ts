@@ -8,6 +8,8 @@ export interface CheckOptions {
   readonly config?: string;
   /** TLA+ only: directories to search for modules that are not next to the spec. */
   readonly library?: readonly string[];
+  /** TLA+ only: the fields with the sender and the receiver of a message, as `"src,dst"`, or `"none"`. The default is a guess. */
+  readonly messageFields?: string;
   /** The file of an abstract spec. Checks that the spec refines it, instead of checking the spec's own properties. */
   readonly refines?: string;
   /** With `refines`: the file that maps the spec's states to those of the abstract spec; see `defineRefinement`. */

@@ -136,7 +136,15 @@ export class OptionReader {
         throw this.wrong(field, `${show(file)} is not the name of a file`);
     }
     this.names("library");
-    return mapFiles(this.raw as TlaFiles, (path) => path);
+    const files = mapFiles(this.raw as TlaFiles, (path) => path);
+    const { messageFields } = this.raw;
+    if (messageFields === undefined) return files;
+    if (typeof messageFields !== "string" || !/^(none|(\w+),(?!\2$)\w+)$/.test(messageFields))
+      throw this.wrong(
+        "messageFields",
+        `${show(messageFields)} does not name two fields; write them as src,dst, or write none`,
+      );
+    return { ...files, messageFields };
   }
 
   parameters(): GivenParameter[] {

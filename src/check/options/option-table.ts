@@ -115,6 +115,11 @@ export const OPTION_TABLE = {
     repeatable: true,
     help: "TLA+: also search this directory for modules (repeatable)",
   },
+  messageFields: {
+    of: ["check", "describe", "replay", "explore"],
+    value: "FROM,TO",
+    help: "TLA+: the fields with the sender and the receiver of a message, or none (default: a guess)",
+  },
   refines: {
     of: ["check", "diff"],
     value: "SPEC",

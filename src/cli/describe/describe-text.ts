@@ -58,7 +58,23 @@ export function describeText(described: Description, paint: Paint, width: number
     "Final states",
     described.finals.map((name) => [name]),
   );
+  if (described.guesses !== undefined)
+    section("Guesses, for simulations and traces (--message-fields FROM,TO)", guessRows(described.guesses));
   return `${lines.join("\n")}\n`;
+}
+
+function guessRows({ nodes, networks, faults, budgeted }: NonNullable<Description["guesses"]>): string[][] {
+  const end = (field: string | null): string => (field === null ? "an index" : `the field ${field}`);
+  const messages = networks.map(
+    ({ name, form, from, to }) =>
+      `${name}: a ${form}; ${end(from)} is the sender, and ${end(to)} the receiver`,
+  );
+  return [
+    ["nodes", nodes.join(", ") || "none"],
+    ...(messages.length === 0 ? ["none"] : messages).map((text) => ["messages", text]),
+    ["faults", faults.join(", ") || "none"],
+    ["other budgets", budgeted.join(", ") || "none"],
+  ];
 }
 
 function variableRow({ name, role, owners, network, persistent }: Variable): string[] {

@@ -7,12 +7,13 @@ import { givenParameters } from "../../check/options/options-for-spec.ts";
 import { byName, declaredBy } from "../../check/run/model-info.ts";
 import { packageVersion } from "../../check/version.ts";
 import { STANDARD_FAULTS } from "../../spec/faults/index.ts";
+import type { Guesses } from "../../spec/front-end/guesses.ts";
 import type { Binding } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
 import type { ParameterValue } from "../../spec/parameters.ts";
 
 /** The JSON document of `dscheck describe`. */
-export type Description = ReturnType<typeof description>;
+export type Description = ReturnType<typeof description> & { readonly guesses?: Guesses };
 
 export async function describe(spec: string, options: CheckedOptions): Promise<Description> {
   const loaded = await loadSpec(spec, options.files);
@@ -26,6 +27,7 @@ export async function describe(spec: string, options: CheckedOptions): Promise<D
 function inOwnTerms(described: Description, model: Model): Description {
   return {
     ...described,
+    guesses: model.frontEnd!.guesses(),
     parameters: described.parameters.filter(({ name, value }) => name !== value),
     variables: declaredBy(model).variables.map((one) => ({
       ...one,

@@ -14,6 +14,7 @@ import type { FinishedRun } from "../../check/run/in-this-process.ts";
 import { shellCommand } from "../../check/system/shell.ts";
 import { tlcModule, tlcTrace } from "../../report/formats/tlc-trace.ts";
 import { LEVELS, type SearchKind } from "../../search/kind/search-kind.ts";
+import { NO_MESSAGE_FIELDS } from "../../spec/front-end/guesses.ts";
 import { SEED } from "../../spec/model/front-end.ts";
 import type { Dump, Walks } from "../../spec/model/ordered.ts";
 import { type Arguments, parseArguments, wantsJson } from "../arguments.ts";
@@ -100,6 +101,8 @@ async function check(
   const adjust = (options: CheckedOptions): CheckedOptions => ({
     ...options,
     command,
+    // Scripts read this output, so the changes of a network keep their place in it.
+    files: { ...options.files, messageFields: NO_MESSAGE_FIELDS },
     given: { ...options.given, seed: walks?.seed ?? seed },
     search: {
       ...options.search,

@@ -83,7 +83,7 @@ export interface ReportedError {
   readonly action: string | null;
 }
 
-export interface CheckReport extends TlaFiles {
+export interface CheckReport extends Omit<TlaFiles, "messageFields"> {
   readonly dscheck: string;
   readonly schemaVersion: typeof SCHEMA_VERSION;
   /** The spec's name; null if the spec could not be loaded. */

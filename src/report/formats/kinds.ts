@@ -4,6 +4,7 @@
  */
 
 import type { Violation } from "../../step/trace.ts";
+import { inNotation } from "../notation.ts";
 import type { TextOptions } from "../text/trace-text.ts";
 import type { ReportInput } from "./report-input.ts";
 
@@ -29,14 +30,18 @@ export const REPORT_KINDS: Readonly<Record<string, ReportKind>> = {
   html: ofRun(async (input) => (await import("./html.ts")).htmlReport(input)),
   itf: ofTrace(async ({ run }, violation) => (await import("./itf-trace.ts")).itfTrace(run, violation)),
   tlc: ofTrace(async ({ run }, violation) => (await import("./tlc-trace.ts")).tlcTrace(run, violation)),
-  shiviz: ofTrace(async ({ run }, violation) => (await import("./shiviz.ts")).shivizLog(run, violation)),
+  shiviz: ofTrace(async ({ run }, violation) => {
+    const { shivizLog } = await import("./shiviz.ts");
+    return inNotation(run, () => shivizLog(run, violation));
+  }),
   junit: ofRun(async (input) => (await import("./junit.ts")).junitReport(input)),
   sarif: ofRun(async (input) => (await import("./sarif.ts")).sarifReport(input)),
   github: ofRun(async (input) => (await import("./github.ts")).githubReport(input)),
   markdown: ofRun(async (input) => (await import("./markdown.ts")).markdownReport(input)),
-  mermaid: ofTrace(async ({ run }, violation) =>
-    (await import("./mermaid.ts")).mermaidDiagram(run, violation),
-  ),
+  mermaid: ofTrace(async ({ run }, violation) => {
+    const { mermaidDiagram } = await import("./mermaid.ts");
+    return inNotation(run, () => mermaidDiagram(run, violation));
+  }),
   scenario: ofTrace(async ({ run }, violation, specPath) =>
     (await import("./scenario.ts")).scenarioFile(run, violation, specPath),
   ),

@@ -3,7 +3,7 @@
 import type { Itf, TraceMessage, TraceStep } from "../../step/trace.ts";
 import { groups } from "../../util/maps.ts";
 import { type Change, isSetChange, itemTexts } from "../changes.ts";
-import { format, formatMessage, mapEntries, recordFields } from "../itf.ts";
+import { endText, format, formatMessage, mapEntries, recordFields } from "../itf.ts";
 import { eventText } from "../timeline.ts";
 
 /** Lists names, and writes three or more consecutive ones as a range: `n1, n3..n5`. */
@@ -61,7 +61,7 @@ export function stepSummary(step: TraceStep, changes: readonly Change[], room: n
       return changeSummary(isUnique ? field : change.path, change);
     }),
     ...broadcasts(step.sent).map(
-      (all) => `sent ${typeOf(all[0])} to ${namesText(all.map(({ to }) => format(to)))}`,
+      (all) => `sent ${typeOf(all[0])} to ${namesText(all.map(({ to }) => endText(to)))}`,
     ),
     ...(step.discardsItself ? step.discarded.map((one) => `discarded ${typeOf(one)}`) : []),
   ];

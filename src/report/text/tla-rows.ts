@@ -1,9 +1,19 @@
 /** Lays out states and changes of a TLA+ spec as rows. Its variables are often large, and have records as keys. */
-import type { Itf, ItfState } from "../../step/trace.ts";
+import type { Itf, ItfState, TraceStep } from "../../step/trace.ts";
 import { format, listItems, mapEntries, recordFields, setMembers } from "../itf.ts";
 
 /** A path with more characters than this is split between the two columns; see `narrowRow`. */
 const PATH_MAX = 36;
+
+/** Returns the text after a step's action: its inner action, the link of its message, and its location. */
+export function stepDetails({ innerAction, received, location }: TraceStep): string {
+  const at = innerAction?.location ?? location;
+  return [
+    innerAction === undefined ? "" : ` > ${innerAction.text}`,
+    received.length === 0 ? "" : `  ${received[0].from ?? ""}->${received[0].to}`,
+    at === null ? "" : `  (${at.file}:${at.line}:${at.column})`,
+  ].join("");
+}
 
 /** Formats a state as a TLA+ conjunction. A value that is too wide for one row gets a row for each member. */
 export function conjunctRows(state: ItfState, width: number): string[][] {

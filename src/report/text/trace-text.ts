@@ -13,6 +13,7 @@ import type {
 import { groups } from "../../util/maps.ts";
 import { type Change, changesBesideMessages, isSetChange, itemTexts, staysInNetwork } from "../changes.ts";
 import {
+  endText,
   format,
   formatMessage,
   listItems,
@@ -30,7 +31,7 @@ import { storyOf } from "../story.ts";
 import { eventText, operationText, outcomeText, timelineOf } from "../timeline.ts";
 import { broadcasts, foldedChanges, namesText, stepSummary } from "./compact-step.ts";
 import type { Paint } from "./style.ts";
-import { conjunctRows, narrowRow } from "./tla-rows.ts";
+import { conjunctRows, narrowRow, stepDetails } from "./tla-rows.ts";
 
 export interface TextOptions {
   readonly paint: Paint;
@@ -262,13 +263,9 @@ function legend(
 /** Returns the marks, number and action of a step. */
 function headLines(step: TraceStep, isFirst: boolean, width: number): string[] {
   const mark = `${step.relevant && !isFirst ? "*" : " "}${step.fault ? "!" : " "}`;
-  const { innerAction } = step;
-  const inner = innerAction === undefined ? "" : ` > ${innerAction.text}`;
-  const at = notation() === undefined ? null : (innerAction?.location ?? step.location);
-  const place = at === null ? "" : `  (${at.file}:${at.line}:${at.column})`;
   return hang(
     `${mark} ${String(step.step).padStart(4)}  `,
-    cutShort(step.action ?? "initial state") + inner + place,
+    cutShort(step.action ?? "initial state") + (notation() === undefined ? "" : stepDetails(step)),
     width,
   );
 }
@@ -329,7 +326,7 @@ export function effectRows(
   const hidesDiscarded = compact && !step.discardsItself && changes.length + step.sent.length > 0;
   const messages = MESSAGE_WORDS.filter((word) => word !== "discarded" || !hidesDiscarded).flatMap((word) =>
     (compact ? broadcasts(step[word]) : step[word].map((one) => [one])).map((all) => {
-      const stays = word === "received" && staysInNetwork(all[0], before.state, step);
+      const stays = word === "received" && staysInNetwork(all[0], before.state, step, networks);
       return [
         word === "doubled" ? "duplicated" : word,
         `${messageText(all, networks)}${stays ? "  (stays in the network)" : ""}`,
@@ -345,8 +342,8 @@ export function effectRows(
 export function messageText(all: readonly TraceMessage[], networks: readonly string[], gap = "  "): string {
   const [{ network, from, to, message }] = all;
   const where = networks.length > 1 ? `${network} ` : "";
-  const receivers = namesText(all.map((one) => format(one.to)));
-  return `${where}${from === null ? "" : format(from)}->${receivers}${gap}${formatMessage(message, from, to)}`;
+  const receivers = namesText(all.map((one) => endText(one.to)));
+  return `${where}${from === null ? "" : endText(from)}->${receivers}${gap}${formatMessage(message, from, to)}`;
 }
 
 export function changeText(change: Change): string {

@@ -17,8 +17,9 @@ export interface Alternative {
   readonly action: string;
   /** The name for reports, such as `Next > A`. Alternatives may share a name. */
   readonly name: string;
-  /** A guess. */
+  /** Both are guesses. Each step of a budgeted alternative spends a budget. */
   readonly isFault: boolean;
+  readonly isBudgeted: boolean;
 }
 
 /** An alternative with fixed arguments, apart from the message that it receives. */

@@ -3,6 +3,7 @@
  * formulas that the front end decides itself. src/tla implements these types.
  */
 import type { SourceLocation } from "../call-site.ts";
+import type { GuessedMessages, Guesses } from "../front-end/guesses.ts";
 import type { PlainSteps } from "../front-end/plain-steps.ts";
 import type { StateView } from "../state/state.ts";
 import type { Shown } from "./formulas.ts";
@@ -54,6 +55,7 @@ export interface FrontEnd {
   readonly run: OfRun;
   readonly encoding: Encoding;
   readonly subformulas: Subformulas;
+  readonly guesses: () => Guesses;
   /** Prepares the walks of `--simulate`, which check the properties with these names. */
   readonly plainSteps: (selected: readonly string[]) => PlainSteps;
 }
@@ -75,6 +77,13 @@ export interface Subformulas {
     before: readonly unknown[],
     after: readonly unknown[],
   ): Subformula | null;
+  /** Returns the messages of a step, in the guessed networks. */
+  messages(
+    action: string,
+    bound: Readonly<Record<string, unknown>>,
+    before: readonly unknown[],
+    after: readonly unknown[],
+  ): GuessedMessages | null;
   /** Returns a false conjunct of an invariant that is false in `state`, or null. */
   falseConjunct(invariant: string, state: readonly unknown[]): Subformula | null;
 }

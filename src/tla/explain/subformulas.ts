@@ -1,11 +1,13 @@
 /** Names the parts of a spec's formulas for reports. */
 import type { Subformula, Subformulas } from "../../spec/model/front-end.ts";
 import { Frame } from "../compile/frame.ts";
+import { networksOf } from "../guess/networks.ts";
 import type { TlaModel } from "../model/tla-model.ts";
 import { isOperation, type Term } from "../terms/term.ts";
 import { falseConjunctOf } from "./false-conjunct.ts";
 import { innerActionOf } from "./inner-action.ts";
 import { isRepeatable, Probe } from "./probe.ts";
+import { messagesOfStep } from "./step-messages.ts";
 
 export function subformulasOf(tla: TlaModel): Subformulas {
   const { program } = tla;
@@ -19,6 +21,15 @@ export function subformulasOf(tla: TlaModel): Subformulas {
       step.next = frameOf(after);
       const row = action.parameters.map((parameter) => tla.fromStored(bound[parameter]));
       return innerActionOf(action, new Probe(program, step).with(action.locals, row));
+    },
+    messages(name, bound, from, to) {
+      const action = tla.actions.find((one) => one.name === name);
+      if (action === undefined || networksOf(program).length === 0) return null;
+      const [before, after] = [from, to].map((parts) => tla.join((slot) => parts[slot]));
+      const step = Frame.of(before);
+      step.next = Frame.of(after);
+      const row = action.parameters.map((parameter) => tla.fromStored(bound[parameter]));
+      return messagesOfStep(program, { action, row, before, after, probe: new Probe(program, step) });
     },
     falseConjunct(name, state) {
       const invariant = program.invariants.find((one) => one.name === name);

@@ -1,4 +1,5 @@
 /** Finds the variables that hold messages in sampled states: records with a sender and a receiver. */
+import { NO_MESSAGE_FIELDS } from "../../spec/front-end/guesses.ts";
 import { cached } from "../../util/maps.ts";
 import { profileOf } from "../model/sampling-profile.ts";
 import type { Program } from "../program.ts";
@@ -27,6 +28,7 @@ export interface Collection {
 const known = new WeakMap<Program, readonly Carrier[]>();
 
 export function carriersOf(program: Program): readonly Carrier[] {
+  if (program.messageFields === NO_MESSAGE_FIELDS) return [];
   return cached(known, program, () =>
     program.variables.flatMap((variable) => {
       const values = [...new Set(profileOf(program).sample.map((state) => state[variable.index]))];
@@ -42,7 +44,7 @@ export function carriersOf(program: Program): readonly Carrier[] {
 
 function carrierIn(program: Program, whole: Value, at: Pick<Carrier, "variable" | "depth">): Carrier | null {
   const nodes = guessedNodes(program);
-  const [sender, receiver] = program.messageFields ?? [];
+  const [sender, receiver] = program.messageFields?.split(",") ?? [];
   for (const { owners, value } of collectionsOf(whole, at.depth)) {
     const form = formOf(value);
     if (form === null || !owners.every((owner) => nodes.includes(owner))) return null;

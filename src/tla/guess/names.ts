@@ -9,6 +9,8 @@ const REQUEST = / (client|propose|timeout|time out|timer) /;
 const SENDER = /^(m|msg)?_?(source|src|from|sender|origin)(_?(id|node|server))?$/i;
 const RECEIVER = /^(m|msg)?_?(dest|dst|destination|to|receiver|recipient|target)(_?(id|node|server))?$/i;
 
+const TYPE = /^(m|msg)?_?(type|kind|tag)$/i;
+
 /** Turns `NodeCrash` or `node_crash` into ` node crash `. */
 function wordsOf(name: string): string {
   const words = name.match(/[A-Z]+(?![a-z])|[A-Z]?[a-z]+/g) ?? [];
@@ -22,6 +24,10 @@ export function namesFault(action: string): boolean {
 /** Whether an action seems to be a timeout or a client's request, which a model limits by a budget. */
 export function namesRequest(action: string): boolean {
   return REQUEST.test(wordsOf(action)) && !/ (handle|process) /.test(wordsOf(action));
+}
+
+export function namesType(field: string): boolean {
+  return TYPE.test(field);
 }
 
 export function namesSender(field: string): boolean {

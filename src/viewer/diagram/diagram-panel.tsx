@@ -221,7 +221,9 @@ function Row({ ui, at, row, textWidth, height }: RowProps) {
   const mark = ui.diagram.value.marks[at];
   const selected = ui.position.value === at;
   const { subject } = ui.snapshot.value;
-  const [head, tail] = nameParts(step.actionName ?? step.action ?? "initial state");
+  const [head, tail] = nameParts(
+    step.innerAction?.text.replace(/\(.*$/s, "") ?? step.actionName ?? step.action ?? "initial state",
+  );
   // Memoized, because comparing states is the main cost here and every selection redraws all visible rows.
   const { announcement, summary } = useMemo(() => {
     const before = steps[at - 1] ?? null;

@@ -4,12 +4,12 @@
  */
 
 import { mapEntries, recordFields, same, tupleItems } from "../../report/itf.ts";
-import { followMessages, isTransport, type MessageCopy, nodesOf } from "../../report/messages.ts";
+import { followMessages, isTransport, type MessageCopy, networksIn, nodesOf } from "../../report/messages.ts";
 import type { Itf, TraceStep } from "../../step/trace.ts";
 import { groups } from "../../util/maps.ts";
 import type { ShownTrace, Subject } from "../source.ts";
 import { chainOf, mostRelevant } from "./chain.ts";
-import { type Lane, type Roles, rolesOf, sharedVariables } from "./lanes.ts";
+import { entriesByNode, type Lane, type Roles, rolesOf, sharedVariables } from "./lanes.ts";
 import { type MessageLabel, messageLabels } from "./message-labels.ts";
 
 /** The kind of mark that a step gets on its lane. */
@@ -90,7 +90,7 @@ function markOf(
   const ends = [...step.received, ...step.sent, ...step.lost, ...step.doubled]
     .flatMap(({ from, to }) => [from, to])
     .filter(isNode);
-  const changed = changedOwners(before, step, subject.networks).filter(isNode);
+  const changed = changedOwners(before, step, subject).filter(isNode);
   const concerns = new Set([...named, ...ends, ...changed]);
   if (step.faultKind === "partition" || isTransport(before, step, subject))
     return { look: faultLook(step), lane: null, concerns };
@@ -118,11 +118,13 @@ function namesIn(value: Itf): string[] {
 }
 
 /** Returns the nodes whose entry in some per-node variable changed in a step. Ignores network variables. */
-function changedOwners(before: TraceStep, after: TraceStep, networks: readonly string[]): string[] {
+function changedOwners(before: TraceStep, after: TraceStep, { networks, declared }: Subject): string[] {
+  const skipped = [...networks, ...networksIn([after])];
   return Object.entries(after.state).flatMap(([name, value]) => {
     const old = before.state[name];
-    if (old === undefined || old === value || networks.includes(name)) return [];
-    const [was, is] = [mapEntries(old), mapEntries(value)];
+    if (old === undefined || old === value || skipped.includes(name)) return [];
+    const isPerNode = declared.variables.some((one) => one.name === name && one.role === "perNode");
+    const [was, is] = [old, value].map(isPerNode ? entriesByNode : mapEntries);
     if (was === null || is === null || was.length !== is.length) return [];
     return is.flatMap(([owner, part], at) =>
       same(part, was[at][1])

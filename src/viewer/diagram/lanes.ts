@@ -3,7 +3,8 @@
  * variable; one more lane takes all other steps. The role of a node is guessed from the values of its fields.
  */
 import { type Change, changesOf, isSetChange, itemTexts } from "../../report/changes.ts";
-import { format, mapEntries, recordFields } from "../../report/itf.ts";
+import { format, listItems, mapEntries, recordFields } from "../../report/itf.ts";
+import { networksIn } from "../../report/messages.ts";
 import type { Itf, TraceStep } from "../../step/trace.ts";
 import { cached } from "../../util/maps.ts";
 import type { Failure, Subject } from "../source.ts";
@@ -27,7 +28,10 @@ export function sharedVariables(
   { declared }: Subject,
   failure: Failure | null,
 ): string[] {
-  const shared = declared.variables.filter(({ owners }) => owners.length === 0);
+  const networks = networksIn(steps);
+  const shared = declared.variables.filter(
+    ({ name, owners }) => owners.length === 0 && !networks.includes(name),
+  );
   const cells = shared.filter(({ role }) => role === "cell").map(({ name }) => name);
   const hasChanged = (name: string): boolean =>
     steps.some(({ state }, at) => at > 0 && state[name] !== steps[at - 1].state[name]);
@@ -119,7 +123,7 @@ export function rolesOf(
     for (const variable of variables) {
       const before = steps[at - 1]?.state[variable];
       if (state[variable] === undefined || state[variable] === before) continue;
-      for (const [owner, value] of mapEntries(state[variable]!) ?? []) {
+      for (const [owner, value] of entriesByNode(state[variable]!) ?? []) {
         if (typeof owner !== "string" || !nodes.includes(owner)) continue;
         const parts = recordFields(value);
         if (parts === null) note(variable, owner, at, value);
@@ -138,6 +142,16 @@ export function rolesOf(
     return at < 0 ? USUAL_NAMES.length : at;
   };
   return found.sort((a, b) => rank(a) - rank(b) || a.values.length - b.values.length)[0] ?? null;
+}
+
+/** Returns the entries of a per-node variable. In TLA+, a function of the nodes 1..n is a list. */
+export function entriesByNode(value: Itf): (readonly [Itf, Itf])[] | null {
+  const entries = mapEntries(value) ?? listItems(value)?.map((item, at) => [at + 1, item] as const);
+  const named = entries?.map(
+    ([owner, part]) => [typeof owner === "number" ? String(owner) : owner, part] as const,
+  );
+  const fields = recordFields(value);
+  return named ?? (fields && Object.entries(fields));
 }
 
 export function roleAt(roles: Roles, node: string, position: number): string | null {

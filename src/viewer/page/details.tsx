@@ -34,6 +34,7 @@ function StepPanel({ ui }: { readonly ui: UiState }) {
     <section class="panel step" aria-labelledby="step-title">
       <h2 id="step-title">
         <span class="step-number">Step {step.step}</span> {unbroken(step.action ?? "initial state")}
+        {step.innerAction && ` > ${step.innerAction.text}`}
       </h2>
       <p class="badges">
         {step.relevant && !isFirst && (

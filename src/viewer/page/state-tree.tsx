@@ -2,6 +2,8 @@
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { format } from "../../report/itf.ts";
+import { networksIn } from "../../report/messages.ts";
+import { notation } from "../../report/notation.ts";
 import type { Itf } from "../../step/trace.ts";
 import type { UiState } from "../ui-state.ts";
 import { changeCount, childrenOf, type Difference, differencesOf, hasParts, matches } from "./changes.ts";
@@ -11,7 +13,11 @@ export function StatePanel({ ui }: { readonly ui: UiState }) {
   if (step === null) return null;
   const text = ui.search.value.trim();
   const changedOnly = ui.changedOnly.value;
-  const all = differencesOf(ui.before.value?.state ?? null, step.state);
+  // A TLA+ spec often declares its network first, and the messages would push the nodes out of view.
+  const last = notation() === undefined ? [] : networksIn(ui.steps.value);
+  const all = differencesOf(ui.before.value?.state ?? null, step.state).sort(
+    (a, b) => last.indexOf(a.label) - last.indexOf(b.label),
+  );
   const shown = all.filter(
     (one) => (!changedOnly || one.mark !== "same") && (text === "" || matches(one, text)),
   );

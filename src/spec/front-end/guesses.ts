@@ -1,0 +1,37 @@
+/** The guessed structure of a TLA+ spec. It steers walks and the display of traces, and never affects a verdict. */
+import type { Shown } from "../model/formulas.ts";
+
+/** The value of `--message-fields` that switches the recognition of messages off. */
+export const NO_MESSAGE_FIELDS = "none";
+
+export interface Guesses {
+  readonly nodes: readonly string[];
+  readonly networks: readonly GuessedNetwork[];
+  /** The names of actions, or of alternatives inside them. */
+  readonly faults: readonly string[];
+  readonly budgeted: readonly string[];
+}
+
+export interface GuessedNetwork {
+  readonly name: string;
+  readonly form: "set" | "bag" | "queue";
+  /** The fields with the sender and the receiver. Null if an index of the variable gives that node. */
+  readonly from: string | null;
+  readonly to: string | null;
+}
+
+/** A message in a trace. `message` lacks the fields of the two ends, and the field with its type is named `type`. */
+export interface GuessedMessage {
+  readonly network: string;
+  readonly from: string | null;
+  readonly to: string;
+  readonly message: Shown;
+  /** Set for a received message that is still in the network. */
+  readonly stays?: true;
+}
+
+/** If a step has a message of a network, its messages explain the whole change of that network. */
+export type GuessedMessages = Record<
+  "sent" | "received" | "discarded" | "lost" | "doubled",
+  GuessedMessage[]
+>;

@@ -1,0 +1,43 @@
+/** The commands that show guessed messages, and `--message-fields`. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, expect, test } from "vitest";
+import { dscheck, Scratch } from "../../cli/binary.ts";
+import { filesOf, type TlaCase } from "../models.ts";
+import { BAG, setOfMessages } from "./specs.ts";
+
+const scratch = new Scratch();
+afterAll(() => scratch.remove());
+
+function run(one: TlaCase, ...words: string[]) {
+  for (const [name, text] of Object.entries(filesOf(one))) scratch.write(name, text);
+  return dscheck(words, scratch.directory);
+}
+
+const UNUSUAL = { ...setOfMessages("by", "for"), config: "INVARIANT Unheard" };
+
+test("--message-fields names fields that no guess knows, for describe and for traces", () => {
+  expect(run(UNUSUAL, "describe", "M.tla").stdout).toMatch(/messages +none/);
+  const { stdout } = run(UNUSUAL, "describe", "M.tla", "--message-fields", "by,for");
+  expect(stdout).toMatch(/messages +msgs: a set; the field by is the sender/);
+  const checked = run(UNUSUAL, "M.tla", "--message-fields", "by,for", "--workers", "2");
+  expect(checked.stdout).toContain('received  x->y  "Hello"  (stays in the network)');
+  expect(checked.code).toBe(12);
+});
+
+test.each([
+  ["a,b", /--message-fields a,b has no effect: no sampled state has/],
+  ["by", /--message-fields: "by" does not name two fields/],
+])("--message-fields %s is refused", (fields, message) => {
+  const { code, stderr } = run(UNUSUAL, "M.tla", "--message-fields", fields);
+  expect(stderr).toMatch(message);
+  expect(code).toBe(151);
+});
+
+test("a trace names the link of a delivery, but dscheck tlc shows only variables", () => {
+  const one = { ...BAG, config: "INVARIANT Unanswered" };
+  const { stdout } = run(one, "M.tla", "--workers", "1", "--report", "mermaid=trace.mmd");
+  expect(readFileSync(join(scratch.directory, "trace.mmd"), "utf8")).toMatch(/->>.*Ping/);
+  expect(stdout).toMatch(/Receive > OnPing\(m\) {2}1->2 .*\n +received +1->2 +"Ping"/);
+  expect(run(one, "tlc", "M.tla").stdout).not.toMatch(/1->2|received/);
+});
