@@ -3,7 +3,7 @@
 import type { Itf, TraceMessage, TraceStep } from "../../step/trace.ts";
 import { groups } from "../../util/maps.ts";
 import { type Change, isSetChange, itemTexts } from "../changes.ts";
-import { format, formatMessage, mapEntries, recordFields } from "../itf.ts";
+import { endText, format, formatMessage, mapEntries, recordFields } from "../itf.ts";
 import { isBookkeeping, isOfView } from "../library.ts";
 import { eventText } from "../timeline.ts";
 
@@ -80,7 +80,7 @@ function summaryItems(step: TraceStep, changes: readonly Change[], later: readon
     ...(step.operations ?? []).map(eventText),
     ...summaries(changes),
     ...broadcasts(step.sent).map(
-      (all) => `sent ${typeOf(all[0])} to ${namesText(all.map(({ to }) => format(to)))}`,
+      (all) => `sent ${typeOf(all[0])} to ${namesText(all.map(({ to }) => endText(to)))}`,
     ),
     ...(step.discardsItself ? step.discarded.map((one) => `discarded ${typeOf(one)}`) : []),
     ...summaries(later),
