@@ -1,4 +1,5 @@
 /** The driver of examples/drivers/microraft. It needs Maven and a JDK. */
+import { dirname } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { dscheck, ROOT, Scratch } from "../cli/binary.ts";
 import { buildDriver } from "./drivers.ts";
@@ -9,7 +10,9 @@ const scratch = new Scratch();
 afterAll(() => scratch.remove());
 
 test("quick: a missing Maven is named in one line", () => {
-  const empty = { PATH: scratch.directory, DSCHECK_DRIVER_CACHE: scratch.directory };
+  scratch.write("jdk/bin/javac", "");
+  const JAVA_HOME = dirname(scratch.write("jdk/release", 'JAVA_VERSION="17.0.2"'));
+  const empty = { PATH: scratch.directory, DSCHECK_DRIVER_CACHE: scratch.directory, JAVA_HOME };
   const { code, stderr } = dscheck(["reproduce", "microraft-joined-read", "--real"], ROOT, empty);
   expect([code, stderr.split("\n").at(-2)]).toEqual([
     153,

@@ -3,7 +3,7 @@
  * and examples/drivers/build.js all use this module. A build runs in a copy of the driver's folder, and the copy is
  * reused until a source file or a build command changes.
  */
-import { spawnSync } from "node:child_process";
+import { type SpawnOptions, spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import {
   cpSync,
@@ -20,10 +20,13 @@ import { EXIT, UserError, wrongOption } from "../../check/errors.ts";
 import { inSpecs } from "../../check/packaged.ts";
 import { removeDirectory, temporaryDirectory } from "../../check/system/temporary-directory.ts";
 import { listed } from "../../report/layout.ts";
+import { findJdk } from "./jdk.ts";
 
 export interface DriverRecipe {
   /** The programs and packages that the build needs, for an error message. */
   readonly needs: string;
+  /** The oldest JDK that will do, if the driver needs one. `{jdk}` then stands for the home of a suitable JDK. */
+  readonly jdk?: number;
   /** Commands that run in order, without a shell. Their results must work after the directory is renamed. */
   readonly build: readonly (readonly string[])[];
   /** The shell command that starts the driver. `{directory}` stands for the built copy. */
@@ -66,19 +69,26 @@ export function recipeOf(folder: string, version: string): DriverRecipe {
     throw wrongOption(
       `the driver ${folder} has no version ${version}; it has ${listed(Object.keys(versions))}`,
     );
-  const { needs, build, run } = { ...common, ...versions[version] };
-  const filled = (text: string): string => text.replaceAll("{version}", version);
-  return { needs, build: build.map((words) => words.map(filled)), run: filled(run) };
+  return filledIn({ ...common, ...versions[version] }, "{version}", version);
 }
 
-export function buildRecipe(folder: string, recipe: DriverRecipe, options: BuildOptions): BuiltDriver {
+function filledIn(recipe: DriverRecipe, placeholder: string, value: string): DriverRecipe {
+  const filled = (text: string): string => text.replaceAll(placeholder, () => value);
+  return { ...recipe, build: recipe.build.map((words) => words.map(filled)), run: filled(recipe.run) };
+}
+
+export function buildRecipe(folder: string, given: DriverRecipe, options: BuildOptions): BuiltDriver {
+  const needs = `${options.subject ?? `the driver ${folder}`} needs ${given.needs}`;
+  const jdk = given.jdk === undefined ? null : findJdk(given.jdk, needs);
+  const recipe = jdk === null ? given : filledIn(given, "{jdk}", jdk);
+  // Maven finds its JDK through JAVA_HOME.
+  const env = jdk === null ? process.env : { ...process.env, JAVA_HOME: jdk };
   const cache = resolve(process.env.DSCHECK_DRIVER_CACHE || (options.cache ?? temporaryDirectory("dscheck")));
   const directory = join(cache, `${folder}-${hashOf(inDrivers(folder), recipe)}`);
   if (!existsSync(directory)) {
     const copy = copyInto(cache, folder);
     try {
-      for (const words of recipe.build)
-        runBuild(words, copy, `${options.subject ?? `the driver ${folder}`} needs ${recipe.needs}`);
+      for (const words of recipe.build) runBuild(words, { cwd: copy, env }, needs);
       // Only a complete build gets the final name. Another process may have finished the same build meanwhile.
       if (!existsSync(directory)) renameSync(copy, directory);
     } finally {
@@ -111,10 +121,10 @@ function copyInto(cache: string, folder: string): string {
   }
 }
 
-function runBuild([program, ...words]: readonly string[], cwd: string, needs: string): void {
+function runBuild([program, ...words]: readonly string[], place: SpawnOptions, needs: string): void {
   process.stderr.write(`dscheck: building the driver: ${[program, ...words].join(" ")}\n`);
   const { error, status, signal, stdout, stderr } = spawnSync(program, words, {
-    cwd,
+    ...place,
     encoding: "utf8",
     maxBuffer: Infinity,
   });
