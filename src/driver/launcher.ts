@@ -4,7 +4,7 @@
  * a search has reserved its memory. The launcher exits when dscheck has ended or has removed the socket's directory.
  */
 import { type ChildProcess, execFileSync, spawn } from "node:child_process";
-import { closeSync, existsSync, rmSync } from "node:fs";
+import { closeSync, existsSync, mkdtempSync, rm, rmSync } from "node:fs";
 import { createServer, type Socket } from "node:net";
 import { join } from "node:path";
 import { jsonLines, readLines } from "./lines.ts";
@@ -70,13 +70,15 @@ function openDriverEnds([input, output]: PipePaths): number[] {
   return ends;
 }
 
-function spawnDriver(request: Request): ChildProcess {
+function spawnDriver(request: Request, scratch: string): ChildProcess {
   const { command, directory: cwd } = request;
+  const env = { ...process.env, DSCHECK_SCRATCH: scratch };
   // On Windows, Node.js itself ends the children of a process that exits.
-  if (process.platform === "win32") return spawn(command, { cwd, shell: true });
+  if (process.platform === "win32") return spawn(command, { cwd, env, shell: true });
   const ends = request.do === "start" ? openDriverEnds(request.pipes) : [];
   const child = spawn("sh", ["-c", GUARDED, "sh", command], {
     cwd,
+    env,
     detached: true,
     stdio: [ends.at(0) ?? "pipe", ends.at(1) ?? "pipe", "pipe", "pipe"],
   });
@@ -105,7 +107,10 @@ class WatchedDriver {
   constructor(socket: Socket, request: Request) {
     this.#socket = socket;
     this.#seconds = request.seconds;
-    this.#child = spawnDriver(request);
+    const scratch = mkdtempSync(join(ownDirectory, "driver-"));
+    this.#child = spawnDriver(request, scratch);
+    // A killed driver cannot remove its files. If this removal fails, they go with the launcher's own directory.
+    this.#child.on("close", () => rm(scratch, { recursive: true, force: true }, () => {}));
     this.#timer = setTimeout(() => this.#wanted > 0 && this.#timeOut(), request.seconds * 1000);
     this.#listen();
   }

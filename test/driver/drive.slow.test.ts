@@ -1,5 +1,5 @@
 /** `dscheck drive`: the counterexample of a model, on a library with and without the bug. */
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { inNewProcess, ROOT, Scratch } from "../cli/binary.ts";
@@ -85,6 +85,28 @@ test.skipIf(IS_WINDOWS)("a driver that hangs is an error, and is killed with its
   await expect.poll(() => stillRunning(environment.PIDS), { timeout: 30_000 }).toEqual([]);
 });
 
+test("each driver process gets an empty scratch directory of its own, which is removed", () => {
+  const environment = { SCRATCHES: scratch.write("scratches", "") };
+  expect(drive(SCRIPT, "forgets", { environment })[0]).toBe(12);
+  const seen = new Map<string, string[]>(linesOf(environment.SCRATCHES).map((line) => JSON.parse(line)));
+  expect([...seen.values()]).toEqual([[], [], []]);
+  expect([...seen.keys()].filter(existsSync)).toEqual([]);
+});
+
+test("a map can drop a message, and can read what a step of the trace sends and changes", () => {
+  const map = scratch.write(
+    "dropping.ts",
+    `export default { properties: { OneLeader: () => null }, actions: { Restart: null, Deliver: null,
+      Timeout(cluster, { node, sent, changed }) {
+        cluster.input(node, "timeout");
+        cluster.drop(cluster.inFlight[0]);
+        const counts = [sent.length, cluster.inFlight.length, cluster.steps.length];
+        cluster.cannotFollow(counts + " " + Object.keys(changed).some((path) => path.endsWith(".term")));
+      } } };`,
+  );
+  expect(drive(SCRIPT, "none", { map })).toEqual([16, "CANNOT FOLLOW at step 1 of 7: 2,1,1 true."]);
+});
+
 test("an incomplete map or a truncated script is refused", () => {
   const map = (name: string, text: string) => ({ map: scratch.write(name, `export default ${text};`) });
   const actions = "actions: { Timeout: null, Deliver: null, Restart: null }";
@@ -111,8 +133,8 @@ test("reproduce --real names a missing toolchain, and the bugs that have drivers
     153,
     "dscheck: et-7331 --real needs Go 1.22 or later; go was not found",
   ]);
-  expect(inNewProcess(["reproduce", "zk-4712", "--real"]).stderr).toMatch(
-    /no driver for zk-4712; it has drivers for .*et-7331/,
+  expect(inNewProcess(["reproduce", "zk-1419", "--real"]).stderr).toMatch(
+    /no driver for zk-1419; it has drivers for .*et-7331/,
   );
 });
 

@@ -45,16 +45,22 @@ export function realCluster(nodes: readonly string[], setup: ClusterSetup) {
     input: (node: string, name: string, argument?: unknown) =>
       take(node, name, drivers[indexOf(node)].input(name, argument)),
     deliver,
+    drop: (message: RealMessage): void => void takeFromFlight(message, "drop"),
     cannotFollow: (reason: string): never => setup.end("cannot follow", reason),
   };
   const views = drivers.map((driver, at) => ask(at, driver.reset(at + 1)).view);
   return cluster;
 
   function deliver(message: RealMessage): void {
-    const original = originals.get(message);
-    if (original === undefined) throw new Error("deliver() takes a message from inFlight, unchanged");
-    cluster.inFlight = cluster.inFlight.filter((other) => other !== message);
+    const original = takeFromFlight(message, "deliver");
     take(message.to, null, drivers[0].deliver(indexOf(message.from) + 1, original));
+  }
+
+  function takeFromFlight(message: RealMessage, caller: string): SentMessage {
+    const original = originals.get(message);
+    if (original === undefined) throw new Error(`${caller}() takes a message from inFlight, unchanged`);
+    cluster.inFlight = cluster.inFlight.filter((other) => other !== message);
+    return original;
   }
 
   function indexOf(node: string): number {

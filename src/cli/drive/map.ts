@@ -11,6 +11,10 @@ export interface ScriptStep<Message = Fields> {
   readonly arguments: Fields;
   readonly faultKind?: string;
   readonly received: readonly { readonly message: Message }[];
+  /** The step whose assertion fails has neither `sent` nor `changed`. */
+  readonly sent?: readonly { readonly message: Message }[];
+  /** The changes of the spec's variables, by paths such as `server[n1].role`. */
+  readonly changed?: Fields;
 }
 
 /** A message that the library has sent. Its sender and receiver have the names that they have in the trace. */
@@ -28,7 +32,7 @@ export interface RealStep<View = Fields, Output = Fields> {
 
 export interface Cluster<View = Fields, Output = Fields> {
   readonly nodes: readonly string[];
-  /** The messages that were sent and not delivered, oldest first. */
+  /** The messages that were sent, and neither delivered nor dropped, oldest first. */
   readonly inFlight: readonly RealMessage[];
   /** All real steps so far. */
   readonly steps: readonly RealStep<View, Output>[];
@@ -37,6 +41,8 @@ export interface Cluster<View = Fields, Output = Fields> {
   input(node: string, name: string, argument?: unknown): readonly Output[];
   /** Delivers a message that the library has sent. Delivering it again duplicates it. */
   deliver(message: RealMessage): void;
+  /** Loses a message: it leaves `inFlight`, and no node hears of it. */
+  drop(message: RealMessage): void;
   /** Ends the replay, because the library cannot take the current step. */
   cannotFollow(reason: string): never;
 }

@@ -3,12 +3,12 @@ import type { Operation, State, StateView } from "../state/state.ts";
 import type { Network } from "../state/variables.ts";
 import type { Id } from "../values/ids.ts";
 
-/** A message of the library. It also has the other fields that the driver gave it. */
-export interface LibraryMessage<Node extends Id = Id> {
+/** A message of the library. `Fields` declares the other fields that the driver gives it. */
+export type LibraryMessage<Node extends Id = Id, Fields = unknown> = Fields & {
   readonly type: string;
   readonly from: Node;
   readonly to: Node;
-}
+};
 
 /** A driver's answer to `hello`; see docs/DRIVERS.md. */
 export interface DriverHello {
@@ -68,13 +68,14 @@ export interface DriverOptions {
   readonly answerSeconds?: number;
 }
 
-export interface ImplementationOptions<Node extends Id, View, Output> extends DriverOptions {
+export interface ImplementationOptions<Node extends Id, View, Output, Fields = unknown>
+  extends DriverOptions {
   /** Carries the library's messages. The action `Deliver` is declared for it. */
-  readonly network: Network<LibraryMessage<Node>>;
+  readonly network: Network<LibraryMessage<Node, Fields>>;
   /** Called after each input and delivery, for example to record outputs in a history. */
   readonly observe?: (state: State, step: NodeStep<Node, View, Output>) => State;
   /** A message stays in flight while this returns false. */
-  readonly accepts?: (state: StateView, message: LibraryMessage<Node>) => boolean;
+  readonly accepts?: (state: StateView, message: LibraryMessage<Node, Fields>) => boolean;
   /** Sent with each `reset`. By default all nodes are voters. */
   readonly members?: FirstMembers;
 }

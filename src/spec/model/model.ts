@@ -189,10 +189,10 @@ export class Model extends PropertyMethods {
   }
 
   /** Makes the nodes of a real library the nodes of the spec. The variable `name` holds the driver's view of each. */
-  implementation<Node extends OrderedId, View = unknown, Output = unknown>(
+  implementation<Node extends OrderedId, View = unknown, Output = unknown, Fields = unknown>(
     name: string,
     nodes: IdSet<Node>,
-    options: ImplementationOptions<NoInfer<Node>, View, Output>,
+    options: ImplementationOptions<NoInfer<Node>, View, Output, NoInfer<Fields>>,
   ): Implementation<Node, View> {
     return addImplementation(this, name, nodes, options);
   }
