@@ -37,4 +37,10 @@ export default {
       seconds: 2,
     },
   ],
+  releases: {
+    directory: "zookeeper",
+    map: "zookeeper-map.ts",
+    faulty: "3.9.2",
+    repaired: "3.9.3",
+  },
 } satisfies PublishedBug;

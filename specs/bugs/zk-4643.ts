@@ -36,4 +36,13 @@ export default {
       seconds: 4,
     },
   ],
+  releases: {
+    directory: "zookeeper",
+    map: "zookeeper-map.ts",
+    faulty: "3.9.1",
+    repaired: "3.9.2",
+    parameters: { disconnect: 0, restart: 2 },
+    caveat:
+      "The trace does not tell this ticket from zk-4785, which also reports that the epoch is stored before the history.",
+  },
 } satisfies PublishedBug;

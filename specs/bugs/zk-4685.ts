@@ -37,4 +37,12 @@ export default {
       seconds: 2,
     },
   ],
+  releases: {
+    directory: "zookeeper",
+    map: "zookeeper-map.ts",
+    faulty: "3.9.1",
+    repaired: "3.9.2",
+    caveat:
+      "Release 3.9.2 cannot follow, because its log thread gets no transaction before the follower acknowledges NEWLEADER.",
+  },
 } satisfies PublishedBug;

@@ -35,4 +35,11 @@ export default {
       seconds: 2,
     },
   ],
+  releases: {
+    directory: "zookeeper",
+    map: "zookeeper-map.ts",
+    faulty: "3.9.2",
+    repaired: "3.9.3",
+    caveat: "In this trace the follower logs one transaction twice. Its clients see no difference.",
+  },
 } satisfies PublishedBug;

@@ -36,4 +36,10 @@ export default {
       seconds: 2,
     },
   ],
+  releases: {
+    directory: "zookeeper",
+    map: "zookeeper-map.ts",
+    faulty: "3.9.3",
+    repaired: "3.9.6",
+  },
 } satisfies PublishedBug;

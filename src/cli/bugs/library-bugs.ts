@@ -4,7 +4,7 @@
  */
 import type { PublishedBug } from "./registry.ts";
 
-export interface LibraryBug extends Omit<PublishedBug, "runs" | "real"> {
+export interface LibraryBug extends Omit<PublishedBug, "runs" | "real" | "releases"> {
   /** A folder of examples/drivers, and two versions of its builds.json. */
   readonly driver: { readonly folder: string; readonly faulty: string; readonly repaired: string };
 }

@@ -6,7 +6,7 @@ import { SpecThread } from "../../check/load/spec-thread.ts";
 import { interrupted, interruptible } from "../../check/system/interrupt.ts";
 import { temporaryDirectory } from "../../check/system/temporary-directory.ts";
 import { scriptFile } from "../../report/formats/script.ts";
-import { listed } from "../../report/layout.ts";
+import { hang, listed } from "../../report/layout.ts";
 import type { Arguments } from "../arguments.ts";
 import type { Driven } from "../drive/drive.ts";
 import { driveInThread, drivenText } from "../drive/drive-command.ts";
@@ -14,7 +14,7 @@ import { resources } from "../raw-options.ts";
 import { runRecorded } from "../suite/suite.ts";
 import { documentText, paint, print, printOn, width } from "../terminal.ts";
 import { bugStory } from "./bug-text.ts";
-import { buildDriver, buildRecipe, inDrivers } from "./driver-build.ts";
+import { buildDriver, buildRecipe, type DriverRecipe, inDrivers, recipeOf } from "./driver-build.ts";
 import { LIBRARY_BUGS, type LibraryBug } from "./library-bugs.ts";
 import { type PublishedBug, readBugs, recordedCheck } from "./registry.ts";
 
@@ -42,16 +42,18 @@ export async function realCommand(given: Arguments, json: boolean): Promise<numb
   }
   const isAsRecorded = real.every(({ answer, isRepaired }) => isRepaired !== (answer === "reproduced"));
   const exitCode = isAsRecorded ? EXIT.ok : EXIT.different;
-  const missing = real.some(({ isRepaired }) => isRepaired)
-    ? ""
-    : " No repaired version can be installed as a package.";
-  const conclusion = `\n${isAsRecorded ? "As recorded." : "This differs from the recorded result."}${missing}\n`;
+  const sentences = [
+    isAsRecorded ? "As recorded." : "This differs from the recorded result.",
+    real.some(({ isRepaired }) => isRepaired) ? [] : "No repaired version can be installed as a package.",
+    ("driver" in bug ? undefined : bug.releases?.caveat) ?? [],
+  ];
+  const conclusion = `\n${hang("", sentences.flat().join(" "), width()).join("\n")}\n`;
   await print(json ? documentText({ bug, real, exitCode }) : conclusion);
   return exitCode;
 }
 
 async function bugWithDriver(name: string): Promise<PublishedBug | LibraryBug> {
-  const bugs = [...(await readBugs()).filter(({ real }) => real !== undefined), ...LIBRARY_BUGS];
+  const bugs = [...(await readBugs()).filter(({ real, releases }) => real ?? releases), ...LIBRARY_BUGS];
   const bug = bugs.find(({ id }) => id === name.toLowerCase());
   if (bug !== undefined) return bug;
   throw wrongOption(
@@ -61,19 +63,35 @@ async function bugWithDriver(name: string): Promise<PublishedBug | LibraryBug> {
 
 /** Returns null if the search of the model stops before it has a counterexample. */
 async function versionsForModel(bug: PublishedBug, given: Arguments): Promise<Version[] | null> {
-  const { directory: folder, map, needs, program = "driver", versions } = bug.real!;
-  const built = versions.map(({ build, isRepaired }) => {
-    const recipe = { needs, build: [build], run: `"{directory}/${program}"` };
-    return { isRepaired, ...buildRecipe(folder, recipe, { subject: `${bug.id} --real` }) };
-  });
+  const { directory: folder, map } = (bug.releases ?? bug.real)!;
+  const built = recipesOf(bug).map(({ recipe, isRepaired }) => ({
+    isRepaired,
+    ...buildRecipe(folder, recipe, { subject: `${bug.id} --real` }),
+  }));
   interruptible();
-  const { run, result } = await runRecorded(recordedCheck(bug, bug.runs[0]), resources(given), interrupted);
+  const parameters = { ...bug.runs[0].parameters, ...bug.releases?.parameters };
+  const check = recordedCheck(bug, { ...bug.runs[0], parameters });
+  const { run, result } = await runRecorded(check, resources(given), interrupted);
   if (result.violations.length === 0) return null;
   const trace = join(temporaryDirectory("dscheck"), "trace.jsonl");
   writeFileSync(trace, scriptFile(run, result.violations[0]));
   return built.map(({ isRepaired, command, directory }) => ({
     isRepaired,
     drive: () => driveInThread({ trace, violation: null, map: inDrivers(map), driver: command, directory }),
+  }));
+}
+
+/** The faulty version is first. */
+function recipesOf({ real, releases }: PublishedBug): { recipe: DriverRecipe; isRepaired: boolean }[] {
+  if (releases !== undefined)
+    return [releases.faulty, releases.repaired].map((version) => ({
+      recipe: recipeOf(releases.directory, version),
+      isRepaired: version === releases.repaired,
+    }));
+  const { needs, program = "driver", versions } = real!;
+  return versions.map(({ build, isRepaired }) => ({
+    recipe: { needs, build: [build], run: `"{directory}/${program}"` },
+    isRepaired,
   }));
 }
 

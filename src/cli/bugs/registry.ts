@@ -34,6 +34,19 @@ export interface RealCode {
   readonly versions: readonly { readonly build: readonly string[]; readonly isRepaired: boolean }[];
 }
 
+/** Like RealCode, for a driver whose builds.json lists the releases. */
+export interface RealReleases {
+  /** The driver's source directory and the map, relative to examples/drivers/. */
+  readonly directory: string;
+  readonly map: string;
+  readonly faulty: string;
+  readonly repaired: string;
+  /** These replace parameters of the first run, so that the trace has the faults of the published bug. */
+  readonly parameters?: BugRun["parameters"];
+  /** What the result does not show, in whole sentences. */
+  readonly caveat?: string;
+}
+
 export interface PublishedBug {
   readonly id: string;
   readonly system: string;
@@ -51,7 +64,9 @@ export interface PublishedBug {
   readonly elsewhere?: { readonly steps: number; readonly seconds: number };
   /** The run that shows the bug best comes first. */
   readonly runs: readonly BugRun[];
+  /** A bug has at most one of these two. */
   readonly real?: RealCode;
+  readonly releases?: RealReleases;
 }
 
 export async function readBugs(): Promise<readonly PublishedBug[]> {

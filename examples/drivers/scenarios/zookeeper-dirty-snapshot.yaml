@@ -1,0 +1,56 @@
+# Z2 of docs/FINDINGS.md: TRUNC cuts the log, but a snapshot keeps the transaction.
+spec: ../../../specs/zookeeper-library.ts
+steps:
+  - Elect(n3, n1)
+  - { action: "Deliver(n1->n3)", message: { type: FOLLOWERINFO } }
+  - { action: "Deliver(n3->n1)", message: { type: LEADERINFO } }
+  - { action: "Deliver(n1->n3)", message: { type: ACKEPOCH } }
+  - { action: "Deliver(n3->n1)", message: { type: DIFF } }
+  - { action: "Deliver(n3->n1)", message: { type: NEWLEADER } }
+  - Main(n1)
+  - Main(n1)
+  - { action: "Deliver(n1->n3)", message: { type: ACK } }
+  - Main(n3)
+  - { action: "Deliver(n3->n1)", message: { type: UPTODATE } }
+  - Write(n3)
+  - { action: "Deliver(n3->n1)", message: { type: PROPOSAL } }
+  - Main(n1)
+  - Write(n3)
+  - Disconnect(n1, n3)
+  - GiveUp(n3)
+  - Elect(n3, n2)
+  - Disconnect(n2, n3)
+  - Elect(n1, n2)
+  - { action: "Deliver(n2->n1)", message: { type: FOLLOWERINFO } }
+  - { action: "Deliver(n1->n2)", message: { type: LEADERINFO } }
+  - { action: "Deliver(n2->n1)", message: { type: ACKEPOCH } }
+  - { action: "Deliver(n1->n2)", message: { type: SNAP } }
+  - { action: "Deliver(n1->n2)", message: { type: NEWLEADER } }
+  - Main(n2)
+  - GiveUp(n3)
+  - Main(n1)
+  - Join(n3, n1)
+  - Main(n2)
+  - { action: "Deliver(n2->n1)", message: { type: ACK } }
+  - { action: "Deliver(n1->n2)", message: { type: UPTODATE } }
+  - Main(n2)
+  - { action: "Deliver(n2->n1)", message: { type: ACK } }
+  - Write(n1)
+  - { action: "Deliver(n1->n2)", message: { type: PROPOSAL } }
+  - Log(n2)
+  - { action: "Deliver(n3->n1)", message: { type: FOLLOWERINFO } }
+  - Log(n1)
+  - { action: "Deliver(n2->n1)", message: { type: ACK } }
+  - { action: "Deliver(n1->n3)", message: { type: LEADERINFO } }
+  - { action: "Deliver(n3->n1)", message: { type: ACKEPOCH } }
+  - { action: "Deliver(n1->n3)", message: { type: TRUNC } }
+  - { action: "Deliver(n1->n3)", message: { type: PROPOSAL } }
+  - { action: "Deliver(n1->n3)", message: { type: COMMIT } }
+  - { action: "Deliver(n1->n3)", message: { type: NEWLEADER } }
+  - Main(n3)
+  - Apply(n1)
+  - Main(n3)
+  - { action: "Deliver(n3->n1)", message: { type: ACK } }
+  - { action: "Deliver(n1->n3)", message: { type: UPTODATE } }
+  - Main(n3)
+expect: violated:NoPhantomFromSnapshot

@@ -1,0 +1,52 @@
+# Z1 of docs/FINDINGS.md: TRUNC cannot remove the first entry of a log.
+spec: ../../../specs/zookeeper-library.ts
+steps:
+  - Elect(n3, n1)
+  - Join(n2, n3)
+  - { action: "Deliver(n2->n3)", message: { type: FOLLOWERINFO } }
+  - { action: "Deliver(n3->n2)", message: { type: LEADERINFO } }
+  - { action: "Deliver(n2->n3)", message: { type: ACKEPOCH } }
+  - { action: "Deliver(n3->n2)", message: { type: DIFF } }
+  - { action: "Deliver(n3->n2)", message: { type: NEWLEADER } }
+  - Main(n2)
+  - Disconnect(n2, n3)
+  - Main(n2)
+  - Main(n3)
+  - { action: "Deliver(n1->n3)", message: { type: FOLLOWERINFO } }
+  - { action: "Deliver(n3->n1)", message: { type: LEADERINFO } }
+  - { action: "Deliver(n1->n3)", message: { type: ACKEPOCH } }
+  - { action: "Deliver(n3->n1)", message: { type: DIFF } }
+  - { action: "Deliver(n3->n1)", message: { type: NEWLEADER } }
+  - Main(n1)
+  - Main(n1)
+  - { action: "Deliver(n1->n3)", message: { type: ACK } }
+  - Disconnect(n1, n3)
+  - Elect(n2, n1)
+  - { action: "Deliver(n1->n2)", message: { type: FOLLOWERINFO } }
+  - Write(n3)
+  - GiveUp(n3)
+  - Join(n3, n2)
+  - { action: "Deliver(n3->n2)", message: { type: FOLLOWERINFO } }
+  - { action: "Deliver(n2->n3)", message: { type: LEADERINFO } }
+  - { action: "Deliver(n2->n1)", message: { type: LEADERINFO } }
+  - { action: "Deliver(n1->n2)", message: { type: ACKEPOCH } }
+  - { action: "Deliver(n2->n1)", message: { type: DIFF } }
+  - Main(n2)
+  - { action: "Deliver(n3->n2)", message: { type: ACKEPOCH } }
+  - { action: "Deliver(n2->n3)", message: { type: TRUNC } }
+  - { action: "Deliver(n2->n3)", message: { type: NEWLEADER } }
+  - { action: "Deliver(n2->n1)", message: { type: NEWLEADER } }
+  - Main(n1)
+  - Main(n1)
+  - { action: "Deliver(n1->n2)", message: { type: ACK } }
+  - Main(n3)
+  - Main(n3)
+  - { action: "Deliver(n2->n1)", message: { type: UPTODATE } }
+  - Write(n2)
+  - { action: "Deliver(n3->n2)", message: { type: ACK } }
+  - Log(n2)
+  - { action: "Deliver(n2->n3)", message: { type: PROPOSAL } }
+  - { action: "Deliver(n2->n1)", message: { type: PROPOSAL } }
+  - { action: "Deliver(n2->n3)", message: { type: UPTODATE } }
+  - Main(n3)
+expect: violated:NoPhantomFromLog

@@ -1,0 +1,112 @@
+# Z4 of docs/FINDINGS.md: a connection closes between TRUNC and NEWLEADER, and a later restart loses a committed write.
+spec: ../../../specs/zookeeper-library.ts
+steps:
+  - Elect(n3, n1)
+  - Join(n2, n3)
+  - { action: "Deliver(n1->n3)", message: { type: FOLLOWERINFO } }
+  - { action: "Deliver(n2->n3)", message: { type: FOLLOWERINFO } }
+  - { action: "Deliver(n3->n1)", message: { type: LEADERINFO } }
+  - { action: "Deliver(n3->n2)", message: { type: LEADERINFO } }
+  - { action: "Deliver(n1->n3)", message: { type: ACKEPOCH } }
+  - Main(n3)
+  - { action: "Deliver(n2->n3)", message: { type: ACKEPOCH } }
+  - { action: "Deliver(n3->n1)", message: { type: DIFF } }
+  - { action: "Deliver(n3->n1)", message: { type: NEWLEADER } }
+  - Main(n1)
+  - Main(n1)
+  - { action: "Deliver(n3->n2)", message: { type: DIFF } }
+  - { action: "Deliver(n3->n2)", message: { type: NEWLEADER } }
+  - Main(n2)
+  - Main(n2)
+  - { action: "Deliver(n1->n3)", message: { type: ACK } }
+  - { action: "Deliver(n2->n3)", message: { type: ACK } }
+  - { action: "Deliver(n3->n1)", message: { type: UPTODATE } }
+  - Main(n1)
+  - { action: "Deliver(n3->n2)", message: { type: UPTODATE } }
+  - Main(n2)
+  - { action: "Deliver(n1->n3)", message: { type: ACK } }
+  - { action: "Deliver(n2->n3)", message: { type: ACK } }
+  - Write(n3)
+  - Log(n3)
+  - { action: "Deliver(n3->n1)", message: { type: PROPOSAL } }
+  - Log(n1)
+  - { action: "Deliver(n3->n2)", message: { type: PROPOSAL } }
+  - Log(n2)
+  - { action: "Deliver(n1->n3)", message: { type: ACK } }
+  - Apply(n3)
+  - { action: "Deliver(n2->n3)", message: { type: ACK } }
+  - { action: "Deliver(n3->n1)", message: { type: COMMIT } }
+  - Apply(n1)
+  - { action: "Deliver(n3->n2)", message: { type: COMMIT } }
+  - Apply(n2)
+  - Disconnect(n1, n3)
+  - Disconnect(n2, n3)
+  - Write(n3)
+  - GiveUp(n3)
+  - Elect(n2, n1)
+  - { action: "Deliver(n1->n2)", message: { type: FOLLOWERINFO } }
+  - { action: "Deliver(n2->n1)", message: { type: LEADERINFO } }
+  - { action: "Deliver(n1->n2)", message: { type: ACKEPOCH } }
+  - Main(n2)
+  - { action: "Deliver(n2->n1)", message: { type: DIFF } }
+  - { action: "Deliver(n2->n1)", message: { type: NEWLEADER } }
+  - Main(n1)
+  - Main(n1)
+  - { action: "Deliver(n1->n2)", message: { type: ACK } }
+  - { action: "Deliver(n2->n1)", message: { type: UPTODATE } }
+  - Main(n1)
+  - { action: "Deliver(n1->n2)", message: { type: ACK } }
+  - Write(n2)
+  - Log(n2)
+  - { action: "Deliver(n2->n1)", message: { type: PROPOSAL } }
+  - Log(n1)
+  - { action: "Deliver(n1->n2)", message: { type: ACK } }
+  - Join(n3, n2)
+  - { action: "Deliver(n3->n2)", message: { type: FOLLOWERINFO } }
+  - { action: "Deliver(n2->n3)", message: { type: LEADERINFO } }
+  - { action: "Deliver(n3->n2)", message: { type: ACKEPOCH } }
+  - { action: "Deliver(n2->n3)", message: { type: TRUNC } }
+  - { action: "Deliver(n2->n3)", message: { type: PROPOSAL } }
+  - { action: "Deliver(n2->n3)", message: { type: COMMIT } }
+  - Disconnect(n3, n2)
+  - Apply(n2)
+  - { action: "Deliver(n2->n1)", message: { type: COMMIT } }
+  - Apply(n1)
+  - Join(n3, n2)
+  - { action: "Deliver(n3->n2)", message: { type: FOLLOWERINFO } }
+  - { action: "Deliver(n2->n3)", message: { type: LEADERINFO } }
+  - { action: "Deliver(n3->n2)", message: { type: ACKEPOCH } }
+  - { action: "Deliver(n2->n3)", message: { type: DIFF } }
+  - { action: "Deliver(n2->n3)", message: { type: NEWLEADER } }
+  - Main(n3)
+  - Main(n3)
+  - { action: "Deliver(n3->n2)", message: { type: ACK } }
+  - { action: "Deliver(n2->n3)", message: { type: UPTODATE } }
+  - Main(n3)
+  - { action: "Deliver(n3->n2)", message: { type: ACK } }
+  - Write(n2)
+  - Log(n2)
+  - { action: "Deliver(n2->n1)", message: { type: PROPOSAL } }
+  - Log(n1)
+  - { action: "Deliver(n2->n3)", message: { type: PROPOSAL } }
+  - Log(n3)
+  - { action: "Deliver(n1->n2)", message: { type: ACK } }
+  - Apply(n2)
+  - { action: "Deliver(n3->n2)", message: { type: ACK } }
+  - { action: "Deliver(n2->n1)", message: { type: COMMIT } }
+  - Apply(n1)
+  - { action: "Deliver(n2->n3)", message: { type: COMMIT } }
+  - Apply(n3)
+  - Restart(n3)
+  - Join(n3, n2)
+  - { action: "Deliver(n3->n2)", message: { type: FOLLOWERINFO } }
+  - { action: "Deliver(n2->n3)", message: { type: LEADERINFO } }
+  - { action: "Deliver(n3->n2)", message: { type: ACKEPOCH } }
+  - { action: "Deliver(n2->n3)", message: { type: DIFF } }
+  - { action: "Deliver(n2->n3)", message: { type: NEWLEADER } }
+  - Main(n3)
+  - Main(n3)
+  - { action: "Deliver(n3->n2)", message: { type: ACK } }
+  - { action: "Deliver(n2->n3)", message: { type: UPTODATE } }
+  - Main(n3)
+expect: violated:PrimaryOrder

@@ -1,0 +1,155 @@
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
+
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.TreeSet;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooDefs;
+import org.apache.zookeeper.ZooKeeper;
+
+/**
+ * Shows the findings of docs/FINDINGS.md without dscheck or its driver, with stock servers and the stock client.
+ * It needs `kill` and `mkfifo`. In the directory of a built driver, with the JDK that built it:
+ *
+ *   javac -cp 'lib/*' -d confirm confirm/*.java
+ *   java -cp 'confirm:lib/*' Confirm STORY NEW_DIRECTORY
+ *
+ * control           Server 3 leads, logs /ghost alone, and later joins the next leader. All servers then agree.
+ * first-entry       Z1. The same, but server 3 got /before in a snapshot, so /ghost is the first entry of its log.
+ * dirty-snapshot    Z2. The same as control, but in between server 3 wins an election and gets no follower.
+ * refuses-to-start  Z3. Server 3 is killed while it joins, just before it writes the leader's epoch.
+ */
+public final class Confirm {
+  private static final List<String> STORIES = List.of("control", "first-entry", "dirty-snapshot", "refuses-to-start");
+
+  private final Ensemble servers;
+
+  private Confirm(Ensemble servers) {
+    this.servers = servers;
+  }
+
+  public static void main(String[] arguments) {
+    if (arguments.length != 2 || !STORIES.contains(arguments[0])) {
+      System.err.println("give one of " + STORIES + ", and a new directory");
+      System.exit(2);
+    }
+    // The clients' threads would keep this process alive, and with it the servers.
+    try {
+      new Confirm(new Ensemble(Path.of(arguments[1]))).show(arguments[0]);
+      System.exit(0);
+    } catch (Exception failure) {
+      failure.printStackTrace();
+      System.exit(1);
+    }
+  }
+
+  private void show(String story) throws Exception {
+    if (story.equals("refuses-to-start")) {
+      killWhileJoining();
+      return;
+    }
+    logGhostAtThree(commitBefore(story.equals("first-entry")));
+    if (story.equals("dirty-snapshot")) electThreeInVain();
+    rejoinThree();
+  }
+
+  /** Commits /before under leader 2, and returns the client that wrote it. */
+  private ZooKeeper commitBefore(boolean threeJoinsLate) throws Exception {
+    electTwo();
+    if (!threeJoinsLate) servers.join(3);
+    ZooKeeper client = servers.client(2);
+    create(client, "/before");
+    if (threeJoinsLate) servers.join(3);
+    servers.awaitStored(1, "log.", "/before");
+    servers.awaitStored(3, threeJoinsLate ? "snapshot." : "log.", "/before");
+    return client;
+  }
+
+  /** The client keeps its session, because a new session would be a transaction before /ghost. */
+  private void logGhostAtThree(ZooKeeper client) throws Exception {
+    servers.kill(2);
+    Ensemble.await("server 3 leads", () -> servers.mode(3).equals("leader"));
+    client.updateServerList(servers.address(3));
+    Ensemble.await("the client has moved", () -> isConnected(client));
+    servers.freeze(1);
+    client.create("/ghost", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT,
+        (code, path, context, name) -> System.out.println("create /ghost: " + KeeperException.Code.get(code)), null);
+    servers.awaitStored(3, "log.", "/ghost");
+    servers.kill(1, 2, 3);
+    client.close();
+  }
+
+  /** A winner first takes a snapshot. Its follower then connects to a port that never answers. */
+  private void electThreeInVain() throws Exception {
+    try (ServerSocket silent = Ensemble.listen()) {
+      servers.start(3);
+      servers.startWithPortOfThree(2, silent.getLocalPort());
+      servers.awaitStored(3, "snapshot.", "/ghost");
+      // Let the server finish the file.
+      Thread.sleep(1000);
+      servers.kill(2, 3);
+    }
+  }
+
+  /** Server 3 must join before the new epoch's first commit. Later it would get SNAP, not TRUNC. */
+  private void rejoinThree() throws Exception {
+    electTwo();
+    servers.join(3);
+    create(servers.client(2), "/after");
+    for (int id = 1; id <= 3; id++) printZnodes("server " + id, id);
+    servers.kill(3);
+    servers.start(3);
+    printZnodes("server 3 after a restart", 3);
+  }
+
+  /** A named pipe in place of the temporary epoch file blocks the server just before it creates that file. */
+  private void killWhileJoining() throws Exception {
+    servers.start(3);
+    Ensemble.await("server 3 has its files", () -> Files.exists(servers.file(3, "acceptedEpoch")));
+    Path pipe = servers.file(3, "currentEpoch.tmp");
+    new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor();
+    servers.kill(3);
+    electTwo();
+    create(servers.client(2), "/before");
+    servers.start(3);
+    servers.awaitStored(3, "snapshot.", "/before");
+    Thread.sleep(1000);
+    servers.kill(3);
+    Files.delete(pipe);
+    printStart("after the kill");
+    Files.copy(servers.file(2, "currentEpoch"), servers.file(3, "currentEpoch"), REPLACE_EXISTING);
+    printStart("with the leader's epoch file");
+  }
+
+  private void printStart(String when) throws Exception {
+    servers.start(3);
+    Process three = servers.process(3);
+    Ensemble.await("server 3 serves or exits", () -> !three.isAlive() || !servers.mode(3).isEmpty());
+    System.out.println("server 3 " + when + ": " + (three.isAlive() ? "serves" : "exit code " + three.exitValue()));
+  }
+
+  private void electTwo() throws Exception {
+    servers.start(1, 2);
+    Ensemble.await("server 2 leads", () -> servers.mode(2).equals("leader"));
+  }
+
+  /** A new session is a transaction, so the server has applied all earlier commits. */
+  private void printZnodes(String label, int id) throws Exception {
+    System.out.println(label + ": " + new TreeSet<>(servers.client(id).getChildren("/", false)));
+  }
+
+  private static void create(ZooKeeper client, String znode) throws Exception {
+    client.create(znode, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+  }
+
+  private static boolean isConnected(ZooKeeper client) throws Exception {
+    try {
+      return client.exists("/before", false) != null;
+    } catch (KeeperException.ConnectionLossException moving) {
+      return false;
+    }
+  }
+}

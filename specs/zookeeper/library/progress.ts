@@ -1,0 +1,93 @@
+/**
+ * Tests that a write reaches every server once faults stop. The action StopFaults runs one fair schedule on a copy of the
+ * cluster, and stores only a description of a failure.
+ */
+import type { Model, Trial } from "dscheck";
+import { type System, spending } from "./system.ts";
+import { beats, isPaused, type Node, THREADS, type View } from "./view.ts";
+
+/** A round may end an old leader, elect a new one, or let the remaining servers join. */
+const ROUNDS = 8;
+/** A transaction needs about six steps for each server, so this limit stops only a cluster that never comes to rest. */
+const STEPS_PER_SERVER_AND_WRITE = 30;
+
+interface Recovery {
+  readonly trial: Trial<Node, View>;
+  readonly nodes: readonly Node[];
+  /** The name of the new znode. It is greater than the number of earlier writes. */
+  readonly name: number;
+}
+
+export function declareProgress(m: Model, { settings, nodes, cluster }: System): void {
+  if (settings.progress === 0) return;
+  const budget = m.budget("progress", settings.progress);
+  const stuck = m.cell<string | null>("stuck", null);
+  m.action(
+    "StopFaults",
+    (s) => {
+      // The test is slow, and the first states of every walk are the same.
+      if (nodes.every((i) => cluster.view(s, i).currentEpoch === 0)) return;
+      return spending(s, budget, (next) => {
+        const trial = cluster.trial(s);
+        // NoCrash reports this state.
+        if (trial.crashed() !== null) return next;
+        return next.set(stuck, failureOf({ trial, nodes: [...nodes], name: settings.writes + 1 }));
+      });
+    },
+    { meaning: "on a copy of the cluster, all packets arrive, all threads run, and a client writes" },
+  );
+  m.invariant("Progress", (s) => s.get(stuck) === null, {
+    meaning: "once faults stop, every server serves a new write",
+  });
+}
+
+/** Returns null if every server comes to serve the new znode. Otherwise describes where the servers are stuck. */
+function failureOf(recovery: Recovery): string | null {
+  const { trial, nodes, name } = recovery;
+  let isAtRest = settle(recovery);
+  for (let round = 0; isAtRest && round < ROUNDS && !nodes.every((i) => trial.view(i).serves); round++) {
+    takeTurn(recovery);
+    isAtRest = settle(recovery);
+  }
+  for (const i of nodes) if (trial.view(i).role === "leading") trial.input(i, "propose", name);
+  if (!isAtRest || !settle(recovery)) return trial.crashed() ?? "the servers never come to rest";
+  const stuck = nodes.flatMap((i) => {
+    const { role, serves, acceptedEpoch, data } = trial.view(i);
+    if (serves && data.some((znode) => znode.endsWith(`=${name}`))) return [];
+    return `server ${i.number} is ${role} with accepted epoch ${acceptedEpoch}, and does not serve the write`;
+  });
+  return stuck.length === 0 ? null : stuck.join("; ");
+}
+
+/** Runs all threads, and delivers all packets. Returns false if that does not end, or if a server crashes. */
+function settle(recovery: Recovery): boolean {
+  const { trial, nodes, name } = recovery;
+  for (let steps = 0; steps < STEPS_PER_SERVER_AND_WRITE * nodes.length * (name + 1); steps++) {
+    if (trial.crashed() !== null) return false;
+    if (!runOneThread(recovery) && trial.deliver() === null) return true;
+  }
+  return false;
+}
+
+function runOneThread({ trial, nodes }: Recovery): boolean {
+  for (const i of nodes) {
+    const thread = THREADS.find((one) => isPaused(trial.view(i), one));
+    if (thread === undefined) continue;
+    trial.input(i, "run", thread);
+    return true;
+  }
+  return false;
+}
+
+/** Leaders without a quorum time out. If there are none, the looking servers join the leader, or elect one. */
+function takeTurn({ trial, nodes }: Recovery): void {
+  const isQuorum = (count: number): boolean => count > nodes.length / 2;
+  const leaders = nodes.filter((i) => trial.view(i).role === "leading");
+  const failing = leaders.filter((i) => !trial.view(i).serves || !isQuorum(trial.view(i).links.size + 1));
+  for (const i of failing) trial.input(i, "timeout");
+  const looking = nodes.filter((i) => trial.view(i).role === "looking");
+  if (failing.length > 0 || (leaders.length === 0 && !isQuorum(looking.length))) return;
+  const viewOf = (i: Node): View => trial.view(i);
+  const winner = leaders[0] ?? looking.reduce((best, i) => (beats(viewOf, i, best) ? i : best));
+  for (const i of looking) trial.input(i, "vote", winner.number);
+}
