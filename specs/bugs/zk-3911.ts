@@ -44,7 +44,5 @@ export default {
     map: "zookeeper-map.ts",
     faulty: "3.6.2",
     repaired: "3.9.3",
-    caveat:
-      "Releases 3.9.1 and 3.9.2 have this ticket's repair, but the trace fails there too, for other reasons.",
   },
 } satisfies PublishedBug;

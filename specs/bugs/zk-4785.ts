@@ -42,7 +42,5 @@ export default {
     map: "zookeeper-map.ts",
     faulty: "3.9.1",
     repaired: "3.9.2",
-    caveat:
-      "The trace does not tell this ticket from zk-4646: release 3.9.1 has both bugs, and 3.9.2 repairs both.",
   },
 } satisfies PublishedBug;

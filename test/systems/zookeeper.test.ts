@@ -61,7 +61,7 @@ test("a release that lacks a method at which the driver must pause is refused", 
 describe("zookeeper-library", () => {
   const driver = (): string[] => ["--set", `driver=${buildDriver("zookeeper", "3.9.6").command}`];
 
-  test.each(["first-entry", "dirty-snapshot", "refuses-to-start", "interrupted-trunc"])(
+  test.each(["first-entry", "dirty-snapshot", "refuses-to-start", "interrupted-trunc", "committed-trunc"])(
     "the scenario %s fails on 3.9.6",
     (name) => {
       const { stdout, stderr } = dscheck([

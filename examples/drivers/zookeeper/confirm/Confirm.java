@@ -58,7 +58,7 @@ public final class Confirm {
 
   /** Commits /before under leader 2, and returns the client that wrote it. */
   private ZooKeeper commitBefore(boolean threeJoinsLate) throws Exception {
-    electTwo();
+    startOneAndTwo();
     if (!threeJoinsLate) servers.join(3);
     ZooKeeper client = servers.client(2);
     create(client, "/before");
@@ -96,7 +96,7 @@ public final class Confirm {
 
   /** Server 3 must join before the new epoch's first commit. Later it would get SNAP, not TRUNC. */
   private void rejoinThree() throws Exception {
-    electTwo();
+    startOneAndTwo();
     servers.join(3);
     create(servers.client(2), "/after");
     for (int id = 1; id <= 3; id++) printZnodes("server " + id, id);
@@ -112,7 +112,7 @@ public final class Confirm {
     Path pipe = servers.file(3, "currentEpoch.tmp");
     new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor();
     servers.kill(3);
-    electTwo();
+    startOneAndTwo();
     create(servers.client(2), "/before");
     servers.start(3);
     servers.awaitStored(3, "snapshot.", "/before");
@@ -131,9 +131,10 @@ public final class Confirm {
     System.out.println("server 3 " + when + ": " + (three.isAlive() ? "serves" : "exit code " + three.exitValue()));
   }
 
-  private void electTwo() throws Exception {
+  /** Server 2 leads if the logs are equal. */
+  private void startOneAndTwo() throws Exception {
     servers.start(1, 2);
-    Ensemble.await("server 2 leads", () -> servers.mode(2).equals("leader"));
+    Ensemble.await("server 2 serves", () -> !servers.mode(2).isEmpty());
   }
 
   /** A new session is a transaction, so the server has applied all earlier commits. */
