@@ -39,4 +39,10 @@ export default {
       seconds: 4,
     },
   ],
+  releases: {
+    directory: "zookeeper",
+    map: "zookeeper-map.ts",
+    faulty: "3.6.2",
+    repaired: "3.9.3",
+  },
 } satisfies PublishedBug;

@@ -37,4 +37,10 @@ export default {
       seconds: 4,
     },
   ],
+  releases: {
+    directory: "zookeeper",
+    map: "zookeeper-map.ts",
+    faulty: "3.9.1",
+    repaired: "3.9.2",
+  },
 } satisfies PublishedBug;

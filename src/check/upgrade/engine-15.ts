@@ -27,6 +27,10 @@ export const OF_ENGINE_15: readonly Correction[] = [
       imports(module, "specs/zab/ensemble.ts") &&
       names(module, ["newEpoch", "promised", "restarted", "afterMessage", "declare", "declareEnsemble"]),
   },
+  {
+    subject: "ZooKeeper's early acknowledgements",
+    affects: ({ module }) => imports(module, "specs/zookeeper/versions.ts"),
+  },
 ];
 
 /** Returns the nodes of the user's files, and of the packaged variants that reproduce published bugs. */
