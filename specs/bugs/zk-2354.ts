@@ -13,7 +13,7 @@ export default {
   happened:
     "A server that was terminated after it had taken a snapshot, but before it had updated its current epoch, did not start again. The proposed repair creates a marker file during these two writes, so that the next start can recognize this case.",
   inference:
-    "The model's repair differs from the proposed one: the server starts with its old epoch. The run without a snapshot comes from the model, and not from the ticket. ZooKeeper 3.9.6 has shown both failures only under a driver that chooses the moment of the crash.",
+    "The model's repair differs from the proposed one: the server starts with its old epoch. The run without a snapshot comes from the model, and not from the ticket. Unmodified servers of ZooKeeper 3.9.6 show the failure with a snapshot without dscheck. The other failure has shown only under a driver.",
   sources: ["https://github.com/apache/zookeeper/pull/1109"],
   runs: [
     {

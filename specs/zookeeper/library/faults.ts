@@ -2,7 +2,7 @@
 import type { Model, State } from "dscheck";
 import { mayBeKilled } from "./avoid.ts";
 import { type System, spending } from "./system.ts";
-import type { Node } from "./view.ts";
+import { isPaused, type Node } from "./view.ts";
 
 export function declareFaults(m: Model, system: System): void {
   if (system.settings.disconnect > 0) declareDisconnect(m, system);
@@ -29,13 +29,18 @@ function declareRestart(m: Model, system: System): void {
   const budget = m.faultBudget("restart", settings.restart);
   const restarted = (s: State, i: Node): State =>
     nodes.others(i).reduce((next, j) => closedAt(next, system, j, i), cluster.input(s, i, "restart"));
-  m.action(
-    "Restart",
-    { i: nodes },
-    (s, { i }) =>
-      mayBeKilled(settings.avoided, cluster.view(s, i)) && spending(s, budget, (next) => restarted(next, i)),
-    { fault: "restart", meaning: "the server's process is killed, and starts again from its files" },
-  );
+  const restart = (s: State, i: Node) =>
+    mayBeKilled(settings.avoided, cluster.view(s, i)) && spending(s, budget, (next) => restarted(next, i));
+  const isMidway = (s: State, i: Node): boolean => isPaused(cluster.view(s, i), "main:epoch");
+  m.action("Restart", { i: nodes }, (s, { i }) => restart(s, i), {
+    fault: "restart",
+    meaning: "the server's process is killed, and starts again from its files",
+  });
+  // A walk first draws an action, and then a server. Restart alone would seldom hit this short moment.
+  m.action("RestartBeforeEpoch", { i: nodes }, (s, { i }) => isMidway(s, i) && restart(s, i), {
+    fault: "restart",
+    meaning: "a restart of a server that is about to write its current epoch",
+  });
 }
 
 /** Drops the packets between two servers, and informs `end`. */
