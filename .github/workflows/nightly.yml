@@ -157,9 +157,13 @@ jobs:
     runs-on: ubuntu-latest
     # Debian 12 has libraft 0.15.0, in which two published bugs are reproduced. This image of it also has Rust.
     container: rust:1-bookworm
-    timeout-minutes: 45
+    timeout-minutes: 90
     steps:
-      - run: apt-get update && apt-get install -y libraft-dev libuv1-dev procps python3-pip python3-venv maven default-jdk-headless
+      - run: apt-get update && apt-get install -y libraft-dev libuv1-dev procps python3-pip python3-venv maven
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: "25"
       - uses: actions/setup-go@v6
         with:
           go-version: "1.26"
