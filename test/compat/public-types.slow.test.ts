@@ -32,6 +32,10 @@ const EXEMPT: readonly (readonly [RegExp, string])[] = [
     /^dscheck (IdSet\.ordinal|Model\.(actions|bounds|constraints|finals|idSets|initializers|kinds|locationCount|properties|seal)) /,
     "These members belong to the engine. No manual named them, and they still exist at run time.",
   ],
+  [
+    /\.cluster\.(reset|watch) is required$/,
+    "Only m.implementation makes a cluster, and it gives these methods.",
+  ],
 ];
 
 const has = (paths: ReadonlySet<string>, path: string): boolean => paths.has(path) || paths.has(`${path}!`);
