@@ -38,7 +38,66 @@ test.each([
 
 test("two bugs that fail one assertion get two names", () => {
   const report = reportOf("trunc,snapshot", "--set", "asserts=true");
-  expect(rowsOf(report)).toEqual(["new: Deliver at DIFF with Snapshot", "new: Deliver at TRUNC"]);
+  expect(rowsOf(report)).toEqual([
+    "new: Deliver (the store is damaged) at DIFF with Snapshot",
+    "new: Deliver (the store is damaged) at TRUNC",
+  ]);
+});
+
+/** Every Sync after five writes shows a known bug. The parameter `deep` adds a failure that needs twelve writes. */
+const masked = scratch.write(
+  "masked.ts",
+  `import { assert, defineSpec, text } from "dscheck";
+export default defineSpec({ name: "masked", parameters: { deep: text({ default: "", meaning: "a bug" }) }, model(m, p) {
+  const driver = () => {
+    const me = { writes: 0, isLost: false, isStale: false, isCompacted: false };
+    const inputs = {
+      write() { me.writes++; },
+      sync() { me.isLost ||= me.writes >= 5; },
+      read() { me.isStale = me.writes >= 5; },
+      compact() { me.isCompacted = me.writes >= 12; me.isLost ||= me.isCompacted && p.deep === "loss"; },
+    };
+    return { inputs, deliver() {}, view: () => ({ ...me }) };
+  };
+  const nodes = m.orderedIds("node", 2);
+  const cluster = m.implementation("server", nodes, {
+    driver, network: m.network("net", nodes, { kind: "bag" }), routine: ["Write"],
+    observe(s, { after }) {
+      if (after.isStale && after.writes >= 8 && p.deep === "typo") after.log.size;
+      assert(!after.isStale || after.writes < 8 || p.deep !== "assertion", "two leaders");
+      assert(!after.isStale, \`write \${after.writes} is stale\`);
+      return s;
+    },
+  });
+  for (const [name, limit] of Object.entries({ Write: 30, Sync: 60, Read: 5, Compact: 10 })) {
+    const budget = m.budget(name.toLowerCase(), limit);
+    m.action(name, { i: nodes }, (s, { i }) => cluster.input(s.spend(budget), i, name.toLowerCase()));
+  }
+  m.final("Any", () => true);
+  m.invariant("NoLoss", { i: nodes }, (s, { i }) => !cluster.view(s, i).isLost);
+} });`,
+);
+
+test.each([
+  ["", []],
+  ["loss", ["new: NoLoss at Compact"]],
+  ["assertion", ["new: Read (two leaders)"]],
+  ["typo", [expect.stringMatching(/^new: Read \(Cannot read/)]],
+])("frequent known findings do not hide the deeper bug '%s'", (deep, fresh) => {
+  const listed = known("NoLoss at Sync", deep === "typo" ? "Read *" : "Read (write # is stale)");
+  const simulate = "--simulate --max-states 3000 --types off --no-audit".split(" ");
+  const words = ["--set", `deep=${deep}`, "--workers", "1", "--expect", "nothing-found", "--format", "json"];
+  const report = JSON.parse(dscheck([masked, ...simulate, ...listed, ...words]).stdout);
+  expect(rowsOf(report).filter((row) => !row.startsWith("known"))).toEqual(fresh);
+  expect(report.exitCode === 0).toBe(fresh.length === 0);
+  expect(report.command.includes("--repeat")).toBe(fresh.length > 0);
+});
+
+test("a known warning does not cover the violations that follow it", () => {
+  const warning = "NoGap (after a snapshot)";
+  const report = reportOf("skips", "--set", "warns=true", ...known(warning, `SmallGap after ${warning}`));
+  expect(report.findings).toMatchObject([{ name: warning, status: "new" }]);
+  expect(report.violations.map(({ property }) => property)).toEqual(["NoLoss"]);
 });
 
 test("a known finding does not hide a bug of the same property and step that needs less", () => {

@@ -1,4 +1,5 @@
 /** The findings of `--simulate --continue` on a library: its confirmed failures, grouped by their causes. */
+import { isError } from "../../report/text/verdict-text.ts";
 import type { Finding, SearchResult } from "../../search/result.ts";
 import { type Alarm, causeOf, covers, type NamedStep } from "../../search/walks/causes/names.ts";
 import { type Caused, isListed, type KnownCauses, needsTrace } from "../../search/walks/causes/traced.ts";
@@ -33,9 +34,9 @@ export class CauseBook {
     return { traced, listed, routine };
   }
 
-  /** Returns whether a failure fails the simulation. */
-  fails(one: Caused): boolean {
-    return !one.isWarning && !isListed(one, this.naming.listed);
+  /** Returns whether a failure fails the simulation. An error of the spec always does. */
+  fails(one: Traced): boolean {
+    return isError(one.violation) || (!one.isWarning && !isListed(one, this.naming.listed));
   }
 
   /** Names the violations of a search that no walk has prepared. Returns those that need a trace, which it records. */
@@ -98,7 +99,8 @@ export class CauseBook {
 
   #alarmOf(violation: Violation): Alarm {
     const warning = this.naming.rules.includes(violation.property) ? violation.message : null;
-    return { failure: failureName(violation), warning, stepCount: stepsOf(violation).length };
+    const thrown = violation.failedStep === undefined ? null : violation.message;
+    return { failure: failureName(violation), warning, thrown, stepCount: stepsOf(violation).length };
   }
 }
 

@@ -46,6 +46,11 @@ export class Findings {
     return this.names.length === 0 && this.suspect === null;
   }
 
+  /** Whether a failure fails the simulation, or may do so. */
+  get hasNew(): boolean {
+    return this.violations.length > 0 || this.suspect !== null;
+  }
+
   /** Whether a trace keeps the messages that `m.ignore` drops. */
   get keepsIgnored(): boolean {
     return this.#keys.some((key) => "guide" in key && key.keepsIgnored && key.testsProgress !== true);
@@ -102,7 +107,7 @@ export class Findings {
   /** Returns the options of a command that repeats all findings. */
   repeating(options: CheckedOptions): CheckedOptions {
     const { repeat, suspect } = this;
-    if (repeat === "") return options;
+    if (repeat === "" || !this.hasNew) return options;
     // The number of a walk names the same walk only with the same options.
     if (suspect !== null && "walk" in suspect.key) return { ...options, given: { ...options.given, repeat } };
     const { vary, ...given } = options.given;

@@ -50,11 +50,12 @@ export async function simulate(
   return resultOf(state);
 }
 
-/** Runs the searches that the keys name. If they find nothing, as after a repair, the simulation runs as usual. */
+/** Runs the searches that the keys name. If they find nothing new, as after a repair, the simulation runs as usual. */
 async function repeat(state: SimulationState, keys: readonly Key[]): Promise<void> {
   for (const key of keys) if (state.last === null) await repeatKey(state, key);
-  if (!state.findings.isEmpty) state.last ??= state.latest;
-  state.isNotRepeated = state.last === null && state.findings.tolerated.length === 0;
+  if (state.findings.hasNew) state.last ??= state.latest;
+  state.isNotRepeated =
+    state.last === null && state.findings.isEmpty && state.findings.tolerated.length === 0;
 }
 
 async function repeatKey(state: SimulationState, key: Key): Promise<void> {

@@ -36,9 +36,11 @@ export function causesInWords({ findings, unmatchedKnown, simulation }: SearchRe
   const named = (status: Finding["status"]): string[] =>
     (findings ?? []).flatMap((one) => (one.status === status ? [`"${one.name}"`] : []));
   const [known, warnings] = [named("known"), named("warning")];
+  const violated = (findings ?? []).flatMap((one) => (one.status === "known" ? violatedBy(one) : []));
   const skipped = simulation?.skippedWalks ?? 0;
   const sentences = [
     known.length > 0 && `The library still has ${plural(known.length, "KNOWN finding")}: ${listed(known)}.`,
+    known.length > 0 && `Another violation of ${listed([...new Set(violated)])} may hide behind a known one.`,
     warnings.length > 0 &&
       `Also seen, with no harm, ${plural(warnings.length, "WARNING")}: ${listed(warnings)}.`,
     unmatchedKnown !== undefined &&

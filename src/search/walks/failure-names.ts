@@ -9,12 +9,17 @@ export function warningsOf({ properties }: Model, selected: readonly string[] | 
 
 export const NO_CRASH = "NoCrash";
 
-/** Two crashes are one failure if their first lines differ only in numbers, such as indexes and addresses. */
-export function crashName(text: string): string {
-  return `${NO_CRASH} (${text
+/** Returns the first line of a text without its numbers, such as indexes and addresses. */
+export function withoutNumbers(text: string): string {
+  return text
     .split("\n")[0]
     .replace(/\b(?:0x)?[a-f]*\d[\da-f]*\b|\d+/gi, "#")
-    .replace(/#(?:[\s,]+#)+/g, "#")})`;
+    .replace(/#(?:[\s,]+#)+/g, "#");
+}
+
+/** Two crashes are one failure if their first lines differ only in numbers. */
+export function crashName(text: string): string {
+  return `${NO_CRASH} (${withoutNumbers(text)})`;
 }
 
 export function isCrashName(name: string): boolean {

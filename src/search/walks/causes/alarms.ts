@@ -5,6 +5,7 @@ import { cached } from "../../../util/maps.ts";
 import { DEADLOCK, NO_CRASH } from "../failure-names.ts";
 import { messageType } from "../live/live-shrinker.ts";
 import type { LiveState } from "../live/live-state.ts";
+import type { LiveStep } from "../live/live-steps.ts";
 import { LiveSystem } from "../live/live-system.ts";
 import type { ModelSystemOptions } from "../model-system.ts";
 import type { Checked, Path, Step, System } from "../system.ts";
@@ -89,14 +90,14 @@ export class Alarms {
     return alarms;
   }
 
-  #alarm(failure: string, from: LiveState, step: Step<LiveState> | undefined): SitedAlarm {
+  #alarm(failure: string, from: LiveState, step: LiveStep | undefined): SitedAlarm {
     const rule = this.#model.properties.find(({ name, isWarning }) => isWarning && name === failure);
     const { stepper } = this.#checkerOf(failure);
     const warning =
       rule === undefined || step === undefined
         ? null
         : stepper.look(from.shown, (s) => stepper.look(step.to.shown, (next) => rule.explain!(s, next)));
-    const alarm = { failure, warning, stepCount: 0 };
+    const alarm = { failure, warning, thrown: step?.thrown ?? null, stepCount: 0 };
     return { ...alarm, site: siteOf(alarm, step && namedStep(step)) };
   }
 

@@ -10,6 +10,7 @@ import type { Model } from "../../../spec/model/model.ts";
 import { DEADLOCK, NO_CRASH, warningsOf } from "../failure-names.ts";
 import { LiveShrinker } from "../live/live-shrinker.ts";
 import type { ModelSystemOptions } from "../model-system.ts";
+import type { Random } from "../random.ts";
 import type { Examined, Examining, Shrinking } from "../subject.ts";
 import type { Move } from "../system.ts";
 import { Alarms, type LivePath, namedStep, type SitedAlarm } from "./alarms.ts";
@@ -19,6 +20,9 @@ import { type Caused, type KnownCauses, needsTrace } from "./traced.ts";
 
 /** With a time limit, a worker spends at most this share of its time on shrinking walks that may be known. */
 const SHRINKING_SHARE = 0.4;
+
+/** The share of walks that avoid the steps which violate a property with a trace. */
+const AVOIDING_SHARE = 0.5;
 
 const PASSED: Examined = { failure: null, isSkipped: false };
 const SKIPPED: Examined = { failure: null, isSkipped: true };
@@ -35,6 +39,11 @@ export interface ExaminerSetup {
 interface Failing {
   readonly alarm: SitedAlarm;
   readonly path: LivePath;
+}
+
+interface FailingInWalk extends Failing {
+  /** Whether no other alarm comes before it on its path. */
+  readonly isFirst: boolean;
 }
 
 export class Examiner {
@@ -74,12 +83,19 @@ export class Examiner {
     return this.#system;
   }
 
+  /** Call it before each walk. Walks are unchanged until a failure has a trace. */
+  beginWalk(random: Random): void {
+    const hasViolation = this.#setup.causes.traced.some(({ isWarning }) => !isWarning);
+    this.#system.avoidsViolations = hasViolation && random.chance(AVOIDING_SHARE);
+  }
+
   examine(path: LivePath, examining: Examining): Examined {
     if (path.failure !== null && !this.#setup.options.known.includes(path.failure))
       return this.#endRound({ alarm: this.#alarms.atEnd(this.#system, path), path }, null);
     const all = this.#failuresOn(path);
     if (all.length === 0) return PASSED;
-    if (this.#isSurelyNew(all[0])) return this.#endRound(all[0], null);
+    const fresh = all.find((one) => one.isFirst && this.#isSurelyNew(one));
+    if (fresh !== undefined) return this.#endRound(fresh, null);
     const isNamed = ({ alarm }: Failing): boolean => alarm.warning !== null && this.#hasFinding(alarm.site);
     const open = all.filter((one) => !isNamed(one));
     if (open.length === 0) return PASSED;
@@ -121,23 +137,26 @@ export class Examiner {
   }
 
   /** Returns the failures that a walk has passed or avoided, and the one at its end, in their order. */
-  #failuresOn(path: LivePath): Failing[] {
+  #failuresOn(path: LivePath): FailingInWalk[] {
     const { start, steps } = path;
     const passed = this.#alarms.on(this.#system, path, this.#passed).map((alarm) => ({
       alarm,
       path: { start, steps: steps.slice(0, alarm.stepCount), failure: alarm.failure },
     }));
-    const thrown = [this.#system.starts[start], ...steps.map(({ to }) => to)].flatMap((state, at) => {
-      const step = this.#system.avoided.get(state);
+    const avoided = [this.#system.starts[start], ...steps.map(({ to }) => to)].flatMap((state, at) => {
+      const some = this.#system.avoided.get(state) ?? [];
       this.#system.avoided.delete(state);
-      return step === undefined
-        ? []
-        : [{ start, steps: [...steps.slice(0, at), step], failure: step.offer.move.words[0] }];
+      return some.map(({ step, failure }) => ({ start, steps: [...steps.slice(0, at), step], failure }));
     });
-    const ended = [...thrown, ...(path.failure === null ? [] : [path])];
+    const ended = [...avoided, ...(path.failure === null ? [] : [path])];
+    const firstPassed = passed.at(0)?.alarm.stepCount ?? Number.POSITIVE_INFINITY;
     const all = [
-      ...passed,
-      ...ended.map((one) => ({ alarm: this.#alarms.atEnd(this.#system, one), path: one })),
+      ...passed.map((one, at) => ({ ...one, isFirst: at === 0 })),
+      ...ended.map((one) => ({
+        alarm: this.#alarms.atEnd(this.#system, one),
+        path: one,
+        isFirst: one.steps.length <= firstPassed,
+      })),
     ];
     return all.sort((a, b) => a.alarm.stepCount - b.alarm.stepCount);
   }
@@ -146,7 +165,7 @@ export class Examiner {
     return this.#setup.causes.traced.some(({ cause }) => cause.finding === name);
   }
 
-  /** Returns whether no deletion can turn the first alarm of a walk into a known finding. */
+  /** Returns whether no deletion can turn the first alarm of a path into a known finding. */
   #isSurelyNew({ alarm, path }: Failing): boolean {
     const { traced, routine } = this.#setup.causes;
     const had = needsOf(path.steps.map(namedStep), routine);

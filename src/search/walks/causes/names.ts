@@ -4,7 +4,7 @@
  *
  * A name is a heuristic. In doubt it separates two failures, because a known name would otherwise hide a new bug.
  */
-import { DEADLOCK, isCrashName } from "../failure-names.ts";
+import { DEADLOCK, isCrashName, withoutNumbers } from "../failure-names.ts";
 
 export interface NamedStep {
   readonly action: string;
@@ -19,6 +19,8 @@ export interface Alarm {
   readonly failure: string;
   /** The text of a rule of `watch`; null for other alarms. */
   readonly warning: string | null;
+  /** The text of a false assertion, or of another error of an action; null for other alarms. */
+  readonly thrown: string | null;
   /** The number of steps up to the alarm, including an action that threw. */
   readonly stepCount: number;
 }
@@ -26,7 +28,7 @@ export interface Alarm {
 export interface Cause {
   /** The name of the finding to which the failure belongs. */
   readonly finding: string;
-  /** The name that `--known` must match. It differs from `finding` for a violation that follows another one. */
+  /** The name that `--known` must match. It differs from `finding` for a violation that follows another alarm. */
   readonly name: string;
   /** The finding's first alarm and its step, such as `Linearizable at Read`. */
   readonly site: string;
@@ -35,11 +37,18 @@ export interface Cause {
 }
 
 /** Returns the alarm and the kind of its step. A warning whose text starts with `case:` has that case instead. */
-export function siteOf({ failure, warning }: Alarm, step: NamedStep | undefined): string {
+export function siteOf(alarm: Alarm, step: NamedStep | undefined): string {
+  const { failure, warning } = alarm;
   const named = /^([^:\d]+): /.exec(warning ?? "");
   if (named !== null) return `${failure} (${named[1]})`;
   const kind = step?.type ?? step?.action ?? failure;
-  return kind === failure || failure === DEADLOCK || isCrashName(failure) ? failure : `${failure} at ${kind}`;
+  const hasNoStep = kind === failure || failure === DEADLOCK || isCrashName(failure);
+  return hasNoStep ? subjectOf(alarm) : `${subjectOf(alarm)} at ${kind}`;
+}
+
+/** One action may have several assertions, which only their texts tell apart. */
+function subjectOf({ failure, thrown }: Alarm): string {
+  return thrown === null ? failure : `${failure} (${withoutNumbers(thrown)})`;
 }
 
 function rareActions(steps: readonly NamedStep[], routine: readonly string[]): string[] {
@@ -69,7 +78,10 @@ export function causeOf(
   // The text of a crash says more than any step before it.
   if (isCrashName(alarm.failure)) return standingAlone(alarm.failure, []);
   const warned = [...earlier, alarm].find(({ warning }) => warning !== null);
-  if (warned !== undefined) return standingAlone(siteAt(warned), []);
+  if (warned !== undefined) {
+    const cause = standingAlone(siteAt(warned), []);
+    return alarm.warning === null ? consequenceOf(cause, alarm) : cause;
+  }
   // A violation is the consequence of an earlier one if it needs no further action.
   const needed = rareActions(steps, routine);
   const explains = ({ site, needs }: Cause, one: Alarm): boolean =>
@@ -77,7 +89,12 @@ export function causeOf(
     needed.every((action) => needs.includes(action) || action === steps[one.stepCount - 1]?.action);
   const parent = findings.find((cause) => earlier.some((one) => explains(cause, one)));
   if (parent === undefined) return standingAlone(siteAt(alarm), needsOf(steps, routine));
-  return { ...parent, name: `${alarm.failure} after ${parent.finding}` };
+  return consequenceOf(parent, alarm);
+}
+
+/** A consequence has a name of its own, so that accepting a finding does not accept everything that follows it. */
+function consequenceOf(cause: Cause, alarm: Alarm): Cause {
+  return { ...cause, name: `${subjectOf(alarm)} after ${cause.finding}` };
 }
 
 function standingAlone(site: string, needs: readonly string[]): Cause {

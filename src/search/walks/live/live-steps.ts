@@ -65,6 +65,8 @@ function isDisabled({ outcomes, error }: ActionResult): boolean {
 export interface LiveStep extends Step<LiveState> {
   /** The action and its arguments, if a step property sees that action. */
   readonly label?: SeenStep | null;
+  /** The text of the error, if the action threw. */
+  readonly thrown?: string;
 }
 
 export class LiveSteps {
@@ -121,13 +123,15 @@ export class LiveSteps {
     return ([] as Offer[]).concat(...byRun);
   }
 
-  steps(state: LiveState, offer: Offer): readonly Step<LiveState>[] {
+  steps(state: LiveState, offer: Offer): readonly LiveStep[] {
     if (this.lacksBudget(state, offer)) return [];
     const { role, from, to, kind } = offer.move;
     const node = role === "delivery" ? to : from;
     const { outcomes, error } = this.#evaluate(state, offer as LiveOffer);
-    if (error !== null)
-      return [{ offer, outcome: 0, to: state, node, isFault: false, spendsBudget: false, threw: true }];
+    if (error !== null) {
+      const unchanged = { offer, outcome: 0, to: state, node, isFault: false, spendsBudget: false };
+      return [{ ...unchanged, threw: true, thrown: error.message }];
+    }
     const instance = this.stepper.instances[offer.move.ordinal];
     const steps: LiveStep[] = [];
     for (const { operations, fault, argument } of outcomes) {

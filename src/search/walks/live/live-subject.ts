@@ -57,6 +57,7 @@ export class LiveSubject implements Subject<LiveState> {
   }
 
   nextSchedule(random: Random): Schedule {
+    this.#examiner?.beginWalk(random);
     return random.chance(MIXED_SHARE) ? new MixedSchedule(random) : new OutageSchedule(random);
   }
 
