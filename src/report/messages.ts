@@ -63,7 +63,31 @@ export function followMessages(trace: readonly TraceStep[], run: MessageRun): Me
       else copies.follow(network, before, step, isTransport(before, step, run));
     }
   });
-  return copies.all;
+  return withKnownFates(copies.all, trace, run);
+}
+
+/** Omits a copy that only seems to be in flight: a later step changed its guessed network, and lists no messages. */
+function withKnownFates(all: MessageCopy[], trace: readonly TraceStep[], run: MessageRun): MessageCopy[] {
+  const guessed = networksIn(trace).filter((network) => !run.networks.includes(network));
+  if (guessed.length === 0) return all;
+  const lastUnexplained = (network: string): number =>
+    trace.findLast(
+      (step, at) =>
+        at > 0 &&
+        !networksIn([step]).includes(network) &&
+        !same(trace[at - 1].state[network] ?? null, step.state[network] ?? null),
+    )?.step ?? 0;
+  const knownSince = new Map(guessed.map((network) => [network, lastUnexplained(network)]));
+  const kept = all.filter(
+    (copy) => fateOf(copy) !== "in-flight" || copy.sentAt >= (knownSince.get(copy.network) ?? 0),
+  );
+  const ids = new Map<number | null, number>(kept.map(({ id }, at) => [id, at]));
+  return kept.map((copy, id) => ({
+    ...copy,
+    id,
+    duplicateOf: ids.get(copy.duplicateOf) ?? null,
+    mergedInto: ids.get(copy.mergedInto) ?? null,
+  }));
 }
 
 /**

@@ -3,6 +3,8 @@
 /** TLA+ notation. A string that names a model value is printed without quotes. */
 export interface Notation {
   readonly modelValues: readonly string[];
+  /** Set if dscheck has guessed several networks. */
+  readonly hasSeveralNetworks?: true;
 }
 
 /** The variables of `m.implementation`. */
@@ -31,6 +33,11 @@ export function library(): LibraryVariables | undefined {
 /** Returns the current TLA+ notation; undefined if values are printed in TypeScript notation. */
 export function notation(): Notation | undefined {
   return current;
+}
+
+/** Whether a message is shown with the name of its network. `networks` are the declared ones. */
+export function namesNetworks(networks: readonly string[]): boolean {
+  return networks.length > 1 || current?.hasSeveralNetworks === true;
 }
 
 /** Sets the notation for a thread or a page that shows only one spec. */

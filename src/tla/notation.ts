@@ -7,6 +7,7 @@
 import type { Shown } from "../spec/model/formulas.ts";
 import type { FrontEnd } from "../spec/model/front-end.ts";
 import type { ShownState } from "../spec/model/ordered.ts";
+import { carriersOf } from "./guess/carriers.ts";
 import { networksOf } from "./guess/networks.ts";
 import { guessedNodes, nameOfNode } from "./guess/nodes.ts";
 import { profileOf } from "./model/sampling-profile.ts";
@@ -17,7 +18,10 @@ import { areSame, same } from "./values/order.ts";
 import { isFieldName, textOf } from "./values/text.ts";
 import { Atom, FiniteSet, isModelValue, keysOf, Mapping, type Value } from "./values/value.ts";
 
-type Printing = Pick<FrontEnd, "modelValues" | "variables" | "idSets" | "stateOf" | "partOf" | "expression">;
+type Printing = Pick<
+  FrontEnd,
+  "modelValues" | "hasSeveralNetworks" | "variables" | "idSets" | "stateOf" | "partOf" | "expression"
+>;
 
 /** Makes the model print its actions and properties in TLA+ notation. Returns the functions that print states. */
 export function declareNotation(tla: TlaModel): Printing {
@@ -27,6 +31,7 @@ export function declareNotation(tla: TlaModel): Printing {
   declareCalls(tla, shown);
   return {
     modelValues,
+    hasSeveralNetworks: () => carriersOf(program).length > 1 && networksOf(program).length > 1,
     ...nodesOf(program),
     stateOf: (partAt) => shownState(program, tla.join(partAt), modelValues),
     partOf: (partAt, slot) => {

@@ -5,7 +5,7 @@ import { endText, formatMessage, MESSAGE_WORDS, recordFields } from "../report/i
 import { afterLast } from "../report/lasso.ts";
 import { viewsFirst } from "../report/library.ts";
 import { networksIn } from "../report/messages.ts";
-import { notation } from "../report/notation.ts";
+import { namesNetworks, notation } from "../report/notation.ts";
 import type { TraceMessage, TraceStep } from "../step/trace.ts";
 import type { Look } from "./diagram/diagram.ts";
 import { changeText } from "./diagram/lanes.ts";
@@ -36,7 +36,7 @@ export function summaryOf(
 
 export function messageText(message: TraceMessage, networks: readonly string[]): string {
   const { network, from, to } = message;
-  const where = networks.length > 1 ? `${network} ` : "";
+  const where = namesNetworks(networks) ? `${network} ` : "";
   return `${where}${from === null ? "" : endText(from)}→${endText(to)} ${formatMessage(message.message, from, to)}`;
 }
 

@@ -205,7 +205,10 @@ export function declaredBy(model: Model): Declared {
       },
     }),
     ...(frontEnd && {
-      notation: { modelValues: frontEnd.modelValues },
+      notation: {
+        modelValues: frontEnd.modelValues,
+        ...(frontEnd.hasSeveralNetworks() && { hasSeveralNetworks: true as const }),
+      },
       ...(frontEnd.subformulas.initial && { initial: frontEnd.subformulas.initial }),
       idSets: frontEnd.idSets,
       variables: frontEnd.variables.map(({ name, owners }) => ({

@@ -2,6 +2,7 @@
 import { columns, hang, hangProse, unbroken } from "../../report/layout.ts";
 import { logLine } from "../../report/printable.ts";
 import type { Paint } from "../../report/text/style.ts";
+import type { GuessedNetwork } from "../../spec/front-end/guesses.ts";
 import type { Description } from "./describe.ts";
 
 type Action = Description["actions"][number];
@@ -64,17 +65,25 @@ export function describeText(described: Description, paint: Paint, width: number
 }
 
 function guessRows({ nodes, networks, faults, budgeted }: NonNullable<Description["guesses"]>): string[][] {
-  const end = (field: string | null): string => (field === null ? "an index" : `the field ${field}`);
-  const messages = networks.map(
-    ({ name, form, from, to }) =>
-      `${name}: a ${form}; ${end(from)} is the sender, and ${end(to)} the receiver`,
-  );
+  const messages = networks.map((one) => `${one.name}: a ${one.form}; ${endsText(one)}`);
   return [
     ["nodes", nodes.join(", ") || "none"],
     ...(messages.length === 0 ? ["none"] : messages).map((text) => ["messages", text]),
     ["faults", faults.join(", ") || "none"],
     ["other budgets", budgeted.join(", ") || "none"],
   ];
+}
+
+function endsText(network: GuessedNetwork): string {
+  const { indexes } = network;
+  const [from, to] = (["from", "to"] as const).map((end) => {
+    if (network[end] !== null) return `the field ${network[end]}`;
+    if (!indexes?.includes(end)) return null;
+    return indexes.length === 1 ? "the index" : `the ${indexes[0] === end ? "first" : "second"} index`;
+  });
+  return indexes === null || to === null
+    ? "the direction is unknown, so traces show the variable"
+    : `${from} is the sender, and ${to} the receiver`;
 }
 
 function variableRow({ name, role, owners, network, persistent }: Variable): string[] {

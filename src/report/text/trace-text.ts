@@ -17,7 +17,7 @@ import {
 import { afterLast, fairRows, loopText, NO_FAIR_ACTION, repeats } from "../lasso.ts";
 import { capital, columns, hang, hangProse, listed, plural } from "../layout.ts";
 import { deliveryText, isOfView } from "../library.ts";
-import { inNotation, library, notation } from "../notation.ts";
+import { inNotation, library, namesNetworks, notation } from "../notation.ts";
 import { logLine } from "../printable.ts";
 import type { RunInfo } from "../run-info.ts";
 import { storyOf } from "../story.ts";
@@ -351,7 +351,7 @@ export function effectRows(
 /** Formats messages that differ only in their receivers. */
 export function messageText(all: readonly TraceMessage[], networks: readonly string[], gap = "  "): string {
   const [{ network, from, to, message }] = all;
-  const where = networks.length > 1 ? `${network} ` : "";
+  const where = namesNetworks(networks) ? `${network} ` : "";
   const receivers = namesText(all.map((one) => endText(one.to)));
   return `${where}${from === null ? "" : endText(from)}->${receivers}${gap}${formatMessage(message, from, to)}`;
 }

@@ -18,6 +18,8 @@ export interface GuessedNetwork {
   /** The fields with the sender and the receiver. Null if an index of the variable gives that node. */
   readonly from: string | null;
   readonly to: string | null;
+  /** The end that each index of the variable gives. Null if that is unknown; traces then show the variable. */
+  readonly indexes: readonly ("from" | "to")[] | null;
 }
 
 /** A message in a trace. `message` lacks the fields of the two ends, and the field with its type is named `type`. */

@@ -56,6 +56,8 @@ export interface FrontEnd {
   readonly encoding: Encoding;
   readonly subformulas: Subformulas;
   readonly guesses: () => Guesses;
+  /** Whether there are several guessed networks. This is cheaper than `guesses`. */
+  readonly hasSeveralNetworks: () => boolean;
   /** Prepares the walks of `--simulate`, which check the properties with these names. */
   readonly plainSteps: (selected: readonly string[]) => PlainSteps;
 }

@@ -1,10 +1,15 @@
-/** Finds the messages that a step of a trace sent and received, from the guessed networks. */
+/**
+ * Finds the messages that a step of a trace sent and received, from the guessed networks. A guess must not make a trace
+ * false. So a network gets no messages unless they explain its whole change; the trace then shows the variable.
+ */
 import type { GuessedMessage, GuessedMessages } from "../../spec/front-end/guesses.ts";
-import { type Carrier, endsOf } from "../guess/carriers.ts";
-import { namesType } from "../guess/names.ts";
+import type { Carrier } from "../guess/carriers.ts";
+import { changedNodes, linkOf } from "../guess/links.ts";
+import { namesFaultCounter, namesType } from "../guess/names.ts";
 import { networksOf } from "../guess/networks.ts";
 import { guessedNodes, nameOfNode } from "../guess/nodes.ts";
-import { type Copy, hasCopy, trafficOf } from "../guess/traffic.ts";
+import { type Copy, entriesOf, hasCopy, hasSpentKey, type Traffic, trafficOf } from "../guess/traffic.ts";
+import { profileOf } from "../model/sampling-profile.ts";
 import type { TlaAction } from "../model/split.ts";
 import { shownValue } from "../notation.ts";
 import type { Program } from "../program.ts";
@@ -30,14 +35,23 @@ interface Match {
   readonly message: Value | null;
 }
 
+interface NetworkChange extends Traffic {
+  readonly network: Carrier;
+  /** The value of the network before the step. */
+  readonly before: Value;
+}
+
 export function messagesOfStep(program: Program, step: TakenStep): GuessedMessages {
   const all: GuessedMessages = { sent: [], received: [], discarded: [], lost: [], doubled: [] };
   const matches = isRepeatable(step.action.term) ? matchesOf(program, step) : [];
-  for (const network of networksOf(program)) {
-    const copies = classified(program, network, step, matches);
+  const changes = networksOf(program).map((network) => changeOf(program, network, step));
+  for (const change of changes) {
+    if (change === null || changes.some((other) => other !== null && movesBetween(change, other))) continue;
+    const { network } = change;
+    const copies = classified(program, change, step, matches);
     const words = Object.keys(all) as (keyof GuessedMessages)[];
     const lists = words.map((word) => (copies?.[word] ?? []).map((copy) => shown(program, network, copy)));
-    // If a value has no receiver, the trace shows the change of the variable instead.
+    // If a value has no certain receiver, the trace shows the change of the variable instead.
     if (lists.flat().includes(null)) continue;
     for (const [at, word] of words.entries()) all[word].push(...(lists[at] as GuessedMessage[]));
   }
@@ -62,31 +76,101 @@ function matchesOf(program: Program, { action, row: given, probe }: TakenStep): 
 
 type Copies = Partial<Record<keyof GuessedMessages, readonly (Copy & Pick<GuessedMessage, "stays">)[]>>;
 
-function classified(program: Program, network: Carrier, step: TakenStep, matches: Match[]): Copies | null {
-  const [before, after] = [step.before, step.after].map((state) => state[network.variable.index]);
+function changeOf(program: Program, network: Carrier, step: TakenStep): NetworkChange | null {
+  const { index } = network.variable;
+  const [before, after] = [step.before[index], step.after[index]];
   const traffic = trafficOf(network, before, after);
   if (traffic === null) return null;
-  const { added, removed } = traffic;
+  // If a bag elsewhere keeps the key of a delivered message, a delivery does not tell that the key has gone.
+  const entries = entriesOf(network, after);
+  const dropsKey = traffic.removed.some((copy) => !entries.some((entry) => isSameCopy(entry, copy)));
+  if (dropsKey && profileOf(program).sample.some((state) => hasSpentKey(network, state[index]))) return null;
+  return { ...traffic, network, before };
+}
+
+function isSameCopy(one: Copy, other: Copy): boolean {
+  return areSame(one.owners, other.owners) && same(one.message, other.message);
+}
+
+/** Whether a message goes from one network to the other. No node has then received or sent it. */
+function movesBetween(one: NetworkChange, other: NetworkChange): boolean {
+  const moves = ({ removed }: Traffic, { added }: Traffic): boolean =>
+    removed.some((gone) => added.some(({ message }) => same(message, gone.message)));
+  return one !== other && (moves(one, other) || moves(other, one));
+}
+
+function classified(
+  program: Program,
+  change: NetworkChange,
+  step: TakenStep,
+  matches: Match[],
+): Copies | null {
   // A handler that discards a message takes the same step as its loss. Like the step's name, follow the first alternative.
+  if (matches.length > 0 && isFaultBranch(step.action, matches[0].branch))
+    return asFault(program, change, step, matches);
   const ordinary = matches.filter(({ branch }) => !isFaultBranch(step.action, branch));
-  if (matches.length > 0 && isFaultBranch(step.action, matches[0].branch)) {
-    const isDouble = ({ message }: Copy): boolean => hasCopy(network, before, message);
-    return { lost: removed, doubled: added.filter(isDouble), sent: added.filter((one) => !isDouble(one)) };
-  }
-  const read = ordinary.filter(({ branch }) => branch.source?.carrier === network);
-  const nodes = (ordinary[0]?.row ?? step.row).filter((one) => guessedNodes(program).includes(one));
-  const isForActor = ({ message, owners }: Copy): boolean =>
-    nodes.length === 0 || nodes.includes(endsOf(network, message, owners).to!);
+  return asOrdinary(program, change, step, ordinary);
+}
+
+/** Classifies a step whose name suggests a fault. A handler such as `StepDown(m)` has such a name too. */
+function asFault(program: Program, change: NetworkChange, step: TakenStep, matches: Match[]): Copies | null {
+  const { network, before, added, removed } = change;
+  const doubled = added.filter((copy) => hasCopy(network, before, copy));
+  const isOnlyFault = program.variables.every(
+    ({ name, index }) =>
+      index === network.variable.index || onlyCountsFaults(name, step.before[index], step.after[index]),
+  );
+  if (isOnlyFault && added.length === 0) return { lost: removed };
+  if (isOnlyFault && removed.length === 0 && doubled.length === added.length) return { doubled };
+  if (matches[0].branch.source?.carrier !== network)
+    return removed.length + doubled.length === 0 ? { sent: added } : null;
+  const copies = asOrdinary(program, change, step, matches);
+  const [taken] = copies?.received ?? [];
+  const receiver = taken && linkOf(program, network, taken)?.to;
+  if (receiver === undefined || doubled.some((copy) => isSameCopy(copy, taken))) return null;
+  const replies = added.some((copy) => linkOf(program, network, copy)?.from === receiver);
+  return replies || changedNodes(program, step.before, step.after).includes(receiver) ? copies : null;
+}
+
+/** Whether a variable is unchanged, apart from counters of faults. A record may have such counters as fields. */
+function onlyCountsFaults(name: string, before: Value, after: Value): boolean {
+  if (same(before, after) || namesFaultCounter(name)) return true;
+  if (!(before instanceof Mapping && after instanceof Mapping) || !areSame(before.keys, after.keys))
+    return false;
+  return (
+    before.keys?.every((key, at) =>
+      onlyCountsFaults(isString(key) ? key.text : "", before.values[at], after.values[at]),
+    ) ?? false
+  );
+}
+
+function asOrdinary(
+  program: Program,
+  change: NetworkChange,
+  step: TakenStep,
+  matches: Match[],
+): Copies | null {
+  const { network, before, added, removed } = change;
+  const read = matches.filter(({ branch }) => branch.source?.carrier === network);
+  const nodes = (matches[0]?.row ?? step.row).filter((one) => guessedNodes(program).includes(one));
+  const isForActor = (copy: Copy): boolean =>
+    nodes.length === 0 || nodes.some((node) => node === linkOf(program, network, copy)?.to);
+  const isRead = (copy: Copy): boolean => read.some(({ message }) => same(message!, copy.message));
   const taken =
-    removed.find((copy) => read.some(({ message }) => same(message!, copy.message))) ??
+    removed.find(isRead) ??
     (read.length === 0 && removed.length === 1 ? removed.find(isForActor) : undefined);
   const discarded = removed.filter((one) => one !== taken);
   if (taken !== undefined || read.length === 0)
     return { sent: added, received: taken ? [taken] : [], discarded };
   // Of several messages that allow the step, prefer one that is in flight.
-  const pending = read.find(({ message }) => hasCopy(network, before, message!));
-  const copy = { message: (pending ?? read[0]).message!, owners: nodes.slice(0, 1) };
-  return { sent: added, received: [pending ? { ...copy, stays: true } : copy], discarded };
+  const entries = entriesOf(network, before).filter(isRead);
+  const pending = entries.filter((copy) => hasCopy(network, before, copy));
+  const candidates = pending.length > 0 ? pending : entries;
+  // Several inboxes may hold the message. The step's arguments must then tell which one it read.
+  const copies = candidates.filter(({ message }) => same(message, candidates[0].message));
+  const [copy, other] = copies.length > 1 ? copies.filter(isForActor) : copies;
+  if (copy === undefined || other !== undefined) return null;
+  return { sent: added, received: [pending.length > 0 ? { ...copy, stays: true } : copy], discarded };
 }
 
 function shown(
@@ -94,8 +178,9 @@ function shown(
   network: Carrier,
   { message, owners, stays }: Copy & Pick<GuessedMessage, "stays">,
 ): GuessedMessage | null {
-  const { from, to } = endsOf(network, message, owners);
-  if (to === null || !(message instanceof Mapping) || !message.keys?.every(isString)) return null;
+  const link = linkOf(program, network, { message, owners });
+  if (link === null || !(message instanceof Mapping) || !message.keys?.every(isString)) return null;
+  const { from, to } = link;
   const names = message.keys.map(({ text }) => text);
   const typeAt = names.includes("type") ? names.indexOf("type") : names.findIndex(namesType);
   const isEnd = (key: Value, value: Value): boolean =>

@@ -64,7 +64,7 @@ function carrierIn(program: Program, whole: Value, at: Pick<Carrier, "variable" 
   return null;
 }
 
-function formOf(value: Value): Carrier["form"] | null {
+export function formOf(value: Value): Carrier["form"] | null {
   if (value instanceof FiniteSet) return "set";
   if (!(value instanceof Mapping)) return null;
   if (value.keys === null) return "queue";
@@ -84,16 +84,15 @@ export function membersOf(value: Value, form: Carrier["form"]): readonly Value[]
   return form === "bag" ? (value.keys ?? []) : value.values;
 }
 
-/** Returns the sender and the receiver of a message. An end is null if the message does not name it. */
+/** Returns the sender and the receiver of a message. An end is null if no field names it. */
 export function endsOf(
   { from, to }: Carrier,
   message: Value,
-  owners: readonly Value[] = [],
 ): { readonly from: Value | null; readonly to: Value | null } {
   const end = (field: Value | null): Value | null => {
     const at = field !== null && message instanceof Mapping ? (message.keys?.indexOf(field) ?? -1) : -1;
     const value = at < 0 ? null : (message as Mapping).values[at];
     return value !== null && isId(value) ? value : null;
   };
-  return { from: end(from) ?? owners.at(-2) ?? null, to: end(to) ?? owners.at(-1) ?? null };
+  return { from: end(from), to: end(to) };
 }

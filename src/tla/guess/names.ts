@@ -4,6 +4,7 @@ const FAULT =
   / (restart|reboot|crash|kill|fail|drop|lose|loss|duplicate|dup|partition|disconnect|step down|stepdown)(s|es|ed)? /;
 /** With one of these words, an action ends a fault or reacts to a message. */
 const NO_FAULT = / (recover|heal|end|stale|handle|receive|process) /;
+const FAULT_COUNT = / (lost|dropped|faults?|failures?|budgets?) /;
 const REQUEST = / (client|propose|timeout|time out|timer) /;
 
 const SENDER = /^(m|msg)?_?(source|src|from|sender|origin)(_?(id|node|server))?$/i;
@@ -19,6 +20,11 @@ function wordsOf(name: string): string {
 
 export function namesFault(action: string): boolean {
   return FAULT.test(wordsOf(action)) && !NO_FAULT.test(wordsOf(action));
+}
+
+/** Whether a variable or a field seems to count or to record faults. */
+export function namesFaultCounter(name: string): boolean {
+  return FAULT.test(wordsOf(name)) || FAULT_COUNT.test(wordsOf(name));
 }
 
 /** Whether an action seems to be a timeout or a client's request, which a model limits by a budget. */

@@ -7,6 +7,7 @@ import type { Program } from "../program.ts";
 import { termsIn } from "../terms/term.ts";
 import { branchesOf } from "../walks/alternatives.ts";
 import { type Carrier, carriersOf } from "./carriers.ts";
+import { indexesOf } from "./links.ts";
 import { guessedNodes, nameOfNode } from "./nodes.ts";
 
 const known = new WeakMap<Program, readonly Carrier[]>();
@@ -35,11 +36,12 @@ export function guessesOf(program: Program, calls: readonly PlainCall[]): Guesse
   ];
   return {
     nodes: guessedNodes(program).map(nameOfNode),
-    networks: networksOf(program).map(({ variable, form, from, to }) => ({
-      name: variable.name,
-      form,
-      from: from === null ? null : nameOfNode(from),
-      to: to === null ? null : nameOfNode(to),
+    networks: networksOf(program).map((network) => ({
+      name: network.variable.name,
+      form: network.form,
+      from: network.from === null ? null : nameOfNode(network.from),
+      to: network.to === null ? null : nameOfNode(network.to),
+      indexes: indexesOf(program, network),
     })),
     faults: namesOf(calls.filter(({ alternative }) => alternative.isFault)),
     budgeted: namesOf(calls.filter(({ alternative }) => alternative.isBudgeted && !alternative.isFault)),

@@ -1,7 +1,7 @@
 /** Compares the values of a network before and after a step. */
 import { areSame, same } from "../values/order.ts";
 import { Mapping, type Value } from "../values/value.ts";
-import { type Carrier, type Collection, collectionsOf, membersOf } from "./carriers.ts";
+import { type Carrier, type Collection, collectionsOf, formOf, membersOf } from "./carriers.ts";
 
 /** One copy of a message, and the nodes that select its collection. */
 export interface Copy {
@@ -26,21 +26,48 @@ export function trafficOf({ form, depth }: Carrier, before: Value, after: Value)
   for (const [at, { owners }] of old.entries()) {
     const [was, is] = [copiesIn(old[at], form), copiesIn(now[at], form)];
     if (was === null || is === null) return null;
-    const [gone, come] = form === "queue" ? queueChange(was, is) : [without(was, is), without(is, was)];
+    if (form === "bag" && changesSpentKeys(old[at].value, now[at].value)) return null;
+    const change = form === "queue" ? queueChange(was, is) : [without(was, is), without(is, was)];
+    if (change === null) return null;
+    const [gone, come] = change;
     removed.push(...gone.map((message) => ({ message, owners })));
     added.push(...come.map((message) => ({ message, owners })));
   }
   return { added, removed };
 }
 
-export function hasCopy({ form, depth }: Carrier, network: Value, message: Value): boolean {
-  return collectionsOf(network, depth).some((one) =>
-    copiesIn(one, form)?.some((copy) => same(copy, message)),
+/** Lists the members of all collections of a network. Those of a bag may have the count 0. */
+export function entriesOf({ form, depth }: Carrier, network: Value): Copy[] {
+  return collectionsOf(network, depth).flatMap(({ owners, value }) =>
+    membersOf(value, form).map((message) => ({ message, owners })),
   );
 }
 
+export function hasCopy({ form, depth }: Carrier, network: Value, { message, owners }: Copy): boolean {
+  return collectionsOf(network, depth).some(
+    (one) => areSame(one.owners, owners) && copiesIn(one, form)?.some((copy) => same(copy, message)),
+  );
+}
+
+/** Whether a bag has a key with the count 0. */
+export function hasSpentKey({ form, depth }: Carrier, network: Value): boolean {
+  return form === "bag" && collectionsOf(network, depth).some(({ value }) => spentKeysOf(value).length > 0);
+}
+
+function spentKeysOf(bag: Value): Value[] {
+  return membersOf(bag, "bag").filter((_, at) => (bag as Mapping).values[at] === 0);
+}
+
+/** Whether a key with the count 0 enters or leaves a bag. No message shows that. */
+function changesSpentKeys(before: Value, after: Value): boolean {
+  const lacksSome = (bag: Value, other: Value): boolean =>
+    without(spentKeysOf(other), membersOf(bag, "bag")).length > 0;
+  return lacksSome(before, after) || lacksSome(after, before);
+}
+
 function copiesIn({ value }: Collection, form: Carrier["form"]): readonly Value[] | null {
-  if (typeof value !== "object") return null;
+  const isEmptyBag = form === "bag" && value instanceof Mapping && value.values.length === 0;
+  if (!isEmptyBag && formOf(value) !== form) return null;
   const members = membersOf(value, form);
   if (form !== "bag" || !(value instanceof Mapping)) return members;
   const counts = value.values;
@@ -48,11 +75,15 @@ function copiesIn({ value }: Collection, form: Carrier["form"]): readonly Value[
   return members.flatMap((message, at) => Array<Value>(counts[at] as number).fill(message));
 }
 
-/** Returns the fewest messages that left the front of a queue, and those that were then appended. */
-function queueChange(was: readonly Value[], is: readonly Value[]): Value[][] {
-  let gone = 0;
-  while (!areSame(was.slice(gone), is.slice(0, was.length - gone))) gone++;
-  return [was.slice(0, gone), is.slice(was.length - gone)];
+/**
+ * Returns the fewest messages that left the front of a queue, and those that were then appended. Returns null if a
+ * message is among both, because the step then reordered the queue or changed it elsewhere.
+ */
+function queueChange(was: readonly Value[], is: readonly Value[]): Value[][] | null {
+  let count = 0;
+  while (!areSame(was.slice(count), is.slice(0, was.length - count))) count++;
+  const [gone, come] = [was.slice(0, count), is.slice(was.length - count)];
+  return without(gone, come).length === gone.length ? [gone, come] : null;
 }
 
 function without(all: readonly Value[], others: readonly Value[]): Value[] {

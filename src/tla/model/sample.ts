@@ -31,6 +31,13 @@ const CHOICES_MAX = 64;
 /** A walk ends at a state whose text encoding is longer than this, because values may grow without bound. */
 const TEXT_LENGTH_MAX = 5000;
 
+const predecessors = new WeakMap<Values, Values>();
+
+/** Returns the state from which a walk reached a sampled state; undefined for an initial state. */
+export function predecessorOf(state: Values): Values | undefined {
+  return predecessors.get(state);
+}
+
 export function valuesIn(program: Program, built: Frame): Values {
   return program.variables.map((variable) => force(built.get(variable)));
 }
@@ -85,6 +92,7 @@ export function sampleOf(
       if (found.length === 0) continue;
       move.taken++;
       const next = pick(found);
+      predecessors.set(next, state);
       if (passed.has(codeOf(tupleOf(next)))) continue;
       if (ofSteps.every((test) => test(state, next)) && ofStates.every((test) => test(next, null)))
         return next;

@@ -10,6 +10,7 @@ import {
 } from "../../report/itf.ts";
 import { truncated } from "../../report/layout.ts";
 import type { MessageCopy } from "../../report/messages.ts";
+import { namesNetworks } from "../../report/notation.ts";
 import type { Itf } from "../../step/trace.ts";
 import { addTo } from "../../util/maps.ts";
 
@@ -36,7 +37,7 @@ export function messageLabels(copies: readonly MessageCopy[], networks: readonly
   });
   const labelFields = new Map([...byType].map(([key, messages]) => [key, distinguishingFields(messages)]));
   return copies.map(({ network, from, to, message }, at) => {
-    const of = networks.length > 1 ? `${network}: ` : "";
+    const of = namesNetworks(networks) ? `${network}: ` : "";
     const one = typed[at];
     if (one === null) return { type: of + truncated(formatMessage(message, from, to), TYPE_MAX), detail: "" };
     const detail = labelFields.get(one.key)!.map((field) => fieldText(field, one.fields[field]));

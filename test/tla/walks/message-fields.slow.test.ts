@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { dscheck, Scratch } from "../../cli/binary.ts";
 import { filesOf, type TlaCase } from "../models.ts";
-import { BAG, setOfMessages } from "./specs.ts";
+import { BAG, QUEUES, setOfMessages } from "./specs.ts";
 
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
@@ -40,4 +40,21 @@ test("a trace names the link of a delivery, but dscheck tlc shows only variables
   expect(readFileSync(join(scratch.directory, "trace.mmd"), "utf8")).toMatch(/->>.*Ping/);
   expect(stdout).toMatch(/Receive > OnPing\(m\) {2}1->2 .*\n +received +1->2 +"Ping"/);
   expect(run(one, "tlc", "M.tla").stdout).not.toMatch(/1->2|received/);
+});
+
+test("describe says which index is the sender", () => {
+  const reversed = { ...QUEUES, text: QUEUES.text.replaceAll("[i][j]", "[j][i]") };
+  expect(run(reversed, "describe", "M.tla").stdout).toMatch(
+    /the second index is the sender, and the first\s+index the receiver/,
+  );
+});
+
+test("if there are several networks, a trace names the network of each message", () => {
+  const text = String.raw`VARIABLES asks, replies
+Init == asks = {[from |-> 1, to |-> 2, type |-> "Ask"]} /\ replies = {}
+Next == \/ \E m \in asks : asks' = {} /\ replies' = {[from |-> 2, to |-> 1, type |-> "Reply"]}
+        \/ \E m \in replies : replies' = {} /\ UNCHANGED asks
+Inv == replies = {}`;
+  const { stdout } = run({ text, config: "INVARIANT Inv" }, "M.tla", "--workers", "1");
+  expect(stdout).toMatch(/received +asks 1->2 +"Ask"\n +sent +replies 2->1 +"Reply"/);
 });
