@@ -43,7 +43,8 @@ test.each([
 ])("%s is printed as it is written", (text) => {
   const stepper = new Stepper(model(text, "UNCHANGED x"));
   const { x } = stepper.stateOf(stepper.initialStates()[0]!);
-  expect(inNotation({ declared: { notation: stepper.model.frontEnd! } }, () => format(x!))).toBe(text);
+  const notation = { modelValues: stepper.model.frontEnd!.modelValues };
+  expect(inNotation({ declared: { notation } }, () => format(x!))).toBe(text);
 });
 
 test("what has no effect is named", () => {
