@@ -10,7 +10,7 @@ import { FINDINGS, findingsIn } from "./zookeeper/library/avoid.ts";
 import { declareElections } from "./zookeeper/library/elections.ts";
 import { declareFaults } from "./zookeeper/library/faults.ts";
 import { declareInputs } from "./zookeeper/library/inputs.ts";
-import { declareProgress } from "./zookeeper/library/progress.ts";
+import { declareRecovery } from "./zookeeper/library/progress.ts";
 import { declareSafety } from "./zookeeper/library/safety.ts";
 import { declareSystem } from "./zookeeper/library/system.ts";
 
@@ -49,7 +49,7 @@ export default defineSpec({
     declareInputs(m, system);
     declareFaults(m, system);
     declareSafety(m, system);
-    declareProgress(m, system);
+    declareRecovery(m, system);
     m.final("Quiet", () => true);
   },
 });

@@ -20,6 +20,7 @@ export type {
   DriverHello,
   DriverOptions,
   Implementation,
+  ImplementationOptions,
   InProcessDriver,
   LibraryMessage,
   NodeStep,

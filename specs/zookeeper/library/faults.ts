@@ -1,49 +1,30 @@
-/** Closed connections and restarts. Unlike the built-in faults, these inform the servers at the other ends. */
-import type { Model, State } from "dscheck";
+/** Closed connections and restarts. Both ends of a connection notice its loss at once. */
+import type { Model } from "dscheck";
+import { declareDisconnect, declareRestart } from "../../library/index.ts";
 import { mayBeKilled } from "./avoid.ts";
-import { type System, spending } from "./system.ts";
-import { isPaused, type Node } from "./view.ts";
+import type { System } from "./system.ts";
+import { isPaused } from "./view.ts";
 
 export function declareFaults(m: Model, system: System): void {
-  if (system.settings.disconnect > 0) declareDisconnect(m, system);
-  if (system.settings.restart > 0) declareRestart(m, system);
-}
-
-function declareDisconnect(m: Model, system: System): void {
-  const { settings, nodes, cluster } = system;
-  const budget = m.faultBudget("disconnect", settings.disconnect);
-  m.action(
-    "Disconnect",
-    { i: nodes, j: nodes },
-    (s, { i, j }) => {
+  const { settings, cluster } = system;
+  declareDisconnect(m, system, {
+    budget: settings.disconnect,
+    when(s, i, j) {
       const { leader, links } = cluster.view(s, i);
-      if (leader !== j.number || !links.includes(j.number)) return;
-      return spending(s, budget, (next) => closedAt(closedAt(next, system, i, j), system, j, i));
+      return leader === j.number && links.includes(j.number);
     },
-    { fault: "disconnect", meaning: "the connection of follower i to j closes, and its packets are lost" },
-  );
-}
-
-function declareRestart(m: Model, system: System): void {
-  const { settings, nodes, cluster } = system;
-  const budget = m.faultBudget("restart", settings.restart);
-  const restarted = (s: State, i: Node): State =>
-    nodes.others(i).reduce((next, j) => closedAt(next, system, j, i), cluster.input(s, i, "restart"));
-  const restart = (s: State, i: Node) =>
-    mayBeKilled(settings.avoided, cluster.view(s, i)) && spending(s, budget, (next) => restarted(next, i));
-  const isMidway = (s: State, i: Node): boolean => isPaused(cluster.view(s, i), "main:epoch");
-  m.action("Restart", { i: nodes }, (s, { i }) => restart(s, i), {
-    fault: "restart",
+    meaning: "the connection of follower i to j closes, and its packets are lost",
+  });
+  declareRestart(m, system, {
+    budget: settings.restart,
+    when: (s, i) => mayBeKilled(settings.avoided, cluster.view(s, i)),
     meaning: "the server's process is killed, and starts again from its files",
+    moments: [
+      {
+        name: "RestartBeforeEpoch",
+        when: (s, i) => isPaused(cluster.view(s, i), "main:epoch"),
+        meaning: "a restart of a server that is about to write its current epoch",
+      },
+    ],
   });
-  // A walk first draws an action, and then a server. Restart alone would seldom hit this short moment.
-  m.action("RestartBeforeEpoch", { i: nodes }, (s, { i }) => isMidway(s, i) && restart(s, i), {
-    fault: "restart",
-    meaning: "a restart of a server that is about to write its current epoch",
-  });
-}
-
-/** Drops the packets between two servers, and informs `end`. */
-function closedAt(s: State, { network, cluster }: System, end: Node, peer: Node): State {
-  return cluster.input(s.disconnect(network, end, peer), end, "disconnect", peer.number);
 }

@@ -1,6 +1,7 @@
 /** The steps of a server's threads, and the requests of clients. */
 import type { Model } from "dscheck";
-import { type System, spending } from "./system.ts";
+import { spending } from "../../library/index.ts";
+import type { System } from "./system.ts";
 import { isPaused } from "./view.ts";
 
 const THREAD_STEPS = [

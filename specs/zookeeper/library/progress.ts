@@ -1,9 +1,7 @@
-/**
- * Tests that a write reaches every server once faults stop. The action StopFaults runs one fair schedule on a copy of the
- * cluster, and stores only a description of a failure.
- */
+/** Tests that a write reaches every server once faults stop. */
 import type { Model, Trial } from "dscheck";
-import { type System, spending } from "./system.ts";
+import { declareProgress, settle } from "../../library/index.ts";
+import type { System } from "./system.ts";
 import { beats, isPaused, type Node, THREADS, type View } from "./view.ts";
 
 /** A round may end an old leader, elect a new one, or let the remaining servers join. */
@@ -18,39 +16,31 @@ interface Recovery {
   readonly name: number;
 }
 
-export function declareProgress(m: Model, { settings, nodes, cluster }: System): void {
-  if (settings.progress === 0) return;
-  const budget = m.budget("progress", settings.progress);
-  const stuck = m.cell<string | null>("stuck", null);
-  m.action(
-    "StopFaults",
-    (s) => {
-      // The test is slow, and the first states of every walk are the same.
-      if (nodes.every((i) => cluster.view(s, i).currentEpoch === 0)) return;
-      return spending(s, budget, (next) => {
-        const trial = cluster.trial(s);
-        // NoCrash reports this state.
-        if (trial.crashed() !== null) return next;
-        return next.set(stuck, failureOf({ trial, nodes: [...nodes], name: settings.writes + 1 }));
-      });
+export function declareRecovery(m: Model, system: System): void {
+  const { settings, nodes, cluster } = system;
+  declareProgress(m, system, {
+    budget: settings.progress,
+    // The test is slow, and the first states of every walk are the same.
+    when: (s) => nodes.some((i) => cluster.view(s, i).currentEpoch > 0),
+    recover(trial) {
+      const symptom = failureOf({ trial, nodes: [...nodes], name: settings.writes + 1 });
+      return symptom === null ? null : { symptom };
     },
-    { meaning: "on a copy of the cluster, all packets arrive, all threads run, and a client writes" },
-  );
-  m.invariant("Progress", (s) => s.get(stuck) === null, {
     meaning: "once faults stop, every server serves a new write",
+    schedule: "on a copy of the cluster, all packets arrive, all threads run, and a client writes",
   });
 }
 
 /** Returns null if every server comes to serve the new znode. Otherwise describes where the servers are stuck. */
 function failureOf(recovery: Recovery): string | null {
   const { trial, nodes, name } = recovery;
-  let isAtRest = settle(recovery);
+  let isAtRest = comesToRest(recovery);
   for (let round = 0; isAtRest && round < ROUNDS && !nodes.every((i) => trial.view(i).serves); round++) {
     takeTurn(recovery);
-    isAtRest = settle(recovery);
+    isAtRest = comesToRest(recovery);
   }
   for (const i of nodes) if (trial.view(i).role === "leading") trial.input(i, "propose", name);
-  if (!isAtRest || !settle(recovery)) return trial.crashed() ?? "the servers never come to rest";
+  if (!isAtRest || !comesToRest(recovery)) return "the servers never come to rest";
   const stuck = nodes.flatMap((i) => {
     const { role, serves, acceptedEpoch, data } = trial.view(i);
     if (serves && data.some((znode) => znode.endsWith(`=${name}`))) return [];
@@ -60,13 +50,9 @@ function failureOf(recovery: Recovery): string | null {
 }
 
 /** Runs all threads, and delivers all packets. Returns false if that does not end, or if a server crashes. */
-function settle(recovery: Recovery): boolean {
+function comesToRest(recovery: Recovery): boolean {
   const { trial, nodes, name } = recovery;
-  for (let steps = 0; steps < STEPS_PER_SERVER_AND_WRITE * nodes.length * (name + 1); steps++) {
-    if (trial.crashed() !== null) return false;
-    if (!runOneThread(recovery) && trial.deliver() === null) return true;
-  }
-  return false;
+  return settle(trial, STEPS_PER_SERVER_AND_WRITE * nodes.length * (name + 1), () => runOneThread(recovery));
 }
 
 function runOneThread({ trial, nodes }: Recovery): boolean {
