@@ -40,7 +40,10 @@ export interface PlainCall {
 }
 
 export interface Inbox {
-  /** The messages, in an order that depends only on the state. `spent` has those with the count 0 in a bag. */
+  /**
+   * The messages, in an order that depends only on the state. `spent` has those with the count 0 in a bag. A set that is
+   * empty or has an error gives one placeholder, for which a call has either no step or an error.
+   */
   messagesIn(state: PlainState): {
     readonly pending: readonly PlainMessage[];
     readonly spent: readonly PlainMessage[];

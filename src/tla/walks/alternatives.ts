@@ -29,9 +29,11 @@ export interface Branch extends Table {
   /** The definitions that name the branch inside its action, from the outermost. */
   readonly names: readonly string[];
   readonly source: Source | null;
+  /** With a source: the branch with its quantifier, whose body is FALSE. It has the errors that need no message. */
+  readonly outline?: Term;
 }
 
-interface Position extends Omit<Branch, "term"> {
+interface Position extends Omit<Branch, "term" | "outline"> {
   /** Whether the term is one of several alternatives. Any other call is a helper, such as `Send(m)`. */
   readonly isAlternative: boolean;
 }
@@ -85,12 +87,18 @@ function splitConjunction(program: Program, term: TermOf<"operator">, position: 
     if (!hasNames && !isAlternative && !(hasArguments && (isInner || branches[0].source !== position.source)))
       continue;
     const at = term.args.indexOf(action);
-    return branches.map((branch) => ({
-      ...branch,
-      term: { ...term, args: term.args.with(at, branch.term) },
-    }));
+    return wrapped(branches, (part) => ({ ...term, args: term.args.with(at, part) }));
   }
   return [{ ...position, term }];
+}
+
+/** Puts the branches of a subterm back into the term that surrounds it. */
+function wrapped(branches: readonly Branch[], around: (part: Term) => Term): Branch[] {
+  return branches.map((branch) => ({
+    ...branch,
+    term: around(branch.term),
+    ...(branch.outline && { outline: around(branch.outline) }),
+  }));
 }
 
 function splitQuantifier(program: Program, term: TermOf<"binder">, position: Position): Branch[] {
@@ -101,7 +109,9 @@ function splitQuantifier(program: Program, term: TermOf<"binder">, position: Pos
   if (position.source !== null) return [{ ...position, term }];
   for (const bound of term.bounds) {
     const source = sourceOf(program, bound);
-    if (source !== null) return split(program, without(bound), { ...inside, source });
+    if (source === null) continue;
+    const outline = { ...term, body: literal(false, term.place) };
+    return split(program, without(bound), { ...inside, source }).map((branch) => ({ ...branch, outline }));
   }
   for (const bound of term.bounds) {
     const table = extended(program, position, [bound], ROWS_MAX);
@@ -138,7 +148,8 @@ function sourceOf(program: Program, bound: Bound): Source | null {
     ({ variable }) => base.kind === "variable" && base.variable === variable,
   );
   if (carrier === undefined || carrier.form === "queue" || (isDomain && carrier.form !== "bag")) return null;
-  const isWhole = carrier.depth === 0 && (isDomain ? fullyOpened(set.args[0]) : set) === base;
+  const whole = isDomain ? fullyOpened(set.args[0]) : set;
+  const isWhole = carrier.depth === 0 && whole === base && isDomain === (carrier.form === "bag");
   return { carrier, bound, isWhole };
 }
 

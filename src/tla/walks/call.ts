@@ -16,6 +16,7 @@ import { force } from "../values/lazy.ts";
 import { same } from "../values/order.ts";
 import { textOf } from "../values/text.ts";
 import type { Value } from "../values/value.ts";
+import { NO_MESSAGE } from "./inboxes.ts";
 
 export interface State extends PlainState {
   readonly values: readonly Value[];
@@ -26,6 +27,8 @@ export interface Solvable extends Alternative {
   readonly tlaAction: TlaAction;
   readonly variables: readonly Variable[];
   readonly solve: Solver;
+  /** Evaluates the outline of an alternative that takes a message; see Branch. */
+  readonly solveOutline: Solver | null;
   /** Whether every step is guessed to spend a budget. */
   isBudgeted: boolean;
 }
@@ -61,10 +64,11 @@ export class Call implements PlainCall {
   successors(state: State, message: PlainMessage | null): State[] | null {
     const frame = Frame.of(state.values, state.level);
     const found: State[] = [];
+    const { solve, solveOutline } = this.alternative;
     try {
-      this.alternative.solve(
+      (message === NO_MESSAGE ? solveOutline! : solve)(
         frame,
-        message === null ? this.row : [...this.row, message.value as Value],
+        message === null || message === NO_MESSAGE ? this.row : [...this.row, message.value as Value],
         (built) => {
           const values = this.#changed(state.values, frame, built);
           if (values !== null) found.push({ values, level: state.level + 1 });

@@ -3,7 +3,7 @@ import type { Inbox, PlainMessage, PlainState } from "../../spec/front-end/plain
 import { cached } from "../../util/maps.ts";
 import { Frame } from "../compile/frame.ts";
 import { attempt } from "../errors.ts";
-import { endsOf, membersOf } from "../guess/carriers.ts";
+import { endsOf } from "../guess/carriers.ts";
 import { guessedNodes } from "../guess/nodes.ts";
 import type { Program } from "../program.ts";
 import { hashOf } from "../values/hash.ts";
@@ -12,6 +12,13 @@ import { Mapping, type Value } from "../values/value.ts";
 import type { Branch, Source } from "./alternatives.ts";
 
 type Messages = ReturnType<Inbox["messagesIn"]>;
+type Lister = (state: PlainState) => PlainMessage[];
+
+/**
+ * Stands in for the messages of a set that is empty or has an error. A call that gets it evaluates its outline, because
+ * a guard before the quantifier may protect the set from the error, or may have an error of its own.
+ */
+export const NO_MESSAGE: PlainMessage = { value: null, from: -1, to: -1, hash: 1 };
 
 export class Inboxes {
   readonly #program: Program;
@@ -25,38 +32,21 @@ export class Inboxes {
   /** The calls that range over the same messages get the same inbox. */
   of({ source, locals }: Branch, row: readonly Value[]): Inbox | null {
     if (source === null) return null;
-    if (source.isWhole) return cached(this.#whole, source.carrier, () => this.#ofVariable(source));
+    if (source.isWhole)
+      return cached(this.#whole, source.carrier, () => ofVariable(source, this.#lister(source, locals, row)));
     const byRow = cached(this.#others, source, () => new Map<readonly Value[], Inbox>());
     return cached(byRow, row, () => {
-      const setIn = this.#program.compiler.value(source.bound.set!, locals);
-      const messageOf = this.#describer(source);
-      return {
-        messagesIn({ values, level }) {
-          const frame = Frame.of(values as Value[], level);
-          // A guard before the quantifier may protect the set from an error.
-          return { pending: attempt(() => members(setIn(frame, row)), []).map(messageOf), spent: [] };
-        },
-      };
+      const listIn = this.#lister(source, locals, row);
+      return { messagesIn: (state) => ({ pending: listIn(state), spent: [] }) };
     });
   }
 
-  #ofVariable(source: Source): Inbox {
-    const { variable, form } = source.carrier;
+  #lister(source: Source, locals: Branch["locals"], row: readonly Value[]): Lister {
+    const setIn = this.#program.compiler.value(source.bound.set!, locals);
     const messageOf = this.#describer(source);
-    let last: { readonly value: Value; readonly messages: Messages } | null = null;
-    const listed = (value: Value): Messages => {
-      const [pending, spent]: PlainMessage[][] = [[], []];
-      const counts = value instanceof Mapping ? value.values : [];
-      const all = membersOf(value, form);
-      for (let at = 0; at < all.length; at++) (counts[at] === 0 ? spent : pending).push(messageOf(all[at]));
-      return { pending, spent };
-    };
-    return {
-      messagesIn({ values }: PlainState) {
-        const value = values[variable.index] as Value;
-        if (last?.value !== value) last = { value, messages: listed(value) };
-        return last.messages;
-      },
+    return ({ values, level }) => {
+      const all = attempt(() => members(setIn(Frame.of(values as Value[], level), row)), []);
+      return all.length === 0 ? [NO_MESSAGE] : all.map(messageOf);
     };
   }
 
@@ -73,4 +63,23 @@ export class Inboxes {
         ? (known.get(value) ?? cached(known, value, () => described(value)))
         : described(value);
   }
+}
+
+/** Lists the messages only when the variable has changed, and sets aside those of which a bag has no copy left. */
+function ofVariable({ carrier: { variable } }: Source, listIn: Lister): Inbox {
+  let last: { readonly value: unknown; readonly messages: Messages } | null = null;
+  const listed = (state: PlainState, value: unknown): Messages => {
+    const [pending, spent]: PlainMessage[][] = [[], []];
+    const counts = value instanceof Mapping ? value.values : [];
+    for (const [at, message] of listIn(state).entries())
+      (counts[at] === 0 && message !== NO_MESSAGE ? spent : pending).push(message);
+    return { pending, spent };
+  };
+  return {
+    messagesIn(state) {
+      const value = state.values[variable.index];
+      if (last === null || last.value !== value) last = { value, messages: listed(state, value) };
+      return last.messages;
+    },
+  };
 }

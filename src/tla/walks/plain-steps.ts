@@ -88,7 +88,7 @@ function callsOf({ program, actions }: TlaModel, start: State | undefined): Plai
 }
 
 function solvableOf(program: Program, action: TlaAction, branch: Branch, kind: number): Solvable {
-  const { term, locals, names, source } = branch;
+  const { term, locals, names, source, outline } = branch;
   const own = names.at(-1) ?? action.definitionName;
   const isFault = isFaultBranch(action, branch);
   return {
@@ -100,6 +100,7 @@ function solvableOf(program: Program, action: TlaAction, branch: Branch, kind: n
     tlaAction: action,
     variables: program.variables,
     solve: program.compiler.solver(term, [...locals, ...(source?.bound.locals ?? [])], "next"),
+    solveOutline: outline === undefined ? null : program.compiler.solver(outline, locals, "next"),
   };
 }
 

@@ -154,3 +154,27 @@ Next == round \in net /\ round' = round + 1 /\ \E sent \in SUBSET {round + 1, -1
   const complete = walksOf(lossy, 40, 40).filter(({ steps }) => steps.length === 40);
   expect(complete.length).toBeGreaterThan(2);
 });
+
+describe("an error around the quantifier over messages", () => {
+  const mail = (receive: string, last = "{}"): TlaCase => ({
+    text: raw`VARIABLES box, net, at
+Mail == {[from |-> 1, to |-> 2]}
+Init == box = [n \in 1..2 |-> {}] /\ net = {} /\ at = 1
+Send == at = 1 /\ box' = [box EXCEPT ![1] = Mail] /\ net' = Mail /\ at' = 2
+Leave == at = 2 /\ at' = 0 /\ box' = box /\ net' = ${last}
+Stay == UNCHANGED <<box, net, at>>
+Receive == ${receive}
+Next == Send \/ Leave \/ Receive \/ Stay`,
+  });
+
+  test.each([
+    ["in its set", mail(raw`\E m \in box[at] : Stay`), "Receive"],
+    ["in a filter", mail(raw`\E m \in {k \in box[1] : at > 0 \/ k.term > 0} : Stay`), "Receive"],
+    ["in a variable that is no longer a set", mail(raw`\E m \in net : Stay`, "7"), "Receive"],
+    ["in a guard before an empty set", mail(raw`box[at] = {} /\ \E m \in net : Stay`), "Receive"],
+    ["that a guard prevents", mail(raw`at > 0 /\ \E m \in box[at] : Stay`), null],
+  ])("%s", (_, one, failure) => {
+    const ends = walksOf(one, 10, 10).filter(({ steps }) => steps.length >= 2);
+    expect(new Set(ends.map((path) => path.failure))).toEqual(new Set([failure]));
+  });
+});
