@@ -27,7 +27,7 @@ import { useOf } from "./terms/effects.ts";
 import { termsIn } from "./terms/term.ts";
 import { drawsIn, uncoveredBy } from "./uncovered.ts";
 import { isDeclared, unusedIn } from "./unused.ts";
-import { plainStepsOf } from "./walks/plain-steps.ts";
+import { callsOf, plainStepsOf } from "./walks/plain-steps.ts";
 
 export type TlaSources = Omit<ProgramInput, "constants" | "print">;
 
@@ -129,7 +129,7 @@ function declare(model: Model, program: Program, { modules, config }: TlaSources
     encoding: tla.encoding,
     subformulas: subformulasOf(tla),
     run: declareRun(tla),
-    guesses: () => guessesOf(program, plainStepsOf(tla, []).calls),
+    guesses: () => guessesOf(program, callsOf(tla)),
     plainSteps: (selected) => plainStepsOf(tla, selected),
   };
 }

@@ -16,6 +16,8 @@ export interface SamplingProfile {
   readonly sample: readonly Values[];
   /** Indexed by variable. */
   readonly shapes: readonly Shape[];
+  /** Undefined if there is no initial state, or if one of the first has an error. */
+  readonly firstStart: Values | undefined;
   /** Returns the initial states, each as often as TLC generates it. */
   initialStates(): readonly Values[];
 }
@@ -32,7 +34,7 @@ export function profileOf(program: Program): SamplingProfile {
 function sampled(program: Program): SamplingProfile {
   const { init, next } = program;
   if (init === null || next === null)
-    return { actions: [], sample: [], shapes: [], initialStates: () => [[]] };
+    return { actions: [], sample: [], shapes: [], firstStart: undefined, initialStates: () => [[]] };
   const solve = program.compiler.solver(init, [], "initial");
   const first = (count: number): Values[] => {
     const states: Values[] = [];
@@ -54,6 +56,7 @@ function sampled(program: Program): SamplingProfile {
     actions,
     sample,
     shapes: columns.map((values) => shapeOf(values)),
+    firstStart: starts?.[0],
     initialStates() {
       all ??= first(Number.POSITIVE_INFINITY);
       return all;

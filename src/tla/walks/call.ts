@@ -61,7 +61,11 @@ export class Call implements PlainCall {
     return this.#disabledBy.areSameIn(values);
   }
 
-  successors(state: State, message: PlainMessage | null): State[] | null {
+  successors(
+    state: State,
+    message: PlainMessage | null,
+    countMax = Number.POSITIVE_INFINITY,
+  ): State[] | null {
     const frame = Frame.of(state.values, state.level);
     const found: State[] = [];
     const { solve, solveOutline } = this.alternative;
@@ -72,7 +76,7 @@ export class Call implements PlainCall {
         (built) => {
           const values = this.#changed(state.values, frame, built);
           if (values !== null) found.push({ values, level: state.level + 1 });
-          return false;
+          return found.length >= countMax;
         },
       );
     } catch (error) {

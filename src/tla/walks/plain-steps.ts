@@ -44,7 +44,7 @@ export function plainStepsOf(tla: TlaModel, selected: readonly string[]): PlainS
   return {
     nodes: guessedNodes(program).map(textOf),
     starts,
-    calls: callsOf(tla, starts[0]),
+    calls: callsOf(tla),
     properties: [
       ...tests.states.map(ofStates),
       ...tests.initial.map(ofInitialStates),
@@ -64,7 +64,10 @@ export function plainStepsOf(tla: TlaModel, selected: readonly string[]): PlainS
   };
 }
 
-function callsOf({ program, actions }: TlaModel, start: State | undefined): PlainCall[] {
+/** Does not list the initial states, because `describe` also works if they are too many or have an error. */
+export function callsOf({ program, actions }: TlaModel): PlainCall[] {
+  const { firstStart } = profileOf(program);
+  const start = firstStart && { values: firstStart, level: 1 };
   const inboxes = new Inboxes(program);
   const branches = actions.flatMap((action) =>
     branchesOf(program, action).map((branch) => ({ action, branch })),
@@ -82,7 +85,7 @@ function callsOf({ program, actions }: TlaModel, start: State | undefined): Plai
     );
     // An action that needs no earlier step, such as a timeout, would otherwise take over the walk.
     if (branch.source === null && start !== undefined)
-      alternative.isBudgeted ||= calls.some((call) => (call.successors(start, null)?.length ?? 0) > 0);
+      alternative.isBudgeted ||= calls.some((call) => (call.successors(start, null, 1)?.length ?? 0) > 0);
     return calls;
   });
 }

@@ -178,3 +178,11 @@ Next == Send \/ Leave \/ Receive \/ Stay`,
     expect(new Set(ends.map((path) => path.failure))).toEqual(new Set([failure]));
   });
 });
+
+test.each([raw`f \in [1..8 -> 1..9]`, "f = <<1, 2>>[3]"])(
+  "the guesses do not list the states of %s",
+  (init) => {
+    const model = modelOf({ text: `VARIABLE f\nInit == ${init}\nCrash == f' = f\nNext == Crash` });
+    expect(model.frontEnd!.guesses().faults).toEqual(["Crash"]);
+  },
+);
