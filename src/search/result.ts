@@ -351,6 +351,8 @@ export interface WalkCoverage {
   /** The actions and goals that neither a walk nor the search of levels has covered. */
   readonly neverTaken: readonly string[];
   readonly neverReached: readonly string[];
+  /** In TLA+: the actions whose inner actions walks cannot count, so that `neverTaken` may lack some of those. */
+  readonly undivided?: readonly string[];
   /** With `--vary`: the values that each varied parameter had. */
   readonly varied?: Readonly<Record<string, readonly (number | boolean | string)[]>>;
 }

@@ -61,7 +61,7 @@ export class WalkTotals {
   /** Returns what the walks and a sampled search have covered together. */
   coverage(result: SearchResult): WalkCoverage {
     const { walks, steps, cutWalks, skippedWalks, newValues, progressTests, fairSteps } = this.sum;
-    const { varied, checked, alternatives } = this.scope;
+    const { varied, checked, alternatives, undivided = [] } = this.scope;
     const { coverage, properties } = this.mergedInto(result);
     const goals = properties.filter(({ kind, verdict }) => kind === "reachable" && verdict === "undecided");
     return {
@@ -80,6 +80,7 @@ export class WalkTotals {
           ? name
           : (alternatives?.get(name) ?? []).filter((inner) => !this.sum.taken.has(inner)),
       ),
+      ...(undivided.length > 0 && { undivided }),
       neverReached: goals.map(({ name }) => name),
       ...(Object.keys(varied).length > 0 && { varied }),
     };

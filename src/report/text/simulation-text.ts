@@ -107,9 +107,11 @@ function noveltyInWords({ values, lastNew }: WalkCoverage): string {
   return `${plural(values, "distinct value")} of variables; the last new one after ${duration(lastNew.seconds)}, near walk ${grouped(lastNew.walk)}`;
 }
 
-export function gapsInWords({ neverTaken, neverReached }: WalkCoverage): string[] {
+export function gapsInWords({ neverTaken, neverReached, undivided }: WalkCoverage): string[] {
+  const allTaken = undivided === undefined ? "every action was taken" : "every counted action was taken";
   return [
-    neverTaken.length === 0 ? "every action was taken" : `actions never taken: ${neverTaken.join(", ")}`,
+    neverTaken.length === 0 ? allTaken : `actions never taken: ${neverTaken.join(", ")}`,
+    ...(undivided === undefined ? [] : [`not counted: the actions inside ${undivided.join(", ")}`]),
     ...(neverReached.length === 0 ? [] : [`goals never reached: ${neverReached.join(", ")}`]),
   ];
 }

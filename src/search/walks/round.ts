@@ -37,6 +37,8 @@ export interface WalkScope {
   readonly varied: Readonly<Record<string, readonly ParameterValue[]>>;
   /** In TLA+: the names under which walks count the alternatives inside an action, by the name of that action. */
   readonly alternatives?: ReadonlyMap<string, readonly string[]> | undefined;
+  /** In TLA+: the actions and alternatives whose inner actions walks cannot count. */
+  readonly undivided?: readonly string[] | undefined;
   /** The invariants and step properties that walks check. In TLA+, these may be the safety parts of temporal formulas. */
   readonly checked: readonly string[];
   /** The rules of a library that only warn. */

@@ -143,7 +143,7 @@ class Walker<State> {
 
 function scopeOf(
   { given: { model }, options, keepsIgnored }: WalkerSetup,
-  { varied, alternatives }: Pick<Subject<unknown>, "varied" | "alternatives">,
+  { varied, alternatives, undivided }: Pick<Subject<unknown>, "varied" | "alternatives" | "undivided">,
 ): WalkScope {
   const safety = model
     .checkedProperties(options.properties)
@@ -152,6 +152,7 @@ function scopeOf(
   return {
     varied,
     alternatives,
+    undivided,
     checked: [...new Set(safety.map(({ name }) => name))],
     warnings: warningsOf(model, options.properties).map(({ name }) => name),
     temporal: testedProperties(model, options),

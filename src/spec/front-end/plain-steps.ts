@@ -17,6 +17,8 @@ export interface Alternative {
   readonly action: string;
   /** The name for reports, such as `Next > A`. Alternatives may share a name. */
   readonly name: string;
+  /** Whether it still chooses among named actions, which walks then cannot count. */
+  readonly isUndivided: boolean;
   /** Both are guesses. Each step of a budgeted alternative spends a budget. */
   readonly isFault: boolean;
   readonly isBudgeted: boolean;

@@ -10,7 +10,7 @@ import { guessedNodes } from "../guess/nodes.ts";
 import { profileOf } from "../model/sampling-profile.ts";
 import { extended, opened, type Table, type TlaAction } from "../model/split.ts";
 import type { Program } from "../program.ts";
-import { factsOf, LEVEL, levelOf } from "../terms/level.ts";
+import { factsOf, isRecursive, LEVEL, levelOf } from "../terms/level.ts";
 import { type Bound, isOperation, literal, operation, type Term, type TermOf, use } from "../terms/term.ts";
 import { areSame } from "../values/order.ts";
 import { FiniteSet } from "../values/value.ts";
@@ -36,6 +36,8 @@ export interface Branch extends Table {
 interface Position extends Omit<Branch, "term" | "outline"> {
   /** Whether the term is one of several alternatives. Any other call is a helper, such as `Send(m)`. */
   readonly isAlternative: boolean;
+  /** Whether the term is inside a quantifier that stays in its branches. They then get no further arguments. */
+  readonly isEnclosed?: boolean;
 }
 
 /** Limits the argument combinations of one branch. Each step of a walk looks at all of them. */
@@ -62,12 +64,17 @@ function split(program: Program, term: Term, position: Position): Branch[] {
   if (inner !== null) {
     const isNamer = term.kind === "call" && position.isAlternative;
     const named = isNamer && { names: [...position.names, term.definition.name], isAlternative: false };
-    return split(program, inner, { ...position, ...named });
+    const branches = split(program, inner, { ...position, ...named });
+    // The definition may use a name that the enclosing quantifier binds, so it must stay inside that quantifier.
+    return term.kind === "let" && position.isEnclosed
+      ? wrapped(branches, (body) => ({ ...term, body }))
+      : branches;
   }
   if (levelOf(term) !== LEVEL.action) return [{ ...position, term }];
   if (isOperation(term, "or"))
     return term.args.flatMap((arg) => split(program, arg, { ...position, isAlternative: true }));
   if (isOperation(term, "and")) return splitConjunction(program, term, position);
+  if (isOperation(term, "if") || isOperation(term, "case")) return splitArms(program, term, position);
   if (term.kind === "binder" && term.binder === "\\E") return splitQuantifier(program, term, position);
   return [{ ...position, term }];
 }
@@ -92,6 +99,35 @@ function splitConjunction(program: Program, term: TermOf<"operator">, position: 
   return [{ ...position, term }];
 }
 
+/**
+ * Splits an IF or a CASE that chooses among named actions. A branch keeps all conditions, and has FALSE in the other
+ * arms. So the first true condition still decides, and a CASE without one is still an error.
+ */
+function splitArms(program: Program, term: TermOf<"operator">, position: Position): Branch[] {
+  const places = armPlacesOf(term);
+  const blank = term.args.map((arg, at) => (places.includes(at) ? literal(false, arg.place) : arg));
+  const branches = places.flatMap((at) =>
+    wrapped(split(program, term.args[at], { ...position, isAlternative: true }), (arm) => ({
+      ...term,
+      args: blank.with(at, arm),
+    })),
+  );
+  const named = branches.filter(({ names }) => names.length > position.names.length);
+  return new Set(named.map(({ names }) => names.join())).size > 1 ? branches : [{ ...position, term }];
+}
+
+/** Returns the indexes of the arguments of an IF or a CASE that are not conditions. */
+function armPlacesOf({ operator, args }: TermOf<"operator">): number[] {
+  return operator === "if" ? [1, 2] : [...args.keys()].filter((at) => at % 2 === 1 || at === args.length - 1);
+}
+
+/** Splits `\E x \in S : A \/ B` into `\E x \in S : A` and `\E x \in S : B`, if that separates named actions. */
+function splitBody(program: Program, term: TermOf<"binder">, position: Position): Branch[] {
+  const branches = split(program, term.body, { ...position, isAlternative: true, isEnclosed: true });
+  const isNamed = branches.some(({ names }) => names.length > position.names.length);
+  return isNamed ? wrapped(branches, (body) => ({ ...term, body })) : [{ ...position, term }];
+}
+
 /** Puts the branches of a subterm back into the term that surrounds it. */
 function wrapped(branches: readonly Branch[], around: (part: Term) => Term): Branch[] {
   return branches.map((branch) => ({
@@ -106,7 +142,7 @@ function splitQuantifier(program: Program, term: TermOf<"binder">, position: Pos
     term.bounds.length === 1 ? term.body : { ...term, bounds: term.bounds.filter((one) => one !== bound) };
   const inside = { ...position, isAlternative: true };
   // All handlers of a message are evaluated together, so more arguments would only add calls.
-  if (position.source !== null) return [{ ...position, term }];
+  if (position.source !== null || position.isEnclosed) return splitBody(program, term, position);
   for (const bound of term.bounds) {
     const source = sourceOf(program, bound);
     if (source === null) continue;
@@ -120,14 +156,15 @@ function splitQuantifier(program: Program, term: TermOf<"binder">, position: Pos
   const nodes = literal(new FiniteSet(guessedNodes(program)), term.place);
   const bound = term.bounds.find((one) => rangesOverNodes(program, one));
   const table = bound && extended(program, position, [{ ...bound, set: nodes }], ROWS_MAX);
-  if (!bound || !table) return [{ ...position, term }];
+  if (!bound || !table) return splitBody(program, term, position);
   // The variable may change. So test that it has the node, and leave any other members to a further branch.
   const { place } = term;
   const isMember = operation("\\in", [use(bound.locals[0], place), bound.set!], place);
   const others = { ...bound, set: operation("\\", [bound.set!, nodes], place) };
+  const bounds = term.bounds.map((one) => (one === bound ? others : one));
   return [
     ...split(program, operation("and", [isMember, without(bound)], place), { ...inside, ...table }),
-    { ...position, term: { ...term, bounds: term.bounds.map((one) => (one === bound ? others : one)) } },
+    ...splitBody(program, { ...term, bounds }, position),
   ];
 }
 
@@ -168,10 +205,34 @@ function fullyOpened(term: Term): Term {
   return inner === null ? term : fullyOpened(inner);
 }
 
-/** Returns the name of a branch in reports: that of its action, and of the innermost alternative if there are several. */
+/**
+ * Returns the name of a branch in reports: that of its action, and of the innermost alternative if there are several.
+ * If different alternatives end in the same definition, such as `Reply`, the name also has the one before it.
+ */
 export function nameOfBranch(program: Program, action: TlaAction, { names }: Branch): string {
-  const all = new Set(branchesOf(program, action).map((branch) => branch.names.at(-1)));
-  return all.size > 1 && names.length > 0 ? `${action.name} > ${names.at(-1)}` : action.name;
+  const all = branchesOf(program, action).map((branch) => branch.names);
+  if (all.every((other) => other.join() === names.join())) return action.name;
+  const isShared = all.some((other) => other.at(-1) === names.at(-1) && other.at(-2) !== names.at(-2));
+  return [action.name, ...names.slice(isShared ? -2 : -1)].join(" > ");
+}
+
+/** Whether a branch still chooses among named actions, so that its steps do not show which of them were taken. */
+export function hidesActions(term: Term, isChosen = false): boolean {
+  if (levelOf(term) !== LEVEL.action) return false;
+  if (term.kind === "call" && isChosen) return true;
+  const inner = opened(term);
+  if (inner !== null) return hidesActions(inner, isChosen);
+  if (term.kind === "call") return isRecursive(term.definition);
+  if (term.kind === "binder") return hidesActions(term.body, isChosen);
+  if (term.kind !== "operator") return false;
+  const isConditional = term.operator === "if" || term.operator === "case";
+  const parts = isConditional ? armPlacesOf(term).map((at) => term.args[at]) : term.args;
+  if (isConditional || term.operator === "or") {
+    const open = parts.filter((part) => part.kind !== "value" || part.value !== false);
+    return open.some((part) => hidesActions(part, isChosen || open.length > 1));
+  }
+  const actions = term.operator === "and" ? parts.filter((part) => levelOf(part) === LEVEL.action) : [];
+  return actions.some((part) => hidesActions(part, isChosen && actions.length === 1));
 }
 
 /** Guesses whether a branch is a fault, from its names and that of its action. */

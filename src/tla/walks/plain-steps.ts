@@ -20,7 +20,7 @@ import { hashOf } from "../values/hash.ts";
 import { areSame } from "../values/order.ts";
 import { textOf } from "../values/text.ts";
 import type { Value } from "../values/value.ts";
-import { type Branch, branchesOf, isFaultBranch, nameOfBranch } from "./alternatives.ts";
+import { type Branch, branchesOf, hidesActions, isFaultBranch, nameOfBranch } from "./alternatives.ts";
 import { Call, type Solvable, type State } from "./call.ts";
 import { Inboxes } from "./inboxes.ts";
 
@@ -98,6 +98,7 @@ function solvableOf(program: Program, action: TlaAction, branch: Branch, kind: n
     kind,
     action: action.name,
     name: nameOfBranch(program, action, branch),
+    isUndivided: hidesActions(term),
     isFault,
     isBudgeted: isFault || (source === null && namesRequest(own)),
     tlaAction: action,

@@ -73,6 +73,16 @@ Small == noise < 30 /\ \A i \in Node : done[i] < 2`,
         UP_AND_DOWN,
       ),
       "a LET around the choice": counter(raw`LET z == x + 1 IN (Up(z) \/ Down) /\ y' = z`, "", UP_AND_DOWN),
+      "a CASE whose conditions overlap": counter(
+        raw`y' = x /\ CASE x > 4 -> Down [] x > 1 -> Up(3) [] OTHER -> Up(1) \/ Up(2)`,
+        "",
+        UP_AND_DOWN,
+      ),
+      "a LET inside a quantifier over a changing set": counter(
+        raw`y' = x /\ \E k \in 0..x : LET z == k + 1 IN IF k = 2 THEN Down ELSE Up(z + k)`,
+        "",
+        UP_AND_DOWN,
+      ),
       "random values": counter(raw`(Up(RandomElement(1..6)) \/ Down) /\ y' = x`, "", UP_AND_DOWN),
       "the level and an action constraint": counter(
         raw`TLCGet("level") < 4 /\ (Up(1) \/ Up(2)) /\ y' = y + 1`,
@@ -186,3 +196,53 @@ test.each([raw`f \in [1..8 -> 1..9]`, "f = <<1, 2>>[3]"])(
     expect(model.frontEnd!.guesses().faults).toEqual(["Crash"]);
   },
 );
+
+describe("named actions inside an action", () => {
+  const alternativesOf = (one: TlaCase) => systemOf(one).plain.calls.map(({ alternative }) => alternative);
+  const handlers = (receive: string): TlaCase => ({
+    text: raw`VARIABLES net, got
+Init == net = {} /\ got = [n \in 1..2 |-> 0]
+Send == net' = {[type |-> "a", from |-> 1, to |-> 2]} /\ got' = got
+A(n, m) == m.type = "a" /\ net' = {} /\ got' = [got EXCEPT ![n] = 1]
+B(n, m) == m.type = "b" /\ net' = {} /\ got' = [got EXCEPT ![n] = 2]
+Receive == ${receive}
+Next == Send \/ Receive`,
+  });
+  const takenIn = (one: TlaCase) =>
+    new Set(walksOf(one, 10, 10).flatMap(({ steps }) => steps.map(({ offer }) => offer.move.words[0])));
+
+  test.each([
+    raw`\E m \in net : \E n \in 1..2 : A(n, m) \/ B(n, m)`,
+    raw`\E m \in net, n \in 1..2 : A(n, m) \/ B(n, m)`,
+    raw`\E m \in net : CASE m.type = "a" -> A(m.to, m) [] m.type = "b" -> B(m.to, m)`,
+    raw`\E m \in net : IF m.type = "a" THEN A(m.to, m) ELSE B(m.to, m)`,
+  ])("are counted separately in %s", (receive) => {
+    const all = alternativesOf(handlers(receive));
+    expect(all.map(({ name }) => name)).toEqual(["Send", "Receive > A", "Receive > B"]);
+    expect(all.filter(({ isUndivided }) => isUndivided)).toEqual([]);
+    expect(takenIn(handlers(receive))).toEqual(new Set(["Send", "Receive > A"]));
+  });
+
+  test("keep the error of a CASE without a true condition", () => {
+    const one = handlers(raw`\E m \in net : CASE m.to = 0 -> A(1, m) [] m.to = 1 -> B(1, m)`);
+    expect(walksOf(one, 5, 10).map(({ failure }) => failure)).toContain("Receive");
+  });
+
+  test("are counted for a member that joins the nodes", () => {
+    const text = raw`VARIABLES members, c
+Init == members = 1..2 /\ c = [n \in 1..2 |-> 0]
+Tick(n) == n < 3 /\ c' = [c EXCEPT ![n] = 1 - @] /\ members' = 1..3
+Leave(n) == n = 3 /\ members' = 1..2 /\ c' = c
+Next == \E n \in members : Tick(n) \/ Leave(n)`;
+    expect(takenIn({ text })).toEqual(new Set(["Next > Tick", "Next > Leave"]));
+  });
+
+  test.each([
+    raw`(Up(RandomElement(1..6)) \/ Down) /\ y' = x`,
+    raw`(Up(1) \/ Down) /\ (Keep \/ y' = x)`,
+    raw`y' = x /\ IF x > 9 THEN Down ELSE x' = 1`,
+  ])("are marked as undivided in %s", (next) => {
+    const all = alternativesOf(counter(next, "", `${UP_AND_DOWN}\nKeep == y' = y`));
+    expect(new Set(all.map(({ isUndivided }) => isUndivided))).toEqual(new Set([true]));
+  });
+});

@@ -26,6 +26,7 @@ export class PlainSubject implements Subject<PlainState> {
   readonly varied = {};
   readonly staleStepsMax = Number.POSITIVE_INFINITY;
   readonly alternatives: NonNullable<WalkScope["alternatives"]>;
+  readonly undivided: readonly string[];
   readonly #setup: WalkerSetup;
   readonly #plain: PlainSteps;
   readonly #system: PlainSystem;
@@ -41,9 +42,9 @@ export class PlainSubject implements Subject<PlainState> {
       deadlock: options.deadlock && frontEnd.checksDeadlock,
       known,
     });
-    const inner = this.#plain.calls
-      .map(({ alternative }) => alternative)
-      .filter(({ name, action }) => name !== action);
+    const alternatives = this.#plain.calls.map(({ alternative }) => alternative);
+    const inner = alternatives.filter(({ name, action }) => name !== action);
+    this.undivided = [...new Set(alternatives.filter((one) => one.isUndivided).map(({ name }) => name))];
     this.alternatives = new Map(
       groups(inner, ({ action }) => action).map((all) => [
         all[0].action,
