@@ -35,6 +35,8 @@ export interface PlainCall {
   readonly inbox: Inbox | null;
   /** Whether an earlier evaluation shows that the call has no step from this state. Always false for a call with an inbox. */
   isKnownDisabled(state: PlainState): boolean;
+  /** Forgets the evaluations that `isKnownDisabled` relies on. */
+  forget(): void;
   /** Returns the successors that differ from `state`, ignoring constraints. Returns null after an evaluation error. */
   successors(state: PlainState, message: PlainMessage | null): readonly PlainState[] | null;
   /** Guesses whether a step of this call spends a budget. */

@@ -29,6 +29,10 @@ export class Inputs {
     return true;
   }
 
+  forget(): void {
+    this.#state = null;
+  }
+
   /** Call this after an evaluation in `frame`, which has loaded from `state` only the variables that were read. */
   record(state: readonly Value[], { values }: Frame): void {
     if (!this.#isPure) return;

@@ -61,6 +61,10 @@ export class Call implements PlainCall {
     return this.#disabledBy.areSameIn(values);
   }
 
+  forget(): void {
+    this.#disabledBy.forget();
+  }
+
   successors(
     state: State,
     message: PlainMessage | null,

@@ -54,6 +54,8 @@ export class PlainSubject implements Subject<PlainState> {
   }
 
   nextSystem(): PlainSystem {
+    // A call that is known to be disabled is not offered, which changes the draws. A walk must not depend on earlier walks.
+    for (const call of this.#plain.calls) call.forget();
     return this.#system;
   }
 
