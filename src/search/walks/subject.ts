@@ -48,7 +48,7 @@ export interface Subject<State> {
   readonly staleStepsMax: number;
   /** Returns the system for the walk with this number. The states of earlier walks become invalid. */
   nextSystem(random: Random, walk: number): WalkedSystem<State>;
-  nextSchedule(random: Random): Schedule;
+  nextSchedule(random: Random, walk: number): Schedule;
   /** Tests the temporal properties on the last walk, which has not failed. Returns null if this walk gets no test. */
   testProgress?(path: Path<State>, walk: number): SampledTest | null;
   /** Replaces the failure of the last walk by one with a new cause, if any. Returns null if causes are not named. */

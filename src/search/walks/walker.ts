@@ -49,7 +49,7 @@ class Walker<State> {
     for (let number = this.#claim(); number !== null; number = this.#claim()) {
       const random = new Random(this.#round.seed, this.#round.firstWalk + number);
       const system = this.#subject.nextSystem(random, this.#round.firstWalk + number);
-      const path = this.#walk(system, random);
+      const path = this.#walk(system, random, this.#round.firstWalk + number);
       const stateCount = path.steps.length + 1;
       statsOf(this.#setup.memory, this.#setup.worker)[STATS.generated] += stateCount;
       const isWhole = path.failure === null && system.starts.length > 0;
@@ -80,13 +80,13 @@ class Walker<State> {
     return this.#isStopped ? null : this.#numbers.claim();
   }
 
-  #walk(system: WalkedSystem<State>, random: Random): Path<State> {
+  #walk(system: WalkedSystem<State>, random: Random, number: number): Path<State> {
     // The constraints of a variant may exclude all its initial states.
     if (system.starts.length === 0) return { start: 0, steps: [], failure: null };
     const start = random.below(system.starts.length);
     const empty = { start, steps: [], failure: system.startFailures[start] };
     if (empty.failure !== null) return empty;
-    const schedule = this.#subject.nextSchedule(random);
+    const schedule = this.#subject.nextSchedule(random, number);
     const untilStopped: Schedule = {
       next: (walked, state) => (this.#isStopped ? null : schedule.next(walked, state)),
     };

@@ -1,5 +1,6 @@
 /** `--simulate` on TLA+ specs, from the walks to the report. */
 import { afterAll, expect, test } from "vitest";
+import { gapsInWords } from "../../../src/report/text/simulation-text.ts";
 import { dscheck, Scratch } from "../../cli/binary.ts";
 import { filesOf, type TlaCase } from "../models.ts";
 import { WRAPPED } from "./specs.ts";
@@ -37,4 +38,27 @@ test("a key of release 0.4.0 gives the same trace", () => {
   const noises = [0, 2, 17, 123, 862, 990];
   expect(report.violations).toMatchObject([{ trace: noises.map((noise) => ({ state: { noise } })) }]);
   expect(report.simulation.walks).toBe(0);
+});
+
+test("the first walk ignores the guess that a counter is a budget", () => {
+  const text = String.raw`VARIABLES clock, v
+Init == clock = 0 /\ v = [n \in 1..4 |-> 0]
+Advance == clock' = clock + 1 /\ v' = v
+Write(n) == clock > 0 /\ \E x \in 0..20 : v' = [v EXCEPT ![n] = x] /\ clock' = clock
+Next == Advance \/ \E n \in 1..4 : Write(n)
+Early == clock < 32`;
+  const { code, report } = simulated({ text, config: "INVARIANT Early" }, "--workers", "1");
+  expect([code, report.simulation.walks]).toEqual([12, 1]);
+});
+
+test("the report says where it does not count inner actions", () => {
+  const text = String.raw`VARIABLE x
+Init == x = 0
+Never == x < 0 /\ x' = 0
+Next == x >= 0 /\ IF x < 0 THEN Never ELSE x' \in {x + 1, 7 * x + 2} /\ x' < 100000`;
+  const { simulation } = simulated({ text }, "--workers", "1").report;
+  expect(gapsInWords(simulation)).toEqual([
+    "every counted action was taken",
+    "not counted: the actions inside Next",
+  ]);
 });

@@ -18,6 +18,7 @@ import type { Schedule } from "../walk.ts";
 import type { PlainOffer } from "./deliveries.ts";
 import { PlainSchedule } from "./plain-schedule.ts";
 import { PlainSystem } from "./plain-system.ts";
+import { ignoresGuesses, UnguidedSchedule } from "./unguided-schedule.ts";
 
 /** The shrinker gets less work than on an engine, because each of its steps is evaluated. */
 const SHRINK_WORK_MAX = 100_000;
@@ -59,7 +60,8 @@ export class PlainSubject implements Subject<PlainState> {
     return this.#system;
   }
 
-  nextSchedule(random: Random): Schedule {
+  nextSchedule(random: Random, walk: number): Schedule {
+    if (ignoresGuesses(walk)) return new UnguidedSchedule(random);
     return new PlainSchedule(drawSchedule(random), this.#system, this.#plain, random);
   }
 
