@@ -11,7 +11,16 @@ import { profileOf } from "../model/sampling-profile.ts";
 import { extended, opened, type Table, type TlaAction } from "../model/split.ts";
 import type { Program } from "../program.ts";
 import { factsOf, isRecursive, LEVEL, levelOf } from "../terms/level.ts";
-import { type Bound, isOperation, literal, operation, type Term, type TermOf, use } from "../terms/term.ts";
+import {
+  type Bound,
+  isOperation,
+  literal,
+  operation,
+  type Term,
+  type TermOf,
+  termsIn,
+  use,
+} from "../terms/term.ts";
 import { areSame } from "../values/order.ts";
 import { FiniteSet } from "../values/value.ts";
 
@@ -85,6 +94,7 @@ function splitConjunction(program: Program, term: TermOf<"operator">, position: 
   // If the other conjuncts are guards, the only action stands for the whole conjunction.
   const isAlternative = position.isAlternative && actions.length === 1;
   for (const action of actions) {
+    if (actions.length > 1 && isUpdateHelper(action)) continue;
     const branches = split(program, action, { ...position, isAlternative });
     const hasNames = new Set(branches.map(({ names }) => names.join())).size > 1;
     const hasArguments = branches.some(
@@ -97,6 +107,16 @@ function splitConjunction(program: Program, term: TermOf<"operator">, position: 
     return wrapped(branches, (part) => ({ ...term, args: term.args.with(at, part) }));
   }
   return [{ ...position, term }];
+}
+
+/** Whether a conjunct is a call such as `Send(m)`, whose IF or CASE only decides how to update one variable. */
+function isUpdateHelper(term: Term): boolean {
+  const body = fullyOpened(term);
+  if (term.kind !== "call" || term.args.length === 0) return false;
+  if (!isOperation(body, "if") && !isOperation(body, "case")) return false;
+  const updates = termsIn(term).filter((one) => isOperation(one, "'") || isOperation(one, "UNCHANGED"));
+  const variables = termsIn(...updates).flatMap((one) => (one.kind === "variable" ? one.variable : []));
+  return new Set(variables).size === 1;
 }
 
 /**
@@ -232,7 +252,8 @@ export function hidesActions(term: Term, isChosen = false): boolean {
     return open.some((part) => hidesActions(part, isChosen || open.length > 1));
   }
   const actions = term.operator === "and" ? parts.filter((part) => levelOf(part) === LEVEL.action) : [];
-  return actions.some((part) => hidesActions(part, isChosen && actions.length === 1));
+  if (actions.length === 1) return hidesActions(actions[0], isChosen);
+  return actions.some((part) => !isUpdateHelper(part) && hidesActions(part));
 }
 
 /** Guesses whether a branch is a fault, from its names and that of its action. */

@@ -228,6 +228,12 @@ Next == Send \/ Receive`,
     expect(walksOf(one, 5, 10).map(({ failure }) => failure)).toContain("Receive");
   });
 
+  test("do not include the arms of a helper that updates one variable", () => {
+    const helper = `${UP_AND_DOWN}\nMove(k) == IF k > 9 THEN Down ELSE Up(k)`;
+    const all = alternativesOf(counter(raw`Move(1) /\ y' = x`, "", helper));
+    expect(all).toMatchObject([{ name: "Next", isUndivided: false }]);
+  });
+
   test("are counted for a member that joins the nodes", () => {
     const text = raw`VARIABLES members, c
 Init == members = 1..2 /\ c = [n \in 1..2 |-> 0]
