@@ -17,6 +17,8 @@ export interface Alternative {
   readonly action: string;
   /** The name for reports, such as `Next > A`. Alternatives may share a name. */
   readonly name: string;
+  /** Whether it still chooses among named actions, which walks then cannot count. */
+  readonly isUndivided: boolean;
   /** Both are guesses. Each step of a budgeted alternative spends a budget. */
   readonly isFault: boolean;
   readonly isBudgeted: boolean;
@@ -33,6 +35,8 @@ export interface PlainCall {
   readonly inbox: Inbox | null;
   /** Whether an earlier evaluation shows that the call has no step from this state. Always false for a call with an inbox. */
   isKnownDisabled(state: PlainState): boolean;
+  /** Forgets the evaluations that `isKnownDisabled` relies on. */
+  forget(): void;
   /** Returns the successors that differ from `state`, ignoring constraints. Returns null after an evaluation error. */
   successors(state: PlainState, message: PlainMessage | null): readonly PlainState[] | null;
   /** Guesses whether a step of this call spends a budget. */
@@ -40,7 +44,10 @@ export interface PlainCall {
 }
 
 export interface Inbox {
-  /** The messages, in an order that depends only on the state. `spent` has those with the count 0 in a bag. */
+  /**
+   * The messages, in an order that depends only on the state. `spent` has those with the count 0 in a bag. A set that is
+   * empty or has an error gives one placeholder, for which a call has either no step or an error.
+   */
   messagesIn(state: PlainState): {
     readonly pending: readonly PlainMessage[];
     readonly spent: readonly PlainMessage[];

@@ -20,7 +20,7 @@ import { hashOf } from "../values/hash.ts";
 import { areSame } from "../values/order.ts";
 import { textOf } from "../values/text.ts";
 import type { Value } from "../values/value.ts";
-import { type Branch, branchesOf, isFaultBranch, nameOfBranch } from "./alternatives.ts";
+import { type Branch, branchesOf, hidesActions, isFaultBranch, nameOfBranch } from "./alternatives.ts";
 import { Call, type Solvable, type State } from "./call.ts";
 import { Inboxes } from "./inboxes.ts";
 
@@ -44,7 +44,7 @@ export function plainStepsOf(tla: TlaModel, selected: readonly string[]): PlainS
   return {
     nodes: guessedNodes(program).map(textOf),
     starts,
-    calls: callsOf(tla, starts[0]),
+    calls: callsOf(tla),
     properties: [
       ...tests.states.map(ofStates),
       ...tests.initial.map(ofInitialStates),
@@ -64,7 +64,10 @@ export function plainStepsOf(tla: TlaModel, selected: readonly string[]): PlainS
   };
 }
 
-function callsOf({ program, actions }: TlaModel, start: State | undefined): PlainCall[] {
+/** Does not list the initial states, because `describe` also works if they are too many or have an error. */
+export function callsOf({ program, actions }: TlaModel): PlainCall[] {
+  const { firstStart } = profileOf(program);
+  const start = firstStart && { values: firstStart, level: 1 };
   const inboxes = new Inboxes(program);
   const branches = actions.flatMap((action) =>
     branchesOf(program, action).map((branch) => ({ action, branch })),
@@ -82,24 +85,26 @@ function callsOf({ program, actions }: TlaModel, start: State | undefined): Plai
     );
     // An action that needs no earlier step, such as a timeout, would otherwise take over the walk.
     if (branch.source === null && start !== undefined)
-      alternative.isBudgeted ||= calls.some((call) => (call.successors(start, null)?.length ?? 0) > 0);
+      alternative.isBudgeted ||= calls.some((call) => (call.successors(start, null, 1)?.length ?? 0) > 0);
     return calls;
   });
 }
 
 function solvableOf(program: Program, action: TlaAction, branch: Branch, kind: number): Solvable {
-  const { term, locals, names, source } = branch;
+  const { term, locals, names, source, outline } = branch;
   const own = names.at(-1) ?? action.definitionName;
   const isFault = isFaultBranch(action, branch);
   return {
     kind,
     action: action.name,
     name: nameOfBranch(program, action, branch),
+    isUndivided: hidesActions(term),
     isFault,
     isBudgeted: isFault || (source === null && namesRequest(own)),
     tlaAction: action,
     variables: program.variables,
     solve: program.compiler.solver(term, [...locals, ...(source?.bound.locals ?? [])], "next"),
+    solveOutline: outline === undefined ? null : program.compiler.solver(outline, locals, "next"),
   };
 }
 

@@ -18,6 +18,7 @@ import type { Schedule } from "../walk.ts";
 import type { PlainOffer } from "./deliveries.ts";
 import { PlainSchedule } from "./plain-schedule.ts";
 import { PlainSystem } from "./plain-system.ts";
+import { ignoresGuesses, UnguidedSchedule } from "./unguided-schedule.ts";
 
 /** The shrinker gets less work than on an engine, because each of its steps is evaluated. */
 const SHRINK_WORK_MAX = 100_000;
@@ -26,6 +27,7 @@ export class PlainSubject implements Subject<PlainState> {
   readonly varied = {};
   readonly staleStepsMax = Number.POSITIVE_INFINITY;
   readonly alternatives: NonNullable<WalkScope["alternatives"]>;
+  readonly undivided: readonly string[];
   readonly #setup: WalkerSetup;
   readonly #plain: PlainSteps;
   readonly #system: PlainSystem;
@@ -41,9 +43,9 @@ export class PlainSubject implements Subject<PlainState> {
       deadlock: options.deadlock && frontEnd.checksDeadlock,
       known,
     });
-    const inner = this.#plain.calls
-      .map(({ alternative }) => alternative)
-      .filter(({ name, action }) => name !== action);
+    const alternatives = this.#plain.calls.map(({ alternative }) => alternative);
+    const inner = alternatives.filter(({ name, action }) => name !== action);
+    this.undivided = [...new Set(alternatives.filter((one) => one.isUndivided).map(({ name }) => name))];
     this.alternatives = new Map(
       groups(inner, ({ action }) => action).map((all) => [
         all[0].action,
@@ -53,10 +55,13 @@ export class PlainSubject implements Subject<PlainState> {
   }
 
   nextSystem(): PlainSystem {
+    // A call that is known to be disabled is not offered, which changes the draws. A walk must not depend on earlier walks.
+    for (const call of this.#plain.calls) call.forget();
     return this.#system;
   }
 
-  nextSchedule(random: Random): Schedule {
+  nextSchedule(random: Random, walk: number): Schedule {
+    if (ignoresGuesses(walk)) return new UnguidedSchedule(random);
     return new PlainSchedule(drawSchedule(random), this.#system, this.#plain, random);
   }
 
