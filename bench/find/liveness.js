@@ -13,7 +13,15 @@ const ROWS = [
   ["ibft-305", `${OWN}/ibft-305`, "Decides", "", "fixed=false", "fixed=true"],
   ["scylla-9552", `${OWN}/scylla-9552`, "FollowerCatchesUp", RAFT, "fixed=false", "fixed=true"],
   ["redislabs-49", `${OWN}/redislabs-49`, "FollowerCatchesUp", RAFT, "changed=true", "changed=false"],
-  ["camunda-10180", "raft/reports/camunda-10180", "FollowerCatchesUp", RAFT, "fixed=false", "fixed=true"],
+  // With an early retry, an exhaustive search refutes this repair too; see specs/bugs/camunda-10180.ts.
+  [
+    "camunda-10180",
+    "raft/reports/camunda-10180",
+    "FollowerCatchesUp",
+    RAFT,
+    "fixed=false",
+    "fixed=true retry=0",
+  ],
   ["zk-2162", "zab", "AllTakePart", ZAB, "yields=false", "yields=true"],
   ["zab-wedge", "zab", "AllDelivered", `${ZAB} yields=true`, "bug=commit-by-one-acknowledgement", "bug=none"],
   // The first search of a simulation covers these small models, so they need no walk.
