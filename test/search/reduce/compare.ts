@@ -35,7 +35,12 @@ export function compare(declare: () => Model, seed: number): number | null {
     symmetry: seed % 4 !== 0,
     audit: seed % 8 === 1,
   };
-  const expected = explore(declare(), options);
+  const expected = unlessIgnoreIsFalse(() => explore(declare(), options));
+  if (expected === null) {
+    const found = unlessIgnoreIsFalse(() => reduced(model, { ...options, statesMax: null }));
+    expect(found === null || typeof found === "string", `seed ${seed} must get no verdict`).toBe(true);
+    return null;
+  }
   if (expected.stop !== STOP.none) return null;
   const found = reduced(model, { ...options, statesMax: null });
   if (typeof found === "string") return null;
@@ -44,6 +49,16 @@ export function compare(declare: () => Model, seed: number): number | null {
   if (!options.symmetry && expected.distinct <= REFERENCE_STATES_MAX)
     expectReferenceStates(model, found, seed);
   return expected.distinct / found.distinct;
+}
+
+/** Some random specs have an `m.ignore` that the audit rightly refuses. Returns null for those. */
+function unlessIgnoreIsFalse<Result>(search: () => Result): Result | null {
+  try {
+    return search();
+  } catch (error) {
+    if (error instanceof Error && error.message.startsWith("m.ignore(")) return null;
+    throw error;
+  }
 }
 
 /** Compares the states themselves. The search must have had no symmetry. */
