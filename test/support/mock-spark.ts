@@ -4,8 +4,8 @@
  */
 import { type ChildProcessWithoutNullStreams, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
-import { copyFileSync, existsSync, mkdirSync, symlinkSync } from "node:fs";
-import { connect } from "node:net";
+import { copyFileSync, mkdirSync, symlinkSync } from "node:fs";
+import { connect, type Socket } from "node:net";
 import { join } from "node:path";
 import type { Readable, Writable } from "node:stream";
 import { setTimeout } from "node:timers/promises";
@@ -75,10 +75,25 @@ export async function onMockSpark(
       },
     );
   });
-  while (!isOver && !existsSync(socket)) await setTimeout(20);
-  if (!isOver) await new MockDriver(storage, machines.executor, scratch.directory).serve(socket);
+  const connection = await connected(socket, () => isOver);
+  if (connection !== null)
+    await new MockDriver(storage, machines.executor, scratch.directory).serve(connection);
   scratch.remove();
   return ran;
+}
+
+/** Tries until dscheck listens or has ended. The file of the socket exists before dscheck listens. */
+async function connected(path: string, isOver: () => boolean): Promise<Socket | null> {
+  for (; !isOver(); await setTimeout(20)) {
+    const socket = connect(path);
+    try {
+      await once(socket, "connect");
+      return socket;
+    } catch (error) {
+      if (!["ENOENT", "ECONNREFUSED"].includes((error as NodeJS.ErrnoException).code!)) throw error;
+    }
+  }
+  return null;
 }
 
 class MockDriver {
@@ -94,8 +109,7 @@ class MockDriver {
     this.#root = root;
   }
 
-  async serve(path: string): Promise<void> {
-    const socket = connect(path);
+  async serve(socket: Socket): Promise<void> {
     try {
       for await (const { head, data } of framesOf<Request>(socket))
         send(socket, ...(await this.#answer(head, data)));
