@@ -84,15 +84,15 @@ export class Expansion {
     for (const seed of this.#united(results)) seeds.push(seed);
   }
 
-  /** Tries every budget, so that each one that is too small is reported as reached. */
+  /** Tries every budget, so that each one that is too small is reported as reached. A step may spend one several times. */
   #canPay({ spends }: Effect, box: Box): boolean {
+    if (spends.length === 0) return true;
     const { sets, changes } = this.#space;
-    let canPay = true;
-    for (const { cell, code } of spends) {
-      const left = sets.partIn(sets.firstOf(box[CENTRE]), cell);
-      if (changes.operate(code, cell.slot, left) === NONE) canPay = false;
-    }
-    return canPay;
+    const left = sets.locals.list(sets.firstOf(box[CENTRE]));
+    for (const { cell, code } of spends)
+      if (left[cell.position] !== NONE)
+        left[cell.position] = changes.operate(code, cell.slot, left[cell.position]);
+    return spends.every(({ cell }) => left[cell.position] !== NONE);
   }
 
   #applyInOrder(effect: Effect, box: Box, results: Box[]): void {
