@@ -66,7 +66,7 @@ interface Variables {
   readonly net: Network<Packet>;
 }
 
-/** What the steps of zookeeper.ts do to the files. */
+/** The changes that the actions of zookeeper.ts make to a server's files. */
 export interface Files {
   /** Returns the messages with which leader i brings follower j up to date. */
   readonly catchUp: (s: State, i: Node, j: Node) => readonly Packet[];

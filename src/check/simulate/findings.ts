@@ -28,7 +28,7 @@ export class Findings {
   readonly violations: Violation[] = [];
   readonly tolerated: Tolerated[] = [];
   suspect: Suspect | null = null;
-  /** Set if failures are told apart by their causes. `violations` then lacks those that do not fail the simulation. */
+  /** Set if the simulation reports each cause separately. `violations` then lacks those that do not fail the simulation. */
   causes: CauseBook | null = null;
   readonly #keys: Key[] = [];
 

@@ -19,7 +19,7 @@ export interface Simulated extends Searched {
   /** The options of a command that gives the same result. */
   readonly repeating: CheckedOptions;
   readonly tolerated: readonly Tolerated[];
-  /** Null unless failures are told apart by their causes. */
+  /** Null unless the simulation reports each cause separately. */
   readonly causes: CauseBook | null;
 }
 

@@ -93,7 +93,7 @@ export const REVISED_FILES: readonly string[] = [
   "zab/variables.ts 49f854aec3566eb3 6a8891a319315ccf",
   "zookeeper-library.ts f2496c3c9599e82d",
   "zookeeper.ts a785c62f262c1e0d 0851824b4c82d9ec ab0b72e6187691a6",
-  "zookeeper/files.ts 8387cd9d91817e96",
+  "zookeeper/files.ts e1a4c613ad42098d",
   "zookeeper/library/avoid.ts 412856ba96a56010",
   "zookeeper/library/elections.ts 204ca2dd1b0ceb43",
   "zookeeper/library/faults.ts c761dcc3c51925fd",

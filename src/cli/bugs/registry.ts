@@ -43,7 +43,7 @@ export interface RealReleases {
   readonly repaired: string;
   /** These replace parameters of the first run, so that the trace has the faults of the published bug. */
   readonly parameters?: BugRun["parameters"];
-  /** What the result does not show, in whole sentences. */
+  /** Sentences that state the limits of this result. */
   readonly caveat?: string;
 }
 

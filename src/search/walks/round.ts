@@ -20,7 +20,7 @@ export interface WalkRound {
   readonly patience: number;
   /** The names of the failures that are already reported. */
   readonly known: readonly string[];
-  /** Set if failures are told apart by their causes; see causes/examiner.ts. */
+  /** Set if the simulation reports each cause separately; see causes/examiner.ts. */
   readonly causes?: KnownCauses;
   /** A bitmap with a bit for the hash of each value that a walk of any round has seen. */
   readonly seen: SharedArrayBuffer;

@@ -10,7 +10,7 @@ export interface Caused {
   readonly isWarning: boolean;
 }
 
-/** What the workers of a round know about the findings. */
+/** The findings so far, as the main thread sends them to the workers of a round. */
 export interface KnownCauses {
   /** The failures that have a confirmed trace. */
   readonly traced: readonly Caused[];
