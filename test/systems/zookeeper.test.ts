@@ -2,11 +2,11 @@
 import { spawnSync } from "node:child_process";
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { findJdk } from "../../src/cli/bugs/jdk.ts";
 import { dscheck, Scratch } from "../cli/binary.ts";
 import { buildDriver } from "./drivers.ts";
-import { output } from "./programs.ts";
+import { filesIn, output } from "./programs.ts";
 
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
@@ -98,6 +98,20 @@ describe("without dscheck, on stock servers of 3.9.6", () => {
     `server 3: ${ofThree}`,
     `server 3 after a restart: ${ofThree}`,
   ];
+  const afterCommit = (loggers: string, ofAll: string): string[] => [
+    `servers that have logged /committed when the client gets OK: ${loggers}`,
+    ...[1, 2, 3, 4, 5].map((id) => `server ${id}: ${ofAll}`),
+  ];
+
+  beforeAll(() => {
+    const { directory } = buildDriver("zookeeper", "3.9.6");
+    const sources = filesIn(join(directory, "confirm"));
+    output(
+      jdkProgram("javac"),
+      ["-proc:none", "-cp", "lib/*", "-d", scratch.directory, ...sources],
+      directory,
+    );
+  });
 
   test.each([
     ["control", znodes(AGREED)],
@@ -107,14 +121,10 @@ describe("without dscheck, on stock servers of 3.9.6", () => {
       "refuses-to-start",
       ["server 3 after the kill: exit code 1", "server 3 with the leader's epoch file: serves"],
     ],
+    ["committed-trunc", afterCommit("[4, 5]", "[before, zookeeper]")],
+    ["committed-trunc-control", afterCommit("[1, 4, 5]", "[before, committed, zookeeper]")],
   ])("%s", (story, lines) => {
     const { directory } = buildDriver("zookeeper", "3.9.6");
-    const sources = ["confirm/Ensemble.java", "confirm/Confirm.java"];
-    output(
-      jdkProgram("javac"),
-      ["-proc:none", "-cp", "lib/*", "-d", scratch.directory, ...sources],
-      directory,
-    );
     const words = ["-cp", `${scratch.directory}:lib/*`, "Confirm", story, join(scratch.directory, story)];
     const printed = output(jdkProgram("java"), words, directory).split("\n");
     expect(printed.filter((line) => line.startsWith("server"))).toEqual(lines);

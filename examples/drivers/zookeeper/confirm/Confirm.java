@@ -4,10 +4,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.TreeSet;
-import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
-import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 
 /**
@@ -21,9 +18,15 @@ import org.apache.zookeeper.ZooKeeper;
  * first-entry       The same, but server 3 got /before in a snapshot, so /ghost is the first entry of its log.
  * dirty-snapshot    The same as control, but in between server 3 wins an election and gets no follower.
  * refuses-to-start  Server 3 is killed while it joins, just before it writes the leader's epoch.
+ *
+ * Two stories have five servers, and are in CommittedTrunc.java:
+ *
+ * committed-trunc          Server 1 acknowledges /committed, rejoins, and gets no packet after TRUNC. The write is lost.
+ * committed-trunc-control  The same, but server 1 gets the packets after TRUNC. The write survives.
  */
 public final class Confirm {
-  private static final List<String> STORIES = List.of("control", "first-entry", "dirty-snapshot", "refuses-to-start");
+  private static final List<String> STORIES =
+      List.of("control", "first-entry", "dirty-snapshot", "refuses-to-start", "committed-trunc", "committed-trunc-control");
 
   private final Ensemble servers;
 
@@ -38,11 +41,19 @@ public final class Confirm {
     }
     // The clients' threads would keep this process alive, and with it the servers.
     try {
-      new Confirm(new Ensemble(Path.of(arguments[1]))).show(arguments[0]);
+      run(arguments[0], Path.of(arguments[1]));
       System.exit(0);
     } catch (Exception failure) {
       failure.printStackTrace();
       System.exit(1);
+    }
+  }
+
+  private static void run(String story, Path directory) throws Exception {
+    if (story.startsWith("committed-trunc")) {
+      new CommittedTrunc(new Ensemble(directory, CommittedTrunc.SERVER_COUNT)).show(story.endsWith("-control"));
+    } else {
+      new Confirm(new Ensemble(directory, 3)).show(story);
     }
   }
 
@@ -61,7 +72,7 @@ public final class Confirm {
     startOneAndTwo();
     if (!threeJoinsLate) servers.join(3);
     ZooKeeper client = servers.client(2);
-    create(client, "/before");
+    Ensemble.create(client, "/before");
     if (threeJoinsLate) servers.join(3);
     servers.awaitStored(1, "log.", "/before");
     servers.awaitStored(3, threeJoinsLate ? "snapshot." : "log.", "/before");
@@ -75,8 +86,7 @@ public final class Confirm {
     client.updateServerList(servers.address(3));
     Ensemble.await("the client has moved", () -> isConnected(client));
     servers.freeze(1);
-    client.create("/ghost", new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT,
-        (code, path, context, name) -> System.out.println("create /ghost: " + KeeperException.Code.get(code)), null);
+    Ensemble.createInBackground(client, "/ghost").thenAccept(code -> System.out.println("create /ghost: " + code));
     servers.awaitStored(3, "log.", "/ghost");
     servers.kill(1, 2, 3);
     client.close();
@@ -86,7 +96,7 @@ public final class Confirm {
   private void electThreeInVain() throws Exception {
     try (ServerSocket silent = Ensemble.listen()) {
       servers.start(3);
-      servers.startWithPortOfThree(2, silent.getLocalPort());
+      servers.startWithQuorumPort(2, 3, silent.getLocalPort());
       servers.awaitStored(3, "snapshot.", "/ghost");
       // Let the server finish the file.
       Thread.sleep(1000);
@@ -98,11 +108,11 @@ public final class Confirm {
   private void rejoinThree() throws Exception {
     startOneAndTwo();
     servers.join(3);
-    create(servers.client(2), "/after");
-    for (int id = 1; id <= 3; id++) printZnodes("server " + id, id);
+    Ensemble.create(servers.client(2), "/after");
+    for (int id = 1; id <= 3; id++) servers.printZnodes("server " + id, id);
     servers.kill(3);
     servers.start(3);
-    printZnodes("server 3 after a restart", 3);
+    servers.printZnodes("server 3 after a restart", 3);
   }
 
   /** A named pipe in place of the temporary epoch file blocks the server just before it creates that file. */
@@ -113,7 +123,7 @@ public final class Confirm {
     new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor();
     servers.kill(3);
     startOneAndTwo();
-    create(servers.client(2), "/before");
+    Ensemble.create(servers.client(2), "/before");
     servers.start(3);
     servers.awaitStored(3, "snapshot.", "/before");
     Thread.sleep(1000);
@@ -135,15 +145,6 @@ public final class Confirm {
   private void startOneAndTwo() throws Exception {
     servers.start(1, 2);
     Ensemble.await("server 2 serves", () -> !servers.mode(2).isEmpty());
-  }
-
-  /** A new session is a transaction, so the server has applied all earlier commits. */
-  private void printZnodes(String label, int id) throws Exception {
-    System.out.println(label + ": " + new TreeSet<>(servers.client(id).getChildren("/", false)));
-  }
-
-  private static void create(ZooKeeper client, String znode) throws Exception {
-    client.create(znode, new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
   }
 
   private static boolean isConnected(ZooKeeper client) throws Exception {
