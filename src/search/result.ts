@@ -373,6 +373,8 @@ export interface Finding {
   readonly others: readonly Violation[];
   /** The command that repeats `violation`. */
   readonly command: string;
+  /** The time from the start of the simulation to its first confirmed harm; without a harm, to its warning. */
+  readonly seconds: number;
 }
 
 export interface SearchedNeighbour {

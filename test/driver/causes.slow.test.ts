@@ -33,6 +33,8 @@ test.each([
   const report = reportOf("trunc,snapshot", "--seed", seed, "--workers", workers);
   expect(rowsOf(report)).toEqual([`new: ${SNAPSHOT}`, `new: ${TRUNC}`]);
   expect(report.violations.map(({ steps }) => steps)).toEqual([7, 8]);
+  const confirmedAt = report.findings!.map(({ seconds }) => seconds);
+  expect(confirmedAt).toEqual(confirmedAt.filter((seconds) => seconds > 0).sort((a, b) => a - b));
   expect(report.exitCode).toBe(12);
 });
 

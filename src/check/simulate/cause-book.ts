@@ -12,6 +12,8 @@ import type { Key } from "../options/repeat-keys.ts";
 export interface Traced extends Caused {
   readonly violation: Violation;
   readonly key: Key;
+  /** The time from the start of the simulation to the confirmation. */
+  readonly seconds: number;
 }
 
 export interface Naming extends Pick<KnownCauses, "listed" | "routine" | "direct"> {
@@ -40,14 +42,14 @@ export class CauseBook {
   }
 
   /** Names the violations of a search that no walk has prepared. Returns those that need a trace, which it records. */
-  addAll(key: Key, violations: readonly Violation[]): Traced[] {
+  addAll(key: Key, violations: readonly Violation[], seconds: number): Traced[] {
     const rank = (one: Violation): number =>
       2 * stepsOf(one).length + Number(this.#alarmOf(one).warning === null);
     const ordered = violations.toSorted((a, b) => rank(a) - rank(b));
     const count = this.traced.length;
     for (const [at, violation] of ordered.entries()) {
       const earlier = ordered.slice(0, at).filter((other) => isPrefix(other, violation));
-      const one = { ...this.#caused(violation, earlier), violation, key };
+      const one = { ...this.#caused(violation, earlier), violation, key, seconds };
       // Only a guided search checks the rules of `watch`. Another one finds the harm of a warning without that warning.
       const isUnwarned =
         !("guide" in key) && this.traced.some(({ cause }) => cause.ownName === one.cause.name);
@@ -93,6 +95,7 @@ export class CauseBook {
       violation: shown.violation,
       others: others.map(({ violation }) => violation),
       command: commandOf(shown),
+      seconds: Math.min(...(harms.length > 0 ? harms : all).map(({ seconds }) => seconds)),
     };
   }
 

@@ -33,7 +33,7 @@ export async function confirmCause(
   const { violations, failure, stopped } = round.found;
   const failed = violations.filter((one) => failureName(one) === caused.failure);
   const violation = failed.find(isError) ?? failed.at(0);
-  if (violation !== undefined) findings.addTraced({ ...caused, violation, key });
+  if (violation !== undefined) findings.addTraced({ ...caused, violation, key, seconds: state.seconds });
   // The report needs all properties, which this search lacks.
   const whole = {
     ...round,

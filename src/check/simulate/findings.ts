@@ -82,9 +82,9 @@ export class Findings {
   }
 
   /** Records the new violations of the search that `key` names. Returns whether there are any. */
-  add(key: Key, violations: readonly Violation[]): boolean {
+  add(key: Key, violations: readonly Violation[], seconds: number): boolean {
     if (this.causes !== null) {
-      const traced = this.causes.addAll(key, violations);
+      const traced = this.causes.addAll(key, violations, seconds);
       for (const one of traced) this.#note(one);
       return traced.length > 0;
     }

@@ -57,7 +57,7 @@ function causeBookFor({ search, known = [] }: CheckedOptions, { loadedInfo }: Se
 export function record(state: SimulationState, key: Key, round: Searched): void {
   const { findings, totals } = state;
   const { violations, properties, unconfirmed } = round.found;
-  if (findings.add(key, violations)) state.settleSuspect();
+  if (findings.add(key, violations, state.seconds)) state.settleSuspect();
   for (const { name, verdict } of properties) if (verdict === "reached") totals.sum.reached.add(name);
   const failure = findings.firstUnknown(unconfirmed);
   if (failure !== undefined) findings.suspect ??= { failure, key, parameters: {} };

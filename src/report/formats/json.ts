@@ -80,7 +80,7 @@ export interface ReportedViolation extends Pick<Violation, "kind" | "falseConjun
   readonly differsAt?: number;
 }
 
-export interface ReportedFinding extends Pick<Finding, "name" | "status" | "names" | "command"> {
+export interface ReportedFinding extends Pick<Finding, "name" | "status" | "names" | "command" | "seconds"> {
   /** The properties, and the actions with assertions, that its traces violate. */
   readonly violates: readonly string[];
   readonly violation: ReportedViolation;
@@ -260,9 +260,9 @@ export function checkReport(
 }
 
 function reportedFinding(finding: Finding, run: RunInfo, fullStates: boolean): ReportedFinding {
-  const { name, status, names, command, violation } = finding;
+  const { name, status, names, command, seconds, violation } = finding;
   return {
-    ...{ name, status, names, command },
+    ...{ name, status, names, command, seconds },
     violates: violatedBy(finding),
     violation: reportedViolation(violation, run, fullStates),
     scenario: scenarioFile(run, violation, run.file),
