@@ -35,7 +35,7 @@ export function declareRecovery(m: Model, system: System): void {
 function failureOf(recovery: Recovery): string | null {
   const { trial, nodes, name } = recovery;
   let isAtRest = comesToRest(recovery);
-  for (let round = 0; isAtRest && round < ROUNDS && !nodes.every((i) => trial.view(i).serves); round++) {
+  for (let round = 0; isAtRest && round < ROUNDS && !isUnited(recovery); round++) {
     takeTurn(recovery);
     isAtRest = comesToRest(recovery);
   }
@@ -47,6 +47,12 @@ function failureOf(recovery: Recovery): string | null {
     return `server ${i.number} is ${role} with accepted epoch ${acceptedEpoch}, and does not serve the write`;
   });
   return stuck.length === 0 ? null : stuck.join("; ");
+}
+
+/** An old leader serves until its timeout, so it is not enough that all servers serve. */
+function isUnited({ trial, nodes }: Recovery): boolean {
+  const { leader } = trial.view(nodes[0]);
+  return nodes.every((i) => trial.view(i).serves && trial.view(i).leader === leader);
 }
 
 /** Runs all threads, and delivers all packets. Returns false if that does not end, or if a server crashes. */
