@@ -13,6 +13,7 @@ import { declareInputs } from "./zookeeper/library/inputs.ts";
 import { declareRecovery } from "./zookeeper/library/progress.ts";
 import { declareSafety } from "./zookeeper/library/safety.ts";
 import { declareSystem } from "./zookeeper/library/system.ts";
+import { declareWarnings } from "./zookeeper/library/warnings.ts";
 
 export default defineSpec({
   name: "zookeeper-library",
@@ -50,6 +51,7 @@ export default defineSpec({
     declareFaults(m, system);
     declareSafety(m, system);
     declareRecovery(m, system);
+    declareWarnings(system);
     m.final("Quiet", () => true);
   },
 });

@@ -61,17 +61,24 @@ test("a release that lacks a method at which the driver must pause is refused", 
 describe("zookeeper-library", () => {
   const driver = (): string[] => ["--set", `driver=${buildDriver("zookeeper", "3.9.6").command}`];
 
-  test.each(["first-entry", "dirty-snapshot", "refuses-to-start", "interrupted-trunc", "committed-trunc"])(
-    "the scenario %s fails on 3.9.6",
-    (name) => {
-      const { stdout, stderr } = dscheck([
-        "replay",
-        `examples/drivers/scenarios/zookeeper-${name}.yaml`,
-        ...driver(),
-      ]);
-      expect(stdout, stderr).toMatch(/Claim +violated:\w+: met/);
-    },
-  );
+  test.each([
+    ["first-entry", ["DiscardsAll"]],
+    ["dirty-snapshot", ["DiscardsAll"]],
+    ["refuses-to-start", []],
+    ["interrupted-trunc", ["StoresClaims"]],
+    ["interrupted-trunc-exit", ["KeepsProposals", "StoresClaims"]],
+    ["committed-trunc", ["KeepsProposals"]],
+  ])("the scenario %s fails on 3.9.6, after the warnings %j", (name, warnings) => {
+    const file = `examples/drivers/scenarios/zookeeper-${name}.yaml`;
+    const { stdout, stderr } = dscheck(["replay", file, ...driver()]);
+    expect(stdout, stderr).toMatch(/Claim +violated:\w+: met/);
+    expect(stdout.match(/\w+(?= is violated after step)/g) ?? []).toEqual(warnings);
+  });
+
+  test("an old leader that still serves does not fail Progress", () => {
+    const { stdout, stderr } = dscheck(["replay", "test/systems/zookeeper-old-leader.yaml", ...driver()]);
+    expect(stdout, stderr).toMatch(/Claim +holds: met/);
+  });
 
   test("walks that avoid the findings commit a write, find nothing, and name what is not real", () => {
     const avoid = "avoid=first-entry,dirty-snapshot,refuses-to-start";

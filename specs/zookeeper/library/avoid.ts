@@ -1,6 +1,6 @@
 /** Leaves out the steps that trigger the findings of docs/real-code/FINDINGS.md, so that a simulation can look for others. */
 import type { LibraryMessage } from "dscheck";
-import type { Node, Packet, View } from "./view.ts";
+import { epochOfZxid, type Node, type Packet, type View } from "./view.ts";
 
 /** The names of the findings, without their prefix "zookeeper-". */
 export const FINDINGS: readonly string[] = ["first-entry", "dirty-snapshot", "refuses-to-start"];
@@ -33,6 +33,6 @@ export function isHeld(
 /** refuses-to-start needs a kill after a follower has stored transactions of an epoch, and before it stores that epoch. */
 export function mayBeKilled(avoided: readonly string[], server: View): boolean {
   const lastZxid = Math.max(server.snapshot, server.log.last(0));
-  const isAhead = Math.floor(lastZxid / 100) > server.currentEpoch;
+  const isAhead = epochOfZxid(lastZxid) > server.currentEpoch;
   return !(avoided.includes("refuses-to-start") && isAhead);
 }

@@ -26,6 +26,9 @@ export interface System extends Library<Node, View> {
 /** Most failures need some of these actions, so they do not tell two bugs apart. */
 const ROUTINE = ["Elect", "Join", "GiveUp", "Main", "Log", "Apply", "Write", "StopFaults"];
 
+/** These properties fail at the faulty step, so earlier steps do not tell two bugs apart. */
+const DIRECT = ["ExpectedAcks", "NoException"];
+
 export function declareSystem(m: Model, settings: Settings): System {
   const { driver, answerSeconds, avoided } = settings;
   const nodes = m.orderedIds("node", settings.nodes);
@@ -37,6 +40,7 @@ export function declareSystem(m: Model, settings: Settings): System {
     directory: "current",
     network,
     routine: ROUTINE,
+    direct: DIRECT,
     accepts: (s, message) => !isHeld(avoided, message, library.cluster.view(s, message.to)),
     observe: (s, step) => observed(s, observer, step),
   });

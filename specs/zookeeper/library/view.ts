@@ -33,7 +33,8 @@ export interface Packet {
 export const THREADS = ["main", "log", "apply"] as const;
 
 export const zxidOf = (znode: Znode): number => Number.parseInt(znode, 10);
-export const epochOf = (znode: Znode): number => Math.floor(zxidOf(znode) / 100);
+export const epochOfZxid = (zxid: number): number => Math.floor(zxid / 100);
+export const epochOf = (znode: Znode): number => epochOfZxid(zxidOf(znode));
 
 /** `point` is a thread, such as "main", or one of its pauses, such as "main:epoch". */
 export function isPaused({ paused }: View, point: string): boolean {

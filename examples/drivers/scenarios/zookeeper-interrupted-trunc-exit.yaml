@@ -1,0 +1,67 @@
+# A harm of zookeeper-interrupted-trunc in docs/real-code/FINDINGS.md. n2 claims transactions that it has only in memory.
+# The next TRUNC names one of them, and n2 exits.
+spec: ../../../specs/zookeeper-library.ts
+steps:
+  - Elect(n3, n1)
+  - Join(n2, n3)
+  - { action: "Deliver(n1->n3)", message: { type: FOLLOWERINFO } }
+  - { action: "Deliver(n3->n1)", message: { type: LEADERINFO } }
+  - { action: "Deliver(n1->n3)", message: { type: ACKEPOCH } }
+  - { action: "Deliver(n3->n1)", message: { type: DIFF } }
+  - { action: "Deliver(n3->n1)", message: { type: NEWLEADER } }
+  - Main(n1)
+  - Main(n1)
+  - Main(n3)
+  - { action: "Deliver(n1->n3)", message: { type: ACK } }
+  - { action: "Deliver(n3->n1)", message: { type: UPTODATE } }
+  - Main(n1)
+  - { action: "Deliver(n1->n3)", message: { type: ACK } }
+  - { action: "Deliver(n2->n3)", message: { type: FOLLOWERINFO } }
+  - { action: "Deliver(n3->n2)", message: { type: LEADERINFO } }
+  - { action: "Deliver(n2->n3)", message: { type: ACKEPOCH } }
+  - { action: "Deliver(n3->n2)", message: { type: SNAP } }
+  - { action: "Deliver(n3->n2)", message: { type: NEWLEADER } }
+  - Write(n3)
+  - { action: "Deliver(n3->n1)", message: { type: PROPOSAL } }
+  - { action: "Deliver(n3->n2)", message: { type: PROPOSAL } }
+  - Main(n2)
+  - Main(n2)
+  - Log(n3)
+  - { action: "Deliver(n2->n3)", message: { type: ACK } }
+  - { action: "Deliver(n3->n2)", message: { type: UPTODATE } }
+  - Main(n2)
+  - Log(n1)
+  - { action: "Deliver(n1->n3)", message: { type: ACK } }
+  - { action: "Deliver(n3->n1)", message: { type: COMMIT } }
+  - { action: "Deliver(n3->n2)", message: { type: COMMIT } }
+  - Write(n3)
+  - { action: "Deliver(n3->n1)", message: { type: PROPOSAL } }
+  - Write(n3)
+  - { action: "Deliver(n3->n1)", message: { type: PROPOSAL } }
+  - Apply(n3)
+  - Log(n3)
+  - Log(n1)
+  - { action: "Deliver(n1->n3)", message: { type: ACK } }
+  - Log(n3)
+  - { action: "Deliver(n3->n2)", message: { type: PROPOSAL } }
+  - { action: "Deliver(n3->n2)", message: { type: PROPOSAL } }
+  - Disconnect(n2, n3)
+  - Join(n2, n3)
+  - Log(n1)
+  - { action: "Deliver(n1->n3)", message: { type: ACK } }
+  - { action: "Deliver(n2->n3)", message: { type: FOLLOWERINFO } }
+  - { action: "Deliver(n3->n2)", message: { type: LEADERINFO } }
+  - { action: "Deliver(n2->n3)", message: { type: ACKEPOCH } }
+  - { action: "Deliver(n3->n2)", message: { type: TRUNC } }
+  - { action: "Deliver(n3->n2)", message: { type: PROPOSAL } }
+  - { action: "Deliver(n3->n2)", message: { type: COMMIT } }
+  - { action: "Deliver(n3->n2)", message: { type: PROPOSAL } }
+  - { action: "Deliver(n3->n2)", message: { type: COMMIT } }
+  - Disconnect(n2, n3)
+  - Join(n2, n3)
+  - Apply(n3)
+  - { action: "Deliver(n2->n3)", message: { type: FOLLOWERINFO } }
+  - { action: "Deliver(n3->n2)", message: { type: LEADERINFO } }
+  - { action: "Deliver(n2->n3)", message: { type: ACKEPOCH } }
+  - { action: "Deliver(n3->n2)", message: { type: TRUNC } }
+expect: violated:NoCrash
