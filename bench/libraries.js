@@ -12,13 +12,14 @@
  *
  * This runs the plain `raft-library --simulate --continue` on five libraries, and counts the findings of docs/real-code/FINDINGS.md
  * that it reports. `--against` gives another revision the same drivers and time. The exit code is 1 if this tree reports
- * fewer than 18 of the 24 findings, or one of them more than twice in a run.
+ * fewer than 18 of the 24 findings, or one of them more than twice in a run. It also runs `zookeeper-library` on two releases,
+ * which do not count towards these targets.
  */
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
-import { LIBRARIES } from "./findings/catalogue.js";
+import { FURTHER_LIBRARIES, LIBRARIES, titleOf } from "./findings/catalogue.js";
 import { measureFindings } from "./findings/findings.js";
 import { allRows } from "./libraries/rows.js";
 import { BenchError, measuredRun } from "./measured-run.js";
@@ -103,26 +104,21 @@ async function printTable(rows) {
   console.log(`\nReports and scenarios are in ${options.output}`);
 }
 
-/** @template {{ name: string }} Named @param {Named[]} all */
-function selected(all) {
-  const some = all.filter(({ name }) => new RegExp(options.only).test(name));
+/** @template One @param {One[]} all @param {(one: One) => string} nameOf */
+function selected(all, nameOf) {
+  const some = all.filter((one) => new RegExp(options.only).test(nameOf(one)));
   if (some.length === 0) throw new BenchError(`--only: no row matches "${options.only}"; see --list`);
   return some;
 }
 
 async function countFindings() {
-  const libraries = selected(LIBRARIES);
-  if (options.list) return console.log(libraries.map(({ name }) => name).join("\n"));
+  const libraries = selected([...LIBRARIES, ...FURTHER_LIBRARIES], titleOf);
+  if (options.list) return console.log(libraries.map(titleOf).join("\n"));
   const { against, seconds, workers, output } = options;
   const settings = { seeds: Number(options.seeds), seconds, workers, output, signal: interrupt.signal };
   /** @param {import("./findings/findings.js").Tree[]} others */
   const measure = (...others) =>
-    measureFindings(
-      [{ label: "this tree", directory: ROOT }, ...others],
-      libraries,
-      libraries.length === LIBRARIES.length,
-      settings,
-    );
+    measureFindings([{ label: "this tree", directory: ROOT }, ...others], libraries, settings);
   const isMet = await (against === undefined
     ? measure()
     : withRevision(ROOT, against, interrupt.signal, (directory) => measure({ label: against, directory })));
@@ -131,7 +127,7 @@ async function countFindings() {
 
 async function timeBugs() {
   if (options.against !== undefined) throw new BenchError("--against needs --findings");
-  const rows = selected(await allRows());
+  const rows = selected(await allRows(), ({ name }) => name);
   if (options.list) for (const { name, words = [] } of rows) console.log([name, ...words].join(" "));
   else await printTable(rows);
 }

@@ -1,7 +1,7 @@
 // @ts-check
 /**
  * How to recognize 24 findings of docs/real-code/FINDINGS.md in a report. They are those in the current versions of five
- * libraries, except hashicorp-old-voters, microraft-kept-conflict and microraft-prevote-term.
+ * Raft libraries, except hashicorp-old-voters, microraft-kept-conflict and microraft-prevote-term. A second list has ZooKeeper.
  *
  * A report is matched by the name of a warning if it has one, and else by its property and the actions of its trace. That
  * is an estimate, so the benchmark prints every report with its match.
@@ -13,9 +13,14 @@
  * @property {string} property
  * @property {string} message
  * @property {string[]} actions the name of the action of each step
+ * @property {number | null} harmSeconds the time to the first harm; null for a warning, and in a revision that gives none
  *
  * @typedef {[id: string, matches: (report: Report) => boolean]} Matcher
- * @typedef {{ name: string, version: string, matchers: Matcher[] }} Library the first matcher that fits counts
+ * @typedef {object} Library
+ * @property {string} name the name of the driver
+ * @property {string} version
+ * @property {string[]} [words] the spec and its options, if they are not `raft-library`
+ * @property {Matcher[]} matchers the first matcher that fits counts
  */
 
 /** @type {(pattern: RegExp) => Matcher[1]} */
@@ -106,6 +111,41 @@ export const LIBRARIES = [
     ],
   },
 ];
+
+const ZOOKEEPER = { name: "zookeeper", words: ["zookeeper-library", "--max-depth", "400"] };
+
+/** @type {Matcher[]} */
+const ZOOKEEPER_FINDINGS = [
+  ["zookeeper-first-entry", named(/^DiscardsAll \(log/)],
+  ["zookeeper-dirty-snapshot", named(/^DiscardsAll \(snapshot/)],
+  ["zookeeper-refuses-to-start", named(/^NoCrash.*older than the last zxid/)],
+  ["zookeeper-committed-trunc", named(/^KeepsProposals/)],
+];
+
+/** These are measured like LIBRARIES, but do not count towards their targets. @type {Library[]} */
+export const FURTHER_LIBRARIES = [
+  {
+    ...ZOOKEEPER,
+    version: "3.9.6",
+    matchers: [
+      ...ZOOKEEPER_FINDINGS,
+      ["zookeeper-interrupted-trunc", named(/^(StoresClaims|NoCrash.*Not able to truncate)/)],
+    ],
+  },
+  {
+    ...ZOOKEEPER,
+    version: "3.9.1",
+    matchers: [
+      ...ZOOKEEPER_FINDINGS,
+      ["zk-4394", named(/^NoException at (COMMIT|Main)/)],
+      ["zk-4685", named(/^ExpectedAcks/)],
+      ["zk-3023", named(/^ServesInitialHistory/)],
+    ],
+  },
+];
+
+/** @param {Library} library */
+export const titleOf = ({ name, version }) => `${name} ${version}`;
 
 /** @param {Library} library */
 export function idsOf({ matchers }) {
