@@ -4,6 +4,7 @@
  * thread does.
  */
 import type { MessagePort } from "node:worker_threads";
+import { driverWaitBegins, driverWaitEnds } from "../search/spec-calls.ts";
 import type { Launch, Reply, Task } from "./launcher.ts";
 import type { Setup } from "./process-thread.ts";
 import { commandName, DriverEnded } from "./protocol.ts";
@@ -38,8 +39,10 @@ export class LaunchedDriver {
   request(task: Task): Reply {
     this.#replied[0] = 0;
     this.#port.postMessage(task);
+    driverWaitBegins();
     // Pairs with the store in process-thread.ts, which follows the posting of the reply.
     while (Atomics.load(this.#replied, 0) === 0) Atomics.wait(this.#replied, 0, 0);
+    driverWaitEnds();
     const reply = this.#threads.receiveMessageOnPort(this.#port)!.message as Reply;
     this.#standardError = reply.standardError;
     return reply;
@@ -53,10 +56,12 @@ export class LaunchedDriver {
   beginWait(): void {
     // Pairs with the load in process-thread.ts, as does the store in `endWait`.
     Atomics.store(this.#wait, 0, ++this.#waitCount);
+    driverWaitBegins();
   }
 
   endWait(): void {
     Atomics.store(this.#wait, 0, 0);
+    driverWaitEnds();
   }
 
   /** Returns the end of the standard error as of the last request, as a suffix for a message. */

@@ -2,7 +2,8 @@
  * Publishes in shared memory which of the spec's functions each thread is evaluating, because a thread whose function
  * never returns cannot send a message. Each thread writes its own slot, and the watching thread reads all slots.
  *
- * A slot holds a count of call starts and ends, the length of the name (0 outside a call), and the name in UTF-8.
+ * A slot holds a count of call starts and ends, the length of the name (0 outside a call), a count of the call's waits
+ * for a driver process (odd during a wait), and the name in UTF-8.
  */
 import type { Spec } from "../spec/define-spec.ts";
 import { cached } from "../util/maps.ts";
@@ -11,7 +12,8 @@ const SLOT_BYTES = 256;
 const SLOT_WORDS = SLOT_BYTES / 4;
 const COUNT = 0;
 const LENGTH = 1;
-const NAME_BYTE = 8;
+const WAITS = 2;
+const NAME_BYTE = 12;
 
 export function callMemory(threads: number): SharedArrayBuffer {
   return new SharedArrayBuffer(threads * SLOT_BYTES);
@@ -35,6 +37,7 @@ export function callBegins(name: string): void {
   const encoded = cached(encodedNames, name, encode);
   slot.name.set(encoded);
   slot.words[LENGTH] = encoded.length;
+  slot.words[WAITS] = 0;
   // Pairs with the load in `CallReader.look`, which reads the name when the count has changed.
   Atomics.add(slot.words, COUNT, 1);
 }
@@ -43,6 +46,16 @@ export function callEnds(): void {
   if (slot === null) return;
   slot.words[LENGTH] = 0;
   Atomics.add(slot.words, COUNT, 1);
+}
+
+/** Publishes that the current call waits for another answer of a driver process. */
+export function driverWaitBegins(): void {
+  // Pairs with the load in `lookAtWaits`, as does the store in `driverWaitEnds`.
+  if (slot !== null) Atomics.store(slot.words, WAITS, (slot.words[WAITS] + 1) | 1);
+}
+
+export function driverWaitEnds(): void {
+  if (slot !== null) Atomics.store(slot.words, WAITS, (slot.words[WAITS] + 1) & ~1);
 }
 
 /** Calls `run` and publishes `name` until it returns or, if it returns a promise, until that settles. */
@@ -62,6 +75,17 @@ interface Seen {
   /** When this count was first seen. */
   since: number;
   name: string | null;
+  waits: number;
+  /** When this count of waits was first seen. */
+  waitsSince: number;
+  longestWaitMs: number;
+}
+
+export interface RunningCall {
+  readonly name: string;
+  readonly since: number;
+  /** The longest wait for one answer of a driver process. Null if the call has not asked one. */
+  readonly longestWaitMs: number | null;
 }
 
 /** Polls all slots, to find the calls that have not returned for a long time. */
@@ -77,17 +101,31 @@ export class CallReader {
       count: -1,
       since: 0,
       name: null,
+      waits: 0,
+      waitsSince: 0,
+      longestWaitMs: 0,
     }));
   }
 
   look(now: number): void {
     for (const [thread, seen] of this.#seen.entries()) {
       const count = Atomics.load(this.#words, thread * SLOT_WORDS + COUNT);
-      if (count === seen.count) continue;
-      seen.count = count;
-      seen.since = now;
-      seen.name = this.#nameOf(thread);
+      if (count !== seen.count) {
+        seen.count = count;
+        seen.since = now;
+        seen.name = this.#nameOf(thread);
+        seen.waitsSince = now;
+        seen.longestWaitMs = 0;
+      }
+      this.#lookAtWaits(thread, now);
     }
+  }
+
+  /** The calls that were running at the last `look`. */
+  get running(): RunningCall[] {
+    return this.#seen.flatMap(({ name, since, waits, longestWaitMs }) =>
+      name === null ? [] : { name, since, longestWaitMs: waits === 0 ? null : longestWaitMs },
+    );
   }
 
   /** Returns the name of the longest call in `threads` (default: all), if it has lasted at least `ms`; else null. */
@@ -98,6 +136,14 @@ export class CallReader {
       if (longest === null || seen.since < longest.since) longest = seen;
     }
     return longest?.name ?? null;
+  }
+
+  #lookAtWaits(thread: number, now: number): void {
+    const seen = this.#seen[thread];
+    const waits = Atomics.load(this.#words, thread * SLOT_WORDS + WAITS);
+    if ((seen.waits & 1) === 1) seen.longestWaitMs = Math.max(seen.longestWaitMs, now - seen.waitsSince);
+    if (waits !== seen.waits) seen.waitsSince = now;
+    seen.waits = waits;
   }
 
   /** Reads the name of a thread's current call. A concurrent write may garble it; the next `look` corrects that. */

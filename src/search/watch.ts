@@ -13,7 +13,7 @@ import { DISK } from "./disk/control.ts";
 import { LIVENESS } from "./liveness/control.ts";
 import { PHASE } from "./phase.ts";
 import type { SearchHooks, SearchOptions } from "./result.ts";
-import { CallReader } from "./spec-calls.ts";
+import { CallReader, type RunningCall } from "./spec-calls.ts";
 import { WALKS } from "./walks/control.ts";
 
 /** The intervals at which the limits are checked and progress is reported. */
@@ -41,10 +41,10 @@ const DECIDING: ReadonlySet<number> = new Set([PHASE.count, PHASE.trim, PHASE.fo
 const END_MS = 500;
 /** The time after which a spec's function counts as stuck. */
 const CALL_GRACE_MS = 1000;
-/** The same after a walk has failed. One action may give a library many commands, and giving up loses the failure. */
-const SHRINKING_GRACE_MS = 30_000;
+/** The same where a slow call is no reason to fail. One action may give a library many commands. */
+const LONG_GRACE_MS = 30_000;
 
-/** The same at a simulation's time limit, as a share of its search. A slow call that ends is no reason to fail. */
+/** At a simulation's time limit, a call that has asked no driver process gets this share of the search's time. */
 const SIMULATED_GRACE_SHARE = 0.25;
 
 /** The time after which the engine counts as stuck, e.g. on a state with very many permutations to try. */
@@ -103,6 +103,8 @@ export class Watch {
   #explainingSince: number | null = null;
   /** When the search was first asked to stop. */
   #askedAt: number | null = null;
+  /** When the watch last waited for a call that was running at a simulation's time limit. */
+  #awaitedAt = Number.NEGATIVE_INFINITY;
   /** The last limit that was reached. While traces are built, a limit is noted only here, not in CONTROL.interrupt. */
   #limit: number = STOP.none;
 
@@ -239,23 +241,43 @@ export class Watch {
       control[CONTROL.interrupt] = reason;
   }
 
-  #callGraceMs(askedAt: number): number {
-    const { name } = this.#options.kind;
-    if (name === "walks" && this.#watched.control[CONTROL.explored] !== 0) return SHRINKING_GRACE_MS;
-    if ((name !== "walks" && name !== "sample") || this.#limit !== STOP.seconds) return CALL_GRACE_MS;
-    const share = SIMULATED_GRACE_SHARE * (askedAt - this.#started);
-    return Math.max(CALL_GRACE_MS, Math.min(share, SHRINKING_GRACE_MS));
+  /** Whether only its time limit stops a simulation. That is a pass, so it matters whether a running call returns. */
+  get #endsSimulation(): boolean {
+    const { kind, memoryBytesMax } = this.#options;
+    if (kind.name !== "walks" && kind.name !== "sample") return false;
+    const isUrgent = this.#hooks.signal?.aborted === true || this.#peakBytes > memoryBytesMax;
+    return this.#limit === STOP.seconds && !isUrgent;
+  }
+
+  /** Returns the name of a spec's function that has used up its grace period, or null. */
+  #unendedCall(now: number, askedAt: number): string | null {
+    // Giving up after a walk has failed would lose the failure.
+    const isShrinking = this.#options.kind.name === "walks" && this.#watched.control[CONTROL.explored] !== 0;
+    if (!this.#endsSimulation) return this.#calls.unended(now, isShrinking ? LONG_GRACE_MS : CALL_GRACE_MS);
+    const share = Math.min(SIMULATED_GRACE_SHARE * (askedAt - this.#started), LONG_GRACE_MS);
+    const ownGraceMs = isShrinking ? LONG_GRACE_MS : Math.max(CALL_GRACE_MS, share);
+    // `answerSeconds` limits one wait. The other waits count, because a function may give commands forever.
+    const isOverdue = ({ since, longestWaitMs }: RunningCall): boolean =>
+      now - since >= (longestWaitMs === null ? ownGraceMs : LONG_GRACE_MS + longestWaitMs);
+    return this.#calls.running.find(isOverdue)?.name ?? null;
+  }
+
+  /** Returns whether a call from the time limit still runs, or its worker needs time to report the outcome. */
+  #awaitsCall(now: number, askedAt: number): boolean {
+    if (this.#calls.running.some(({ since }) => since < askedAt + END_MS)) this.#awaitedAt = now;
+    return now - this.#awaitedAt < ENGINE_GRACE_MS;
   }
 
   #giveUpIfStuck(now: number, askedAt: number): void {
     const { control, giveUp } = this.#watched;
     if (now - askedAt < END_MS) return;
-    const unended = this.#calls.unended(now, this.#callGraceMs(askedAt));
+    const unended = this.#unendedCall(now, askedAt);
     if (unended !== null) {
       // Record the limit, so that the result names it as the reason for stopping.
       if (this.explaining === null) control[CONTROL.interrupt] ||= this.#limit;
       return giveUp(unended);
     }
+    if (this.#endsSimulation && this.#awaitsCall(now, askedAt)) return;
     if (this.isHurried && now - askedAt > INTERRUPT_GRACE_MS) {
       this.#onAbort();
       return giveUp(null);

@@ -77,6 +77,13 @@ test.each([
   const words = ["--simulate", "--max-states", "2000", "--workers", "1", "--no-audit", "--format", "json"];
   const { violations } = JSON.parse(dscheck([spec, ...words]).stdout);
   expect(violations).toMatchObject([{ property: "Recovers", steps: writes + 1 }]);
+  const cutSteps = readFileSync(log, "utf8").replaceAll("begins,ends,", "").split("begins,").length - 1;
+  expect(cutSteps).toBeGreaterThan(0);
+});
+
+test("a slow answer of a driver at the time limit is no error", () => {
+  const { error, stopped } = check("slow", ["--simulate", "--max-seconds", "3", "--types", "off"]);
+  expect([error, stopped.unended]).toEqual([null, undefined]);
 });
 
 test("a failing walk is shrunk, and its scenario fails until the library is repaired", () => {

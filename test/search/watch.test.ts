@@ -1,8 +1,15 @@
-import { afterEach, expect, test, vi } from "vitest";
+import { afterEach, describe, expect, test, vi } from "vitest";
 import { STOP } from "../../src/engine/stop.ts";
 import { CONTROL, CONTROL_WORDS } from "../../src/engine/store/memory.ts";
 import { PHASE } from "../../src/search/phase.ts";
-import { callBegins, callMemory, publishCalls } from "../../src/search/spec-calls.ts";
+import {
+  callBegins,
+  callEnds,
+  callMemory,
+  driverWaitBegins,
+  driverWaitEnds,
+  publishCalls,
+} from "../../src/search/spec-calls.ts";
 import { Watch } from "../../src/search/watch.ts";
 import { DEFAULTS } from "../support/engine.ts";
 
@@ -24,4 +31,73 @@ test("a search that is given up while it works out a trace has the limit as its 
   watch.end();
   expect(giveUp).toHaveBeenCalledWith("action Slow");
   expect(control[CONTROL.interrupt]).toBe(STOP.seconds);
+});
+
+describe("a call that begins just before the time limit of a simulation", () => {
+  const pass = (seconds: number): void => void vi.advanceTimersByTime(1000 * seconds);
+
+  /** Returns the first reason for which the watch gives up during `rest`; undefined if it does not. The limit is 40 s. */
+  function givenUpDuring(rest: (interrupt: AbortController) => void): string | null | undefined {
+    vi.useFakeTimers();
+    const [control, calls, giveUp] = [new Int32Array(CONTROL_WORDS), callMemory(1), vi.fn()];
+    publishCalls(calls, 0);
+    const kind = { name: "sample", width: 1000, seed: 1 } as const;
+    const options = { ...DEFAULTS, kind, secondsMax: 40, memoryBytesMax: 2 ** 40 };
+    const watched = { control, calls, giveUp, useWorkers: vi.fn(), onMemory: vi.fn(), conclude: vi.fn() };
+    const interrupt = new AbortController();
+    const watch = new Watch(watched, options, { signal: interrupt.signal });
+    pass(39.9);
+    callBegins("action Late");
+    rest(interrupt);
+    watch.end();
+    return giveUp.mock.calls.at(0)?.[0];
+  }
+
+  function awaitAnswer(seconds: number): void {
+    driverWaitBegins();
+    pass(seconds);
+    driverWaitEnds();
+  }
+
+  test("is named if it hangs", () => {
+    expect(givenUpDuring(() => pass(11))).toBe("action Late");
+  });
+
+  test.each([
+    ["is slow", () => pass(9)],
+    ["waits long for a driver", () => awaitAnswer(100)],
+  ])("may return and report if it %s", (_, run) => {
+    const reason = givenUpDuring(() => {
+      run();
+      pass(0.2);
+      callEnds();
+      pass(1);
+    });
+    expect(reason).toBeUndefined();
+  });
+
+  test("is named if it hangs after a driver's answer", () => {
+    const reason = givenUpDuring(() => {
+      awaitAnswer(5);
+      pass(31);
+    });
+    expect(reason).toBe("action Late");
+  });
+
+  test("is named if it gives commands forever", () => {
+    const reason = givenUpDuring(() => {
+      for (let count = 0; count < 35; count++) awaitAnswer(1);
+    });
+    expect(reason).toBe("action Late");
+  });
+
+  test("does not delay an interrupt", () => {
+    const reason = givenUpDuring((interrupt) => {
+      driverWaitBegins();
+      pass(3);
+      interrupt.abort();
+      pass(0.1);
+    });
+    expect(reason).toBe("action Late");
+  });
 });
