@@ -28,6 +28,7 @@ import { Confinement } from "./confinement.ts";
 import { declareNoCrash } from "./crashes.ts";
 import { auditDigests, expectSameLibrary, expectSteps } from "./digest-audit.ts";
 import { connectInProcess } from "./in-process.ts";
+import { notesOfListedNames } from "./listed-names.ts";
 import { LiveNodes } from "./live/live-nodes.ts";
 import { CRASHED, NodeGraph, prepareShared, type Step } from "./node-graph.ts";
 import { startDriver } from "./process.ts";
@@ -129,7 +130,8 @@ function declare(m: Model, name: string, nodes: IdSet, options: Options): Implem
   validate(m, nodes, options);
   const { network, observe, accepts } = options;
   const members = membersOf(nodes);
-  const { file } = callSite()!;
+  const location = callSite()!;
+  const { file } = location;
   const driver = new Driver(connect(options, nodes.size, file), nodes.size);
   const graph = new NodeGraph(driver, nodes.size, options.members);
   let live: LiveNodes | null = null;
@@ -202,6 +204,7 @@ function declare(m: Model, name: string, nodes: IdSet, options: Options): Implem
     variables: { views: name, network: network.kind.name, firstIndex: options.indexes?.first ?? 0 },
     indexFields: options.indexes?.fields ?? [],
     reportedCrashes,
+    notes: () => notesOfListedNames(m, options, location),
     beginSearch(checkpoint, isFirst) {
       const shared = checkpoint ? join(checkpoint.directory, DRIVER_STEPS) : `${file}.${DRIVER_STEPS}`;
       if (isFirst && checkpoint) prepareShared(shared, !checkpoint.resume);

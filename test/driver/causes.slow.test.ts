@@ -200,6 +200,11 @@ test("the name of a direct property has no earlier actions", () => {
   expect(rowsOf(reportOf("snapshot", "--set", "direct=TotalOrder"))).toEqual(["new: TotalOrder at DIFF"]);
 });
 
+test("a misspelt name in the option direct gets a note", () => {
+  const { notes } = reportOf("", "--set", "direct=TotalOder");
+  expect(notes).toMatchObject([{ kind: "misspelt", name: "TotalOder", location: { file: SPEC } }]);
+});
+
 test("the number of a walk repeats a known finding", () => {
   const report = layeredReport(
     "oldLoss",

@@ -1,4 +1,5 @@
 /** The types of `m.implementation`, which makes a real library's nodes the nodes of a spec. src/driver implements it. */
+import type { Note } from "../notes.ts";
 import type { Operation, State, StateView } from "../state/state.ts";
 import type { Network } from "../state/variables.ts";
 import type { Id } from "../values/ids.ts";
@@ -176,6 +177,8 @@ export interface DriverHooks {
   readonly indexFields: readonly string[];
   /** The names of the crashes that NoCrash accepts. Only a search that cannot say "holds" may add any. */
   readonly reportedCrashes: Set<string>;
+  /** Returns the notes that need all declarations of the model. */
+  notes(): Note[];
   /** Lets the workers share the library's steps. The first worker must call this before any other does. */
   beginSearch(
     checkpoint: { readonly directory: string; readonly resume: boolean } | undefined,

@@ -21,6 +21,7 @@ export function seal(model: Declarations): void {
   noteDeclaring(false);
   declareFaults(model);
   if (building.faults !== null) model.notes.push(...notesOfRestarts(building.faults.environment));
+  if (model.driverHooks !== null) model.notes.push(...model.driverHooks.notes());
   for (const rule of model.ignores)
     rule.network.ignoring = {
       rules: [...(rule.network.ignoring?.rules ?? []), rule],
