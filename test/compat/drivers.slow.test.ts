@@ -72,3 +72,14 @@ describe("a driver process of 0.3.0", () => {
 test("a driver process of 0.4.0 may rely on walks needing no digest", () => {
   expectViolationInWalk("node hello-driver.mjs needs");
 });
+
+test.each([[[]], [["--expect", "nothing-found"]]])(
+  "as in 0.4.0, --simulate --max-states %j takes a sample of a tiny library, which then holds",
+  (more) => {
+    expect(check(["digits.ts", "--simulate", "--max-states", "1000", ...more])).toMatchObject({
+      exitCode: 0,
+      verdict: "holds",
+      states: { generated: 2407, distinct: 401 },
+    });
+  },
+);

@@ -217,7 +217,7 @@ test("the number of a walk repeats a known finding", () => {
   expect([report.exitCode, rowsOf(report)]).toEqual([0, ["known: NoLoss at Sync"]]);
 });
 
-test("with a time limit, walks continue after a finding, and each bug still has one report", () => {
+test("with a time limit and two workers, each bug still has one report", () => {
   const report = reportOf("trunc,snapshot", "--max-seconds", "600", "--workers", "2");
   expect(rowsOf(report)).toEqual([`new: ${SNAPSHOT}`, `new: ${TRUNC}`]);
   expect([report.exitCode, report.violations.length]).toEqual([12, 2]);

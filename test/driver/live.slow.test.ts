@@ -51,9 +51,11 @@ test.each([
   ["is cut short", 5],
   ["is taken in full if the cut step misleads", 7],
 ])("in shrinking, a step with thousands of commands %s", (_, writes) => {
+  const log = scratch.write("costly-steps", "");
   const spec = scratch.write(
     "spinning.ts",
-    `import { defineSpec } from "dscheck";
+    `import { appendFileSync } from "node:fs";
+    import { defineSpec } from "dscheck";
     export default defineSpec({ name: "spinning", model(m) {
       const driver = () => {
         const me = { writes: 0, noise: 0 };
@@ -68,7 +70,11 @@ test.each([
       m.action("Test", { i: nodes }, (s, { i }) => {
         const { writes } = cluster.view(s, i);
         const trial = cluster.trial(s);
-        for (let count = 0; count < (writes >= 5 ? 3500 : 0); count++) trial.input(i, "spin");
+        for (let count = 0; count < (writes >= 5 ? 3500 : 0); count++) {
+          trial.input(i, "spin");
+          if (count === 500) appendFileSync(${JSON.stringify(log)}, "begins,");
+          if (count === 3499) appendFileSync(${JSON.stringify(log)}, "ends,");
+        }
         return s.set(isStuck, writes >= ${writes});
       });
       m.invariant("Recovers", (s) => !s.get(isStuck));
