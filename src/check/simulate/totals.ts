@@ -61,8 +61,8 @@ export class WalkTotals {
   /** Returns what the walks and a sampled search have covered together. */
   coverage(result: SearchResult): WalkCoverage {
     const { walks, steps, cutWalks, skippedWalks, newValues, progressTests, fairSteps } = this.sum;
-    const { varied, checked, alternatives, undivided = [] } = this.scope;
-    const { coverage, properties } = this.mergedInto(result);
+    const { varied, checked, undivided = [] } = this.scope;
+    const { properties } = this.mergedInto(result);
     const goals = properties.filter(({ kind, verdict }) => kind === "reachable" && verdict === "undecided");
     return {
       walks,
@@ -75,14 +75,23 @@ export class WalkTotals {
       }),
       values: newValues,
       lastNew: this.#lastNew,
-      neverTaken: Object.keys(coverage.actions).flatMap((name) =>
-        coverage.actions[name].generated === 0
-          ? name
-          : (alternatives?.get(name) ?? []).filter((inner) => !this.sum.taken.has(inner)),
-      ),
+      neverTaken: this.#neverTaken(result),
       ...(undivided.length > 0 && { undivided }),
       neverReached: goals.map(({ name }) => name),
       ...(Object.keys(varied).length > 0 && { varied }),
     };
+  }
+
+  #neverTaken({ coverage, bounds }: SearchResult): string[] {
+    const { taken, walks } = this.sum;
+    const { alternatives } = this.scope;
+    // In TLA+, a step that leaves a constraint is disabled. A search counts it like any other, so only walks can tell.
+    const isConstrained = bounds.some(({ kind, hit }) => kind === "constraint" && hit);
+    const countsOnlyWalks = alternatives !== undefined && isConstrained && walks > 0;
+    return Object.entries(coverage.actions).flatMap(([name, { generated }]) => {
+      const inner = alternatives?.get(name) ?? [];
+      const isTaken = (generated > 0 && !countsOnlyWalks) || [name, ...inner].some((one) => taken.has(one));
+      return isTaken ? inner.filter((one) => !taken.has(one)) : name;
+    });
   }
 }

@@ -31,6 +31,21 @@ test("the report names an action inside a conjunction that no walk took", () => 
   expect(report.simulation.neverTaken).toEqual(["Next > Never"]);
 });
 
+test.each(["CONSTRAINT Small", "ACTION_CONSTRAINT StaysSmall"])(
+  "an action whose steps all leave the %s is never taken",
+  (constraint) => {
+    const text = String.raw`VARIABLES v, size
+Init == v = [n \in 1..6 |-> 0] /\ size = 0
+Tick == \E n \in 1..6 : v' = [v EXCEPT ![n] = (@ + 1) % 30] /\ UNCHANGED size
+Grow == size' = 500 /\ UNCHANGED v
+Next == Tick \/ Grow
+Small == size < 100
+StaysSmall == size' < 100`;
+    const { report } = simulated({ text, config: constraint }, "--workers", "1");
+    expect(report.simulation.neverTaken).toEqual(["Grow"]);
+  },
+);
+
 test("a key of release 0.4.0 gives the same trace", () => {
   const text = `${WRAPPED.text}\nQuiet == noise < 980`;
   const key = "w0.6-0-1.8-0-2.6-0-3.8-0-1.8";
