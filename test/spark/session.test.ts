@@ -9,9 +9,9 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 
 const path = (file: string): string => fileURLToPath(new URL(`../../${file}`, import.meta.url));
 
-/** Serves each socket that is named on standard input. */
+/** Serves each socket that is named on standard input. A socket's file exists before its server listens. */
 const NOTEBOOK = `
-import os, sys, time
+import sys, time
 from pyspark.sql import SparkSession
 builder = SparkSession.builder.master("local-cluster[1,1,1024]")
 for process in ("driver", "executor"):
@@ -21,9 +21,14 @@ sys.path.append(sys.argv[1])
 import driver
 for socket in map(str.strip, sys.stdin):
     deadline = time.time() + 60
-    while not os.path.exists(socket) and time.time() < deadline:
-        time.sleep(0.1)
-    driver.serve(socket)
+    while True:
+        try:
+            driver.serve(socket)
+            break
+        except (FileNotFoundError, ConnectionRefusedError):
+            if time.time() > deadline:
+                raise
+            time.sleep(0.1)
 session.stop()
 `;
 
