@@ -26,6 +26,7 @@ export function declareDisconnect<Node extends OrderedId, View>(
   const { nodes, network, closed, hears } = library;
   if (options.budget === 0) return;
   const budget = m.faultBudget("disconnect", options.budget);
+  const isNoticed = hears("disconnect") || hears("connect");
   const isIdle = (s: StateView, i: Node, j: Node): boolean =>
     s.mailbox(network, i, j).isEmpty() && s.mailbox(network, j, i).isEmpty();
   m.action(
@@ -33,7 +34,7 @@ export function declareDisconnect<Node extends OrderedId, View>(
     { i: nodes, j: nodes },
     (s, { i, j }) => {
       if (i === j || !when(s, i, j) || isClosed(s, library, i, j)) return;
-      if (!hears("disconnect") && isIdle(s, i, j)) return;
+      if (!isNoticed && isIdle(s, i, j)) return;
       const noted = closed === null ? s : s.update(closed, (all) => all.add(Set([i, j])));
       return spending(noted, budget, (next) =>
         informed(next.disconnect(network, i, j), library, "disconnect", [i, j]),

@@ -77,7 +77,7 @@ export function settle<Node extends OrderedId, View>(
   stepsMax: number,
   work: () => boolean = () => false,
 ): boolean {
-  for (let steps = 0; steps < stepsMax; steps++) {
+  for (let steps = 0; steps <= stepsMax; steps++) {
     if (trial.crashed() !== null) return false;
     if (!work() && trial.deliver() === null) return true;
   }

@@ -203,6 +203,7 @@ function declare(m: Model, name: string, nodes: IdSet, options: Options): Implem
     },
     variables: { views: name, network: network.kind.name, firstIndex: options.indexes?.first ?? 0 },
     indexFields: options.indexes?.fields ?? [],
+    inputs: driver.hello.inputs,
     reportedCrashes,
     notes: () => notesOfListedNames(m, options, location),
     beginSearch(checkpoint, isFirst) {

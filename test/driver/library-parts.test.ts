@@ -1,4 +1,5 @@
 /** The parts in specs/library, on a library that is not Raft. */
+
 import type { List } from "immutable";
 import { expect, test } from "vitest";
 import {
@@ -19,6 +20,7 @@ import {
   type OrderedId,
 } from "../../src/index.ts";
 import { mapEntries, recordFields } from "../../src/report/itf.ts";
+import { correctedIn } from "../../src/search/checkpoint/corrected.ts";
 import { runScenario } from "../../src/step/scenario.ts";
 import { Stepper } from "../../src/step/stepper.ts";
 
@@ -128,6 +130,19 @@ test("a closed connection holds messages until Connect, if the driver has that i
   );
 });
 
+test("an idle connection closes if the library can notice that, even only when it opens again", () => {
+  const steps = ["Disconnect(n1, n2)", "Connect(n1, n2)"];
+  expect(after(["connect"], faults, steps).heard).toEqual(["connect 2", "connect 1"]);
+  expect(() => after([], faults, ["Disconnect(n1, n2)"])).toThrow(NOT_ENABLED);
+});
+
+test.each([
+  [["connect"], ["closing the idle connections of a library"]],
+  [["connect", "disconnect"], []],
+])("with the inputs %j, a stored search of 0.4.0 lacks the corrections %j", (inputs, corrected) => {
+  expect(correctedIn(modelOf(inputs, faults))).toEqual(corrected);
+});
+
 test("a node that crashes inside a step gets no message until it starts", () => {
   const crashes: Declare = (m, library) => declareCrashAfter(m, library, { budget: 1, diskWrites: 2 });
   const crashing = ["CrashAfter(n1, 2)", "Send(n1)", "Send(n2)"];
@@ -173,12 +188,13 @@ test("a crash during the schedule violates Progress, even if the schedule overlo
 });
 
 test.each([
-  ["send", []],
-  ["echo", ["Progress"]],
-])("settle reports whether the messages end after %s", (input, failed) => {
+  ["send", 1, []],
+  ["send", 0, ["Progress"]],
+  ["echo", 10, ["Progress"]],
+])("settle reports whether the messages after %s end within %i steps", (input, stepsMax, failed) => {
   const settles: Recover = (first) => (trial) => {
     trial.input(first, input);
-    return settle(trial, 10) ? null : { symptom: "restless" };
+    return settle(trial, stepsMax) ? null : { symptom: "restless" };
   };
   expect(tested(settles).failed).toEqual(failed);
 });

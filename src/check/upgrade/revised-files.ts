@@ -4,11 +4,11 @@
  */
 export const REVISED_FILES: readonly string[] = [
   "library/budgets.ts 76f9704a5e119884",
-  "library/connections.ts 55df3d4890816093",
+  "library/connections.ts 7bce95307a192c16",
   "library/index.ts 03ddf7afdfa14a82",
   "library/library.ts af8a917b78570280",
   "library/outages.ts 69a2bbee239314bb",
-  "library/progress.ts f7742ca09ffdd6a1",
+  "library/progress.ts 97722f843d919115",
   "library/restarts.ts 72475be8d42c8608",
   "plain/paxos.ts 7f225b2d4e2625f7",
   "plain/raft.ts d66b17719eeb732d 83850a63d80d75a5",
@@ -102,7 +102,7 @@ export const REVISED_FILES: readonly string[] = [
   "zookeeper/library/inputs.ts 63869c311c94dedf",
   "zookeeper/library/observer.ts 6af8b8763dc3f95d",
   "zookeeper/library/progress.ts 93e2800cc6fb03c3",
-  "zookeeper/library/safety.ts 5c98d447af40bce0",
+  "zookeeper/library/safety.ts 6118bce011541549",
   "zookeeper/library/system.ts 398edbe7a916cf80",
   "zookeeper/library/view.ts ca9deb467853894c",
   "zookeeper/library/warnings.ts 587b1bd36dfe7a40",

@@ -29,6 +29,7 @@ import { BFS } from "../bfs/control.ts";
 import { DISK } from "../disk/control.ts";
 import { type CheckpointFiles, StateFiles } from "../disk/state-files.ts";
 import type { SearchResult } from "../result.ts";
+import { correctedIn } from "./corrected.ts";
 
 /** The persisted control words, by their names in a checkpoint. */
 const PERSISTED = {
@@ -78,10 +79,7 @@ export function schemaOf(engine: Engine, learned?: Learned): CheckpointSchema {
   const { model, parts, checks, transitions, ignored, findings, values } = engine;
   const renamed = new Set(parts.names.sets);
   const kinds = persistedKinds(parts);
-  const corrected = [
-    ...(model.hasExtraParameters ? ["optional parameters"] : []),
-    ...(model.properties.some(({ sees }) => sees !== undefined) ? ["the option sees"] : []),
-  ];
+  const corrected = correctedIn(model);
   return {
     model: {
       sets: model.idSets.map((set) => [set.name, set.size, renamed.has(set)]),

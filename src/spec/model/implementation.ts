@@ -175,6 +175,8 @@ export interface DriverHooks {
   readonly variables: { readonly views: string; readonly network: string; readonly firstIndex: number };
   /** The fields of a view whose numbers traces shift to `firstIndex`. */
   readonly indexFields: readonly string[];
+  /** The names of the inputs that the driver has. */
+  readonly inputs: readonly string[];
   /** The names of the crashes that NoCrash accepts. Only a search that cannot say "holds" may add any. */
   readonly reportedCrashes: Set<string>;
   /** Returns the notes that need all declarations of the model. */
