@@ -62,8 +62,10 @@ export function declareSafety(m: Model, system: System): void {
     },
   );
   declareErrors(m, system);
-  m.reachable("CommittedEverywhere", (s) =>
-    nodes.every((i) => cluster.view(s, i).serves && !cluster.view(s, i).data.isEmpty()),
+  m.reachable(
+    "CommittedEverywhere",
+    (s) => nodes.every((i) => cluster.view(s, i).serves && !cluster.view(s, i).data.isEmpty()),
+    { expected: system.settings.writes > 0 },
   );
 }
 
@@ -72,6 +74,7 @@ function declareErrors(m: Model, { observer: { errors } }: System): void {
     meaning: "a leader that waits for its quorum gets each follower's ACK of NEWLEADER first",
   });
   m.invariant("NoException", (s) => s.get(errors).every((error) => error.startsWith(WRONG_ACK)), {
-    meaning: "no server logs an exception, except for a closed connection or a timeout",
+    meaning:
+      "no server logs an exception, other than an IOException or an interrupt, with which connections end",
   });
 }
