@@ -67,6 +67,7 @@ describe("zookeeper-library", () => {
     ["refuses-to-start", []],
     ["interrupted-trunc", ["StoresClaims"]],
     ["interrupted-trunc-exit", ["KeepsProposals", "StoresClaims"]],
+    ["higher-epoch", []],
     ["committed-trunc", ["KeepsProposals"]],
   ])("the scenario %s fails on 3.9.6, after the warnings %j", (name, warnings) => {
     const file = `examples/drivers/scenarios/zookeeper-${name}.yaml`;
@@ -127,6 +128,10 @@ describe("without dscheck, on stock servers of 3.9.6", () => {
     [
       "refuses-to-start",
       ["server 3 after the kill: exit code 1", "server 3 with the leader's epoch file: serves"],
+    ],
+    [
+      "higher-epoch",
+      ["server 3 while server 2 leads epoch 1: does not serve", "server 3 after the next election: serves"],
     ],
     ["committed-trunc", afterCommit("[4, 5]", "[before, zookeeper]")],
     ["committed-trunc-control", afterCommit("[1, 4, 5]", "[before, committed, zookeeper]")],

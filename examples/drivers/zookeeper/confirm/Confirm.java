@@ -18,6 +18,7 @@ import org.apache.zookeeper.ZooKeeper;
  * first-entry       The same, but server 3 got /before in a snapshot, so /ghost is the first entry of its log.
  * dirty-snapshot    The same as control, but in between server 3 wins an election and gets no follower.
  * refuses-to-start  Server 3 is killed while it joins, just before it writes the leader's epoch.
+ * higher-epoch      Server 3 wins two elections, and its follower never hears from it. It cannot join the next leader.
  *
  * Two stories have five servers, and are in CommittedTrunc.java:
  *
@@ -25,8 +26,10 @@ import org.apache.zookeeper.ZooKeeper;
  * committed-trunc-control  The same, but server 1 gets the packets after TRUNC. The write survives.
  */
 public final class Confirm {
-  private static final List<String> STORIES =
-      List.of("control", "first-entry", "dirty-snapshot", "refuses-to-start", "committed-trunc", "committed-trunc-control");
+  private static final List<String> STORIES = List.of(
+      "control", "first-entry", "dirty-snapshot", "refuses-to-start", "higher-epoch", "committed-trunc", "committed-trunc-control");
+  /** A server that could follow would need about a second. */
+  private static final int JOINING_MILLIS = 30_000;
 
   private final Ensemble servers;
 
@@ -60,6 +63,10 @@ public final class Confirm {
   private void show(String story) throws Exception {
     if (story.equals("refuses-to-start")) {
       killWhileJoining();
+      return;
+    }
+    if (story.equals("higher-epoch")) {
+      outrunNextLeader();
       return;
     }
     logGhostAtThree(commitBefore(story.equals("first-entry")));
@@ -132,6 +139,35 @@ public final class Confirm {
     printStart("after the kill");
     Files.copy(servers.file(2, "currentEpoch"), servers.file(3, "currentEpoch"), REPLACE_EXISTING);
     printStart("with the leader's epoch file");
+  }
+
+  /** A leader stores its new epoch before any follower knows it. The others then establish a lower epoch. */
+  private void outrunNextLeader() throws Exception {
+    Relay relay = new Relay(servers.quorumPort(3));
+    relay.holdLaterConnectionsAfter(0);
+    for (String epoch : List.of("1", "2")) {
+      servers.start(3);
+      servers.startWithQuorumPort(2, 3, relay.port());
+      Ensemble.await("server 3 accepts epoch " + epoch, () -> acceptedEpoch(3).equals(epoch));
+      servers.kill(2, 3);
+    }
+    startOneAndTwo();
+    servers.start(3);
+    Thread.sleep(JOINING_MILLIS);
+    printThree("while server 2 leads epoch " + acceptedEpoch(2));
+    servers.kill(2);
+    Ensemble.await("server 3 serves", () -> !servers.mode(3).isEmpty());
+    printThree("after the next election");
+  }
+
+  private String acceptedEpoch(int id) throws Exception {
+    Path file = servers.file(id, "acceptedEpoch");
+    return Files.exists(file) ? Files.readString(file) : "";
+  }
+
+  private void printThree(String when) {
+    String state = !servers.process(3).isAlive() ? "has exited" : servers.mode(3).isEmpty() ? "does not serve" : "serves";
+    System.out.println("server 3 " + when + ": " + state);
   }
 
   private void printStart(String when) throws Exception {
