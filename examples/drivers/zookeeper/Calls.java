@@ -57,8 +57,7 @@ public final class Calls {
   }
 
   public static void exit(int code) {
-    ZooKeeperNode.current.exited(code);
-    Fiber.await(() -> false);
+    ZooKeeperNode.current.halt("exit " + code + ": " + ZooKeeperNode.current.warnings.last());
   }
 
   /** A killed process keeps what it has written, so waiting for the disk would only cost time. */

@@ -11,9 +11,12 @@ import org.slf4j.helpers.MessageFormatter;
 public final class Warnings {
   /** ZooKeeper logs this, without an exception, if a follower's first ACK is not that of NEWLEADER. */
   private static final String WRONG_ACK = "NEWLEADER ACK";
+  /** More warnings than this within one command mean that a thread retries forever. */
+  private static final int COUNT_MAX = 100;
 
   private final List<Map<String, String>> outputs = new ArrayList<>();
   private String last;
+  private int count;
 
   public static void log(Object logger, String text) {
     log(logger, text, new Object[0]);
@@ -39,6 +42,7 @@ public final class Warnings {
   private void add(String message, Throwable thrown) {
     String text = thrown == null ? message : message + ": " + describe(thrown);
     if (!text.startsWith("Exiting JVM")) last = text;
+    if (++count > COUNT_MAX) ZooKeeperNode.current.halt("endless retries: " + text);
     boolean isExpected = thrown == null || thrown instanceof IOException || thrown instanceof InterruptedException;
     if (!isExpected || text.startsWith(WRONG_ACK)) outputs.add(Map.of("error", text));
   }
@@ -51,6 +55,7 @@ public final class Warnings {
   List<Map<String, String>> takeOutputs() {
     var taken = List.copyOf(outputs);
     outputs.clear();
+    count = 0;
     return taken;
   }
 

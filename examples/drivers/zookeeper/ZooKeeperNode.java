@@ -92,8 +92,10 @@ final class ZooKeeperNode {
     return peer.server.getZabState() == QuorumPeer.ZabState.SYNCHRONIZATION;
   }
 
-  void exited(int code) {
-    crash = "exit " + code + ": " + warnings.last();
+  /** Reports a crash, and blocks the running fiber forever. */
+  void halt(String reason) {
+    crash = reason;
+    Fiber.await(() -> false);
   }
 
   /** Returns the answer to the latest command. */
