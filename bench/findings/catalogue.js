@@ -129,7 +129,11 @@ export const FURTHER_LIBRARIES = [
     version: "3.9.6",
     matchers: [
       ...ZOOKEEPER_FINDINGS,
-      ["zookeeper-interrupted-trunc", named(/^(StoresClaims|NoCrash.*Not able to truncate)/)],
+      ["zookeeper-interrupted-trunc", named(/^(StoresClaims|NoCrash.*cached out of order)/)],
+      ["zookeeper-failed-trunc", named(/^NoCrash.*Not able to truncate/)],
+      ["zookeeper-failed-trunc", harm(/^Progress/, /Write/)],
+      ["zookeeper-higher-epoch", named(/^Progress/)],
+      ["zookeeper-log-gap", named(/^(ServesInitialHistory|LeaderCompleteness)/)],
     ],
   },
   {

@@ -66,7 +66,9 @@ describe("zookeeper-library", () => {
     ["dirty-snapshot", ["DiscardsAll"]],
     ["refuses-to-start", []],
     ["interrupted-trunc", ["StoresClaims"]],
-    ["interrupted-trunc-exit", ["KeepsProposals", "StoresClaims"]],
+    ["interrupted-trunc-retries", ["KeepsProposals", "StoresClaims"]],
+    ["failed-trunc", []],
+    ["log-gap", []],
     ["higher-epoch", []],
     ["committed-trunc", ["KeepsProposals"]],
   ])("the scenario %s fails on 3.9.6, after the warnings %j", (name, warnings) => {
@@ -106,6 +108,12 @@ describe("without dscheck, on stock servers of 3.9.6", () => {
     `server 3: ${ofThree}`,
     `server 3 after a restart: ${ofThree}`,
   ];
+  const WITH_MISSED = "[before, later, missed, zookeeper]";
+  const afterGap = (ofOne: string): string[] => [
+    `server 1: ${ofOne}`,
+    `server 2: ${WITH_MISSED}`,
+    `server 3: ${WITH_MISSED}`,
+  ];
   const afterCommit = (loggers: string, ofAll: string): string[] => [
     `servers that have logged /committed when the client gets OK: ${loggers}`,
     ...[1, 2, 3, 4, 5].map((id) => `server ${id}: ${ofAll}`),
@@ -133,6 +141,8 @@ describe("without dscheck, on stock servers of 3.9.6", () => {
       "higher-epoch",
       ["server 3 while server 2 leads epoch 1: does not serve", "server 3 after the next election: serves"],
     ],
+    ["log-gap", afterGap("[before, later, zookeeper]")],
+    ["log-gap-control", afterGap(WITH_MISSED)],
     ["committed-trunc", afterCommit("[4, 5]", "[before, zookeeper]")],
     ["committed-trunc-control", afterCommit("[1, 4, 5]", "[before, committed, zookeeper]")],
   ])("%s", (story, lines) => {

@@ -20,6 +20,11 @@ import org.apache.zookeeper.ZooKeeper;
  * refuses-to-start  Server 3 is killed while it joins, just before it writes the leader's epoch.
  * higher-epoch      Server 3 wins two elections, and its follower never hears from it. It cannot join the next leader.
  *
+ * Two stories are in LogGap.java:
+ *
+ * log-gap          Server 2 catches up by a snapshot, and then leads. Its follower loses the writes of that snapshot.
+ * log-gap-control  The same, but server 2 has missed too little to need a snapshot. All servers then agree.
+ *
  * Two stories have five servers, and are in CommittedTrunc.java:
  *
  * committed-trunc          Server 1 acknowledges /committed, rejoins, and gets no packet after TRUNC. The write is lost.
@@ -27,7 +32,8 @@ import org.apache.zookeeper.ZooKeeper;
  */
 public final class Confirm {
   private static final List<String> STORIES = List.of(
-      "control", "first-entry", "dirty-snapshot", "refuses-to-start", "higher-epoch", "committed-trunc", "committed-trunc-control");
+      "control", "first-entry", "dirty-snapshot", "refuses-to-start", "higher-epoch",
+      "log-gap", "log-gap-control", "committed-trunc", "committed-trunc-control");
   /** A server that could follow would need about a second. */
   private static final int JOINING_MILLIS = 30_000;
 
@@ -55,6 +61,8 @@ public final class Confirm {
   private static void run(String story, Path directory) throws Exception {
     if (story.startsWith("committed-trunc")) {
       new CommittedTrunc(new Ensemble(directory, CommittedTrunc.SERVER_COUNT)).show(story.endsWith("-control"));
+    } else if (story.startsWith("log-gap")) {
+      new LogGap(new Ensemble(directory, 3)).show(story.endsWith("-control"));
     } else {
       new Confirm(new Ensemble(directory, 3)).show(story);
     }

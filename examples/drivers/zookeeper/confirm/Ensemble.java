@@ -102,7 +102,15 @@ final class Ensemble {
 
   /** Stops a process without closing its connections. */
   void freeze(int id) throws Exception {
-    new ProcessBuilder("sh", "-c", "kill -STOP " + processes[id].pid()).start().waitFor();
+    signal("STOP", id);
+  }
+
+  void thaw(int id) throws Exception {
+    signal("CONT", id);
+  }
+
+  private void signal(String name, int id) throws Exception {
+    new ProcessBuilder("sh", "-c", "kill -" + name + " " + processes[id].pid()).start().waitFor();
   }
 
   Process process(int id) {

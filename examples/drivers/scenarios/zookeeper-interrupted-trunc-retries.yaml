@@ -1,0 +1,111 @@
+# Another harm of zookeeper-interrupted-trunc in docs/real-code/FINDINGS.md. The log of n2 gets a gap.
+# n2 must later reload its files, and tries that forever.
+spec: ../../../specs/zookeeper-library.ts
+steps:
+  - Elect(n3, n2)
+  - { action: "Deliver(n2->n3)", message: { type: FOLLOWERINFO } }
+  - { action: "Deliver(n3->n2)", message: { type: LEADERINFO } }
+  - { action: "Deliver(n2->n3)", message: { type: ACKEPOCH } }
+  - Join(n1, n3)
+  - { action: "Deliver(n3->n2)", message: { type: DIFF } }
+  - Main(n3)
+  - { action: "Deliver(n1->n3)", message: { type: FOLLOWERINFO } }
+  - { action: "Deliver(n3->n1)", message: { type: LEADERINFO } }
+  - { action: "Deliver(n1->n3)", message: { type: ACKEPOCH } }
+  - { action: "Deliver(n3->n1)", message: { type: DIFF } }
+  - { action: "Deliver(n3->n1)", message: { type: NEWLEADER } }
+  - Main(n1)
+  - Main(n1)
+  - { action: "Deliver(n1->n3)", message: { type: ACK } }
+  - { action: "Deliver(n3->n1)", message: { type: UPTODATE } }
+  - Main(n1)
+  - { action: "Deliver(n3->n2)", message: { type: NEWLEADER } }
+  - Main(n2)
+  - Main(n2)
+  - { action: "Deliver(n1->n3)", message: { type: ACK } }
+  - Write(n3)
+  - { action: "Deliver(n3->n1)", message: { type: PROPOSAL } }
+  - Disconnect(n2, n3)
+  - Join(n2, n3)
+  - Write(n3)
+  - { action: "Deliver(n3->n1)", message: { type: PROPOSAL } }
+  - Write(n3)
+  - { action: "Deliver(n3->n1)", message: { type: PROPOSAL } }
+  - Write(n3)
+  - { action: "Deliver(n3->n1)", message: { type: PROPOSAL } }
+  - Log(n1)
+  - Write(n3)
+  - { action: "Deliver(n3->n1)", message: { type: PROPOSAL } }
+  - { action: "Deliver(n1->n3)", message: { type: ACK } }
+  - { action: "Deliver(n2->n3)", message: { type: FOLLOWERINFO } }
+  - { action: "Deliver(n3->n2)", message: { type: LEADERINFO } }
+  - { action: "Deliver(n2->n3)", message: { type: ACKEPOCH } }
+  - { action: "Deliver(n3->n2)", message: { type: SNAP } }
+  - { action: "Deliver(n3->n2)", message: { type: PROPOSAL } }
+  - { action: "Deliver(n3->n2)", message: { type: PROPOSAL } }
+  - Log(n3)
+  - Log(n3)
+  - { action: "Deliver(n3->n2)", message: { type: PROPOSAL } }
+  - { action: "Deliver(n3->n2)", message: { type: PROPOSAL } }
+  - { action: "Deliver(n3->n2)", message: { type: PROPOSAL } }
+  - Log(n3)
+  - Log(n3)
+  - { action: "Deliver(n3->n2)", message: { type: NEWLEADER } }
+  - { action: "Deliver(n3->n2)", message: { type: COMMIT } }
+  - Main(n2)
+  - Main(n2)
+  - { action: "Deliver(n2->n3)", message: { type: ACK } }
+  - { action: "Deliver(n3->n2)", message: { type: UPTODATE } }
+  - Main(n2)
+  - Log(n1)
+  - Apply(n3)
+  - Disconnect(n2, n3)
+  - Join(n2, n3)
+  - { action: "Deliver(n1->n3)", message: { type: ACK } }
+  - Log(n1)
+  - { action: "Deliver(n1->n3)", message: { type: ACK } }
+  - Log(n1)
+  - { action: "Deliver(n1->n3)", message: { type: ACK } }
+  - Apply(n3)
+  - { action: "Deliver(n2->n3)", message: { type: FOLLOWERINFO } }
+  - { action: "Deliver(n3->n2)", message: { type: LEADERINFO } }
+  - { action: "Deliver(n2->n3)", message: { type: ACKEPOCH } }
+  - { action: "Deliver(n3->n2)", message: { type: TRUNC } }
+  - { action: "Deliver(n3->n2)", message: { type: PROPOSAL } }
+  - { action: "Deliver(n3->n2)", message: { type: COMMIT } }
+  - { action: "Deliver(n3->n2)", message: { type: PROPOSAL } }
+  - { action: "Deliver(n3->n2)", message: { type: COMMIT } }
+  - Disconnect(n1, n3)
+  - Disconnect(n2, n3)
+  - Elect(n1, n2)
+  - { action: "Deliver(n2->n1)", message: { type: FOLLOWERINFO } }
+  - { action: "Deliver(n1->n2)", message: { type: LEADERINFO } }
+  - { action: "Deliver(n2->n1)", message: { type: ACKEPOCH } }
+  - { action: "Deliver(n1->n2)", message: { type: DIFF } }
+  - { action: "Deliver(n1->n2)", message: { type: PROPOSAL } }
+  - { action: "Deliver(n1->n2)", message: { type: COMMIT } }
+  - { action: "Deliver(n1->n2)", message: { type: NEWLEADER } }
+  - Main(n1)
+  - GiveUp(n3)
+  - Join(n3, n1)
+  - { action: "Deliver(n3->n1)", message: { type: FOLLOWERINFO } }
+  - { action: "Deliver(n1->n3)", message: { type: LEADERINFO } }
+  - { action: "Deliver(n3->n1)", message: { type: ACKEPOCH } }
+  - { action: "Deliver(n1->n3)", message: { type: DIFF } }
+  - Main(n2)
+  - Main(n2)
+  - { action: "Deliver(n1->n3)", message: { type: NEWLEADER } }
+  - Main(n3)
+  - Main(n3)
+  - { action: "Deliver(n3->n1)", message: { type: ACK } }
+  - Main(n2)
+  - Snapshot(n1)
+  - Restart(n1)
+  - Elect(n1, n2)
+  - Join(n3, n1)
+  - { action: "Deliver(n2->n1)", message: { type: FOLLOWERINFO } }
+  - { action: "Deliver(n1->n2)", message: { type: LEADERINFO } }
+  - { action: "Deliver(n2->n1)", message: { type: ACKEPOCH } }
+  - { action: "Deliver(n1->n2)", message: { type: SNAP } }
+  - Restart(n1)
+expect: violated:NoCrash

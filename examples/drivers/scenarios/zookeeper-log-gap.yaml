@@ -1,0 +1,88 @@
+# A finding of docs/real-code/FINDINGS.md: n2 gets transaction 301 in a snapshot, so its log has a gap.
+# As the leader, it makes n3 remove that committed transaction.
+spec: ../../../specs/zookeeper-library.ts
+steps:
+  - Elect(n3, n1)
+  - { action: "Deliver(n1->n3)", message: { type: FOLLOWERINFO } }
+  - { action: "Deliver(n3->n1)", message: { type: LEADERINFO } }
+  - { action: "Deliver(n1->n3)", message: { type: ACKEPOCH } }
+  - Join(n2, n3)
+  - { action: "Deliver(n2->n3)", message: { type: FOLLOWERINFO } }
+  - { action: "Deliver(n3->n2)", message: { type: LEADERINFO } }
+  - Main(n3)
+  - { action: "Deliver(n2->n3)", message: { type: ACKEPOCH } }
+  - { action: "Deliver(n3->n2)", message: { type: DIFF } }
+  - { action: "Deliver(n3->n2)", message: { type: NEWLEADER } }
+  - Main(n2)
+  - Main(n2)
+  - { action: "Deliver(n2->n3)", message: { type: ACK } }
+  - { action: "Deliver(n3->n2)", message: { type: UPTODATE } }
+  - Write(n3)
+  - { action: "Deliver(n3->n2)", message: { type: PROPOSAL } }
+  - Main(n2)
+  - Disconnect(n2, n3)
+  - Disconnect(n1, n3)
+  - Elect(n2, n1)
+  - { action: "Deliver(n1->n2)", message: { type: FOLLOWERINFO } }
+  - { action: "Deliver(n2->n1)", message: { type: LEADERINFO } }
+  - { action: "Deliver(n1->n2)", message: { type: ACKEPOCH } }
+  - { action: "Deliver(n2->n1)", message: { type: SNAP } }
+  - { action: "Deliver(n2->n1)", message: { type: NEWLEADER } }
+  - Disconnect(n1, n2)
+  - Main(n1)
+  - GiveUp(n3)
+  - Main(n1)
+  - Main(n2)
+  - GiveUp(n2)
+  - Elect(n1, n3)
+  - { action: "Deliver(n3->n1)", message: { type: FOLLOWERINFO } }
+  - { action: "Deliver(n1->n3)", message: { type: LEADERINFO } }
+  - { action: "Deliver(n3->n1)", message: { type: ACKEPOCH } }
+  - { action: "Deliver(n1->n3)", message: { type: DIFF } }
+  - { action: "Deliver(n1->n3)", message: { type: NEWLEADER } }
+  - Main(n3)
+  - Main(n1)
+  - Join(n2, n1)
+  - Main(n3)
+  - { action: "Deliver(n3->n1)", message: { type: ACK } }
+  - { action: "Deliver(n1->n3)", message: { type: UPTODATE } }
+  - Main(n3)
+  - { action: "Deliver(n3->n1)", message: { type: ACK } }
+  - Write(n1)
+  - { action: "Deliver(n1->n3)", message: { type: PROPOSAL } }
+  - Log(n3)
+  - { action: "Deliver(n3->n1)", message: { type: ACK } }
+  - Log(n1)
+  - Apply(n1)
+  - { action: "Deliver(n2->n1)", message: { type: FOLLOWERINFO } }
+  - { action: "Deliver(n1->n2)", message: { type: LEADERINFO } }
+  - { action: "Deliver(n2->n1)", message: { type: ACKEPOCH } }
+  - { action: "Deliver(n1->n2)", message: { type: SNAP } }
+  - { action: "Deliver(n1->n2)", message: { type: NEWLEADER } }
+  - Main(n2)
+  - Main(n2)
+  - { action: "Deliver(n2->n1)", message: { type: ACK } }
+  - { action: "Deliver(n1->n2)", message: { type: UPTODATE } }
+  - Write(n1)
+  - { action: "Deliver(n1->n2)", message: { type: PROPOSAL } }
+  - Main(n2)
+  - Restart(n1)
+  - Elect(n2, n1)
+  - { action: "Deliver(n1->n2)", message: { type: FOLLOWERINFO } }
+  - { action: "Deliver(n2->n1)", message: { type: LEADERINFO } }
+  - { action: "Deliver(n1->n2)", message: { type: ACKEPOCH } }
+  - Main(n2)
+  - Join(n3, n2)
+  - { action: "Deliver(n3->n2)", message: { type: FOLLOWERINFO } }
+  - { action: "Deliver(n2->n3)", message: { type: LEADERINFO } }
+  - { action: "Deliver(n3->n2)", message: { type: ACKEPOCH } }
+  - { action: "Deliver(n2->n3)", message: { type: TRUNC } }
+  - { action: "Deliver(n2->n3)", message: { type: PROPOSAL } }
+  - { action: "Deliver(n2->n3)", message: { type: COMMIT } }
+  - { action: "Deliver(n2->n3)", message: { type: NEWLEADER } }
+  - Main(n3)
+  - Main(n3)
+  - { action: "Deliver(n3->n2)", message: { type: ACK } }
+  - { action: "Deliver(n2->n3)", message: { type: UPTODATE } }
+  - Main(n3)
+expect: violated:ServesInitialHistory
