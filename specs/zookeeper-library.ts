@@ -3,7 +3,7 @@
  * `dscheck zookeeper-library --set driver=COMMAND --simulate --continue`. See docs/real-code/ZOOKEEPER.md.
  *
  * An election is one step, which orders the votes as ZooKeeper does. Both ends of a connection notice its loss at once.
- * The driver gives no digest, so an exhaustive search does not end.
+ * The driver gives no digest, so an exhaustive search ends only if nearly all budgets are 0.
  */
 import { defineSpec, faultBudget, integer, text } from "dscheck";
 import { FINDINGS, findingsIn } from "./zookeeper/library/avoid.ts";

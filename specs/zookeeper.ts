@@ -26,7 +26,7 @@
  * - Both ends of a connection notice its loss at once.
  * - A crashed server is modelled as a server that has restarted and takes no step.
  * - A quorum has two servers, so there are exactly three.
- * - No fault occurs during election or discovery.
+ * - No fault occurs during election or discovery. That hides zk-2162, which zab.ts shows.
  * - A leader writes a transaction in the step that proposes it, and is in every quorum.
  * - A write is atomic and durable, so a crash is never a power loss.
  * - Servers take no periodic snapshots, and purge no files. There are no sessions and no reconfigurations.

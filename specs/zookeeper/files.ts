@@ -4,11 +4,13 @@
  * A server's `log` is then the history that it has in memory or has written since, and may differ from its files. Its
  * `claimed` is always the zxid that it would report in an election.
  *
- * Abstractions, in addition to those that zookeeper.ts lists for every setting:
+ * Abstractions, in addition to those that zookeeper.ts lists for every setting. A name in parentheses is a finding of
+ * docs/real-code/FINDINGS.md that the abstraction hides.
  * - A leader sends proposals only from its in-memory log, which has no size limit. ZooKeeper also reads them from its
- *   log files, if those are small compared with its snapshot.
+ *   log files, if those are small compared with its snapshot (zookeeper-log-gap).
  * - A follower receives SNAP or TRUNC together with the commits that precede NEWLEADER.
- * - If a log file has no entry at or after the zxid of a TRUNC, the follower continues. ZooKeeper exits.
+ * - If a log file has no entry at or after the zxid of a TRUNC, the follower continues. ZooKeeper exits
+ *   (zookeeper-failed-trunc).
  * - Only a restart can fail. ZooKeeper makes the same test whenever it loads its files before an election.
  */
 import { flag, type IdSet, type Model, type Network, type PerNode, type State } from "dscheck";

@@ -9,7 +9,7 @@ import { epochOfZxid, type Node, type Output, type Packet, type View, zxidOf } f
 type Step = WatchedStep<Node, View, Output>;
 
 const MEANINGS = {
-  DiscardsAll: "after TRUNC or SNAP, a follower keeps no transaction beyond the packet's zxid",
+  DiscardsAll: "a follower keeps no later log entry after TRUNC, and no later snapshot after TRUNC or SNAP",
   KeepsProposals: "TRUNC removes no transaction of the leader's own epoch from a follower's log",
   StoresClaims: "a server that begins an election has all its znodes in its files",
 } as const;
