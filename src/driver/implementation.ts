@@ -10,6 +10,7 @@ import { DRIVER_STEPS } from "../search/checkpoint/checkpoint-file.ts";
 import { callSite } from "../spec/call-site.ts";
 import { assert, RuleError, SpecError } from "../spec/errors.ts";
 import { checkOptions } from "../spec/model/declared.ts";
+import type { DriverHooks } from "../spec/model/implementation.ts";
 import {
   type DriverHello,
   type DriverOptions,
@@ -126,6 +127,20 @@ function silent(step: Step, what: string): Step {
   );
 }
 
+function aboutLibrary(
+  { library }: Driver,
+  { hasDigests }: NodeGraph,
+  options: Options,
+): DriverHooks["about"] {
+  return {
+    library,
+    routine: options.routine ?? [],
+    direct: options.direct ?? [],
+    isCacheable: typeof options.driver !== "string",
+    ...(!hasDigests && { lacksDigests: true }),
+  };
+}
+
 function declare(m: Model, name: string, nodes: IdSet, options: Options): Implementation<Id, object> {
   validate(m, nodes, options);
   const { network, observe, accepts } = options;
@@ -194,13 +209,7 @@ function declare(m: Model, name: string, nodes: IdSet, options: Options): Implem
   );
 
   m.driverHooks = {
-    about: {
-      library: driver.library,
-      routine: options.routine ?? [],
-      direct: options.direct ?? [],
-      isCacheable: typeof options.driver !== "string",
-      ...(!graph.hasDigests && { lacksDigests: true }),
-    },
+    about: aboutLibrary(driver, graph, options),
     variables: { views: name, network: network.kind.name, firstIndex: options.indexes?.first ?? 0 },
     indexFields: options.indexes?.fields ?? [],
     inputs: driver.hello.inputs,
