@@ -10,9 +10,9 @@ import { DRIVER_STEPS } from "../search/checkpoint/checkpoint-file.ts";
 import { callSite } from "../spec/call-site.ts";
 import { assert, RuleError, SpecError } from "../spec/errors.ts";
 import { checkOptions } from "../spec/model/declared.ts";
-import type { DriverHooks } from "../spec/model/implementation.ts";
 import {
   type DriverHello,
+  type DriverHooks,
   type DriverOptions,
   type Implementation,
   type ImplementationOptions,
