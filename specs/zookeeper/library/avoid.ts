@@ -5,15 +5,11 @@ import { epochOfZxid, type Node, type Packet, type View } from "./view.ts";
 /** The names of the findings, without their prefix "zookeeper-". */
 export const FINDINGS: readonly string[] = ["first-entry", "dirty-snapshot", "refuses-to-start"];
 
-/** Other spellings of FINDINGS, in the same order. */
-const ALIASES: readonly string[] = ["Z1", "Z2", "Z3"];
-
 export function findingsIn(text: string): string[] {
   return text
     .split(",")
     .map((name) => name.trim())
-    .filter((name) => name !== "")
-    .map((name) => FINDINGS[ALIASES.indexOf(name)] ?? name);
+    .filter((name) => name !== "");
 }
 
 /** Whether a packet must stay in flight. It is lost when its connection closes. */

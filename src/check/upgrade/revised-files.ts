@@ -96,7 +96,7 @@ export const REVISED_FILES: readonly string[] = [
   "zookeeper-library.ts 28b53edb005b929c",
   "zookeeper.ts 86bc7fdd594a59d8 0851824b4c82d9ec ab0b72e6187691a6",
   "zookeeper/files.ts 6ced082e0a66a688",
-  "zookeeper/library/avoid.ts 6639ac66b1bb602b",
+  "zookeeper/library/avoid.ts 491f869df49ad799",
   "zookeeper/library/elections.ts 204ca2dd1b0ceb43",
   "zookeeper/library/faults.ts c761dcc3c51925fd",
   "zookeeper/library/inputs.ts 63869c311c94dedf",
