@@ -1,13 +1,15 @@
 /**
  * Stored searches whose first states are wrong, because a release misread their specs. Continuing one of them would give
- * a false HOLDS. In `corrected`, `saved` is from fbedefea, and the two limits and `mailbox` from c6424319. `continued` is `saved`
- * after c6424319 has wrongly continued it.
+ * a false HOLDS. In `corrected`, `saved` is from fbedefea, and the two limits, `mailbox` and `reconnect` from c6424319.
+ * `continued` is `saved` after c6424319 has wrongly continued it.
  */
+import { spawnSync } from "node:child_process";
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { ENGINE } from "../../../src/formats.ts";
-import { dscheck, ROOT, Scratch } from "../../cli/binary.ts";
+import { cleanEnvironment, dscheck, ROOT, Scratch } from "../../cli/binary.ts";
+import { install } from "../../support/install.mjs";
 import { ofOtherBuild } from "../../support/other-build.ts";
 
 let scratch: Scratch;
@@ -57,4 +59,13 @@ test("a warning that c6424319 has stored becomes a note, although the remaining 
   const { code, stdout, stderr } = dscheck(["resume", "mailbox", "--format", "json"], scratch.directory);
   expect([code, stderr]).toEqual([0, expect.stringContaining("the search continues")]);
   expect(JSON.parse(stdout).notes).toMatchObject([{ kind: "mailbox", name: "Get" }]);
+});
+
+test("the search of a library whose idle connections never closed restarts, and finds the bug", () => {
+  const words = [install(ROOT, scratch.directory), "resume", "reconnect", "--format", "json"];
+  const options = { cwd: scratch.directory, env: cleanEnvironment(), encoding: "utf8" } as const;
+  const { stdout, stderr } = spawnSync(process.execPath, words, options);
+  expect(JSON.parse(stdout).violations).toMatchObject([{ property: "TermGrows", steps: 3 }]);
+  expect(stderr).toContain("the search restarts");
+  expect(stderr).not.toContain("continues");
 });
