@@ -131,6 +131,13 @@ test("a simulation whose time ends before the first walk is no pass", async () =
   expect(passes(found)).toBe(false);
 });
 
+test("with vary, a search of the given parameters is no pass if the time ends before the first walk", async () => {
+  const { rounds, found } = await simulated([HOLDS], false, { vary: true, maxSeconds: 1e-9 });
+  expect(rounds).toEqual([100]);
+  expect(found.noEvidence).toContain("no step of a walk");
+  expect(passes(found)).toBe(false);
+});
+
 test("a spec that allows no walks passes only by an exhaustive search", async () => {
   const ending = async (last: SearchResult) =>
     (

@@ -1,6 +1,7 @@
 /**
  * Decides whether "nothing found" means anything. A simulation must have taken a step in a walk, or searched every
- * state. It must also have checked at least one of the selected properties.
+ * state. It must also have checked at least one of the selected properties. With `--vary`, a search of the given
+ * parameters does not replace the walks.
  */
 import { listed } from "../../report/layout.ts";
 import type { PropertyResult, SearchOptions, SearchResult } from "../../search/result.ts";
@@ -10,6 +11,8 @@ export interface Effort {
   readonly options: SearchOptions;
   readonly deadlockChecked: boolean;
   readonly hasAssertions: boolean;
+  /** Whether the walks were to go beyond the given parameters. */
+  readonly varies: boolean;
   /** The steps of all walks, and the properties that the walks check. */
   readonly steps: number;
   readonly checked: readonly string[];
@@ -24,8 +27,9 @@ export function skipsNothing(result: SearchResult): boolean {
 
 /** Returns why a simulation that found nothing must not count as a pass; null if it may. */
 export function missingEvidence(result: SearchResult, effort: Effort): string | null {
-  const { options, deadlockChecked, hasAssertions, steps, checked, full } = effort;
-  if (steps === 0 && full === null) return whyNoWalk(result, options);
+  const { options, deadlockChecked, hasAssertions, varies, steps, checked, full } = effort;
+  const needsWalks = full === null || (varies && isOutOfTime(result, options));
+  if (steps === 0 && needsWalks) return whyNoWalk(result, options);
   const selected = result.properties.filter(({ name }) => options.properties?.includes(name) ?? true);
   if (selected.length === 0)
     return deadlockChecked || hasAssertions
@@ -48,10 +52,16 @@ function reachesAllGoals(properties: readonly PropertyResult[]): boolean {
   return goals.length > 0 && goals.every(({ verdict }) => verdict === "reached");
 }
 
-function whyNoWalk({ inOrder, seconds }: SearchResult, { secondsMax, depthMax }: SearchOptions): string {
+function isOutOfTime({ seconds }: SearchResult, { secondsMax }: SearchOptions): boolean {
+  return secondsMax !== null && seconds >= secondsMax;
+}
+
+function whyNoWalk(result: SearchResult, options: SearchOptions): string {
+  const { inOrder } = result;
+  const { secondsMax, depthMax } = options;
   if (inOrder !== undefined)
     return `it took no walk: ${inOrder} depends on the order of the search; search without --simulate`;
-  if (secondsMax !== null && seconds >= secondsMax)
+  if (isOutOfTime(result, options))
     return `it took no step of a walk within --max-seconds ${secondsMax}: raise the limit, or use --max-states instead`;
   return depthMax === 0 ? "--max-depth 0 allows no step" : "no walk took a step; raise --max-states";
 }

@@ -39,6 +39,7 @@ export function resultOf(state: SimulationState): Simulated {
     options: options.search,
     deadlockChecked: round.loadedInfo?.deadlockChecked ?? options.search.deadlock,
     hasAssertions: round.loadedInfo?.hasAssertions === true,
+    varies: options.varies === true,
     steps: totals.sum.steps,
     checked: [...totals.scope.checked, ...totals.tested],
     full: state.full,
