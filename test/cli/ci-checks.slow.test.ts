@@ -200,7 +200,11 @@ describe("a configuration that is wrong is said in one line with its place", () 
   test.each([
     [
       config("").replace("counter.ts", "missing.ts"),
-      "151 dscheck: dscheck.config.ts:6: checks[1]: there is no file",
+      "151 dscheck: dscheck.config.ts:6: checks[1]: there is no file specs/missing.ts; give a path that is relative",
+    ],
+    [
+      config("").replace("counter.ts", "raft.ts"),
+      "checks[1]: there is no file specs/raft.ts; to check the packaged spec, write",
     ],
     [
       config(", expect: 'hold'"),

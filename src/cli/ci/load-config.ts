@@ -1,7 +1,7 @@
 /** Loads and validates `dscheck.config.ts`. Each error is one line that starts with the file and line number. */
 
 import { readFileSync, statSync } from "node:fs";
-import { dirname, resolve } from "node:path";
+import { dirname, relative, resolve } from "node:path";
 import { refuseInMode } from "../../check/combinations/refuse.ts";
 import { documentPath } from "../../check/documents.ts";
 import { describeThrown, EXIT, UserError } from "../../check/errors.ts";
@@ -11,12 +11,13 @@ import { foundFiles, mapFiles } from "../../check/load/tla-files.ts";
 import { optionFeatures } from "../../check/options/option-features.ts";
 import { optionWords } from "../../check/options/option-table.ts";
 import { checkOptions } from "../../check/options/options.ts";
-import { displayPath } from "../../check/paths.ts";
+import { displayPath, slashed } from "../../check/paths.ts";
 import { typeRequest } from "../../check/types/type-request.ts";
 import { TYPES_MODES, type TypesMode } from "../../report/type-check.ts";
 import { didYouMean } from "../../spec/did-you-mean.ts";
 import { isFields } from "../../step/pattern.ts";
 import type { Place } from "../../step/trace.ts";
+import { packagedSpec } from "../packaged-spec.ts";
 import type { CiCheck } from "../recorded-check.ts";
 import { CHECK_FIELDS, decisiveOptions, optionsOf } from "../recorded-check.ts";
 import { NOTHING_FOUND } from "./ci-simulation.ts";
@@ -100,6 +101,13 @@ export async function loadConfig(file: string): Promise<LoadedConfig> {
   }
 }
 
+/** A gate never takes a packaged spec by itself, because it would then pass after the user's file is deleted. */
+function specRemedy(spec: string, directory: string): string {
+  const packaged = packagedSpec(spec);
+  if (packaged === null) return "give a path that is relative to the configuration";
+  return `to check the packaged spec, write "${slashed(relative(directory, packaged))}"`;
+}
+
 /** Validates the argument of `defineConfig`. */
 function validated(file: string, argument: unknown, callLine: number): LoadedConfig {
   const lines = readFileSync(file, "utf8").split("\n");
@@ -146,7 +154,8 @@ function validated(file: string, argument: unknown, callLine: number): LoadedCon
     const { expect = check.simulate === true ? NOTHING_FOUND : "holds" } = check;
     if (typeof spec !== "string") throw wrong(what, `spec must be a file name, got ${show(spec)}`);
     const path = resolve(directory, spec);
-    if (!isFile(path)) throw wrong(what, `there is no file ${displayPath(path)}`, spec);
+    if (!isFile(path))
+      throw wrong(what, `there is no file ${displayPath(path)}; ${specRemedy(spec, directory)}`, spec);
     if (!isFields(parameters))
       throw wrong(what, `parameters must be an object, got ${show(parameters)}`, spec);
     for (const [name, count] of Object.entries(objectOf(counts, `${what}: counts`, COUNTS)))
