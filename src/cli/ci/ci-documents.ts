@@ -18,6 +18,7 @@ import {
   SUMMARY_BYTES_MAX,
   WHY_LEFT_OUT,
 } from "../../report/formats/page-size.ts";
+import type { Remark } from "../../report/formats/remarks.ts";
 import type { ReportInput } from "../../report/formats/report-input.ts";
 import { categoryId, sarifDocument } from "../../report/formats/sarif.ts";
 import { duration, grouped, plural } from "../../report/layout.ts";
@@ -85,7 +86,8 @@ const LEVELS = ["error", "warning", "notice"] as const;
 
 /**
  * Returns GitHub annotations for all checks. Errors come first; GitHub shows only ten annotations of each level. A
- * check that met its expectation contributes only warnings and assumptions. Equal annotations are merged.
+ * check that met its expectation contributes only warnings and assumptions, and no warning that it has stopped. Equal
+ * annotations are merged.
  */
 export function ciAnnotations(rows: readonly CiRow[]): string {
   const equal = new Map<string, Annotation[]>();
@@ -104,8 +106,10 @@ function annotationsOfRow(row: CiRow): Annotation[] {
     return { level, place: at, title, message, command: null, sourceRoot };
   };
   if (isUnfinished(row)) return [atCheck("error", `${name} is unfinished`, differences.join("\n"))];
+  const isShown = ({ level, kind }: Remark): boolean =>
+    good === false || kind === "assumed" || (level === "warning" && kind !== "stopped");
   return [
-    ...annotationsOf(input, ({ level, kind }) => good === false || level === "warning" || kind === "assumed"),
+    ...annotationsOf(input, isShown),
     ...unusedAllowances.map((message) => atCheck("warning", name, message)),
   ];
 }
@@ -128,7 +132,7 @@ export function ciMarkdown(rows: readonly CiRow[], end: string, bytesMax = SUMMA
   const failed = rows.filter((row) => row.good === false && row.input !== null);
   const shown = blocksWithin(failed, bytesMax - bytesOf(table) - 1_000, ({ input, differences }, share) => {
     const why = differences.map((text) => `- ${escaped(text)}`).join("\n");
-    return `${why}\n\n${markdownReport(input!, share - bytesOf(why) - 2).trimEnd()}`;
+    return markdownReport(input!, share, why === "" ? [] : [why]).trimEnd();
   });
   const others = leftOut(failed.length - shown.length, "more failed check");
   return cutPage(`${[table, ...shown, ...others.slice(1)].join("\n\n")}\n`, bytesMax);

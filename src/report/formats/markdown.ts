@@ -27,9 +27,14 @@ const CELL_MAX = 2_000;
 /** Room reserved for the notes about omitted steps, diagrams and initial states. */
 const NOTES_BYTES = 1_000;
 
-export function markdownReport(input: ReportInput, bytesMax = SUMMARY_BYTES_MAX): string {
+/** `lead` has paragraphs of Markdown that follow the heading. */
+export function markdownReport(
+  input: ReportInput,
+  bytesMax = SUMMARY_BYTES_MAX,
+  lead: readonly string[] = [],
+): string {
   const violations = tracesOf(input.result);
-  const before = [head(input, bytesMax / 8), ...findingTable(input)].join("\n\n");
+  const before = [heading(input), ...lead, head(input, bytesMax / 8), ...findingTable(input)].join("\n\n");
   const after = [
     propertyTable(input, bytesMax / 4),
     actionTable(input, bytesMax / 8),
@@ -54,6 +59,10 @@ function leftOut(count: number, what: string): string[] {
   return [
     `${plural(count, what)} ${are} left out here, ${WHY_LEFT_OUT}; \`--report text=FILE\` writes ${them}.`,
   ];
+}
+
+function heading({ run, result }: ReportInput): string {
+  return `## ${escaped(run.spec)}: ${escaped(result.verdict)}`;
 }
 
 function head({ run, result, expected, sourceRoot }: ReportInput, room: number): string {
@@ -82,8 +91,6 @@ function head({ run, result, expected, sourceRoot }: ReportInput, room: number):
   );
   const shown = rowsWithin(warnings, room, (text) => text);
   return [
-    `## ${escaped(run.spec)}: ${escaped(result.verdict)}`,
-    "",
     ...[...shown, ...leftOut(warnings.length - shown.length, "more warning")].flatMap((text) => [text, ""]),
     `**${escaped(cutLine(verdictInWords(run, result)))}**`,
     "",

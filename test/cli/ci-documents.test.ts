@@ -1,0 +1,18 @@
+/** The annotations and the summary of all checks of `dscheck ci`. */
+import { expect, test } from "vitest";
+import { ciAnnotations, ciMarkdown } from "../../src/cli/ci/ci-documents.ts";
+import { ciRow, reportInput, result, violation } from "../report/results.ts";
+
+test("a simulation that passes gets no annotation, and one that fails gets the warning", () => {
+  const stopped = { by: "sample", message: "", growing: "" } as const;
+  const input = reportInput(result({ verdict: "stopped", stopped }));
+  expect(ciAnnotations([ciRow(0, input, { good: true })])).toBe("");
+  expect(ciAnnotations([ciRow(0, input, { good: false })])).toMatch(/^::(warning|error) /);
+});
+
+test("the reason for each failure stands under that check's heading", () => {
+  const input = reportInput(result({ verdict: "violated", violations: [violation()] }));
+  const rows = ["first", "second"].map((why, at) => ciRow(at, input, { differences: [why] }));
+  const lines = ciMarkdown(rows, "2 failed").match(/^(## |- (first|second)$)/gm);
+  expect(lines).toEqual(["## ", "- first", "## ", "- second"]);
+});
