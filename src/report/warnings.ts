@@ -17,7 +17,7 @@ export interface Warning {
 }
 
 const ONLY_FAULTS =
-  "only faults are enabled. These states may be deadlocks; if the protocol should stop there, declare them final with m.final()";
+  "no step other than a fault is possible. These states may be deadlocks; if the protocol should stop there, declare them final with m.final()";
 const ONLY_STUTTERING =
   "no enabled action changes anything. These states may be deadlocks. To disable an action, return nothing instead of the unchanged state. If the protocol should stop in these states, declare them final with m.final()";
 

@@ -362,7 +362,7 @@ test("states that another fault alone leads out of are told, as they may be dead
   const text = readFileSync(path, "utf8").replace('m.final("End", () => true);', "");
   const { code, stdout } = dscheck([scratch.write("stuck.ts", text)]);
   expect(stdout.replaceAll(/\s+/g, " ")).toContain(
-    "Warning In 3 states, only faults are enabled. These states may be deadlocks; if",
+    "Warning In 3 states, no step other than a fault is possible. These states may be deadlocks; if",
   );
   expect(code).toBe(0);
 });
