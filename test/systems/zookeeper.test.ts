@@ -98,6 +98,17 @@ describe("zookeeper-library", () => {
     );
     expect(assumed.join()).toMatch(/election.*power/s);
   });
+
+  test("without writes, no commit is expected", () => {
+    const words = "--nodes 2 --set writes=0 --faults restart=0,disconnect=0 --workers 1 --format json".split(
+      " ",
+    );
+    const { verdict, properties } = JSON.parse(dscheck(["zookeeper-library", ...driver(), ...words]).stdout);
+    expect(verdict).toBe("holds-within");
+    expect(properties).toContainEqual(
+      expect.objectContaining({ name: "CommittedEverywhere", verdict: "unreached" }),
+    );
+  });
 });
 
 describe("without dscheck, on stock servers of 3.9.6", () => {
