@@ -102,7 +102,10 @@ export function hangProse(start: string, text: string, width: number): string[] 
   return [...hang(start, first, width), ...rest.flatMap((line) => hang(indent, line, width))];
 }
 
-/** Lays out a table. A column is as wide as its widest entry, ignoring entries over `limit`. The last column wraps. */
+/**
+ * Lays out a table. A column is as wide as its widest entry, ignoring entries over `limit`. The last column wraps. If the
+ * other columns already fill a row, a last entry that needs several lines starts on the next line.
+ */
 export function columns(
   given: readonly (readonly string[])[],
   indent: string,
@@ -117,7 +120,11 @@ export function columns(
     });
   return rows.flatMap((row) => {
     const start = row.slice(0, -1).map((entry, at) => `${entry.padEnd(widths[at] ?? 0)}  `);
-    return hang(indent + start.join(""), row[row.length - 1] ?? "", width);
+    const [prefix, last] = [indent + start.join(""), row.at(-1) ?? ""];
+    const lines = hang(prefix, last, width);
+    if (prefix.length <= width || lines.length === 1) return lines;
+    const usual = start.map((_, at) => " ".repeat((widths[at] ?? 0) + 2)).join("");
+    return [...hang(prefix, "", width), ...hang(indent + usual, last, width)];
   });
 }
 

@@ -61,3 +61,12 @@ test("columns are as wide as their widest entry, unless one is extreme", () => {
     ),
   ).toEqual(["  a    1", "  bbb  2", `  ${"c".repeat(50)}  3`]);
 });
+
+test("a long text after an entry that fills the line starts on the next line", () => {
+  const [long, meaning] = ["c".repeat(90), "the shell command that starts the driver"];
+  const rows = [
+    [long, meaning],
+    ["bbb", "2"],
+  ];
+  expect(columns(rows, "  ", 80)).toEqual([`  ${long}`, `       ${meaning}`, "  bbb  2"]);
+});
