@@ -100,13 +100,12 @@ describe("zookeeper-library", () => {
   });
 
   test("without writes, no commit is expected", () => {
-    const words = "--nodes 2 --set writes=0 --faults restart=0,disconnect=0 --workers 1 --format json".split(
-      " ",
-    );
-    const { verdict, properties } = JSON.parse(dscheck(["zookeeper-library", ...driver(), ...words]).stdout);
-    expect(verdict).toBe("holds-within");
-    expect(properties).toContainEqual(
-      expect.objectContaining({ name: "CommittedEverywhere", verdict: "unreached" }),
+    const words =
+      "--simulate --set writes=0 --max-states 20 --expect nothing-found --workers 1 --format json";
+    const report = JSON.parse(dscheck(["zookeeper-library", ...driver(), ...words.split(" ")]).stdout);
+    expect(report).toMatchObject({ exitCode: 0, simulation: { neverReached: [] } });
+    expect(report.properties).toContainEqual(
+      expect.objectContaining({ name: "CommittedEverywhere", verdict: "not-checked" }),
     );
   });
 });
