@@ -1,7 +1,8 @@
 // @ts-check
 /**
  * How to recognize 24 findings of docs/real-code/FINDINGS.md in a report. They are those in the current versions of five
- * Raft libraries, except hashicorp-old-voters, microraft-kept-conflict and microraft-prevote-term. A second list has ZooKeeper.
+ * Raft libraries, except hashicorp-old-voters, microraft-kept-conflict and microraft-prevote-term. A second list has ZooKeeper,
+ * dragonboat and old versions.
  *
  * A report is matched by the name of a warning if it has one, and else by its property and the actions of its trace. That
  * is an estimate, so the benchmark prints every report with its match.
@@ -145,6 +146,25 @@ export const FURTHER_LIBRARIES = [
       ["zk-4685", named(/^ExpectedAcks/)],
       ["zk-3023", named(/^ServesInitialHistory/)],
     ],
+  },
+  {
+    name: "dragonboat",
+    version: "v3.3.8",
+    matchers: [
+      ["dragonboat-late-rejection", named(/^NextAboveMatch/)],
+      ["dragonboat-missed-promotion", harm(/^Progress/, /^Add$/)],
+      ["dragonboat-lost-write", harm(LOSS, /CrashAfter/)],
+    ],
+  },
+  {
+    name: "microraft",
+    version: "0.7",
+    matchers: [["microraft-joined-read", named(/^ReadHasQuorum \(answer from before/)]],
+  },
+  {
+    name: "raft-rs",
+    version: "v0.4.3",
+    matchers: [["raft-rs-learner-read", named(/^ReadHasQuorum \(answer of a non-voter/)]],
   },
 ];
 
