@@ -131,6 +131,11 @@ test("a simulation whose time ends before the first walk is no pass", async () =
   expect(passes(found)).toBe(false);
 });
 
+test("a depth of 0 is named as the cause even if the time has ended too", async () => {
+  const { found } = await simulated([SKIPPED], false, { maxDepth: 0, maxSeconds: 1e-9 });
+  expect(found.noEvidence).toBe("--max-depth 0 allows no step");
+});
+
 test("with vary, a search of the given parameters is no pass if the time ends before the first walk", async () => {
   const { rounds, found } = await simulated([HOLDS], false, { vary: true, maxSeconds: 1e-9 });
   expect(rounds).toEqual([100]);

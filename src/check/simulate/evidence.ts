@@ -61,7 +61,8 @@ function whyNoWalk(result: SearchResult, options: SearchOptions): string {
   const { secondsMax, depthMax } = options;
   if (inOrder !== undefined)
     return `it took no walk: ${inOrder} depends on the order of the search; search without --simulate`;
+  if (depthMax === 0) return "--max-depth 0 allows no step";
   if (isOutOfTime(result, options))
     return `it took no step of a walk within --max-seconds ${secondsMax}: raise the limit, or use --max-states instead`;
-  return depthMax === 0 ? "--max-depth 0 allows no step" : "no walk took a step; raise --max-states";
+  return "no walk took a step; raise --max-states";
 }
