@@ -24,7 +24,7 @@ function project(name: string, include: string, exclude: readonly string[]): Use
       exclude: [...configDefaults.exclude, ...OTHERS, ...exclude],
       // Otherwise each use of a name from immutable goes through a Proxy.
       deps: { interopDefault: false },
-      setupFiles: ["test/support/patches.ts"],
+      setupFiles: ["test/support/patches.ts", "test/support/limit-commands.ts"],
       // Thousands of checks would each start the compiler. The tests of types, and those that act as a new user, undo this.
       env: { DSCHECK_TYPES: "off" },
       testTimeout: 180_000,

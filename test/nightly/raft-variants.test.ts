@@ -1,7 +1,7 @@
 /**
  * Generated variants of Raft have the same verdicts with the reductions as with `unreduced=all`.
  *
- * A run takes a share of the variants, for about 15 minutes. The share depends on the date, so that nine nights cover all
+ * A run takes a share of the variants, for 15 to 30 minutes. The share depends on the date, so that nine nights cover all
  * variants. DSCHECK_SHARE=N selects the share, and DSCHECK_SHARE=all takes all variants, for about an hour.
  * `-t` selects variants by their names: `npm run test:nightly -- raft-variants -t "two-leaders isQuorum"`.
  */

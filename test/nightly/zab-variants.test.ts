@@ -2,7 +2,7 @@
  * Generated variants of Zab have the same verdicts with the reductions as with `unreduced=all`, unless the verdict names
  * the reduction that makes the difference.
  *
- * A run takes all variants, for about 15 minutes.
+ * A run takes all variants, for 15 to 20 minutes.
  * `-t` selects variants by their names: `npm run test:nightly -- zab-variants -t "restarted reads"`.
  */
 import { describe, expect, test } from "vitest";

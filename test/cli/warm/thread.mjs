@@ -37,7 +37,7 @@ function outputOf(stream) {
   return new Promise((resolve) => {
     let text = "";
     const end = (code) => {
-      stream.off("data", add).off("end", ended);
+      stream.off("data", add).off("close", ended);
       resolve({ text: text.replace(ENDING, ""), code });
     };
     const ended = () => end(null);
@@ -46,7 +46,7 @@ function outputOf(stream) {
       const found = ENDING.exec(text.slice(-2 * MARK.length));
       if (found !== null) end(Number(found[1]));
     };
-    stream.on("data", add).on("end", ended);
+    stream.on("data", add).on("close", ended);
   });
 }
 
@@ -63,7 +63,16 @@ async function run(command) {
   return { code, stdout: stdout.text, stderr: stderr.text };
 }
 
+/** Ends a command that hangs. Its own children may still hold the streams open. */
+function kill() {
+  child?.process.kill("SIGKILL");
+  child?.process.stdout.destroy();
+  child?.process.stderr.destroy();
+  child = null;
+}
+
 port.on("message", async (command) => {
+  if (command === "kill") return kill();
   port.postMessage(await run(command).catch((error) => error));
   // Pairs with the wait in warm-process.ts, which then reads the message.
   Atomics.store(answered, 0, 1);

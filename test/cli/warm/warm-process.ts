@@ -3,6 +3,7 @@
  * Each test file has its own process, so no result depends on the order of the files.
  */
 import { MessageChannel, type MessagePort, receiveMessageOnPort, Worker } from "node:worker_threads";
+import { commandLimitMs, hungCommand } from "../../support/command-limit.ts";
 
 export interface Ran {
   readonly code: number | null;
@@ -31,7 +32,14 @@ export function runWarm(command: WarmCommand): Ran {
   // Pairs with the store in thread.mjs, which follows its message.
   Atomics.store(answered, 0, 0);
   port.postMessage(command);
-  Atomics.wait(answered, 0, 0);
+  const limitMs = commandLimitMs();
+  if (Atomics.wait(answered, 0, 0, limitMs) === "timed-out") {
+    // The killed command answers too. Take that answer, so that the next command does not receive it.
+    port.postMessage("kill");
+    Atomics.wait(answered, 0, 0);
+    receiveMessageOnPort(port);
+    throw hungCommand(["dscheck", ...command.words], limitMs);
+  }
   const answer: Ran | Error = receiveMessageOnPort(port)!.message;
   if (answer instanceof Error) throw answer;
   return answer;
