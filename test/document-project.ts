@@ -9,11 +9,9 @@ import { expect } from "vitest";
 import type { CheckReport } from "../src/report/formats/json.ts";
 import { cleanEnvironment, dscheck, ROOT, Scratch } from "./cli/binary.ts";
 import { COMPILER } from "./support/compiler.ts";
+import { withoutProgress } from "./support/progress.ts";
 
 const VITEST = join(ROOT, "node_modules/vitest/vitest.mjs");
-
-/** On a slow machine a search says how far it is, and a simulation what it does with a failure. */
-const PROGRESS = /^(depth|sets of states|check \d+ of|\w+ failed;) .*\n/gm;
 
 /** The directory of the project in which `dscheck ci` runs. */
 const GATE = "gate";
@@ -87,12 +85,12 @@ export class DocumentProject {
    * numbers. Otherwise all is given, to be shortened by hand.
    */
   #outputOf(words: readonly string[], before: string): string {
-    // The walk that fails first depends on the number of workers.
-    const workers = words.includes("--vary") ? ["--workers", "1"] : [];
-    const { stdout, stderr } = dscheck([...words, ...workers], this.#directoryFor(words[0]!), {
+    // The walk that fails first depends on the number of workers. One worker may need more than the default time.
+    const more = words.includes("--vary") ? ["--workers", "1", "--max-seconds", "240"] : [];
+    const { stdout, stderr } = dscheck([...words, ...more], this.#directoryFor(words[0]!), {
       DSCHECK_TYPES: undefined,
     });
-    expect(stderr.replaceAll(PROGRESS, "")).toBe("");
+    expect(withoutProgress(stderr)).toBe("");
     const time = /^Time .*\n(?: .*\n)*/m;
     const [known] = time.exec(before) ?? [];
     const now = known === undefined ? stdout : stdout.replace(time, () => known);

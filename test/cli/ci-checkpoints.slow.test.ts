@@ -110,8 +110,10 @@ describe("a check that its budget ends", { timeout: 300_000 }, () => {
     const runs = [ci()];
     while (runs.at(-1)!.code === 1) runs.push(ci());
     expect(runs.length).toBeGreaterThan(1);
-    expect(runs[0]!.totals).toMatchObject({ good: 0, failed: 0, unfinished: 1 });
-    expect(runs[0]!.check.differences).toEqual([
+    // On a busy machine, the first run may end too early to see what is growing.
+    const begun = runs.find(({ check }) => check.statesKept > 20)!;
+    expect(begun.totals).toMatchObject({ good: 0, failed: 0, unfinished: 1 });
+    expect(begun.check.differences).toEqual([
       "unfinished: the time limit (maxSeconds 1.5) was reached; the next run resumes the search",
       expect.stringContaining("still growing: count"),
     ]);

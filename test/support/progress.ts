@@ -1,0 +1,15 @@
+/** The progress lines that a command logs only if it takes long, and so only on some machines (src/report/progress). */
+
+const STARTS = [
+  /(depth|sets of states|check \d+ of|auditing the driver:|Still growing:) /,
+  /\S+ walks {2}\S+ steps /,
+  /every (counted )?action was taken|actions never taken: /,
+  /(\w+ failed|Found a deadlock|Found no progress of \w+); /,
+];
+
+const PROGRESS = new RegExp(`^(${STARTS.map(({ source }) => source).join("|")}).*\\n`, "gm");
+
+/** Returns what a command has written to standard error, without its progress lines. */
+export function withoutProgress(stderr: string): string {
+  return stderr.replaceAll(PROGRESS, "");
+}
