@@ -1,7 +1,11 @@
 import { availableParallelism } from "node:os";
 import { fileURLToPath } from "node:url";
 import { configDefaults, defineConfig, type UserWorkspaceConfig } from "vitest/config";
+import { keepThreadPoolAwake } from "./src/check/system/thread-pool.ts";
 import { plainExports } from "./test/support/plain-exports.ts";
+
+// vitest's own process reads every file that a test imports.
+keepThreadPoolAwake();
 
 // They need a browser, Spark, Go, a grammar, or hours: npm run test:browser, test:spark, test:systems, test:grammar, test:nightly.
 const OTHERS = [

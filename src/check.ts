@@ -8,6 +8,7 @@
  * that a spec which imports this package does not load it.
  */
 import type { CheckOptions } from "./check/options/check-options.ts";
+import { withThreadPoolAwake } from "./check/system/thread-pool.ts";
 import type { CheckReport } from "./report/formats/json.ts";
 
 export type { CheckOptions, CheckReport };
@@ -17,6 +18,10 @@ export type { CheckOptions, CheckReport };
  * cannot be loaded or an option or parameter is wrong; the error's `code` is the command's exit code.
  */
 export async function check(specFileOrUrl: string | URL, options: CheckOptions = {}): Promise<CheckReport> {
+  return withThreadPoolAwake(() => reportOf(specFileOrUrl, options));
+}
+
+async function reportOf(specFileOrUrl: string | URL, options: CheckOptions): Promise<CheckReport> {
   const { runCheck } = await import("./check/run/check.ts");
   const { report, result } = await runCheck(specFileOrUrl, options, "program");
   const directory = options.checkpoint ?? options.disk;

@@ -11,6 +11,7 @@
  * The spec's functions are evaluated in a separate thread. As with `check`, the implementation is imported lazily.
  */
 import type { Replay, ReplayOptions, ReplayStep } from "./check/replay/replay-options.ts";
+import { withThreadPoolAwake } from "./check/system/thread-pool.ts";
 import type { ReplayedStep, ReplayReport } from "./report/formats/replay-json.ts";
 
 export type { Replay, ReplayedStep, ReplayOptions, ReplayReport, ReplayStep };
@@ -21,6 +22,8 @@ export type { Replay, ReplayedStep, ReplayOptions, ReplayReport, ReplayStep };
  * wrong, and 150 if the spec cannot be loaded.
  */
 export async function replay(specFileOrUrl: string | URL, options: ReplayOptions): Promise<Replay> {
-  const { replayFor } = await import("./check/replay/replay-program.ts");
-  return replayFor(specFileOrUrl, options);
+  return withThreadPoolAwake(async () => {
+    const { replayFor } = await import("./check/replay/replay-program.ts");
+    return replayFor(specFileOrUrl, options);
+  });
 }

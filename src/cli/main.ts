@@ -7,11 +7,13 @@
 import { EXIT, InternalError, writeInternalError, wrongOption } from "../check/errors.ts";
 import type { Command } from "../check/options/option-table.ts";
 import { exitOnInterrupt } from "../check/system/interrupt.ts";
+import { keepThreadPoolAwake, withThreadPoolAwake } from "../check/system/thread-pool.ts";
 import type { Arguments } from "./arguments.ts";
 import { jsonText, print, warn } from "./terminal.ts";
 
 /** Runs a command line, given without node and the script, and then exits the process. */
 export async function main(words: readonly string[]): Promise<void> {
+  keepThreadPoolAwake();
   watchProcess(words);
   const code = await exitCodeOf(words);
   // If standard error is a full pipe, `exit` would drop the text that is still buffered.
@@ -23,7 +25,11 @@ export async function main(words: readonly string[]): Promise<void> {
  * Like `main`, but returns the exit code, and runs the checks in this process. One process can so run many commands,
  * one at a time, and load the modules only once. The tests of the command use this.
  */
-export async function runAndReturn(words: readonly string[]): Promise<number> {
+export function runAndReturn(words: readonly string[]): Promise<number> {
+  return withThreadPoolAwake(() => runInThisProcess(words));
+}
+
+async function runInThisProcess(words: readonly string[]): Promise<number> {
   (await import("../check/run/runner.ts")).checkInThisProcess();
   (await import("../check/load/printed-notes.ts")).forgetPrintedNotes();
   const stopWatching = watchProcess(words);

@@ -7,8 +7,13 @@ import { errorData } from "../error-data.ts";
 import { orElse } from "../errors.ts";
 import { hideHugePages } from "../system/huge-pages.ts";
 import { removeDirectory, useTemporaryRoot } from "../system/temporary-directory.ts";
-import { type CheckHooks, checkHere } from "./in-this-process.ts";
+import { keepThreadPoolAwake } from "../system/thread-pool.ts";
+import type { CheckHooks } from "./in-this-process.ts";
 import type { FromProcess, ToProcess } from "./process.ts";
+
+keepThreadPoolAwake();
+// A static import would load these modules before the call above.
+const { checkHere } = await import("./in-this-process.ts");
 
 // Node.js 20 spends a third of a short search on JIT compilation in background threads. These flags limit inlining and
 // loop peeling, which halves that cost and does not slow long searches. Worker threads inherit the flags. They make no
