@@ -22,6 +22,7 @@ const entries = new Set(
     "tla/spec.js",
     "diff/refinement/refining-spec.js",
     "check/load/data-files.js",
+    "check/system/thread-pool.js",
     "cli/main.js",
     "check/spark/expanding-program.js",
   ].map((name) => join(dist, name)),

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 
 /** An import of a chunk at the top level of a packed module, static or awaited. */
-const IMPORT = /^(?:import |\} from |var .* = await import\()"(\.[^"]+)"\)?;$/gm;
+const IMPORT = /^(?:import |\} from |await import\()"(\.[^"]+)"\)?;$/gm;
 
 /** Returns the text of a packed module and of all chunks that load with it. */
 function loadedWith(name: string): string {

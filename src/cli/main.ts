@@ -7,13 +7,12 @@
 import { EXIT, InternalError, writeInternalError, wrongOption } from "../check/errors.ts";
 import type { Command } from "../check/options/option-table.ts";
 import { exitOnInterrupt } from "../check/system/interrupt.ts";
-import { keepThreadPoolAwake, withThreadPoolAwake } from "../check/system/thread-pool.ts";
+import { withThreadPoolAwake } from "../check/system/thread-pool.ts";
 import type { Arguments } from "./arguments.ts";
 import { jsonText, print, warn } from "./terminal.ts";
 
 /** Runs a command line, given without node and the script, and then exits the process. */
 export async function main(words: readonly string[]): Promise<void> {
-  keepThreadPoolAwake();
   watchProcess(words);
   const code = await exitCodeOf(words);
   // If standard error is a full pipe, `exit` would drop the text that is still buffered.

@@ -1,0 +1,69 @@
+/** The program of the process that process.ts starts: runs one check, and sends the result back. */
+
+import { readFileSync } from "node:fs";
+import { setFlagsFromString } from "node:v8";
+import type { Progress } from "../../search/result.ts";
+import { errorData } from "../error-data.ts";
+import { orElse } from "../errors.ts";
+import { hideHugePages } from "../system/huge-pages.ts";
+import { removeDirectory, useTemporaryRoot } from "../system/temporary-directory.ts";
+import { type CheckHooks, checkHere } from "./in-this-process.ts";
+import type { FromProcess, ToProcess } from "./process.ts";
+
+// Node.js 20 spends a third of a short search on JIT compilation in background threads. These flags limit inlining and
+// loop peeling, which halves that cost and does not slow long searches. Worker threads inherit the flags. They make no
+// difference from Node.js 22 on, which tries a faster compiler first.
+if (Number.parseInt(process.versions.node, 10) < 22) {
+  setFlagsFromString("--max-inlined-bytecode-size-cumulative=450");
+  setFlagsFromString("--interrupt-budget=100000");
+  setFlagsFromString("--no-turbo-loop-peeling");
+  // The first values of a search are all cached, so V8 would allocate all later ones in the old generation too.
+  setFlagsFromString("--no-allocation-site-pretenuring");
+}
+
+const stopping = new AbortController();
+
+/** The directory for temporary files. The parent removes it, unless the parent is killed. */
+let directory: string | null = null;
+
+function send(message: FromProcess): Promise<void> {
+  return new Promise((sent) => process.send!(message, undefined, {}, () => sent()));
+}
+
+async function answer({ path, options, scratch }: Extract<ToProcess, { type: "check" }>): Promise<void> {
+  directory = scratch;
+  useTemporaryRoot(scratch);
+  const onProgress = (progress: Progress): void => void send({ type: "progress", progress });
+  const hooks: CheckHooks = {
+    onProgress,
+    onRead: (read) => void send({ type: "read", read }),
+    signal: stopping.signal,
+    bytesBeside: () => residentBytes(process.ppid),
+  };
+  const outcome = await checkHere(path, options, hooks).then(
+    (checked): FromProcess => ({ type: "done", checked }),
+    (error: unknown): FromProcess => ({ type: "error", error: errorData(error) }),
+  );
+  await send({ type: "ending" });
+  await send(outcome);
+}
+
+/** Returns the resident memory of another process; 0 if /proc does not provide it. */
+function residentBytes(pid: number): number {
+  const status = orElse(() => readFileSync(`/proc/${pid}/status`, "utf8"), "");
+  return Number(/^VmRSS:\s+(\d+) kB$/m.exec(status)?.[1] ?? 0) * 1024;
+}
+
+hideHugePages(process.env);
+process.on("message", (message: ToProcess) => {
+  if (message.type === "check") void answer(message);
+  else stopping.abort();
+});
+process.on("uncaughtException", (error) => void send({ type: "error", error: errorData(error) }));
+process.on("disconnect", () => {
+  if (directory !== null) removeDirectory(directory);
+  // process.exit() would wait for a thread that is blocked in a system call.
+  process.kill(process.pid, "SIGKILL");
+});
+// A terminal signals the whole process group. Ignore the signal here; the parent decides how to react.
+for (const signal of ["SIGINT", "SIGTERM", "SIGHUP", "SIGBREAK"] as const) process.on(signal, () => {});
