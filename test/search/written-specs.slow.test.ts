@@ -3,9 +3,13 @@
  * with several threads too. `npm run test:nightly` goes on with others for an hour.
  */
 import { expect, test } from "vitest";
+import { explore } from "../support/engine.ts";
+import { compareThreads } from "../support/written/comparison.ts";
 import { FEATURES } from "../support/written/features.ts";
+import { modelOfText } from "../support/written/load.ts";
 import { sampled } from "../support/written/sample.ts";
 import { shortened } from "../support/written/shorten.ts";
+import { writtenSpec } from "../support/written/written-spec.ts";
 
 const FIRST = 1;
 const COUNT = 20;
@@ -31,4 +35,13 @@ test("what differs is told with the lines that it needs, and what they use", () 
   const shows = (some: string): boolean =>
     some.includes("run({") && some.includes("  b,") && some.includes("});");
   expect(shortened(text, shows)).toBe("const b = 2;\nrun({\n  b,\n});");
+});
+
+test("threads agree on a spec whose m.ignore test is found to be false only after the first violation", async () => {
+  const text = writtenSpec(416_340_720);
+  const options = { keepGoing: true, depthMax: 4 };
+  expect(() => explore(modelOfText(text), options)).toThrow(
+    "so sendOnce() cannot send the same message again",
+  );
+  await compareThreads(text, options.depthMax);
 });

@@ -3,6 +3,7 @@ import { expect } from "vitest";
 import { offForTemporal } from "../../../src/engine/ignore/ignore-off.ts";
 import { STOP } from "../../../src/engine/stop.ts";
 import type { SearchResult } from "../../../src/search/result.ts";
+import { SpecError } from "../../../src/spec/errors.ts";
 import { isTemporal } from "../../../src/spec/model/definitions.ts";
 import type { Model } from "../../../src/spec/model/model.ts";
 import type { IgnoreOff } from "../../../src/spec/state/ignoring.ts";
@@ -24,6 +25,16 @@ export interface Compared {
   readonly verdicts: readonly string[];
   /** Where the searches without temporal properties kept ignored messages. */
   readonly ignoreOff: readonly IgnoreOff[];
+}
+
+/** Returns null if the spec is refused. */
+export function unlessRefused<Result>(comparison: () => Result): Result | null {
+  try {
+    return comparison();
+  } catch (error) {
+    if (error instanceof SpecError) return null;
+    throw error;
+  }
 }
 
 const verdictsOf = ({ properties }: Explored): Record<string, string> =>
@@ -130,15 +141,22 @@ export function compareResumed(text: string, depthMax: number | null, depth: num
 export async function compareThreads(text: string, depthMax: number | null): Promise<void> {
   const options = { keepGoing: true, deadlock: false, depthMax };
   const model = modelOfText(text);
-  const { properties, levels, actions } = explore(model, options);
+  // `compare` audits only up to the first violation, so this search may be the first to find a false `m.ignore` test.
+  const here = unlessRefused(() => explore(model, options));
   const same = ({ seconds: _, memory: __, workers: ___, ...rest }: SearchResult): unknown => rest;
   const spec = await bundledText(text);
   const search = (workers: number): Promise<SearchResult> =>
     spec.search({ ...DEFAULTS, ...options, workers });
   try {
     const alone = await search(1);
-    expect(alone.ignoreOff ?? []).toEqual(model.ignoreOff);
-    expect(alone).toMatchObject({ failure: null, properties, levels, coverage: { actions } });
+    if (here === null) {
+      // A check refuses the spec too, unless it finds a violation without `m.ignore`.
+      if (alone.failure === null) expect(alone).toMatchObject({ verdict: "violated", ignoreOff: [{}] });
+    } else {
+      const { properties, levels, actions } = here;
+      expect(alone.ignoreOff ?? []).toEqual(model.ignoreOff);
+      expect(alone).toMatchObject({ failure: null, properties, levels, coverage: { actions } });
+    }
     for (const workers of [2, 3]) expect(same(await search(workers))).toEqual(same(alone));
   } finally {
     spec.dispose();

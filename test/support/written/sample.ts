@@ -1,22 +1,18 @@
 /** Compares one written spec after another, and tells of the first that fails how to look at it. */
-import { SpecError } from "../../../src/spec/errors.ts";
-import { type Compared, compare, compareLearned, compareResumed, compareThreads } from "./comparison.ts";
+import {
+  type Compared,
+  compare,
+  compareLearned,
+  compareResumed,
+  compareThreads,
+  unlessRefused,
+} from "./comparison.ts";
 import { shortened } from "./shorten.ts";
 import { writtenSpec } from "./written-spec.ts";
 
 /** Of how many specs one is also compared with what takes longer. */
 const RESUMED_EVERY = 4;
 const THREADS_EVERY = 12;
-
-/** Null where the spec is refused. */
-function unlessRefused<Result>(comparison: () => Result): Result | null {
-  try {
-    return comparison();
-  } catch (error) {
-    if (error instanceof SpecError) return null;
-    throw error;
-  }
-}
 
 /** What goes wrong with a spec in this thread; null if nothing does. All differences count as one. */
 function failureOf(text: string): string | null {
