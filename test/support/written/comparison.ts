@@ -152,6 +152,7 @@ export async function compareThreads(text: string, depthMax: number | null): Pro
     if (here === null) {
       // A check refuses the spec too, unless it finds a violation without `m.ignore`.
       if (alone.failure === null) expect(alone).toMatchObject({ verdict: "violated", ignoreOff: [{}] });
+      else expect(["internal", "system"]).not.toContain(alone.failure.kind);
     } else {
       const { properties, levels, actions } = here;
       expect(alone.ignoreOff ?? []).toEqual(model.ignoreOff);
