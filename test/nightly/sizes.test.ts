@@ -65,7 +65,7 @@ const ROWS: readonly Row[] = [
   },
   {
     what: "actions",
-    sizes: [500, 2000],
+    sizes: [15_000, 60_000],
     model: `const x = m.cell("x", 0);
       for (let n = 0; n < p.size; n++)
         m.action("A" + n, (s) => (s.get(x) < 5 ? s.update(x, (k) => k + 1) : undefined));

@@ -1,8 +1,10 @@
 /** Applies permutations of scalarset members to the slots of a state, and to instances of actions and checks. */
 import { Set as ImmutableSet, List } from "immutable";
 import { ValueError } from "../../spec/errors.ts";
+import type { ActionDefinition } from "../../spec/model/definitions.ts";
 import type { Model } from "../../spec/model/model.ts";
-import { boundValue } from "../evaluation/instances.ts";
+import { addTo } from "../../util/maps.ts";
+import { type Instance as ActionInstance, boundValue } from "../evaluation/instances.ts";
 import type { PartStore } from "../parts/part-store.ts";
 import type { Permutation, ScalarsetMembers } from "./permutation.ts";
 
@@ -132,6 +134,19 @@ export class RenamedInstances<Instance extends Bound> {
     if (bucket !== undefined) keys.push(textOf(this.#parts.encodeRenamed(bucket, permutation)));
     return keys.join("\u0100");
   }
+}
+
+/** Returns the `RenamedInstances` of each action, in the order of `actions`. */
+export function renamedInstancesByAction(
+  actions: readonly ActionDefinition[],
+  instances: readonly ActionInstance[],
+  parts: PartStore,
+): RenamedInstances<ActionInstance>[] {
+  const byAction = new Map<ActionDefinition, ActionInstance[]>();
+  for (const instance of instances) addTo(byAction, instance.action, instance);
+  return actions.map(
+    (action) => new RenamedInstances(`action ${action.name}`, byAction.get(action) ?? [], parts),
+  );
 }
 
 function textOf(bytes: Uint8Array): string {

@@ -31,7 +31,11 @@ import type { SpecErrors } from "../../engine/evaluation/spec-errors.ts";
 import type { Asked } from "../../engine/ignore/ignored.ts";
 import type { CheckEvaluation } from "../../engine/properties/checks.ts";
 import { splittingOf } from "../../engine/split/split-model.ts";
-import { RenamedInstances, type Renaming } from "../../engine/symmetry/renamings.ts";
+import {
+  type RenamedInstances,
+  type Renaming,
+  renamedInstancesByAction,
+} from "../../engine/symmetry/renamings.ts";
 import type { ActionEvaluation } from "../../engine/transitions/action-evaluations.ts";
 import { AsymmetryError, impure, type OrderSite, RuleError } from "../../spec/errors.ts";
 import { withoutEarlyStops } from "../../spec/values/early-stops.ts";
@@ -87,10 +91,7 @@ export class Audit {
     this.#plan = plan;
     this.#specErrors = specErrors;
     this.#saved = Array.from({ length: functionCount(model) }, () => []);
-    this.#renamedInstances = model.actions.map((action) => {
-      const instances = transitions.instances.filter((instance) => instance.action === action);
-      return new RenamedInstances(`action ${action.name}`, instances, parts);
-    });
+    this.#renamedInstances = renamedInstancesByAction(model.actions, transitions.instances, parts);
     this.plain = plainAudit(context, this.#renamedInstances, () =>
       !this.isActive ? [] : this.#renamings.areTooMany ? null : this.#renamings.forOrder,
     );

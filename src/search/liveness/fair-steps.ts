@@ -13,7 +13,7 @@ import { boundValue, type Instance } from "../../engine/evaluation/instances.ts"
 import { EMPTY_LINK } from "../../engine/parts/part-values.ts";
 import { FOUND } from "../../engine/properties/checks.ts";
 import type { Permutation } from "../../engine/symmetry/permutation.ts";
-import { RenamedInstances } from "../../engine/symmetry/renamings.ts";
+import { renamedInstancesByAction } from "../../engine/symmetry/renamings.ts";
 import type { CompiledOutcome } from "../../engine/transitions/action-evaluations.ts";
 import { RuleError, rangesNotClosed } from "../../spec/errors.ts";
 import { cached } from "../../util/maps.ts";
@@ -56,10 +56,7 @@ export function fairSteps({ model, parts, transitions, checks }: Engine) {
   const fairnessOf = model.actions.map(
     ({ name }) => model.fairness.find(({ actions }) => actions.includes(name)) ?? null,
   );
-  const renamedOf = model.actions.map((action) => {
-    const instances = transitions.instances.filter((instance) => instance.action === action);
-    return new RenamedInstances(`action ${action.name}`, instances, parts);
-  });
+  const renamedOf = renamedInstancesByAction(model.actions, transitions.instances, parts);
   const processes: Process[] = [];
   const numbers = new Map<string, number>();
   return { of: stepsOf, isStrong: (process: number) => processes[process].isStrong, renamed: renamedProcess };
