@@ -191,7 +191,7 @@ test("a copy of another dscheck is reported, and a lost one is written again", (
   rmSync(at(PACKED));
   const { stdout } = init();
   expect(stdout.replaceAll(/\s+/g, " ")).toContain(
-    `installs dscheck from ${PACKED}, but that path was not found`,
+    `installs dscheck from ${PACKED}, which was missing when init started`,
   );
   expect(stdout).toContain(`\n  npm install --save-dev dscheck@file:${PACKED}\n`);
   expect(existsSync(at(PACKED))).toBe(true);

@@ -108,7 +108,7 @@ export function wrongDependency(
       ? `requires dscheck ${range} from a package registry; installing may fail, because this project has never installed dscheck from a registry`
       : null;
   const file = resolve(project, path);
-  if (!existsSync(file)) return `installs dscheck from ${path}, but that path was not found`;
+  if (!existsSync(file)) return `installs dscheck from ${path}, which was missing when init started`;
   return pathInside(repositoryRoot(project) ?? project, file) === null
     ? `installs dscheck from ${path}, which is outside the project, so other machines cannot install it`
     : null;
