@@ -69,7 +69,8 @@ function violationOf({ spec, parameters, properties }, cache) {
   ];
   const file = join(cache, `${createHash("sha256").update(words.join(" ")).digest("hex").slice(0, 16)}.json`);
   if (!existsSync(file)) {
-    const options = `--workers 1 --max-seconds ${SECONDS_MAX} --format json --full-states --quiet`.split(" ");
+    const options =
+      `--workers 1 --no-audit --max-seconds ${SECONDS_MAX} --format json --full-states --quiet`.split(" ");
     const { stdout } = spawnSync(process.execPath, ["bin/dscheck.js", ...words, ...options], {
       cwd: ROOT,
       encoding: "utf8",

@@ -7,7 +7,8 @@ import { existsSync, mkdirSync, readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "vitest";
 import type { CheckReport } from "../src/report/formats/json.ts";
-import { cleanEnvironment, dscheck, ROOT, Scratch } from "./cli/binary.ts";
+import { cached } from "../src/util/maps.ts";
+import { cleanEnvironment, dscheck, type Ran, ROOT, Scratch } from "./cli/binary.ts";
 import { COMPILER } from "./support/compiler.ts";
 import { withoutProgress } from "./support/progress.ts";
 
@@ -15,6 +16,15 @@ const VITEST = join(ROOT, "node_modules/vitest/vitest.mjs");
 
 /** The directory of the project in which `dscheck ci` runs. */
 const GATE = "gate";
+
+const WITH_TYPES = { DSCHECK_TYPES: undefined };
+
+const samplesInRoot = new Map<string, Ran>();
+
+/** Runs a command of the manual in the repository's root. Tests that need the same command share one run. */
+export function sampleInRoot(words: readonly string[]): Ran {
+  return cached(samplesInRoot, JSON.stringify(words), () => dscheck(words, ROOT, WITH_TYPES));
+}
 
 export class DocumentProject {
   readonly #scratch = new Scratch();
@@ -87,9 +97,9 @@ export class DocumentProject {
   #outputOf(words: readonly string[], before: string): string {
     // The walk that fails first depends on the number of workers. One worker may need more than the default time.
     const more = words.includes("--vary") ? ["--workers", "1", "--max-seconds", "240"] : [];
-    const { stdout, stderr } = dscheck([...words, ...more], this.#directoryFor(words[0]!), {
-      DSCHECK_TYPES: undefined,
-    });
+    const all = [...words, ...more];
+    const directory = this.#directoryFor(words[0]!);
+    const { stdout, stderr } = directory === ROOT ? sampleInRoot(all) : dscheck(all, directory, WITH_TYPES);
     expect(withoutProgress(stderr)).toBe("");
     const time = /^Time .*\n(?: .*\n)*/m;
     const [known] = time.exec(before) ?? [];

@@ -12,7 +12,7 @@ import { EXIT } from "../src/check/errors.ts";
 import { CHECK_FLAGS, COMMANDS, OPTION_TABLE } from "../src/check/options/option-table.ts";
 import { checkReport } from "../src/report/formats/json.ts";
 import { ROOT } from "./cli/binary.ts";
-import { DocumentProject } from "./document-project.ts";
+import { DocumentProject, sampleInRoot } from "./document-project.ts";
 import { PAGES } from "./pages.ts";
 import { result, run } from "./report/results.ts";
 import { patternTable, publishedTable } from "./spec-tables.ts";
@@ -59,6 +59,19 @@ describe.each(
       expect(output).toMatch(/1 passed/);
     },
   );
+});
+
+// README.md shows this slow command too, so both tests share one run.
+test("reproduce shows the four runs of mallory-11 in at most 200 lines", { timeout: SEARCHES_MS }, () => {
+  const { stdout } = sampleInRoot(["reproduce", "mallory-11"]);
+  expect(stdout.match(/^Verdict {3}VIOLATED/gm)).toHaveLength(4);
+  expect(stdout.replaceAll(/\s+/g, " ")).toMatch(
+    /Cause Step 15, .* could if disk\[n1\]\.taking were still 0/,
+  );
+  const simulated = stdout.slice(stdout.indexOf("Run 4 of 4"));
+  expect(simulated).toMatch(/nodes=5.*A trace from a simulation.*\nWalks .*As recorded/s);
+  expect(simulated).not.toContain("shortest");
+  expect(stdout.trimEnd().split("\n").length, stdout).toBeLessThanOrEqual(200);
 });
 
 test("the command for the tests is on a line of its own in README.md, where .ci/run finds it", () => {

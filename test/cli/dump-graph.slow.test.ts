@@ -4,11 +4,20 @@ import { join } from "node:path";
 import { Graphviz } from "@hpcc-js/wasm-graphviz";
 import { afterAll, describe, expect, test } from "vitest";
 import type { CheckReport } from "../../src/report/formats/json.ts";
-import { dscheck, Scratch } from "./binary.ts";
+import { dscheck, Scratch, specText } from "./binary.ts";
 
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
 const file = (name: string): string => join(scratch.directory, name);
+
+/** A switch and a counter from 0 to 1,000 have 2,002 states. */
+const TOO_LARGE = scratch.write(
+  "too-large.ts",
+  specText({
+    model: `const count = m.cell("count", 0);
+    m.action("Up", (s) => s.get(count) < 1000 && s.update(count, (n) => n + 1));`,
+  }),
+);
 
 const graphviz = await Graphviz.load();
 
@@ -57,11 +66,11 @@ describe("the graph", () => {
 describe("refused, in one line, with nothing written", () => {
   test("a model of more than 2,000 states", () => {
     const target = file("large.dot");
-    const ran = dscheck(["specs/raft.ts", "--dump-graph", target]);
+    const ran = dscheck([TOO_LARGE, "--dump-graph", target]);
     expect(ran).toEqual({
       code: 151,
       stdout: "",
-      stderr: `dscheck: --dump-graph ${target}: raft has more than 2,000 states (counted without symmetry); use smaller parameter values, or add --max-depth\n`,
+      stderr: `dscheck: --dump-graph ${target}: small has more than 2,000 states (counted without symmetry); use smaller parameter values, or add --max-depth\n`,
     });
     expect(existsSync(target)).toBe(false);
   });
@@ -158,7 +167,7 @@ export default defineSpec({
 
   test("and reports for CI tell of it", () => {
     const junit = file("junit.xml");
-    dscheck(["specs/raft.ts", "--dump-graph", file("large.dot"), "--report", `junit=${junit}`]);
+    dscheck([TOO_LARGE, "--dump-graph", file("large.dot"), "--report", `junit=${junit}`]);
     expect(readFileSync(junit, "utf8")).toContain("has more than 2,000 states");
   });
 });

@@ -77,6 +77,8 @@ describe.each(cases)("$spec $parameters", ({ spec, parameters, properties, symme
       {
         set: parameters,
         workers: 1,
+        // The audit would take most of the time, and only the trace matters here.
+        audit: false,
         ...(properties === null ? {} : { properties }),
         ...(symmetry ? {} : { symmetry }),
       },

@@ -116,16 +116,4 @@ describe("reproduce", () => {
     expect(dscheck(["reproduce", "rd-9688", "--all"]).stdout.match(/^Verdict/gm)).toHaveLength(4);
     expect(JSON.parse(dscheck(["reproduce", "rd-9688", "--format", "json"]).stdout).runs).toHaveLength(4);
   });
-
-  test("shows the four runs of mallory-11 in at most 200 lines", { timeout: 600_000 }, () => {
-    const { stdout } = dscheck(["reproduce", "mallory-11"]);
-    expect(stdout.match(/^Verdict {3}VIOLATED/gm)).toHaveLength(4);
-    expect(stdout.replaceAll(/\s+/g, " ")).toMatch(
-      /Cause Step 15, .* could if disk\[n1\]\.taking were still 0/,
-    );
-    const simulated = stdout.slice(stdout.indexOf("Run 4 of 4"));
-    expect(simulated).toMatch(/nodes=5.*A trace from a simulation.*\nWalks .*As recorded/s);
-    expect(simulated).not.toContain("shortest");
-    expect(linesOf(stdout).length, stdout).toBeLessThanOrEqual(200);
-  });
 });

@@ -1,7 +1,6 @@
-import { spawnSync } from "node:child_process";
 import { dirname, join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { ROOT, Scratch } from "./binary.ts";
+import { dscheck, Scratch } from "./binary.ts";
 
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
@@ -23,13 +22,7 @@ function specWith(more: string): string {
 
 /** Returns the verbose report, because only that form names the split variables. */
 function run(...words: string[]): string {
-  const { stdout, stderr } = spawnSync(
-    process.execPath,
-    [join(ROOT, "bin/dscheck.js"), ...words, "--verbose"],
-    {
-      encoding: "utf8",
-    },
-  );
+  const { stdout, stderr } = dscheck([...words, "--verbose"]);
   return (stdout + stderr).replaceAll(/\s+/g, " ");
 }
 

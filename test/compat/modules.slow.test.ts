@@ -45,7 +45,7 @@ test("they compile", { timeout: COMPILING_MS }, () => {
 
 describe("they have the outcome that their release gave", () => {
   const rows = recorded.filter(({ program }) => isOnModules(program));
-  test.concurrent.each(rows)("$program", async ({ program, set = {}, ...outcome }) => {
+  test.each(rows)("$program", async ({ program, set = {}, ...outcome }) => {
     const expected = { ...outcome, ...CORRECTIONS_OF_MODULES.find((one) => one.program === program)?.now };
     expect(await outcomeOf(join(scratch.directory, program), set)).toEqual(expected);
   });

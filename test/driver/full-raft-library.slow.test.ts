@@ -2,6 +2,7 @@
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { dscheck, ROOT, Scratch } from "../cli/binary.ts";
+import { seedCount } from "../support/full.ts";
 
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
@@ -101,7 +102,8 @@ describe("a correct library", () => {
   test.each(["ordered", "unordered"])(
     "gets every input in a simulation with %s links",
     (links) => {
-      const { text } = search({ bug: "none", set: "nodes=3", links }, "--simulate", "--max-states", "8000");
+      const states = String(seedCount(3000, 8000));
+      const { text } = search({ bug: "none", set: "nodes=3", links }, "--simulate", "--max-states", states);
       expect(text).toContain("Verdict NOTHING FOUND");
       expect(text).toContain("every action was taken");
     },

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import type { CheckReport } from "../../src/report/formats/json.ts";
 import { dscheck, ROOT, Scratch } from "../cli/binary.ts";
+import { seedCount } from "../support/full.ts";
 
 const scratch = new Scratch();
 afterAll(() => scratch.remove());
@@ -27,7 +28,8 @@ test.each([
   ["zab", "--nodes 2 --faults crash=1,restart=1,partition=1"],
 ])("plain %s has the counts of the full spec with %s", (protocol, options) => {
   const plain = checked(`specs/plain/${protocol}.ts`, options);
-  const full = checked(`specs/${protocol}.ts`, `${options} --no-properties`);
+  // The audited search above confirms the counts of this one.
+  const full = checked(`specs/${protocol}.ts`, `${options} --no-properties --no-audit`);
   expect([plain.error, plain.verdict]).toEqual([null, "holds-within"]);
   expect(plain.levels).toEqual(full.levels);
   expect(plain.states.generated).toBe(full.states.generated);
@@ -63,6 +65,10 @@ test.each(["raft", "zab"])("init copies plain %s", (protocol) => {
 
 test.each(["raft", "zab"])("the checks that init writes for %s pass", (protocol) => {
   dscheck(["init", protocol, "--pattern", protocol], scratch.directory);
+  const config = join(protocol, "dscheck.config.ts");
+  const written = readFileSync(join(scratch.directory, config), "utf8");
+  expect(written).toContain("maxStates: 100000");
+  scratch.write(config, written.replace("maxStates: 100000", `maxStates: ${seedCount(10_000, 100_000)}`));
   const { code, stdout } = dscheck(["ci", "--workers", "1"], join(scratch.directory, protocol));
   expect(code, stdout).toBe(0);
 });
