@@ -6,7 +6,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import type { CheckReport } from "../../src/report/formats/json.ts";
-import { dscheck, Scratch } from "../cli/binary.ts";
+import { inNewProcess, Scratch } from "../cli/binary.ts";
 
 /** How much faster than the size a cost may grow: the garbage collector and caches are not even. */
 const FACTOR_MAX = 1.5;
@@ -107,6 +107,7 @@ let least: Cost;
 beforeAll(() => {
   const model = 'm.cell("x", 0); m.final("end", () => true);';
   least = costOf({ what: "nothing", sizes: [1, 1], model }, 1);
+  expect(least.seconds, "the processor time of a command is not measured").toBeGreaterThan(0);
 });
 
 test.each(ROWS)("$what", (row) => {
@@ -143,7 +144,8 @@ export default defineSpec({
   );
   const before = childSeconds();
   const report = ["--report", "json=report.json"];
-  const { stderr } = dscheck([name, "--set", `size=${size}`, ...report, ...words], scratch.directory);
+  // Linux counts the time of a child only after its exit, and a warm process keeps the memory of earlier commands.
+  const { stderr } = inNewProcess([name, "--set", `size=${size}`, ...report, ...words], scratch.directory);
   expect(stderr).not.toContain("internal error");
   const { memory, error } = JSON.parse(
     readFileSync(join(scratch.directory, "report.json"), "utf8"),
