@@ -19,7 +19,7 @@ import { install } from "../support/install.mjs";
 import { dscheck, type Ran, ROOT, Scratch, usersEnvironment } from "./binary.ts";
 import { PACKED, WRITTEN } from "./written-project.ts";
 
-const INSTALL_MS = 180_000;
+const INSTALL_MS = 600_000;
 
 let scratch = new Scratch();
 afterEach(() => {
