@@ -1,11 +1,6 @@
 import { availableParallelism } from "node:os";
-import { fileURLToPath } from "node:url";
 import { configDefaults, defineConfig, type UserWorkspaceConfig } from "vitest/config";
-import { keepThreadPoolAwake } from "./src/check/system/thread-pool.ts";
-import { plainExports } from "./test/support/plain-exports.ts";
-
-// vitest's own process reads every file that a test imports.
-keepThreadPoolAwake();
+import { testConfig } from "./test/support/test-config.ts";
 
 // They need a browser, Spark, Go, a grammar, or hours: npm run test:browser, test:spark, test:systems, test:grammar, test:nightly.
 const OTHERS = [
@@ -19,22 +14,16 @@ const OTHERS = [
 const SLOW = "test/**/*.slow.test.ts";
 
 function project(name: string, include: string, exclude: readonly string[]): UserWorkspaceConfig {
-  return {
-    plugins: [plainExports],
-    resolve: { alias: { dscheck: fileURLToPath(new URL("./src/index.ts", import.meta.url)) } },
-    test: {
-      name,
-      include: [include],
-      exclude: [...configDefaults.exclude, ...OTHERS, ...exclude],
-      // Otherwise each use of a name from immutable goes through a Proxy.
-      deps: { interopDefault: false },
-      setupFiles: ["test/support/patches.ts", "test/support/limit-commands.ts"],
-      // Thousands of checks would each start the compiler. The tests of types, and those that act as a new user, undo this.
-      env: { DSCHECK_TYPES: "off" },
-      testTimeout: 180_000,
-      hookTimeout: 180_000,
-    },
-  };
+  return testConfig({
+    name,
+    include: [include],
+    exclude: [...configDefaults.exclude, ...OTHERS, ...exclude],
+    setupFiles: ["test/support/limit-commands.ts"],
+    // Thousands of checks would each start the compiler. The tests of types, and those that act as a new user, undo this.
+    env: { DSCHECK_TYPES: "off" },
+    testTimeout: 180_000,
+    hookTimeout: 180_000,
+  });
 }
 
 export default defineConfig({

@@ -1,14 +1,10 @@
-import { fileURLToPath } from "node:url";
-import { defineConfig } from "vitest/config";
+import { testConfig } from "../support/test-config.ts";
 
 /** Comparisons that take an hour or more: `npm run test:nightly`. */
-export default defineConfig({
-  resolve: { alias: { dscheck: fileURLToPath(new URL("../../src/index.ts", import.meta.url)) } },
-  test: {
-    include: ["test/nightly/**/*.test.ts"],
-    setupFiles: ["test/support/patches.ts"],
-    testTimeout: 1_800_000,
-    hookTimeout: 1_800_000,
-    fileParallelism: false,
-  },
+export default testConfig({
+  include: ["test/nightly/**/*.test.ts"],
+  testTimeout: 1_800_000,
+  hookTimeout: 1_800_000,
+  fileParallelism: false,
+  reporters: ["verbose"],
 });

@@ -1,0 +1,22 @@
+/** The settings that the configurations of vitest share. */
+import { fileURLToPath } from "node:url";
+import { mergeConfig, type TestUserConfig, type ViteUserConfig } from "vitest/config";
+import { keepThreadPoolAwake } from "../../src/check/system/thread-pool.ts";
+import { plainExports } from "./plain-exports.ts";
+
+// vitest's own process reads every file that a test imports.
+keepThreadPoolAwake();
+
+/** Returns a configuration for tests that import the source of dscheck. */
+export function testConfig(test: TestUserConfig): ViteUserConfig {
+  const shared: ViteUserConfig = {
+    plugins: [plainExports],
+    resolve: { alias: { dscheck: fileURLToPath(new URL("../../src/index.ts", import.meta.url)) } },
+    test: {
+      // Otherwise each use of a name from immutable goes through a Proxy.
+      deps: { interopDefault: false },
+      setupFiles: ["test/support/patches.ts"],
+    },
+  };
+  return mergeConfig(shared, { test });
+}
