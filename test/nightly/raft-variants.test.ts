@@ -41,3 +41,8 @@ for (const { name, values, variants, step } of generated)
         expect(compared.outcome, JSON.stringify(compared)).not.toBe("differs");
       });
   });
+
+// An open or refused variant passes its own test, although no verdicts were compared.
+test("the verdicts of most variants were compared", () => {
+  expect(outcomes.same, JSON.stringify(outcomes)).toBeGreaterThan(2 * (outcomes.open + outcomes.refused));
+});
