@@ -20,6 +20,12 @@ import { BINARY, cleanEnvironment, dscheck, type Ran, Scratch } from "./binary.t
 /** Each step waits for 5 ms. So this many take more than one run on any machine, and the default more than three. */
 const LIMIT = 400;
 
+/** A search with more states than this is deep enough to report a growing variable. */
+const FEW_STATES = 20;
+
+const FIRST_BUDGET_SECONDS = 1.5;
+let budgetSeconds = FIRST_BUDGET_SECONDS;
+
 /** Counts to a limit, slowly: a run of a second does not come to the end. */
 const slow = (invariant = "true", limit = 1500): string => `import { defineSpec, integer } from "dscheck";
 const work = () => {
@@ -41,7 +47,7 @@ export default defineSpec({
 });
 `;
 
-const config = (fields = "maxSeconds: 1.5"): string => `import { defineConfig } from "dscheck";
+const config = (fields = `maxSeconds: ${budgetSeconds}`): string => `import { defineConfig } from "dscheck";
 export default defineConfig({
   checks: [{ spec: "slow.ts", audit: false, ${fields} }],
 });
@@ -62,6 +68,7 @@ interface CheckDocument {
 interface CiRun extends Ran {
   readonly check: CheckDocument;
   readonly totals: object;
+  readonly budgetSeconds: number;
 }
 
 const scratch = new Scratch();
@@ -70,6 +77,7 @@ let directory = "";
 let projects = 0;
 beforeEach(() => {
   directory = join(scratch.directory, String(projects++));
+  budgetSeconds = FIRST_BUDGET_SECONDS;
   write("slow.ts", slow());
   write("dscheck.config.ts", config());
 });
@@ -86,7 +94,7 @@ function ci(...words: string[]): CiRun {
   const given = words.includes("--no-cache") ? words : [...CACHE, ...words];
   const ran = dscheck(["ci", "--format", "json", ...given], directory, OUTSIDE);
   const { checks, totals } = JSON.parse(ran.stdout) as { checks: [CheckDocument]; totals: object };
-  return { ...ran, check: checks[0], totals };
+  return { ...ran, check: checks[0], totals, budgetSeconds };
 }
 
 /** The directories of searches that are kept. */
@@ -95,33 +103,50 @@ function kept(): string[] {
   return existsSync(checkpoints) ? readdirSync(checkpoints).map((name) => join(checkpoints, name)) : [];
 }
 
+/**
+ * Runs the check, and raises its budget if the search stopped after a few more states. The start of a search counts
+ * towards the budget, and can take all of it on a busy machine.
+ */
+function advance(): CiRun {
+  const run = ci();
+  const { verdict, statesBefore, statesKept } = run.check;
+  if (verdict === "stopped" && statesKept <= statesBefore + FEW_STATES) {
+    budgetSeconds += 0.5;
+    write("dscheck.config.ts", config());
+  }
+  return run;
+}
+
 /** Runs until some of the search is kept; a busy machine may need more than one run. Returns how many states. */
 function begin(): number {
   for (;;) {
-    const { check } = ci();
+    const { check } = advance();
     expect(check.verdict).toBe("stopped");
-    if (check.statesKept > 20) return check.statesKept;
+    if (check.statesKept > FEW_STATES) return check.statesKept;
   }
 }
 
 describe("a check that its budget ends", { timeout: 300_000 }, () => {
   test("is no pass, and goes on in the next run until it ends as one that was let alone", () => {
     write("slow.ts", slow("true", LIMIT));
-    const runs = [ci()];
-    while (runs.at(-1)!.code === 1) runs.push(ci());
+    const runs = [advance()];
+    while (runs.at(-1)!.check.verdict === "stopped") runs.push(advance());
     expect(runs.length).toBeGreaterThan(1);
+    expect(runs.map(({ code }) => code)).toEqual([...runs.slice(1).map(() => 1), 0]);
     // On a busy machine, the first run may end too early to see what is growing.
-    const begun = runs.find(({ check }) => check.statesKept > 20)!;
+    const begun = runs.find(({ check }) => check.statesKept > FEW_STATES)!;
     expect(begun.totals).toMatchObject({ good: 0, failed: 0, unfinished: 1 });
     expect(begun.check.differences).toEqual([
-      "unfinished: the time limit (maxSeconds 1.5) was reached; the next run resumes the search",
+      `unfinished: the time limit (maxSeconds ${begun.budgetSeconds}) was reached; the next run resumes the search`,
       expect.stringContaining("still growing: count"),
     ]);
     const last = runs.at(-1)!;
     expect(last).toMatchObject({ code: 0, check: { asExpected: true, cached: false } });
     runs.slice(1).forEach(({ check }, at) => {
-      expect(check.statesBefore).toBe(runs[at]!.check.statesKept);
-      expect(check.seconds).toBeGreaterThan(runs[at]!.check.seconds);
+      const before = runs[at]!.check;
+      expect(check.statesBefore).toBe(before.statesKept);
+      // A run that stopped during its start has not stored its time.
+      if (before.statesKept > before.statesBefore) expect(check.seconds).toBeGreaterThan(before.seconds);
     });
     expect(kept()).toEqual([]);
     expect(ci().check).toMatchObject({ cached: true, seconds: last.check.seconds });
@@ -134,6 +159,7 @@ describe("a check that its budget ends", { timeout: 300_000 }, () => {
   test("begins anew when the spec has changed, and finds what the search from before had passed", () => {
     const states = begin();
     write("slow.ts", slow("s.get(count) < 5"));
+    write("dscheck.config.ts", config(""));
     const changed = ci();
     expect(changed.stderr).toBe(
       `dscheck: slow.ts no-audit: the search starts over, because its checkpoint (${states.toLocaleString("en-US")} states) was written before slow.ts was changed\n`,
@@ -202,9 +228,9 @@ describe("a check that its budget ends", { timeout: 300_000 }, () => {
     write("slow.ts", slow("true", LIMIT));
     write(".gitignore", "cache/\ndscheck-report/\n");
     git("init", "-q", "-b", "main");
+    const states = begin();
     git("add", "-A");
     git("commit", "-q", "-m", "base");
-    const states = begin();
     write("slow.ts", slow("s.get(count) >= 0", LIMIT));
     const change = ci("--base", "main");
     expect(change).toMatchObject({ stderr: "", check: { verdict: "stopped", statesBefore: 0 } });
