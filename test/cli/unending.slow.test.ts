@@ -58,38 +58,57 @@ interface Ended {
   readonly signal: string | null;
   readonly stdout: string;
   readonly stderr: string;
+  /** The time from the start of the process until the endless function began; null if it never did. */
+  readonly beganSeconds: number | null;
 }
 
 /** Runs the command; sends a signal, if there is one to send, some time after the endless function has begun. */
 function run(words: readonly string[], signal: NodeJS.Signals | null = null): Promise<Ended> {
+  const started = performance.now();
   const child = spawn(process.execPath, [BINARY, ...words], {
     cwd: scratch.directory,
     env: { ...cleanEnvironment(), TMPDIR: temporary },
   });
   const guard = setTimeout(() => child.kill("SIGKILL"), 50_000);
   let [stdout, stderr] = ["", ""];
-  let sent = signal === null;
+  let beganSeconds: number | null = null;
   child.stdout.setEncoding("utf8").on("data", (text: string) => {
     stdout += text;
   });
   child.stderr.setEncoding("utf8").on("data", (text: string) => {
     stderr += text;
-    if (sent || !stderr.includes("it runs")) return;
-    sent = true;
-    setTimeout(() => child.kill(signal!), 2000);
+    if (beganSeconds !== null || !stderr.includes("it runs")) return;
+    beganSeconds = (performance.now() - started) / 1000;
+    if (signal !== null) setTimeout(() => child.kill(signal), 2000);
   });
   return new Promise((resolve) => {
     child.on("close", (code, by) => {
       clearTimeout(guard);
-      resolve({ code, signal: by, stdout, stderr: stderr.replaceAll("it runs\n", "") });
+      resolve({ code, signal: by, stdout, stderr: stderr.replaceAll("it runs\n", ""), beganSeconds });
     });
   });
+}
+
+const LIMIT_SECONDS_MAX = 32;
+let limitSeconds = 2;
+
+/**
+ * Runs the command with a time limit that is reached while the endless function runs. On a busy machine, the start of
+ * the search can outlast the limit. The limit then doubles, also for the later tests.
+ */
+async function runUntilLimit(words: readonly string[]): Promise<Ended> {
+  for (;;) {
+    const ended = await run([...words, "--max-seconds", String(limitSeconds)]);
+    const hasBegun = ended.beganSeconds !== null && ended.beganSeconds < limitSeconds;
+    if (hasBegun || limitSeconds >= LIMIT_SECONDS_MAX) return ended;
+    limitSeconds *= 2;
+  }
 }
 
 describe("--max-seconds ends a run in", () => {
   test.each(ENDLESS)("%s", async (name, text) => {
     const path = scratch.write(`${name.replaceAll(/\W/g, "")}.ts`, text);
-    const { code, stdout } = await run([path, "--max-seconds", "1", "--workers", "2", "--format", "json"]);
+    const { code, stdout } = await runUntilLimit([path, "--workers", "2", "--format", "json"]);
     expect(JSON.parse(stdout)).toMatchObject({
       verdict: "stopped",
       stopped: { by: "seconds", unended: name },
@@ -100,9 +119,9 @@ describe("--max-seconds ends a run in", () => {
 });
 
 test("what was counted until then is told", async () => {
-  const { stdout } = await run(["action.ts", "--max-seconds", "1"]);
-  expect(stdout).toMatch(
-    /\nVerdict +STOPPED at --max-seconds 1: no verdict, because action Loop did not\n +return\.\n/,
+  const { stdout } = await runUntilLimit(["action.ts"]);
+  expect(stdout.replaceAll(/\n? +/g, " ")).toContain(
+    `\nVerdict STOPPED at --max-seconds ${limitSeconds}: no verdict, because action Loop did not return.\n`,
   );
   expect(stdout).toMatch(/\nStates +1 generated, 1 distinct, 1 queued;/);
 });
