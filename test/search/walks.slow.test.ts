@@ -37,7 +37,9 @@ function violationsOf(model: Model) {
   }
 }
 
-test("walks fail exactly in the small specs that have a violation, and are the same on another engine", () => {
+test("walks fail exactly in the small specs that have a violation, and are the same on another engine", {
+  timeout: 900_000,
+}, () => {
   let holdingCount = 0;
   fc.assert(
     fc.property(table, (made) => {

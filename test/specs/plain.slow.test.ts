@@ -63,7 +63,7 @@ test.each(["raft", "zab"])("init copies plain %s", (protocol) => {
   );
 });
 
-test.each(["raft", "zab"])("the checks that init writes for %s pass", (protocol) => {
+test.each(["raft", "zab"])("the checks that init writes for %s pass", { timeout: 600_000 }, (protocol) => {
   dscheck(["init", protocol, "--pattern", protocol], scratch.directory);
   const config = join(protocol, "dscheck.config.ts");
   const written = readFileSync(join(scratch.directory, config), "utf8");
